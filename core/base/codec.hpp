@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include <algorithm>
 #include "core/base/ids.hpp"
 #include "core/base/member_set.hpp"
 #include "core/base/time.hpp"
@@ -23,24 +24,26 @@ namespace core {
 class Writer {
  public:
   Writer() = default;
-  explicit Writer(std::string begun) : bytes_{std::move(begun)} {}  // continues these bytes
-  [[nodiscard]] std::string take() { return std::move(bytes_); }
+  explicit Writer(std::string begun) : bytes_{std::move(begun)}, size_{bytes_.size()} {}  // continues these bytes
+  [[nodiscard]] std::string take() {
+    bytes_.resize(std::exchange(size_, 0));
+    return std::move(bytes_);
+  }
 
   template <class T>
   requires std::integral<T> || std::is_enum_v<T>
   void put(T value) {
     auto rest = static_cast<std::uint64_t>(value);
-    if (rest < 0x80) return bytes_.push_back(static_cast<char>(rest));
-    char digits[10];
+    char* const digits = room_for(10);
     std::size_t count = 0;
     for (; rest >= 0x80; rest >>= 7) digits[count++] = static_cast<char>(rest | 0x80);
     digits[count++] = static_cast<char>(rest);
-    bytes_.append(digits, count);
+    size_ += count;
   }
   void put(Instant value) { put(value.ns); }
   void put(const std::string& value) {
     put(value.size());
-    bytes_ += value;
+    size_ += value.copy(room_for(value.size()), value.size());
   }
   void put(Point value) { put(value.epoch), put(value.seq); }
   void put(EventId value) { put(value.origin), put(value.number); }
@@ -70,7 +73,14 @@ class Writer {
   }
 
  private:
+  // Where the next bytes go. To append them to the string one by one takes several times as long.
+  char* room_for(std::size_t count) {
+    if (bytes_.size() - size_ < count) bytes_.resize(size_ + count + std::clamp<std::size_t>(size_, 50, 200));
+    return bytes_.data() + size_;
+  }
+
   std::string bytes_;
+  std::size_t size_ = 0;  // so many of them are written
 };
 
 class Reader {
@@ -88,6 +98,10 @@ class Reader {
   template <class T>
   requires std::integral<T> || std::is_enum_v<T>
   void get(T& value) {
+    if (!left_.empty() && static_cast<unsigned char>(left_.front()) < 0x80) {  // most numbers are small
+      value = static_cast<T>(left_.front());
+      return left_.remove_prefix(1);
+    }
     std::uint64_t sum = 0;
     for (unsigned shift = 0; ok_; shift += 7) {
       if (left_.empty() || shift > 63) return fail();
@@ -103,7 +117,8 @@ class Reader {
     std::uint64_t size = 0;
     get(size);
     if (size > left_.size()) return fail();
-    value = left_.substr(0, size);
+    value.clear();
+    if (size > 0) value.append(left_.data(), size);
     left_.remove_prefix(size);
   }
   void get(Point& value) { get(value.epoch), get(value.seq); }

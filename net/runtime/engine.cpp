@@ -156,12 +156,17 @@ const std::string& Engine::written(Batch& batch, std::uint32_t message) {
   return written;
 }
 
+// Nearly every input moves the next timer to a later time. The wake-up then stays as it is, which saves a system call.
 void Engine::set_timer() {
   const core::Instant due = dependencies_.clock.to_machine_time(node_.next_timer());
-  if (due >= core::Instant::never()) return;
+  if (due >= wakeup_) return;
+  wakeup_ = due;
   timer_.expires_at(steady_clock::time_point(std::chrono::nanoseconds(due.ns)));
   timer_.async_wait(lifetime_.guard([this](error_code error) {
-    if (!error) step(TimerFired{});
+    if (error || stopped_) return;
+    wakeup_ = core::Instant::never();
+    if (node_.next_timer() > dependencies_.clock.now()) return set_timer();
+    step(TimerFired{});
   }));
 }
 

@@ -104,8 +104,9 @@ class Engine final : public MessageHandler {
   Batch executing_;                          // being written, or handed over
   std::vector<core::Message> own_messages_;  // to the node itself, from the batch that is handed over
   asio::steady_timer timer_;
-  std::uint64_t number_;           // of the next message
-  std::size_t lamp_commands_ = 0;  // commands to lamps in `executing_`
+  core::Instant wakeup_ = core::Instant::never();  // when that expires
+  std::uint64_t number_;                           // of the next message
+  std::size_t lamp_commands_ = 0;                  // commands to lamps in `executing_`
   bool scheduled_ = false, writing_ = false, started_ = false, stopped_ = false;
   LifetimeToken lifetime_;
   std::optional<DiskThread> disk_;  // the last member: it ends first
