@@ -26,6 +26,12 @@ void Reserve::on_commit_reported(const Config& config, Seq matched, Seq commit) 
   reported_ = commit;
 }
 
+// A node that returns when there is no leader would claim, and all would wait while it fetches the log.
+void Reserve::on_entries_missed(const Config& config, Seq count) {
+  constexpr Seq kMany = 64;
+  if (reported_ == 0 && count > kMany && config.takeover != Takeover::eager) behind_ = true;
+}
+
 // A process that is paused again and again, or waits for its disk, is slow for all that depend on it.
 void Reserve::on_stall(const Config& config, Duration length) {
   if (length > longest_wait(config.timing)) stalled_ = waited_ = true;

@@ -12,6 +12,9 @@ class Reserve {
  public:
   // The leader reports with each heartbeat what is committed. This log equals the leader's up to `matched`.
   void on_commit_reported(const Config& config, Seq matched, Seq commit);
+  // There is no leader, and a peer knows of so many committed entries that this node lacks. Counts only if no leader
+  // has reported its commit since this node started.
+  void on_entries_missed(const Config& config, Seq count);
   // This node has been asleep for so long.
   void on_stall(const Config& config, Duration length);
   // Its messages have waited for its disk for so long.
@@ -20,9 +23,7 @@ class Reserve {
   void on_heartbeat(const Context& c, bool proving);
 
   // A leader is relieved only while it stalls: what it lacked before is in its log now, and it has proved itself.
-  [[nodiscard]] bool holds(Role role) const {
-    return role == Role::leader ? stalls() : slow_ || behind_ || proving_;
-  }
+  [[nodiscard]] bool holds(Role role) const { return role == Role::leader ? stalls() : slow_ || behind_ || proving_; }
   // It has stalled again and again, and must show that it does not any more.
   [[nodiscard]] bool slow() const { return slow_; }
   // From then on it does not count as slow.

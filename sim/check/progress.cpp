@@ -43,6 +43,7 @@ ProgressChecker::ProgressChecker(const Sources& sources, Findings& findings)
 
 void ProgressChecker::on_submit(const Record& record, EventIndex event) {
   if (!on_) return;
+  if (quorum_) on_load(record.at);
   Pending pending{.event = event, .accepted = record.at, .from = {}, .bytes = kEventOverhead, .causes = {}};
   if (record.event != nullptr) {
     pending.bytes += record.event->payload.size();
@@ -62,6 +63,20 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
     hold(record.at);
   }
   others.push_back(std::move(pending));
+}
+
+// That its links are too thin for a load, a leader cannot notice before the load begins.
+void ProgressChecker::on_load(Instant at) {
+  const Duration now = at - Instant{}, before = std::exchange(last_submit_, at) - Instant{};
+  const auto begins = [&](const SubmitLoad& load) { return before < load.start && load.start <= now; };
+  if (std::ranges::none_of(sources_.scenario.workload, begins)) return;
+  const Member leader = sources_.leadership.of_all(sources_.connectivity);
+  if (leader == kNobody || !is_distant_leader(leader)) return;
+  quorum_->members.each([&](std::size_t member) {
+    if (sources_.conditions.between(leader, static_cast<Member>(member)).bits_per_second <
+        finder_.load_bits_per_second())
+      give_time(relieved_by(leader, at));
+  });
 }
 
 // A cause may have been accepted at a node that has only just joined the quorum.

@@ -12,7 +12,8 @@
 // been well for long since, must not lead if there is one that has not failed: it buys no more time. A leader outside
 // the quorum may stay if its links are slow or lossy, but carry the load: then they count, too.
 //
-// A node outside the quorum may claim once, and a leader with thin links stays for two election timeouts.
+// A node outside the quorum may claim once, and a leader with thin links stays for two election timeouts. Its time
+// counts from the start of a load.
 //
 // A scenario that decides the fate of single messages is not judged: no bound follows from that.
 #pragma once
@@ -83,6 +84,7 @@ class ProgressChecker {
   };
 
   [[nodiscard]] core::Instant causes_sent_by(const Pending& pending) const;
+  void on_load(core::Instant at);
   void on_overtaken(core::Instant at, Duration time);
   void update(core::Instant at);
   [[nodiscard]] core::Instant relieved_by(Member leader, core::Instant at) const;
@@ -117,6 +119,7 @@ class ProgressChecker {
   BitSet lost_;                      // events that wait for a cause that was accepted outside the quorum
   core::Seq delivered_ = 0;          // the highest number that any node has delivered
   std::uint64_t pending_bytes_ = 0;  // at all nodes
+  core::Instant last_submit_;        // while a quorum was well
   core::Instant sent_by_;            // when all that was accepted so far can have been sent
   core::Instant given_until_;        // until then the group may need another leader
   core::Instant held_until_;         // until then events may wait for causes that were lost
