@@ -26,7 +26,7 @@ void on_log_end(NodeParts& node, const Context& c, Member from, const Heartbeat&
 // Follower or claimant: takes a piece of a snapshot. True: this log has all that the snapshot covers.
 bool on_snapshot_piece(NodeParts& node, const Context& c, Member from, const StateSync& m);
 
-// Takes entries that connect to the log. False: the node has halted, since they would replace a committed one.
+// Takes entries that connect to the log. False: they are refused, since they would replace a committed one.
 bool accept_entries(NodeParts& node, const Context& c, std::span<const Entry> entries);
 // This log is known to equal the leader's up to `seq`.
 void match(NodeParts& node, const Context& c, Seq seq);

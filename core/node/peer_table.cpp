@@ -24,6 +24,8 @@ bool PeerTable::on_message(const Context& c, const Message& message) {
   if (links_.due() < c.timers.due(Timer::detector)) c.timers.set(Timer::detector, links_.due());
   if (was_suspected) c.out.fact(Record{.kind = Kind::trust, .node = c.self, .peer = from});
   PeerView& peer = views_[from];
+  // No message is so late: the peer has named a wrong time, which would outdate all its heartbeats from then on.
+  if (message.sent + Duration::s(600) < peer.message_sent) peer.heartbeat_sent = peer.message_sent = {};
   peer.message_sent = std::max(peer.message_sent, message.sent);
   if (!heartbeat && message.type() != MessageType::recover) return true;
   if (message.sent < peer.heartbeat_sent) return false;  // it describes the peer as it was before

@@ -46,14 +46,16 @@ enum class Kind : std::uint8_t {
   request,
   answer,
   log,
+  lie,
 };
-constexpr std::size_t kKinds = 30;
+constexpr std::size_t kKinds = 31;
 
 constexpr std::string_view name_of(Kind kind) {
   constexpr std::array<std::string_view, kKinds> names{
-      "start",     "restart",  "crash",  "pause",   "resume",   "send",    "recv",        "drop",    "suspect", "trust",
-      "role",      "leader",   "submit", "order",   "commit",   "deliver", "ack",         "reject",  "fault",   "heal",
-      "violation", "snapshot", "leave",  "refused", "dispatch", "light",   "application", "request", "answer",  "log"};
+      "start",    "restart", "crash",       "pause",   "resume",    "send",     "recv",   "drop",
+      "suspect",  "trust",   "role",        "leader",  "submit",    "order",    "commit", "deliver",
+      "ack",      "reject",  "fault",       "heal",    "violation", "snapshot", "leave",  "refused",
+      "dispatch", "light",   "application", "request", "answer",    "log",      "lie"};
   return names[static_cast<std::size_t>(kind)];
 }
 
@@ -73,10 +75,10 @@ struct Link {
 
 // What only rare kinds carry.
 struct Details {
-  std::string text{};           // drop, reject, refused: the reason; fault, heal: its name; violation: the invariant;
-                                // application: the operation; log: the line
-  std::string detail{};         // violation: what happened, in words; application: the result; send, recv, drop,
-                                // request, answer: the type of a program's message
+  std::string text{};    // drop, reject, refused, lie: the reason; fault, heal: its name; violation: the invariant;
+                         // application: the operation; log: the line
+  std::string detail{};  // violation: what happened, in words; application: the result; send, recv, drop,
+                         // request, answer: the type of a program's message
   std::vector<Member> nodes{};  // fault, heal: whom it strikes
   std::vector<Link> closed{};   // fault, heal: all links now closed, ascending
   std::string fact{};           // dispatch, light: the application's own, as bytes (core/app/payload.hpp); send, recv,
@@ -90,7 +92,7 @@ struct Record {
   MessageType type{};           // send, recv, drop
   bool forgot = false;          // start, restart: its surviving state was damaged and dropped
   Member node = kNobody;        // whose record it is; drop: the receiver that did not get it
-  Member peer = kNobody;        // send: to; recv, drop: from; suspect, trust, refused: whom; leader: the leader
+  Member peer = kNobody;        // send: to; recv, drop: from; suspect, trust, refused, lie: whom; leader: the leader
                                 // (kNobody = null)
   std::uint32_t phi_milli = 0;  // suspect, trust: for display, not in the digest
   bool left = false;            // crash: it has left the group, as it was asked to by `leave`
@@ -100,8 +102,8 @@ struct Record {
       0;         // send, recv, drop: the message's; start, restart: incarnation; fault, heal: place in the file, from 0
   EventId id{};  // submit, order, deliver, ack, reject (null event: number 0); request, answer: the request's
   const Event* event = nullptr;   // submit, deliver; order, if it changes the voters
-  const Details* more = nullptr;  // send, recv (of a program's message), drop, reject, refused, fault, heal, violation,
-                                  // dispatch, light, application, request, answer, log
+  const Details* more = nullptr;  // send, recv (of a program's message), drop, reject, refused, lie, fault, heal,
+                                  // violation, dispatch, light, application, request, answer, log
 };
 
 constexpr bool is_about_message(Kind kind) {

@@ -30,15 +30,16 @@ enum class Invariant : std::uint8_t {
   yellow_time,
   no_starvation,
   linearizable,
+  honesty,
 };
-constexpr std::size_t kInvariants = 18;
+constexpr std::size_t kInvariants = 19;
 
 constexpr std::string_view name_of(Invariant invariant) {
   constexpr std::array<std::string_view, kInvariants> names{
-      "epoch_leader", "prefix_agreement",   "no_gap",      "integrity",      "fifo",
-      "causal",       "durability",         "monotone",    "bully",          "liveness",
-      "progress",     "no_double_dispatch", "beds",        "workflow_order", "no_conflicting_green",
-      "yellow_time",  "no_starvation",      "linearizable"};
+      "epoch_leader", "prefix_agreement",   "no_gap",       "integrity",      "fifo",
+      "causal",       "durability",         "monotone",     "bully",          "liveness",
+      "progress",     "no_double_dispatch", "beds",         "workflow_order", "no_conflicting_green",
+      "yellow_time",  "no_starvation",      "linearizable", "honesty"};
   return names[static_cast<std::size_t>(invariant)];
 }
 

@@ -30,7 +30,7 @@ std::uint64_t fingerprint_of(const core::Message& message) {
 std::uint64_t fingerprint_of(const core::Record& fact) {
   const bool leads = fact.kind == core::Kind::role && fact.role == core::Role::leader;
   if (!leads && fact.kind != core::Kind::submit && fact.kind != core::Kind::commit &&
-      fact.kind != core::Kind::deliver && fact.kind != core::Kind::crash && fact.kind != core::Kind::violation)
+      fact.kind != core::Kind::deliver && fact.kind != core::Kind::crash && fact.kind != core::Kind::lie)
     return 0;
   StateHasher hasher;
   hasher.word(static_cast<std::uint64_t>(fact.kind)), hasher.word(fact.epoch), hasher.word(fact.seq);

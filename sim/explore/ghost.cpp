@@ -34,8 +34,8 @@ void Ghost::on(const core::Record& fact, const core::Node& node) {
       return;
     case core::Kind::deliver:
       return on_deliver(fact);
-    case core::Kind::violation:
-      return violated(fact.more->text, fact.more->detail);
+    case core::Kind::lie:
+      return violated("honesty", "a message of a correct node is refused: " + fact.more->text);
     default:
       return;
   }

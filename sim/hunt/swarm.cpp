@@ -260,6 +260,17 @@ void draw_key_value(std::uint64_t seed, Scenario& out) {
   out.group.apps.key_value = uses_key_value(out);
 }
 
+// Some nodes lie for a while. The others must not be disturbed by it.
+void draw_liar(std::uint64_t seed, Scenario& out, Duration begin, Duration calm) {
+  constexpr std::uint64_t kLiar = 11;  // the stream's key
+  Random random{core::Rng::stream(seed, core::Purpose::fault, {kLiar})};
+  if (!random.one_in(8)) return;
+  const Atom::Who who = random.pick(std::array{Atom::Who::leader, Atom::Who::random, Atom::Who::all});
+  const Fault liar{
+      .trigger = At{random.span(begin, calm)}, .action = Liar{{{.who = who}}}, .lasts = random.ms(500, 20'000)};
+  out.faults.push_back(liar);
+}
+
 // How long the links need for all that is submitted until then. When the faults end, as much may still wait.
 Duration backlog(const Scenario& scenario, Duration until) {
   std::uint64_t bits = 0;
@@ -293,6 +304,7 @@ Scenario swarm(std::uint64_t seed) {
   const Flags stays = draw_moves(random, out, calm);
   draw_all_faults(random, out, begin, calm);
   draw_gray_failures(seed, out, begin, calm);
+  draw_liar(seed, out, begin, calm);
   const Duration waits = backlog(out, calm);
   out.expect.settle = out.expect.settle + waits, out.duration = out.duration + waits;
   const bool clean = draw_calm(random, out, stays, calm);

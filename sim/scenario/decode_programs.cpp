@@ -73,6 +73,9 @@ void check_fault(const Fault& fault, const yaml::Node& item, Problems& problems)
                                "random, highest or minority");
   if (std::holds_alternative<Remove>(fault.action))
     problems.add(value_in(item, "remove"), "remove: programs are no members of a group; use crash");
+  if (std::holds_alternative<Liar>(fault.action))
+    problems.add(value_in(item, "liar"),
+                 "liar: only messages of bellwether's own protocol can be forged; leave it out");
   const auto* disk = std::get_if<DiskFault>(&fault.action);
   if (disk != nullptr && disk->what != DiskFault::What::corrupt)
     problems.add(value_in(item, "disk"),

@@ -101,6 +101,10 @@ void action_keys(auto&& key) {
       {"One node after the other stops, restarts after `for`, and runs for `wait` before the next one follows: in the "
        "order of the list; of those that a word means, the leader comes last.",
        "all, [n1, n2, n3]"});
+  key("liar", Liar{}, Nodes{},
+      {"Beside their true messages the nodes send forged ones: a false rank, old and huge epochs, a second leader, "
+       "entries that contradict the log.",
+       "n2, leader"});
 }
 
 // Each key of an action once.

@@ -38,7 +38,8 @@ const std::vector<InvariantRule>& invariants() {
        "within two cycles."},
       {"linearizable",
        "The key-value store gives the results of a single store that applies one operation after another. A read sees "
-       "every write that was acknowledged before the read was submitted, at any node."}};
+       "every write that was acknowledged before the read was submitted, at any node."},
+      {"honesty", "Only messages of a liar are refused as lies: correct nodes never contradict each other."}};
   return all;
 }
 

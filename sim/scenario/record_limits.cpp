@@ -129,6 +129,8 @@ Limit limit_of(const Scenario& scenario, const When& record) {
     case Kind::fault:
     case Kind::heal:
       return faults_limit(scenario, record.kind == Kind::heal);
+    case Kind::lie:
+      return none_if(!has_liar(scenario), "no fault makes a node a liar");
     case Kind::refused:
       return none_if(scenario.own_settings.empty(), "all nodes have the same settings");
     case Kind::dispatch:

@@ -75,4 +75,9 @@ Duration recovery_time(const TestLoad& load, Duration run) {
   return std::min(Duration::s(10), (run - load.stop) / 3 * 2);
 }
 
+bool has_liar(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults,
+                             [](const Fault& fault) { return std::holds_alternative<Liar>(fault.action); });
+}
+
 }  // namespace sim

@@ -141,6 +141,10 @@ struct DiskFault {
 struct Remove {
   Target who;
 };
+// The nodes send forged messages beside their true ones: see sim/world/forgery.hpp.
+struct Liar {
+  Target who;
+};
 struct HealAll {};
 // Ends all faults for `who`: crashed nodes restart, paused nodes resume, their clocks and disks work, and the links
 // between them are open and as at the start. Everything else stays as it is: no later fault of the file strikes, and
@@ -149,7 +153,7 @@ struct Calm {
   Target who;
 };
 using Action = std::variant<Crash, Restart, Pause, Isolate, Partition, ShapedPartition, Cut, LinkFault, ClockFault,
-                            DiskFault, HealAll, Calm, Remove, RollingRestart>;
+                            DiskFault, HealAll, Calm, Remove, RollingRestart, Liar>;
 
 // It is a disk fault that destroys the synced state.
 bool destroys_state(const Action& action);
@@ -334,6 +338,8 @@ std::uint64_t submissions(const SubmitLoad& load);
 
 // The node is there from the start: it does not join before it ever leaves.
 bool founds(const Scenario& scenario, Member member);
+
+bool has_liar(const Scenario& scenario);
 
 // The key-value store runs in groups that have operations for it.
 bool uses_key_value(const Scenario& scenario);

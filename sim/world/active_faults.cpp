@@ -66,4 +66,11 @@ Disk::Condition ActiveFaults::disk(Member member) const {
   return condition;
 }
 
+bool ActiveFaults::lies(Member member) const {
+  bool any = false;
+  for_each_at(member,
+              [&](std::uint32_t fault) { any |= std::holds_alternative<Liar>(scenario_.faults[fault].action); });
+  return any;
+}
+
 }  // namespace sim

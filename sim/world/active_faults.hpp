@@ -1,5 +1,5 @@
-// The clock and disk faults that are in force, and what they amount to at each member. If two of them disagree, the one
-// that began last wins; when it ends, the other takes effect again.
+// The clock, disk and liar faults that are in force, and what they amount to at each member. If two of them disagree,
+// the one that began last wins; when it ends, the other takes effect again.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ class ActiveFaults {
   // REQUIRES: the scenario outlives this object.
   explicit ActiveFaults(const Scenario& scenario);
 
-  // The clock or disk fault with this index in the scenario begins at these members (ascending). The handle names it
+  // The fault with this index in the scenario begins at these members (ascending). The handle names it
   // until end().
   using Handle = std::uint32_t;
   Handle begin(std::uint32_t fault, Members members);
@@ -27,6 +27,7 @@ class ActiveFaults {
 
   [[nodiscard]] std::int32_t drift_ppm(Member member) const;
   [[nodiscard]] Duration wall_clock_ahead(Member member) const;
+  [[nodiscard]] bool lies(Member member) const;
   // Valid as long as this object.
   [[nodiscard]] Disk::Condition disk(Member member) const;
 

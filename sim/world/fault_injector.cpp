@@ -7,8 +7,9 @@
 namespace sim {
 namespace {
 
-bool is_clock_or_disk(const Action& action) {
-  return std::holds_alternative<ClockFault>(action) || std::holds_alternative<DiskFault>(action);
+bool changes_machines(const Action& action) {
+  return std::holds_alternative<ClockFault>(action) || std::holds_alternative<DiskFault>(action) ||
+         std::holds_alternative<Liar>(action);
 }
 
 }  // namespace
@@ -108,7 +109,7 @@ std::optional<std::uint32_t> FaultInjector::begin(std::uint32_t fault, const Act
   if (std::holds_alternative<Calm>(action)) calm(resolved.members);
   if (destroys_state(action)) {
     for (const Member member : resolved.members) machines_.damage_disk(member);
-  } else if (is_clock_or_disk(action)) {
+  } else if (changes_machines(action)) {
     const ActiveFaults::Handle handle = active_faults_.begin(fault, resolved.members);
     update_machines(resolved.members);
     return handle;
@@ -123,7 +124,7 @@ std::optional<std::uint32_t> FaultInjector::begin(std::uint32_t fault, const Act
 }
 
 void FaultInjector::end(const Action& action, std::uint32_t handle, const Members& members) {
-  if (!is_clock_or_disk(action)) {
+  if (!changes_machines(action)) {
     machines_.change_links({.kind = LinkChange::Kind::lift, .number = handle, .links = {}, .members = {}});
     return;
   }
@@ -131,12 +132,13 @@ void FaultInjector::end(const Action& action, std::uint32_t handle, const Member
   update_machines(members);
 }
 
-// Sets clocks and disks to the state that the active faults amount to.
+// Sets the machines to the state that the active faults amount to.
 void FaultInjector::update_machines(const Members& members) {
   for (const Member member : members) {
     machines_.set_clock_drift(member, active_faults_.drift_ppm(member));
     machines_.set_wall_clock(member, active_faults_.wall_clock_ahead(member));
     machines_.set_disk(member, active_faults_.disk(member));
+    machines_.set_liar(member, active_faults_.lies(member));
   }
 }
 

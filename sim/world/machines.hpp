@@ -32,6 +32,7 @@ class Machines {
   virtual void set_wall_clock(Member /*member*/, core::Duration /*ahead*/) {}  // a core::Node has no use for it
   virtual void set_disk(Member member, const Disk::Condition& condition) = 0;
   virtual void damage_disk(Member member) = 0;
+  virtual void set_liar(Member member, bool lies) = 0;
 
   // Submits an event, which may take time. `load`: index in the workload; after the loads come the planned events, each
   // with an index of its own (see dispatch_load() and traffic_load()). REQUIRES: the member is up.

@@ -125,6 +125,7 @@ struct Resolver {
   ResolvedFault operator()(const DiskFault& fault) const { return all_nodes(fault); }
   ResolvedFault operator()(const HealAll& heal) const { return {all_members(targets.size()), {}, {heal}}; }
   ResolvedFault operator()(const Calm& calm) const { return all_nodes(calm); }
+  ResolvedFault operator()(const Liar& liar) const { return all_nodes(liar); }
   ResolvedFault operator()(const Remove& remove) const { return all_nodes(remove); }
 };
 

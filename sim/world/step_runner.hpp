@@ -20,7 +20,7 @@ namespace sim {
 class StepRunner {
  public:
   // REQUIRES: everything given outlives the runner.
-  StepRunner(std::vector<SimulatedHost>& hosts, std::size_t loads, Timeline& timeline, Transport& transport,
+  StepRunner(std::vector<SimulatedHost>& hosts, const Scenario& scenario, Timeline& timeline, Transport& transport,
              Recorder& recorder, Devices& devices);
 
   // Handles a message, a broken connection, a timer, a finished disk sync or the report of a device.
@@ -35,6 +35,8 @@ class StepRunner {
 
   // The host has a backlog, or accepts input again.
   void resume(Member member) { runnable_.push_back(member); }
+  // While it lies, its messages arrive with forged ones behind them.
+  void set_liar(Member member, bool lies) { lies ? liars_.insert(member) : liars_.erase(member); }
   // Drops everything that waits at a host whose process has just died.
   void discard_backlog(SimulatedHost& host);
   // Puts the node's next timer into the timeline, unless an earlier wake-up is there already.
@@ -83,6 +85,8 @@ class StepRunner {
   Recorder& recorder_;
   Devices& devices_;
   EffectExecutor executor_;
+  const core::Config& group_;
+  core::MemberSet liars_;
   std::vector<Newest> newest_;   // by load
   EffectBatch batch_;            // of the step in progress; cleared when there is none
   std::deque<Member> runnable_;  // hosts that may have a backlog to handle

@@ -78,9 +78,9 @@ TEST_CASE("a leader is followed if its epoch is new, not closed and not below th
   CHECK(f.report(1, 6, 1) == LeaderNews::new_leader);
 }
 
-TEST_CASE("two leaders in one epoch are a breach, but for groups without a quorum") {
+TEST_CASE("a second leader in one epoch is followed only in groups without a quorum") {
   Follower f;
-  CHECK(f.report(2, 3, 20) == LeaderNews::second_leader);
+  CHECK(f.report(2, 3, 20) == LeaderNews::none);
   f.part.config.quorum = core::Quorum::none;
   CHECK(f.report(2, 3, 20) == LeaderNews::none);  // n4 outranks it
   f.epochs.follow(f.part.context(), 1, 3, 1);

@@ -35,7 +35,7 @@ void Ledger::note(const core::PersistentState& disk, const core::WriteAheadRecor
 
 void Ledger::note(const core::Record& fact) {
   ++counts_[fact.kind];
-  if (fact.kind == Kind::violation) FAIL(fact.more->text << ": " << fact.more->detail);
+  if (fact.kind == Kind::lie) FAIL(fact.more->text);
   if (fact.kind == Kind::submit) REQUIRE(accepted_.contains(fact.id));
   if (fact.kind == Kind::ack || (fact.kind == Kind::reject && fact.id.number != 0)) REQUIRE(++told_[fact.id] == 1);
   if (fact.kind == Kind::role && fact.role == core::Role::leader)

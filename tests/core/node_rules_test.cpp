@@ -115,30 +115,28 @@ TEST_CASE("a log is never cut because a message ends earlier") {
   CHECK(follower.node.log().last() == Point{1, 3});
 }
 
-TEST_CASE("a committed entry is never replaced: the node stops and says so") {
+TEST_CASE("a committed entry is never replaced: the node refuses that and says so") {
   Follower follower;
   follower.receive(2, Order{2, 2, {1, 3}, {}, 3});
   REQUIRE(follower.node.commit() == 3);
   follower.receive(2, Order{2, 2, {1, 2}, {{3, 2, tests::event_at(2, 3)}}, 3});
-  CHECK(says(follower.out, Kind::violation));
-  CHECK(says(follower.out, Kind::crash));
+  CHECK(says(follower.out, Kind::lie));
+  CHECK_FALSE(says(follower.out, Kind::crash));
   CHECK(follower.node.log().last() == Point{1, 3});
-  CHECK(follower.node.next_timer() == Instant::never());
-  follower.receive(2, core::Election{});
-  CHECK(follower.out.list().empty());  // it has stopped
 }
 
 TEST_CASE("two leaders in one epoch") {
   const core::Heartbeat rival{.leader = 0, .epoch = 2, .heartbeat_count = 9, .hears = core::MemberSet{3}, .last = {}};
-  SECTION("are a breach that stops the node") {
+  SECTION("are a lie") {
     Follower follower;
     follower.receive(0, rival);
-    CHECK(says(follower.out, Kind::violation));
+    CHECK(says(follower.out, Kind::lie));
+    CHECK(follower.node.leader() == 2);
   }
   SECTION("happen without a quorum: the higher one is followed") {
     Follower follower{core::Quorum::none};
     follower.receive(0, rival);
-    CHECK_FALSE(says(follower.out, Kind::violation));
+    CHECK_FALSE(says(follower.out, Kind::lie));
     CHECK(follower.node.leader() == 2);
   }
 }

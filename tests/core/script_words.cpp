@@ -216,6 +216,7 @@ std::string words(const core::Record& fact) {
       return "has the state at " + words(core::Point{fact.epoch, fact.seq});
     case core::Kind::leave:
       return "is asked to leave";
+    case core::Kind::lie:
     case core::Kind::refused:
       return "refuses " + name_of(fact.peer) + ": " + fact.more->text;
     case core::Kind::crash:

@@ -38,6 +38,7 @@ Ink ink_of(Kind kind) {
     case Kind::drop:
     case Kind::crash:
     case Kind::pause:
+    case Kind::lie:
     case Kind::refused:
     case Kind::reject:
     case Kind::fault:

@@ -10,6 +10,7 @@
 #include "sim/network/latency_table.hpp"
 #include "sim/network/network.hpp"
 #include "sim/world/clock.hpp"
+#include "sim/world/forgery.hpp"
 #include "tools/live/environment_change.hpp"
 #include "tools/live/shared_memory_log.hpp"
 
@@ -32,6 +33,10 @@ class EmulatedEnvironment final : public net::Clock {
   [[nodiscard]] core::Instant to_machine_time(core::Instant shown) const override;
 
   [[nodiscard]] sim::Network& network() { return network_; }
+  // What follows this message, if its sender lies.
+  [[nodiscard]] std::optional<core::Message> forgery_after(const core::Message& message) const {
+    return liars_.has(message.from) ? sim::forgery_after(message, self_, scenario_.group) : std::nullopt;
+  }
   [[nodiscard]] bool disk_full() const { return disk_.full; }
   [[nodiscard]] bool disk_hangs() const { return disk_.hangs; }
   // How much longer than the real disk the emulated one takes for the next sync.
@@ -41,6 +46,7 @@ class EmulatedEnvironment final : public net::Clock {
   void apply(const sim::LinkChange& change) { network_.apply(change, scenario_.faults); }
   void apply(const ClockChange& change);
   void apply(const DiskChange& change);
+  void apply(const LiarChange& change) { change.lies ? liars_.insert(change.member) : liars_.erase(change.member); }
 
   const sim::Scenario& scenario_;
   core::Member self_;
@@ -51,6 +57,7 @@ class EmulatedEnvironment final : public net::Clock {
   sim::Network network_;
   sim::Clock clock_;
   DiskChange disk_;
+  core::MemberSet liars_{scenario_.group.size()};
   core::Rng disk_rng_;
   std::optional<sim::LatencyTable> usual_, slow_;  // extra latency of a sync; slow_ has precedence
 };

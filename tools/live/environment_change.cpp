@@ -20,6 +20,7 @@ struct PutChange {
     out.put(change.kind), out.put(change.number), out.put(links), out.put(change.members);
   }
   void operator()(const ClockChange& clock) const { out.put(clock.at), out.put(clock.member), out.put(clock.ppm); }
+  void operator()(const LiarChange& liar) const { out.put(liar.member), out.put(liar.lies); }
   void operator()(const DiskChange& disk) const {
     out.put(disk.member), out.put(disk.full), out.put(disk.hangs), out.put(disk.slow.has_value()),
         out.put(disk.slow.value_or(0));
@@ -35,6 +36,7 @@ struct GetChange {
     for (const auto& [from, to] : links) change.links.push_back({from, to});
   }
   void operator()(ClockChange& clock) const { in.get(clock.at), in.get(clock.member), in.get(clock.ppm); }
+  void operator()(LiarChange& liar) const { in.get(liar.member), in.get(liar.lies); }
   void operator()(DiskChange& disk) const {
     bool is_slow = false;
     std::uint32_t fault = 0;
@@ -46,7 +48,8 @@ struct GetChange {
 EnvironmentChange empty_change(std::size_t index) {
   if (index == 0) return sim::LinkChange{};
   if (index == 1) return ClockChange{};
-  return DiskChange{};
+  if (index == 2) return DiskChange{};
+  return LiarChange{};
 }
 
 }  // namespace

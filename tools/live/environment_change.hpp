@@ -24,7 +24,12 @@ struct DiskChange {
   bool hangs = false;
   std::optional<std::uint32_t> slow;  // the index of the fault that makes it slow
 };
-using EnvironmentChange = std::variant<sim::LinkChange, ClockChange, DiskChange>;
+struct LiarChange {
+  core::Member member = core::kNobody;
+  bool lies = false;
+};
+
+using EnvironmentChange = std::variant<sim::LinkChange, ClockChange, DiskChange, LiarChange>;
 
 std::string to_bytes(const EnvironmentChange& change);
 // REQUIRES: `bytes` were made by to_bytes().

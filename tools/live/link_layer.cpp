@@ -63,6 +63,7 @@ void LinkLayer::deliver(const Delayed& due) {
   if (!open({message.from, self_})) return trace_.dropped(message, {message.from, self_}, "closed");
   trace_.received(message);
   engine_->on_message(message, {});
+  if (auto lie = environment_.forgery_after(message)) engine_->on_message(std::move(*lie), {});
 }
 
 void LinkLayer::set_timer() {

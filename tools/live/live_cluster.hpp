@@ -40,6 +40,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void set_clock_drift(core::Member member, std::int32_t drift_ppm) override;
   void set_disk(core::Member member, const sim::Disk::Condition& condition) override;
   void damage_disk(core::Member member) override;
+  void set_liar(core::Member member, bool lies) override { write_change(LiarChange{member, lies}); }
   void submit(core::Member member, std::uint32_t load, const core::Submission& submission) override;
   [[nodiscard]] core::EventId newest_submission(std::uint32_t load) const override { return newest_[load].id; }
   [[nodiscard]] bool submitted(core::EventId id) const override;

@@ -43,10 +43,9 @@ Json fields_of(const core::Config& config, const Record& record) {
       return {{"seq", record.seq}, {"epoch", record.epoch}};
     case Kind::reject:
       return {{"event", core::name_of(config, record.id)}, {"reason", record.more->text}};
+    case Kind::lie:
     case Kind::refused:
       return {{"peer", name(config, record.peer)}, {"reason", record.more->text}};
-    case Kind::violation:
-      return {{"invariant", record.more->text}, {"detail", record.more->detail}};
     case Kind::dispatch:
       return dispatch_fields(core::fact_in<core::DispatchFact>(*record.more));
     case Kind::crash:
@@ -71,7 +70,7 @@ void EventStream::on(const core::Config& config, const Record& record) {
   }
   const Json fields = fields_of(config, record);
   if (fields.is_null()) return;
-  const bool frequent = record.kind == Kind::dispatch;
+  const bool frequent = record.kind == Kind::dispatch || record.kind == Kind::lie;
   if (frequent && new_frequent_++ >= kMostAtOnce) {
     ++left_out_;
     return;

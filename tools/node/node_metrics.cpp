@@ -109,6 +109,7 @@ void RecordCounts::on(const core::Record& fact) {
   leaders_followed += fact.kind == Kind::leader && fact.peer != core::kNobody;
   acknowledged += fact.kind == Kind::ack;
   rejected += fact.kind == Kind::reject;
+  if (fact.kind == Kind::lie) ++lies[fact.peer];
 }
 
 std::string metrics_of(const std::string& group, const NodeRuntime* runtime, const net::Membership* membership,
@@ -128,6 +129,9 @@ std::string metrics_of(const std::string& group, const NodeRuntime* runtime, con
         .sample(runtime->config.timing.phi_threshold_milli / 1000.0);
   add_peers(metrics, *runtime, *membership);
   add_traffic(metrics, *runtime, *membership);
+  metrics.counter("bellwether_peer_lies_total", "Messages of a peer that were refused, since they cannot be true.");
+  each_peer(metrics, *runtime, *membership,
+            [&](core::Member peer) { return counts.lies.contains(peer) ? counts.lies.at(peer) : 0; });
   if (const core::CityState* const city = core::city_of(node); city != nullptr && runtime->config.apps.city.dispatch.on)
     add_dispatch(metrics, city->dispatch);
   return metrics.text();

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include <map>
 #include "core/trace/record.hpp"
 #include "net/discovery/membership.hpp"
 #include "tools/node/node_runtime.hpp"
@@ -13,6 +14,7 @@ namespace tools {
 // Counts records of some kinds since the start of the program.
 struct RecordCounts {
   std::uint64_t suspicions = 0, terms_led = 0, leaders_followed = 0, acknowledged = 0, rejected = 0;
+  std::map<core::Member, std::uint64_t> lies;  // by their sender
   void on(const core::Record& fact);
 };
 

@@ -197,7 +197,8 @@ void NodeServer::on(const core::Record& record) {
   }
   if (client_services_ != nullptr) client_services_->on_record(record);
   if (status_server_) status_server_->on(record);
-  if (const std::string text = log_text(config(), runtime_->self, record); !text.empty()) log_(text);
+  if (const std::string text = log_text(config(), runtime_->self, record); !text.empty())
+    record.kind == Kind::lie || record.kind == Kind::refused ? throttled_log_(text) : log_(text);
   if (record.kind != Kind::crash) return;
   exit_code_ = ExitCode::failed;
   io_.stop();

@@ -103,8 +103,8 @@ std::string log_text(const core::Config& config, core::Member self, const core::
       return "was removed from the group and stops; start it again to join anew";
     case Kind::refused:
       return "ignores " + peer() + ", whose settings differ: " + record.more->text;
-    case Kind::violation:
-      return "stops, because an invariant is violated: " + record.more->text + ": " + record.more->detail;
+    case Kind::lie:
+      return "refuses a lie of " + peer() + ": " + record.more->text;
     default:
       return "";
   }

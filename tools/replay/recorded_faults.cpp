@@ -30,7 +30,7 @@ class RecordedFaultReader {
     if (kind == "crash") ++out_.crashes[member(record.at("node"))];
     if (kind == "pause") paused_[member(record.at("node"))] = at(record);
     if (kind == "resume" || kind == "crash") resume(member(record.at("node")), at(record));
-    if (kind == "fault") add_clock_or_disk_fault(record);
+    if (kind == "fault") add_machine_fault(record);
     if (kind == "fault" || kind == "heal") update_closed_links(record);
   }
 
@@ -65,8 +65,8 @@ class RecordedFaultReader {
     paused_.erase(paused);
   }
 
-  // Faults of clocks and disks: as in the scenario, but for the nodes that were chosen live.
-  void add_clock_or_disk_fault(const Json& record) {
+  // Faults of clocks and disks, and liars: as in the scenario, but for the nodes that were chosen live.
+  void add_machine_fault(const Json& record) {
     const std::size_t place = record.at("fault");
     if (place >= scenario_.faults.size()) throw BadInput("the trace is of another run: it has more faults");
     const sim::Fault& fault = scenario_.faults[place];
@@ -77,6 +77,8 @@ class RecordedFaultReader {
       clock->who = named(nodes);
     else if (auto* disk = std::get_if<sim::DiskFault>(&one.action))
       disk->who = named(nodes);
+    else if (auto* liar = std::get_if<sim::Liar>(&one.action))
+      liar->who = named(nodes);
     else
       return;
     out_.faults.push_back(std::move(one));

@@ -44,6 +44,7 @@ void Story::on(const Record& record) {
       return on_deliver(record);
     case Kind::snapshot:
       return add_line(record.at, record_text_.sentence(record));
+    case Kind::lie:
     case Kind::refused:
       return on_refusal(record);
     case Kind::role:

@@ -57,6 +57,7 @@ std::string fault_text(const Record& record, const sim::Scenario& scenario) {
   if (name == "crash" || name == "restart" || name == "pause" || name == "rolling_restart") return "";
   const std::string nodes = members_text(more.nodes, scenario.group);
   if (name == "clock" || name == "disk") return device_fault_text(record, nodes, scenario);
+  if (name == "liar") return "the lies of " + nodes + (record.kind == Kind::heal ? " end" : " begin");
   const std::string links = links_text(more.closed, scenario.group);
   if (record.kind == Kind::heal) return name + " ends: " + links;
   if (name == "isolate") return nodes + (more.nodes.size() > 1 ? " are" : " is") + " isolated: " + links;

@@ -69,6 +69,7 @@ void RecordJson::fields(JsonLine& line, const Record& record) const {
     case Kind::leader:
       line.raw("leader", name(record.peer)).number("epoch", record.epoch);
       return;
+    case Kind::lie:
     case Kind::refused:
       line.raw("peer", name(record.peer)).text("reason", record.more->text);
       return;

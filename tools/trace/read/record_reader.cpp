@@ -75,6 +75,7 @@ void RecordReader::read(const Json& line) {
     case Kind::leader:
       record_.peer = member(line, "leader"), record_.epoch = number(line, "epoch");
       return;
+    case Kind::lie:
     case Kind::refused:
       record_.peer = member(line, "peer");
       details_ = {.text = text(line, "reason")}, record_.more = &details_;

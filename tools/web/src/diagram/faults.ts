@@ -18,7 +18,7 @@ export interface Violation {
 }
 
 /** These last until they are healed; all other faults are momentary unless a `heal` follows. */
-const LASTING = new Set(['partition', 'isolate', 'cut', 'link', 'pause']);
+const LASTING = new Set(['partition', 'isolate', 'cut', 'link', 'pause', 'liar']);
 const ROWS = 4;
 
 export function readFaults(trace: Trace): Fault[] {
