@@ -11,6 +11,9 @@ using Epoch = std::uint64_t;   // one leader at most in each; 0 = none yet
 using Seq = std::uint64_t;     // place in the total order, from 1; 0 = before everything
 
 constexpr Member kNobody = 0xFFFF;
+// Epochs, sequence numbers, heartbeat counts and incarnations stay below this, so that no sum of them overflows, and an
+// incarnation fits into an EventId.
+constexpr std::uint64_t kCounterLimit = std::uint64_t{1} << 46;
 
 // A 128-bit identity, compared as a number.
 struct Id128 {

@@ -76,6 +76,11 @@ struct Contradiction {
     return c.config.outranks(from, c.self) ? nullptr : "pretends to a higher rank";
   }
   const char* operator()(const Refuse& m) const { return m.why == Refusal::outranks ? (*this)(Answer{}) : nullptr; }
+  const char* operator()(const StateSync& m) const {
+    const bool compared =
+        m.epoch == node.epochs.followed().epoch && m.epoch == node.epochs.promised() && m.at.seq <= node.sync.matched();
+    return compared && !node.log.entries().has(m.at) ? "contradicts an entry of the log" : nullptr;
+  }
   const char* operator()(const Submit& m) const {
     const bool own = m.hops > 0 || m.events.empty() || m.events.front()->id.member() == from;
     return own ? nullptr : "speaks for another member";
@@ -103,7 +108,8 @@ bool refuse_if_lie(NodeParts& node, const Context& c, const Message& message) {
     if (!node.epochs.admits(greatest_epoch(body), c.now)) return "names an epoch that is too far ahead";
     return Contradiction{node, c, message.from}(body);
   };
-  const char* const wrong = std::visit(judge, message.body);
+  const auto* heartbeat = std::get_if<Heartbeat>(&message.body);  // most are, and std::visit is not inlined
+  const char* const wrong = heartbeat != nullptr ? judge(*heartbeat) : std::visit(judge, message.body);
   if (wrong != nullptr) record_lie(c, message.from, message.type(), wrong);
   return wrong != nullptr;
 }

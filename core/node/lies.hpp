@@ -9,10 +9,6 @@
 
 namespace core {
 
-// Epochs, sequence numbers, heartbeat counts and incarnations stay below this, so that no sum of them overflows, and an
-// incarnation fits into an EventId.
-constexpr std::uint64_t kCounterLimit = std::uint64_t{1} << 46;
-
 // True: the message of a peer is a lie, and that was recorded.
 bool refuse_if_lie(NodeParts& node, const Context& c, const Message& message);
 

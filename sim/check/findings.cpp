@@ -76,4 +76,24 @@ void Findings::add_to_count(std::string_view invariant) {
   }
 }
 
+bool applies(Invariant invariant, const Scenario& scenario) {
+  const core::AppSettings& apps = scenario.group.apps;
+  switch (invariant) {
+    case Invariant::honesty:
+      return has_liar(scenario);
+    case Invariant::linearizable:
+      return apps.key_value;
+    case Invariant::no_conflicting_green:
+    case Invariant::yellow_time:
+    case Invariant::no_starvation:
+      return apps.city.lights.intersections > 0;
+    case Invariant::no_double_dispatch:
+    case Invariant::beds:
+    case Invariant::workflow_order:
+      return apps.city.dispatch.on;
+    default:  // the protocol's own
+      return true;
+  }
+}
+
 }  // namespace sim

@@ -88,4 +88,7 @@ class Findings {
   std::vector<Violation> fresh_, kept_;
 };
 
+// Invariants of an application do not apply to a group that does not have it.
+bool applies(Invariant invariant, const Scenario& scenario);
+
 }  // namespace sim

@@ -18,6 +18,10 @@ namespace {
 constexpr std::size_t kOften = 5;      // more than so many failures ...
 constexpr std::int64_t kLately = 140;  // ... within so many heartbeat intervals
 
+bool undecided(const EventFacts& event) {
+  return event.seq == 0 && event.rejected_by == 0;
+}
+
 bool linked(const Connectivity& connectivity, Member a, Member b) {
   return connectivity.open({a, b}) && connectivity.open({b, a});
 }
@@ -48,7 +52,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
   if (record.event != nullptr) {
     pending.bytes += record.event->payload.size();
     for (const core::EventId& id : record.event->depends_on)
-      if (const EventIndex cause = sources_.history.find(id); cause != 0 && undecided(cause))
+      if (const EventIndex cause = sources_.history.find(id); cause != 0 && undecided(sources_.history.facts(cause)))
         pending.causes.push_back(cause);
   }
   pending_bytes_ += pending.bytes;
@@ -326,19 +330,15 @@ void ProgressChecker::on_causes_lost(Instant at) {
 
 // A cause was accepted outside the quorum, or is held back itself, or so is the event before it at the same node.
 bool ProgressChecker::waits_for_lost(const Pending& pending, EventIndex before) const {
-  return (before != 0 && lost_.has(before) && undecided(before)) || has_lost_cause(pending);
+  return (before != 0 && lost_.has(before) && undecided(sources_.history.facts(before))) || has_lost_cause(pending);
 }
 
 bool ProgressChecker::has_lost_cause(const Pending& pending) const {
   const auto is_lost = [&](EventIndex cause) {
-    return undecided(cause) && (lost_.has(cause) || !in_quorum(sources_.history.facts(cause).by));
+    return undecided(sources_.history.facts(cause)) &&
+           (lost_.has(cause) || !in_quorum(sources_.history.facts(cause).by));
   };
   return std::any_of(pending.causes.begin(), pending.causes.end(), is_lost);
-}
-
-bool ProgressChecker::undecided(EventIndex event) const {
-  const EventFacts& facts = sources_.history.facts(event);
-  return facts.seq == 0 && facts.rejected_by == 0;
 }
 
 // The node has failed more than kOften times lately and has been back for less than two election timeouts, and some

@@ -100,7 +100,6 @@ class ProgressChecker {
   void give_time(core::Instant until);
   void hold(core::Instant at);
   [[nodiscard]] bool in_quorum(Member member) const { return quorum_ && quorum_->members.has(member); }
-  [[nodiscard]] bool undecided(EventIndex event) const;
   [[nodiscard]] bool fails_often(Member member, core::Instant at) const;
   [[nodiscard]] bool is_distant_leader(Member member) const;
   [[nodiscard]] WellQuorum with_distant_leader() const;

@@ -135,10 +135,8 @@ void FaultInjector::end(const Action& action, std::uint32_t handle, const Member
 // Sets the machines to the state that the active faults amount to.
 void FaultInjector::update_machines(const Members& members) {
   for (const Member member : members) {
-    machines_.set_clock_drift(member, active_faults_.drift_ppm(member));
-    machines_.set_wall_clock(member, active_faults_.wall_clock_ahead(member));
-    machines_.set_disk(member, active_faults_.disk(member));
-    machines_.set_liar(member, active_faults_.lies(member));
+    machines_.set_condition(member, {active_faults_.drift_ppm(member), active_faults_.wall_clock_ahead(member),
+                                     active_faults_.disk(member), active_faults_.lies(member)});
   }
 }
 

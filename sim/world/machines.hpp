@@ -12,6 +12,14 @@
 
 namespace sim {
 
+// What the faults in force do to one machine.
+struct MachineCondition {
+  std::int32_t drift_ppm = 0;
+  core::Duration wall_clock_ahead;  // a core::Node has no use for it
+  Disk::Condition disk;
+  bool lies = false;
+};
+
 class Machines {
  public:
   // Each of these writes its own record.
@@ -28,11 +36,8 @@ class Machines {
 
   // Effects of faults, in force until the next call. For change_links() see Network::apply.
   virtual Network::Handle change_links(const LinkChange& change) = 0;
-  virtual void set_clock_drift(Member member, std::int32_t drift_ppm) = 0;
-  virtual void set_wall_clock(Member /*member*/, core::Duration /*ahead*/) {}  // a core::Node has no use for it
-  virtual void set_disk(Member member, const Disk::Condition& condition) = 0;
+  virtual void set_condition(Member member, const MachineCondition& condition) = 0;
   virtual void damage_disk(Member member) = 0;
-  virtual void set_liar(Member member, bool lies) = 0;
 
   // Submits an event, which may take time. `load`: index in the workload; after the loads come the planned events, each
   // with an index of its own (see dispatch_load() and traffic_load()). REQUIRES: the member is up.

@@ -31,7 +31,7 @@ constexpr std::array kOldWords{
     OldWord{"Laboratory", "TestOracle"},
     OldWord{"Fleet", "SimulatedClients"},
     OldWord{"Ailments", "ActiveFaults"},
-    OldWord{"bend_clock", "set_clock_drift"},
+    OldWord{"bend_clock", "set_drift"},
     OldWord{"rehearse", "replay_steps"},
     OldWord{"Keep", "StableStorage"},
     OldWord{"Outlet", "Transport"},

@@ -134,7 +134,8 @@ void LiveCluster::crash(Member member) {
   Node& node = nodes_[member];
   core::check(node.status.state != ProcessState::down, "a node that is down cannot crash");
   node.process.kill();
-  if (node.disk.on_crash == sim::Disk::OnCrash::torn_write && scenario_.group.storage == core::Storage::durable)
+  if (node.condition.disk.on_crash == sim::Disk::OnCrash::torn_write &&
+      scenario_.group.storage == core::Storage::durable)
     tear(run_.folder / scenario_.group.members[member].name / "store.db-wal");
   record_end(member, false);
 }
@@ -176,16 +177,16 @@ void LiveCluster::remove(Member member) {
   for (const Member one : running(statuses())) send(one, RemoveMember{member});
 }
 
-void LiveCluster::set_clock_drift(Member member, std::int32_t drift_ppm) {
-  if (std::exchange(nodes_[member].drift_ppm, drift_ppm) == drift_ppm) return;
-  write_change(ClockChange{log_.now(), member, static_cast<std::uint32_t>(drift_ppm + sim::Clock::kMostPpm)});
-}
-
-void LiveCluster::set_disk(Member member, const sim::Disk::Condition& condition) {
-  const sim::Disk::Condition old = std::exchange(nodes_[member].disk, condition);
-  if (old.full == condition.full && old.hangs == condition.hangs && old.slow == condition.slow) return;
-  DiskChange change{.member = member, .full = condition.full, .hangs = condition.hangs, .slow = std::nullopt};
-  if (condition.slow != nullptr) change.slow = condition.slow_by;
+void LiveCluster::set_condition(Member member, const sim::MachineCondition& condition) {
+  const sim::MachineCondition old = std::exchange(nodes_[member].condition, condition);
+  if (old.drift_ppm != condition.drift_ppm)
+    write_change(
+        ClockChange{log_.now(), member, static_cast<std::uint32_t>(condition.drift_ppm + sim::Clock::kMostPpm)});
+  if (old.lies != condition.lies) write_change(LiarChange{member, condition.lies});
+  const sim::Disk::Condition& disk = condition.disk;
+  if (old.disk.full == disk.full && old.disk.hangs == disk.hangs && old.disk.slow == disk.slow) return;
+  DiskChange change{.member = member, .full = disk.full, .hangs = disk.hangs, .slow = std::nullopt};
+  if (disk.slow != nullptr) change.slow = disk.slow_by;
   write_change(change);
 }
 

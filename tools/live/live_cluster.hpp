@@ -37,10 +37,8 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void leave(core::Member member) override { send(member, LeaveGroup{}); }
   void remove(core::Member member) override;
   sim::Network::Handle change_links(const sim::LinkChange& change) override;
-  void set_clock_drift(core::Member member, std::int32_t drift_ppm) override;
-  void set_disk(core::Member member, const sim::Disk::Condition& condition) override;
+  void set_condition(core::Member member, const sim::MachineCondition& condition) override;
   void damage_disk(core::Member member) override;
-  void set_liar(core::Member member, bool lies) override { write_change(LiarChange{member, lies}); }
   void submit(core::Member member, std::uint32_t load, const core::Submission& submission) override;
   [[nodiscard]] core::EventId newest_submission(std::uint32_t load) const override { return newest_[load].id; }
   [[nodiscard]] bool submitted(core::EventId id) const override;
@@ -58,8 +56,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
     ChildProcess process;
     std::uint64_t incarnation = 0;  // how many processes it has had
     bool damaged = false;           // its next process damages the stored state before it reads it
-    std::int32_t drift_ppm = 0;
-    sim::Disk::Condition disk;
+    sim::MachineCondition condition;
     core::EventId submitted;  // of its newest `submit` record
   };
   // The newest submission of a load.
