@@ -10,8 +10,10 @@
 namespace net {
 namespace {
 
-constexpr std::size_t kMaxCauses = 1'000;
-constexpr std::size_t kMaxHeld = 1'000;  // events of one connection
+// With these, a client could turn lights green or allot ambulances.
+bool is_of_application(const std::string& type) {
+  return type.starts_with("dispatch.") || type.starts_with("lights.");
+}
 
 Json error(const std::string& reason) {
   return {{"type", "ERROR"}, {"reason", reason}};
@@ -40,6 +42,12 @@ bool ClientApi::on_line(std::string_view line, const std::shared_ptr<ClientConne
   try {
     if (request.contains("group") && request["group"] != node_.group())
       throw BadValue("is for another group; this node is of group " + node_.group());
+    if (request.contains("request") && !request["request"].is_number() &&
+        dumped(request["request"]).size() > kMaxRequestId) {
+      connection->send(
+          dumped(error("bad request: `request` has more than " + std::to_string(kMaxRequestId) + " bytes")));
+      return true;
+    }
     const bool of_group = type == "SIGHTING" || type == "ADMIT" || type == "REMOVE";
     if (of_group && !connection->trusted())
       throw BadValue("is only answered to members and who has the group's key; use --key");
@@ -59,9 +67,10 @@ bool ClientApi::on_line(std::string_view line, const std::shared_ptr<ClientConne
 
 Json ClientApi::answer(const std::string& type, const Json& request,
                        const std::shared_ptr<ClientConnection>& connection) {
+  if (type == "AUTH") return {};  // this node needs no token
   if (type == "STATUS") return node_.status();
-  if (type != "SUBMIT_EVENT" && type != "ADMIT" && type != "REMOVE")
-    return error("type " + type + " is unknown; known: STATUS, SUBMIT_EVENT, ADMIT, REMOVE, SIGHTING");
+  if (type != "SUBMIT_EVENT" && type != "TAIL" && type != "ADMIT" && type != "REMOVE")
+    return error("type " + type + " is unknown; known: STATUS, SUBMIT_EVENT, TAIL, ADMIT, REMOVE, SIGHTING");
   if (const std::string why = node_.unavailable_because(); !why.empty()) {
     Json reply = error(why);
     reply["closed"] = true;
@@ -70,6 +79,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
     return reply;
   }
   if (type == "SUBMIT_EVENT") return submit(request, connection);
+  if (type == "TAIL") return node_.events_from(request.contains("from") ? number_at(request, "from") : 0);
   if (type == "REMOVE") return node_.remove(text_at(request, "node"));
   const std::string why = node_.admit(peer_in(field_at(request, "node")));
   return why.empty() ? Json{{"type", "ADMITTING"}} : error(why);
@@ -98,15 +108,17 @@ ClientApi::Request ClientApi::read(const Json& request) const {
 
 Json ClientApi::submit(const Json& request, const std::shared_ptr<ClientConnection>& connection) {
   Request read_request = read(request);
+  if (is_of_application(read_request.event.type) && !connection->trusted())
+    throw BadValue("has the `type` " + read_request.event.type + ", which only members may submit; use --key");
   if (!held_.contains(connection))
     if (std::optional<Json> answer = try_submit(read_request, connection)) return *answer;
-  std::deque<Request>& queue = held_[connection];
-  if (queue.size() >= kMaxHeld) {
+  if (held_bytes_ > kMaxHeldBytes || (held_.contains(connection) && held_[connection].size() >= kMaxHeld)) {
     on_refused(connection, read_request.event.client, read_request.event.client_number);
     return refusal("overloaded");
   }
   read_request.number = requests_held_++;
-  queue.push_back(std::move(read_request));
+  held_bytes_ += read_request.bytes();
+  held_[connection].push_back(std::move(read_request));
   node_.start_hold_timer();
   return {};
 }
@@ -135,10 +147,11 @@ std::optional<Json> ClientApi::try_submit(const Request& request, const std::sha
 
 void ClientApi::on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client,
                            std::uint64_t number) {
-  if (client.empty()) return;
+  if (client.empty() || !wrong_in_name(client).empty()) return;
   std::erase_if(refused_, [](const auto& one) { return one.first.expired() || one.second.empty(); });
   std::uint64_t& lowest = refused_[connection].try_emplace(client, number).first->second;
   lowest = std::min(lowest, number);
+  if (refused_[connection].size() > kMaxClientNames) connection->close_when_sent();
 }
 
 bool ClientApi::skips_refused(const Connection& connection, const core::Submission& event) const {
@@ -148,15 +161,20 @@ bool ClientApi::skips_refused(const Connection& connection, const core::Submissi
   return first != refused->second.end() && event.client_number > first->second;
 }
 
+void ClientApi::drop_first(std::deque<Request>& held) {
+  held_bytes_ -= held.front().bytes();
+  held.pop_front();
+}
+
 void ClientApi::submit_held() {
   for (auto& [client, queue] : held_) {
     const auto connection = client.lock();
-    if (connection == nullptr) queue.clear();
+    while (connection == nullptr && !queue.empty()) drop_first(queue);
     while (!queue.empty()) {
       std::optional<Json> answer = try_submit(queue.front(), connection);
       if (!answer) break;
       if (!answer->is_null()) send_answer(*connection, std::move(*answer), queue.front().request);
-      queue.pop_front();
+      drop_first(queue);
     }
   }
   std::erase_if(held_, [](const auto& one) { return one.second.empty(); });
@@ -169,7 +187,7 @@ void ClientApi::on_hold_timer() {
     if (queue.front().number != number) continue;
     if (const auto connection = client.lock())
       send_answer(*connection, refusal("its causes did not come within hold_timeout", true), queue.front().request);
-    queue.pop_front();
+    drop_first(queue);
     if (queue.empty()) held_.erase(client);
     return submit_held();
   }

@@ -9,6 +9,10 @@
 //     {"type":"REMOVING","node":"n4","leader":"n3"}: the node asks the group for 15 s to take the vote away. Repeat the
 //     request to learn the result. `leader` is null if no quorum can be reached
 //   {"type":"SIGHTING",...}                        answer: {"type":"SIGHTINGS","heard":[...]}
+//   {"type":"TAIL","from":42}                      answer, at once: the next delivered events, if there are any:
+//     {"type":"EVENTS","events":[{"seq":42,"id":"n2:9","type":"message","payload":"hello"}],"has_leader":true}, or
+//     {"type":"GONE","next":20001}: this node does not have event 42 any more. Without `from`: from its oldest on
+//   {"type":"AUTH","token":"..."}                  no answer: see net/secure/token.hpp
 // ADMIT, REMOVE and SIGHTING are only answered to who has shown the group's key (ClientConnection::trusted()).
 // `seq` is null if this node has received a snapshot instead of the event; `event` is null if the event was not even
 // accepted.
@@ -18,8 +22,8 @@
 //   An event whose cause cannot come is refused at once ("final":true). If a cause may still come from another member,
 //   the event waits for it, and with it all later events of its connection, but no others.
 // Of an event only `payload` is required. `chain` adds a dependency on the previous event of this connection. Any
-// number of events may be pending; answers repeat the `request`, which may be any JSON (but nothing is nested deeper
-// than 100 times in a line). `group` is optional in each line, but must be right. A request that fails is answered
+// number of events may be pending; answers repeat the `request`, which may be any JSON within
+// net/wire/limits.hpp. `group` is optional in each line, but must be right. A request that fails is answered
 // {"type":"ERROR","reason":"..."}, with "closed":true if another node, or this one later, may accept it.
 #pragma once
 
@@ -32,6 +36,7 @@
 #include "core/node/node.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/mesh/line_handler.hpp"
+#include "net/wire/limits.hpp"
 
 namespace net {
 
@@ -55,6 +60,8 @@ class NodeApi {
   // Has ClientApi::on_hold_timer() called after hold_timeout.
   virtual void start_hold_timer() = 0;
   [[nodiscard]] virtual bool retiring() const = 0;
+  // The answer to TAIL; 0: without `from`.
+  [[nodiscard]] virtual Json events_from(core::Seq from) const = 0;
   // The group has decided this event, which was submitted here.
   [[nodiscard]] virtual bool decided(core::EventId own) const = 0;
   // Proposes a new member. Returns why that is impossible; empty: it is proposed.
@@ -66,8 +73,6 @@ class NodeApi {
  protected:
   ~NodeApi() = default;
 };
-
-constexpr std::size_t kMaxPayload = 1 << 20;  // bytes of an event
 
 class ClientApi final : public LineHandler {
  public:
@@ -95,10 +100,14 @@ class ClientApi final : public LineHandler {
     bool chain = false;
     Json request;              // the client's
     std::uint64_t number = 0;  // among all events that were held
+    [[nodiscard]] std::size_t bytes() const {
+      return kMaxRequestId + event.payload.size() + event.depends_on.size() * sizeof(core::EventId);
+    }
   };
   using Connection = std::weak_ptr<ClientConnection>;
 
   [[nodiscard]] Request read(const Json& request) const;
+  void drop_first(std::deque<Request>& held);
   Json submit(const Json& request, const std::shared_ptr<ClientConnection>& connection);
   // Submits it or refuses it. Returns the answer, null if that comes later; nothing: a cause may still come.
   std::optional<Json> try_submit(const Request& request, const std::shared_ptr<ClientConnection>& connection);
@@ -122,6 +131,7 @@ class ClientApi final : public LineHandler {
   std::map<Connection, std::deque<Request>, std::owner_less<>> held_;  // no empty queues
   // By client: the lowest number of its events that were refused.
   std::map<Connection, std::map<std::string, std::uint64_t>, std::owner_less<>> refused_;
+  std::size_t held_bytes_ = 0;
   std::uint64_t requests_held_ = 0, hold_timers_ = 0;  // so far
 };
 

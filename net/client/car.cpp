@@ -20,7 +20,8 @@ void Car::on_registered(core::Instant now) {
 void Car::on_message(core::Instant, const std::string& status, const Json& payload) {
   if (status == "ack_crash") {
     const auto message = payload.value("number", Json{});
-    const auto found = message.is_number_unsigned() ? waiting_.find(message.get<std::uint64_t>()) : waiting_.begin();
+    const auto found =
+        message.is_number_unsigned() ? waiting_.find(message.get<std::uint64_t>() & UINT32_MAX) : waiting_.begin();
     if (found == waiting_.end()) return;
     log_event("acknowledged", {{"number", found->first}});
     waiting_.erase(found);
@@ -55,7 +56,7 @@ void Car::report(core::Instant now) {
 void Car::send_report(core::Instant now, std::uint64_t number, Report& report) {
   report.sent = now;
   Json payload = to_json(report.at);
-  payload["number"] = number;
+  payload["number"] = std::uint64_t{behaviour_.session} << 32 | number;
   send("report_crash", std::move(payload));
 }
 

@@ -16,8 +16,9 @@ class Finder {
  public:
   using Endpoint = asio::ip::tcp::endpoint;
 
-  // `known`: configured servers.
-  explicit Finder(std::vector<Endpoint> known) : known_{std::move(known)} {}
+  // `known`: configured servers. `token`: that they ask for; empty: none.
+  explicit Finder(std::vector<Endpoint> known, std::string token = "")
+      : known_{std::move(known)}, token_{std::move(token)} {}
   // Listens for beacons on this port, at the interface with the address `host`. A server is forgotten after seven
   // seconds without a beacon. Throws boost::system::system_error if the port cannot be opened.
   void listen(asio::io_context& io, const asio::ip::address_v4& host, std::uint16_t port);
@@ -25,6 +26,7 @@ class Finder {
   // The server to ask next: the leader, once for each beacon that names it; else all known servers in turn.
   std::optional<Endpoint> next_server();
   [[nodiscard]] std::size_t servers() const;
+  [[nodiscard]] const std::string& token() const { return token_; }
 
  private:
   struct Server {
@@ -34,6 +36,7 @@ class Finder {
   void on_beacon(std::string_view beacon);
 
   std::vector<Endpoint> known_;
+  std::string token_;
   std::map<std::string, Server> servers_;  // by id
   std::optional<Endpoint> leader_;
   std::size_t turn_ = 0;

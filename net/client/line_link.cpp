@@ -4,6 +4,7 @@
 #include <boost/asio/write.hpp>
 #include <istream>
 #include <utility>
+#include "net/secure/token.hpp"
 
 namespace net {
 
@@ -22,6 +23,7 @@ void LineLink::connect(const asio::ip::tcp::endpoint& to) {
                           if (error) return end(error.message());
                           socket_.set_option(asio::ip::tcp::no_delay(true), error);
                           read();
+                          if (!token_.empty()) send(token_line(token_));
                           handlers_.on_open();
                         }));
 }
@@ -46,6 +48,7 @@ void LineLink::read() {
                            std::istream stream(&received_);
                            std::string line;
                            std::getline(stream, line);
+                           if (line == kTokenNeeded) return end("the server needs the right --token");
                            const std::uint64_t connection = connection_;
                            handlers_.on_line(line);
                            if (connection == connection_) read();

@@ -24,8 +24,9 @@ class LineLink {
     std::function<void(const std::string& why)> on_close;  // or could not be opened; it is closed then
   };
 
-  LineLink(asio::io_context& io, Handlers handlers)
-      : io_{io}, handlers_{std::move(handlers)}, socket_{io}, received_{kMaxLine} {}
+  // `token`: is shown first on each connection; empty: none.
+  LineLink(asio::io_context& io, std::string token, Handlers handlers)
+      : io_{io}, token_{std::move(token)}, handlers_{std::move(handlers)}, socket_{io}, received_{kMaxLine} {}
   LineLink(const LineLink&) = delete;
   LineLink& operator=(const LineLink&) = delete;
 
@@ -44,6 +45,7 @@ class LineLink {
   auto guard(auto then);
 
   asio::io_context& io_;
+  std::string token_;
   Handlers handlers_;
   asio::ip::tcp::socket socket_;
   asio::streambuf received_;

@@ -36,6 +36,7 @@ struct ClientBehaviour {
   bool by_hand = false;                            // ambulance: steps by keys instead of times
   std::int64_t beds = 4;                           // hospital: free beds, at first
   core::Duration stay = core::Duration::s(30);     // hospital: how long a patient stays; 0: until a key is pressed
+  std::uint32_t session = 0;                       // car: see core::CarCrashReport; below 2^31
   core::Rng rng{};                                 // for positions of crashes
 };
 

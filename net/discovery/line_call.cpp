@@ -30,17 +30,17 @@ void LineCall::connect(const asio::ip::tcp::endpoint& to) {
   });
   stream_->socket().async_connect(to, [self = shared_from_this()](error_code error) {
     if (error) return self->end({"", error.message()});
+    self->stream_->socket().set_option(asio::ip::tcp::no_delay(true), error);
     self->credentials_ == nullptr ? self->write() : self->begin_tls();
   });
 }
 
 void LineCall::begin_tls() {
-  stream_->begin_tls(credentials_->tls.client(), asio::ssl::stream_base::client,
-                     [self = shared_from_this()](error_code error) {
-                       if (!error) return self->write();
-                       const std::string why = handshake_problem(error);
-                       self->end({"", why.empty() ? error.message() : why});
-                     });
+  stream_->begin_tls(credentials_->tls, TlsSession::Side::client, [self = shared_from_this()](error_code error) {
+    if (!error) return self->write();
+    const std::string why = handshake_problem(error);
+    self->end({"", why.empty() ? error.message() : why});
+  });
 }
 
 void LineCall::write() {

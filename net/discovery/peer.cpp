@@ -129,7 +129,7 @@ Peer peer_in(const Json& json) {
   if (error && !at.host.empty()) throw BadValue("`host` " + at.host + " is not an IP address");
   at.tcp_port = static_cast<std::uint16_t>(number_at(json, "tcp_port", UINT16_MAX));
   at.udp_port = static_cast<std::uint16_t>(number_at(json, "udp_port", UINT16_MAX));
-  at.boot = number_at(json, "boot");
+  at.boot = number_at(json, "boot", core::kCounterLimit / 2);  // it may become an incarnation
   return peer;
 }
 

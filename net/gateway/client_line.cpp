@@ -5,6 +5,7 @@
 #include <initializer_list>
 
 #include "net/discovery/json_fields.hpp"
+#include "net/wire/limits.hpp"
 
 namespace net {
 namespace {
@@ -119,7 +120,7 @@ std::optional<std::int64_t> ClientLine::number(const char* key) const {
 }
 
 std::variant<ClientLine, NoClient, std::string> client_line_in(std::string_view text) {
-  if (text.find("\"client_id\"") == std::string_view::npos)
+  if (text.size() > kMaxDispatchLine || text.find("\"client_id\"") == std::string_view::npos)
     return NoClient{};  // a quick test: most lines are events from other clients
   const Json json = parse_received(text);
   if (!json.is_object() || !json.contains("client_id")) return NoClient{};

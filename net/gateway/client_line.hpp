@@ -2,7 +2,8 @@
 //   {"client_id":"car7","client_type":"Car","status":"report_crash","payload":{"latitude":48.77,"longitude":9.18}}
 // New clients may add to the payload:
 //   latitude, longitude   with any status: where the client is (report_crash: where the crash is)
-//   number                report_crash: counts the car's reports from 1; a repeated number is not a new crash
+//   number                report_crash: counts the car's reports from 1; a repeated number is not a new crash.
+//                         A car that starts again counts on from another multiple of 2^32
 //   admitted              occupancy_update: patients brought by ambulances that `current_occupancy` includes
 // Answers to them contain `number` in ack_crash and `admitted` (so far) in ack_at_hospital.
 #pragma once

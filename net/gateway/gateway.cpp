@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/app/city/events.hpp"
+#include "net/wire/limits.hpp"
 
 namespace net {
 namespace {
@@ -38,7 +39,7 @@ bool Gateway::on_line(core::Instant now, std::string_view text, const std::share
     return true;
   }
   const auto& line = std::get<ClientLine>(read);
-  if (node_.dispatch() == nullptr) {
+  if (node_.dispatch() == nullptr || (clients_.size() >= kMaxDispatchClients && !clients_.contains(line.client))) {
     connection->close_when_sent();  // the client looks for another server
   } else if (line.status == ClientStatus::request_server_assignment) {
     assign_server(connection);
@@ -125,7 +126,7 @@ bool Gateway::on_crash_report(const ClientLine& line) {
                {"longitude", line.payload["longitude"]}};
   if (number != 0) payload["number"] = number;
   const std::string answer = message("ack_crash", std::move(payload));
-  if (number != 0 && number <= node_.dispatch()->reports_of(line.client)) {
+  if (number != 0 && number <= node_.dispatch()->reports_of(line.client, core::CarCrashReport::session_of(number))) {
     clients_[line.client].writer.send(answer);
     return true;
   }

@@ -6,12 +6,15 @@
 #include <boost/asio/write.hpp>
 #include <chrono>
 #include <nlohmann/json.hpp>
+#include "net/mesh/incoming_connections.hpp"
 
 namespace net {
 namespace {
 
 using boost::system::error_code;
 using ReusePort = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
+
+}  // namespace
 
 // The connection of one client, for a few seconds.
 class RegistrySession : public std::enable_shared_from_this<RegistrySession> {
@@ -28,6 +31,13 @@ class RegistrySession : public std::enable_shared_from_this<RegistrySession> {
       if (!error) self->close();
     });
     read();
+  }
+
+  void close() {
+    error_code ignored;
+    timeout_.cancel();
+    socket_.shutdown(asio::ip::tcp::socket::shutdown_both, ignored);
+    socket_.close(ignored);
   }
 
  private:
@@ -48,12 +58,6 @@ class RegistrySession : public std::enable_shared_from_this<RegistrySession> {
     asio::async_write(socket_, asio::buffer(response_),
                       [self = shared_from_this()](error_code, std::size_t) { self->close(); });
   }
-  void close() {
-    error_code ignored;
-    timeout_.cancel();
-    socket_.shutdown(asio::ip::tcp::socket::shutdown_both, ignored);
-    socket_.close(ignored);
-  }
 
   asio::ip::tcp::socket socket_;
   asio::steady_timer timeout_;
@@ -61,6 +65,8 @@ class RegistrySession : public std::enable_shared_from_this<RegistrySession> {
   std::array<char, kMaxBytes> bytes_{};
   std::string request_, response_;
 };
+
+namespace {
 
 asio::ip::tcp::acceptor shared_port(asio::io_context& io, const asio::ip::tcp::endpoint& here) {
   asio::ip::tcp::acceptor acceptor(io, here.protocol());
@@ -74,12 +80,18 @@ asio::ip::tcp::acceptor shared_port(asio::io_context& io, const asio::ip::tcp::e
 }  // namespace
 
 Registry::Registry(asio::io_context& io, const asio::ip::tcp::endpoint& here, Answer answer)
-    : answer_{std::move(answer)},
-      listener_{shared_port(io, here), [this](asio::ip::tcp::socket socket) {
-                  const auto respond = [this](std::string_view request, std::string& response) {
-                    response = answer_(request);
-                  };
-                  std::make_shared<RegistrySession>(std::move(socket), lifetime_.guard(respond))->start();
-                }} {}
+    : answer_{std::move(answer)}, listener_{shared_port(io, here), [this](asio::ip::tcp::socket socket) {
+                                              on_connection(std::move(socket));
+                                            }} {}
+
+// Of too many connections, the oldest is closed.
+void Registry::on_connection(asio::ip::tcp::socket socket) {
+  std::erase_if(sessions_, [](const auto& one) { return one.expired(); });
+  if (sessions_.size() >= most_side_connections()) sessions_.front().lock()->close(), sessions_.pop_front();
+  const auto respond = [this](std::string_view request, std::string& response) { response = answer_(request); };
+  const auto session = std::make_shared<RegistrySession>(std::move(socket), lifetime_.guard(respond));
+  sessions_.push_back(session);
+  session->start();
+}
 
 }  // namespace net

@@ -9,11 +9,14 @@
 #include <string>
 #include <string_view>
 
+#include <deque>
 #include "net/mesh/listener.hpp"
 
 namespace net {
 
 namespace asio = boost::asio;
+
+class RegistrySession;
 
 class Registry {
  public:
@@ -25,7 +28,10 @@ class Registry {
   Registry& operator=(const Registry&) = delete;
 
  private:
+  void on_connection(asio::ip::tcp::socket socket);
+
   Answer answer_;
+  std::deque<std::weak_ptr<RegistrySession>> sessions_;  // oldest first
   Listener listener_;
   LifetimeToken lifetime_;
 };

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include <boost/asio/post.hpp>
 #include "net/runtime/clock.hpp"
 
 namespace net {
@@ -12,7 +13,11 @@ namespace net {
 std::size_t most_connections() {
   rlimit files{};
   if (getrlimit(RLIMIT_NOFILE, &files) != 0) return 16;
-  return std::clamp<std::size_t>(files.rlim_cur / 4, 4, 4096);
+  return std::clamp<std::size_t>(files.rlim_cur / 4, 4, kMaxConnections);
+}
+
+std::size_t most_side_connections() {
+  return std::min(most_connections() / 2, kMaxSideConnections);
 }
 
 IncomingConnections::IncomingConnections(const asio::any_io_executor& io, Receivers receivers)
@@ -23,7 +28,8 @@ IncomingConnections::IncomingConnections(const asio::any_io_executor& io, Receiv
 void IncomingConnections::add(asio::ip::tcp::socket socket) {
   std::erase_if(all_, [](const auto& one) { return one.expired(); });
   make_room();
-  const auto connection = std::make_shared<IncomingConnection>(std::move(socket), receivers_);
+  const auto connection = std::make_shared<IncomingConnection>(
+      std::move(socket), receivers_, lifetime_.guard([this](auto client) { await_turn(std::move(client)); }));
   all_.push_back(connection);
   connection->begin();
 }
@@ -33,11 +39,44 @@ void IncomingConnections::make_room() {
   std::shared_ptr<IncomingConnection> silent;
   for (const auto& one : all_) {
     const auto open = one.lock();
-    if (open == nullptr || open->is_member()) continue;
+    if (open == nullptr || !open->is_open_client()) continue;
     ++clients;
     if (silent == nullptr || open->last_heard() < silent->last_heard()) silent = open;
   }
   if (clients >= most_connections()) silent->end("there are too many clients, and it was silent for longest");
+}
+
+void IncomingConnections::await_turn(std::shared_ptr<IncomingConnection> client) {
+  if (waiting_.empty()) asio::post(timer_.get_executor(), lifetime_.guard([this] { serve_clients(); }));
+  waiting_.push_back(std::move(client));
+}
+
+// Clients are served in turn, and all together for a short time only. Then members, timers and /health have their turn,
+// however many clients there are, and whatever they ask.
+void IncomingConnections::serve_clients() {
+  const core::Instant deadline = machine_time() + core::Duration::ms(2);
+  do {
+    const auto client = waiting_.front();
+    if (client->serve(deadline)) waiting_.push_back(client);
+    waiting_.pop_front();
+  } while (!waiting_.empty() && machine_time() < deadline);
+  limit_buffers();
+  if (!waiting_.empty()) asio::post(timer_.get_executor(), lifetime_.guard([this] { serve_clients(); }));
+}
+
+// Disconnects the clients with the most bytes, until the rest fits.
+void IncomingConnections::limit_buffers() {
+  if (machine_time() < buffers_checked_ + core::Duration::ms(10)) return;
+  buffers_checked_ = machine_time();
+  std::vector<std::shared_ptr<IncomingConnection>> clients;
+  for (const auto& one : all_)
+    if (auto open = one.lock(); open != nullptr && open->is_open_client() && open->buffered_bytes() > 0)
+      clients.push_back(std::move(open));
+  std::ranges::sort(clients, {}, &IncomingConnection::buffered_bytes);
+  std::size_t total = 0;
+  for (const auto& client : clients)
+    if ((total += client->buffered_bytes()) > kMaxClientBuffers)
+      client->end("clients take too much memory, and it takes most");
 }
 
 void IncomingConnections::end_slow_ones() {

@@ -1,10 +1,11 @@
-// The connections that were accepted at one port. Their number and the time that a line may take are limited, so that
+// The connections that were accepted at one port. Their number, their memory and their time are limited, so that
 // nobody can use up what members and the disk need.
 #pragma once
 
 #include <boost/asio/steady_timer.hpp>
 #include <vector>
 
+#include <deque>
 #include "net/mesh/incoming_connection.hpp"
 #include "net/runtime/lifetime_token.hpp"
 
@@ -13,6 +14,8 @@ namespace net {
 // How many connections of one kind a process should have: a quarter of its descriptors, at most 4096. A busy node needs
 // about 30 for itself and a few members.
 std::size_t most_connections();
+// The same for the HTTP server and for the registry, which get fewer.
+std::size_t most_side_connections();
 
 class IncomingConnections {
  public:
@@ -32,9 +35,14 @@ class IncomingConnections {
  private:
   void make_room();
   void end_slow_ones();
+  void await_turn(std::shared_ptr<IncomingConnection> client);
+  void serve_clients();
+  void limit_buffers();
 
   const Receivers receivers_;
   std::vector<std::weak_ptr<IncomingConnection>> all_;
+  std::deque<std::shared_ptr<IncomingConnection>> waiting_;  // for their turn
+  core::Instant buffers_checked_;
   asio::steady_timer timer_;
   LifetimeToken lifetime_;
 };

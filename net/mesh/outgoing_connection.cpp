@@ -44,7 +44,7 @@ void OutgoingConnection::begin_tls() {
   timer_.async_wait([stream = stream_](error_code error) {
     if (!error) stream->close();
   });
-  stream_->begin_tls(receivers_.credentials->tls.client(), asio::ssl::stream_base::client,
+  stream_->begin_tls(receivers_.credentials->tls, TlsSession::Side::client,
                      [self = shared_from_this()](error_code error) {
                        if (self->closed_) return;
                        self->timer_.cancel();

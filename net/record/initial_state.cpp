@@ -3,7 +3,9 @@
 #include <utility>
 #include <vector>
 
+#include <algorithm>
 #include "core/base/codec.hpp"
+#include "core/message/validate.hpp"
 
 namespace net {
 namespace {
@@ -58,13 +60,40 @@ bool get(core::Reader& in, core::PersistentState& durable, std::size_t members) 
   return snapshot.has_value();
 }
 
+bool all_within(core::Duration least, std::initializer_list<core::Duration> times) {
+  return std::min(times) >= least && std::max(times) <= core::Duration::s(86'400);
+}
+
+// What no file of settings allows would divide by zero, overflow, or take all memory.
+bool in_range(const core::Timing& t, const core::CityPlan& city) {
+  const core::LightsPlan& lights = city.lights;
+  return all_within(core::Duration::us(1),
+                    {t.heartbeat_interval, t.answer_timeout, t.election_timeout, t.retransmit, t.hold_timeout}) &&
+         all_within({}, {t.phi_min_stddev, t.phi_acceptable_pause, t.fixed_timeout, lights.green, lights.yellow,
+                         lights.all_red, lights.min_green, city.dispatch.give_back}) &&
+         t.phi_window >= 2 && t.phi_window <= 10'000 && t.clock_drift_max_ppm < 1'000'000 &&
+         lights.intersections <= 100 && lights.approaches <= 16 && lights.block <= 180'000'000;
+}
+
+// The parts of a state fit each other, as a node relies on.
+bool fits(const core::PersistentState& state, std::size_t members) {
+  const core::Log& log = state.log;
+  if (log.base().seq > state.applied() || state.applied() > log.size() || log.size() >= core::kCounterLimit)
+    return false;
+  const core::Entries entries{UINT64_MAX, log.base(), log.piece(log.base().seq, log.size(), SIZE_MAX)};
+  const core::Submit pending{0, {state.pending.begin(), state.pending.end()}};
+  return core::validate({0, entries}, members) && core::validate({0, pending}, members) &&
+         (state.vote < members || state.vote == core::kNobody) && all_within({}, {state.takeover_backoff / 2});
+}
+
 bool valid(const InitialState& initial_state) {
   const core::Config& config = initial_state.config;
   return initial_state.self < config.size() &&
          (initial_state.form == Form::binary || initial_state.form == Form::json) &&
          config.quorum <= core::Quorum::none && config.takeover <= core::Takeover::never &&
          config.storage <= core::Storage::memory && config.timing.detector <= core::DetectorKind::fixed &&
-         config.apps.valid(config.size());
+         config.apps.valid(config.size()) && in_range(config.timing, config.apps.city) &&
+         fits(initial_state.durable, config.size());
 }
 
 }  // namespace

@@ -42,7 +42,8 @@ struct Filler {
   }
   bool operator()(core::LampReport& report) const {
     in.get(report);
-    return report.colour <= core::Colour::green;
+    return report.colour <= core::Colour::green && report.clock.ns >= 0 &&
+           report.clock.ns <= core::Duration::forever().ns;
   }
   bool operator()(Remove& request) const {
     in.get(request.member);
@@ -98,6 +99,7 @@ bool RecordingReader::begin_batch() {
   std::uint64_t ahead = 0;
   in.get(ahead);
   if (!in.ok()) wrong("an empty batch");
+  if (ahead > zigzag(core::Duration::forever().ns)) wrong("an impossible time");
   ahead_ = {unzigzag(ahead)};
   left_ = in.left();
   in_batch_ = true;
@@ -128,6 +130,7 @@ RecordedInput RecordingReader::read_input() {
   in.get(kind);
   in.get(passed);
   if (kind >= std::variant_size_v<Input>) wrong("an input of an unknown kind");
+  if (passed > static_cast<std::uint64_t>(core::Duration::forever().ns - last_.ns)) wrong("an impossible time");
   RecordedInput recorded;
   recorded.now = last_ = last_ + core::Duration{static_cast<std::int64_t>(passed)};
   recorded.at = recorded.now + ahead_;

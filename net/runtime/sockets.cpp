@@ -36,6 +36,8 @@ void Sockets::set_address(core::Member peer, const asio::ip::tcp::endpoint& tcp,
 }
 
 void Sockets::on_message(core::Message message, std::string_view written) {
+  // A message of a node to itself tells it what is on its disk, and never comes by the network.
+  if (message.from == self_) return log_("a message in the name of this node itself");
   received_[message.from].count(written);
   handler_->on_message(std::move(message), written);
 }

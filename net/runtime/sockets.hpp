@@ -55,7 +55,9 @@ class Sockets final : public Transport, private MessageHandler {
 
  private:
   void on_message(core::Message message, std::string_view written) override;
-  void on_link_down(core::Member peer) override { handler_->on_link_down(peer); }
+  void on_link_down(core::Member peer) override {
+    if (peer != self_) handler_->on_link_down(peer);
+  }
 
   asio::io_context& io_;
   const MessageCodec& codec_;

@@ -1,5 +1,6 @@
 #include "net/wire/frames.hpp"
 
+#include <utility>
 #include "core/order/snapshot.hpp"
 
 namespace net {
@@ -37,6 +38,12 @@ void Frames::feed(std::string_view bytes) {
   bytes_.erase(0, at_);
   at_ = 0;
   bytes_ += bytes;
+}
+
+void Frames::shrink() {
+  if (bytes_.capacity() <= 4 * waiting_bytes() + 4'096) return;
+  bytes_.erase(0, std::exchange(at_, 0));
+  bytes_.shrink_to_fit();
 }
 
 std::optional<std::string_view> Frames::next() {

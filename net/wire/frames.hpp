@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include "net/wire/limits.hpp"
 
 namespace net {
 
@@ -15,7 +16,6 @@ enum class Form : std::uint8_t { unknown, json, binary };
 
 constexpr char kBinary = '\xB7';
 constexpr char kBinaryVersion = 3;
-constexpr std::size_t kMaxMessageBytes = 32 << 20;
 
 // The first bytes of a connection in this form.
 std::string preamble(Form form, std::string_view group);
@@ -34,6 +34,8 @@ class Frames {
   [[nodiscard]] Form form() const { return form_; }
   // Of a message that is not complete yet.
   [[nodiscard]] std::size_t waiting_bytes() const { return bytes_.size() - at_; }
+  // Gives back the memory of a long message that was consumed.
+  void shrink();
   // What is wrong with the stream; once set, no more messages come. Empty: nothing.
   [[nodiscard]] const std::string& error() const { return error_; }
 

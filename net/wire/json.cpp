@@ -65,8 +65,8 @@ std::string to_json(const core::Message& message, const core::Config& config, co
 
 std::variant<core::Message, std::string> from_json(std::string_view text, const core::Config& config,
                                                    const std::string& group) {
-  const Json json = Json::parse(text, nullptr, false);  // may be nested at will: only values of known form are copied
-  if (json.is_discarded()) return std::string("is not JSON");
+  const Json json = parse_received(text);
+  if (json.is_null()) return std::string("is not JSON");
   try {
     return message_of(json, config, group);
   } catch (const BadValue& bad) {

@@ -1,16 +1,49 @@
 #include "net/wire/json_value.hpp"
+#include <array>
+#include "net/wire/limits.hpp"
 
 namespace net {
 
+namespace {
+
+// Looks at punctuation only, so it takes linear time and no memory, whatever the text is.
+bool within_limits(std::string_view text) {
+  std::array<std::size_t, kMaxJsonDepth + 1> keys{};  // by depth
+  std::size_t depth = 0, parts = 0, values = 0;
+  for (std::size_t i = 0; i < text.size() && parts <= kMaxJsonParts; ++i) {
+    const char c = text[i];
+    if (c == '"') {
+      ++parts;
+      for (++i; i < text.size() && text[i] != '"'; ++i)
+        if (text[i] == '\\') ++i;
+    } else if (c == '{' || c == '[') {
+      if (++depth > kMaxJsonDepth) return false;
+      keys[depth] = 0, ++parts;
+    } else if (c == '}' || c == ']') {
+      if (depth-- == 0) return false;
+    } else if ((c == ':' && ++keys[depth] > kMaxJsonKeys) || (c == ',' && ++values > kMaxJsonValues)) {
+      return false;
+    }
+  }
+  return parts <= kMaxJsonParts;
+}
+
+}  // namespace
+
 Json parse_received(std::string_view text) {
-  constexpr int kMaxDepth = 100;
-  bool too_deep = false;
-  const auto keep = [&](int depth, Json::parse_event_t, Json&) {
-    too_deep = too_deep || depth > kMaxDepth;
-    return !too_deep;
-  };
-  Json json = Json::parse(text, keep, false);
-  return too_deep || json.is_discarded() ? Json() : json;
+  if (!within_limits(text)) return {};
+  Json json = Json::parse(text, nullptr, false);
+  if (json.is_discarded()) return {};
+  return json;
+}
+
+Json json_of_bytes(const std::string& bytes) {
+  try {
+    static_cast<void>(Json(bytes).dump());
+    return bytes;
+  } catch (const Json::type_error&) {
+    return std::vector<unsigned char>(bytes.begin(), bytes.end());
+  }
 }
 
 std::string text_or_empty(const Json& object, const char* key) {

@@ -13,8 +13,10 @@
 
 namespace net {
 
-// Parses what others have sent. Null if it is not JSON, or nested so deep that to copy it could overflow the stack.
+// Parses what others have sent. Null if it is not JSON, or beyond net/wire/limits.hpp.
 Json parse_received(std::string_view text);
+// A string; bytes that are not UTF-8 become a list of numbers.
+Json json_of_bytes(const std::string& bytes);
 // The text under this key; empty if there is none, or something else.
 std::string text_or_empty(const Json& object, const char* key);
 

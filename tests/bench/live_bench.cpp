@@ -58,19 +58,22 @@ struct Feature {
   const char* label;
 };
 
-// In turns with the same group that does without the feature; the median of each counts.
+// In turns with the same group that does without the feature; the median of the pairs counts. Many short pairs are
+// disturbed less by other work than a few long ones.
 void compared(benchmark::State& state, LiveLoad load, const Feature& feature) {
-  constexpr std::size_t kTimes = 5;
+  constexpr std::size_t kTimes = 21;
+  load.events /= 4;
   attempt(state, [&] {
-    std::array<double, kTimes> without{}, with{};
+    std::array<double, kTimes> ratios{}, with{};
     for (std::size_t i = 0; i < kTimes; ++i) {
       load.*feature.on = false;
-      without[i] = feature.cost(measure(load));
+      const double without = feature.cost(measure(load));
       load.*feature.on = true;
       with[i] = feature.cost(measure(load));
+      ratios[i] = without / with[i];
     }
-    std::sort(without.begin(), without.end()), std::sort(with.begin(), with.end());
-    state.counters[kOfFloor] = without[kTimes / 2] / with[kTimes / 2];
+    std::sort(ratios.begin(), ratios.end()), std::sort(with.begin(), with.end());
+    state.counters[kOfFloor] = ratios[kTimes / 2];
     const double each = feature.cost == median_latency_of ? 1.0 : static_cast<double>(load.events);
     report(state, with[kTimes / 2] / each, feature.label);
   });

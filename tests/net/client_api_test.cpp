@@ -5,63 +5,13 @@
 #include "net/wire/json_value.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/peers.hpp"
+#include "tests/net/test_node.hpp"
 
 namespace {
 
 using net::Json;
 
-struct TestConnection final : net::ClientConnection {
-  bool has_key = true;
-  [[nodiscard]] bool trusted() const override { return has_key; }
-  std::vector<Json> answers;
-  void send(std::string line) override { answers.push_back(Json::parse(line)); }
-  void close_when_sent() override {}
-};
-
-struct TestNode final : net::NodeApi {
-  std::string name = "demo", closed_reason;
-  core::Config members = tests::group_of(3);
-  std::vector<core::Submission> events;
-  std::vector<net::Peer> admitted;
-  bool full = false, stopping = false;
-  std::map<core::EventId, core::CauseReport> reports;  // of causes that are not there
-  int hold_timers = 0;
-  core::ClientTable clients;
-  std::uint64_t settled = 0;  // numbers up to this one are decided
-
-  [[nodiscard]] const std::string& group() const override { return name; }
-  [[nodiscard]] Json status() const override { return {{"type", "STATUS"}, {"group", name}}; }
-  std::string on_announcement(const Json&) override { return R"({"type":"SIGHTINGS","heard":[]})"; }
-  [[nodiscard]] std::string unavailable_because() const override { return closed_reason; }
-  [[nodiscard]] const core::Config& config() const override { return members; }
-  core::EventId submit(const core::Submission& event) override {
-    if (full) return {};
-    events.push_back(event);
-    return core::EventId::of(1, events.size());
-  }
-  [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
-    core::CauseReport worst;
-    for (const core::EventId cause : causes)
-      if (const auto found = reports.find(cause); found != reports.end() && found->second.state > worst.state)
-        worst = found->second;
-    return worst;
-  }
-  [[nodiscard]] const core::ClientTable::Result* result_of(const std::string& client,
-                                                           std::uint64_t number) const override {
-    return clients.result_of(client, number);
-  }
-  void start_hold_timer() override { ++hold_timers; }
-  [[nodiscard]] bool retiring() const override { return stopping; }
-  [[nodiscard]] bool decided(core::EventId own) const override { return own.number <= settled; }
-  Json remove(const std::string& member) override {
-    if (member != "n3") throw net::BadValue("the group has no member named " + member);
-    return {{"type", "REMOVING"}, {"node", member}, {"leader", "n2"}};
-  }
-  std::string admit(const net::Peer& newcomer) override {
-    admitted.push_back(newcomer);
-    return "";
-  }
-};
+using tests::TestConnection, tests::TestNode;
 
 struct Fixture {
   TestNode node;
@@ -255,7 +205,7 @@ TEST_CASE("of several events that were refused, the one with the lowest number h
 TEST_CASE("invalid requests are answered with a reason") {
   Fixture fixture;
   const auto [line, reason] = GENERATE(table<const char*, const char*>(
-      {{R"({"type":"PING"})", "type PING is unknown; known: STATUS, SUBMIT_EVENT, ADMIT, REMOVE, SIGHTING"},
+      {{R"({"type":"PING"})", "type PING is unknown; known: STATUS, SUBMIT_EVENT, TAIL, ADMIT, REMOVE, SIGHTING"},
        {R"({"type":"STATUS","group":"other"})", "bad request: is for another group; this node is of group demo"},
        {R"({"type":"SUBMIT_EVENT"})", "bad request: has no `event`"},
        {R"({"type":"SUBMIT_EVENT","event":{}})", "bad request: has no `payload`"},
@@ -300,4 +250,21 @@ TEST_CASE("a request that is nested too deep is no request") {
   };
   CHECK(fixture.answer(nested(50))["type"] == "STATUS");
   CHECK_FALSE(fixture.say(nested(100'000)));  // to copy it would overflow the stack
+}
+
+TEST_CASE("what a node keeps for its clients is limited") {
+  Fixture fixture;
+  Json request{
+      {"type", "SUBMIT_EVENT"}, {"request", std::string(net::kMaxRequestId, 'x')}, {"event", {{"payload", ""}}}};
+  CHECK(fixture.answer(request.dump())["type"] == "ERROR");
+
+  fixture.node.reports[core::EventId::of(2, 1)].state = core::CauseReport::State::awaited;
+  request["request"] = 1;
+  request["event"] = {{"payload", std::string(net::kMaxPayload, 'x')}, {"depends_on", {"n3:1"}}};
+  const std::string line = request.dump();
+  for (std::size_t i = 0; i < net::kMaxHeldBytes / net::kMaxPayload; ++i) fixture.say(line);
+  CHECK(fixture.answer(line)["reason"] == "overloaded");
+  fixture.api.on_hold_timer();  // room for one
+  fixture.say(line);
+  CHECK(fixture.node.hold_timers == net::kMaxHeldBytes / net::kMaxPayload + 1);
 }

@@ -156,7 +156,7 @@ TEST_CASE("http: of too many connections, the one that was silent for longest ma
   REQUIRE(setrlimit(RLIMIT_NOFILE, &few) == 0);
   Served served;
   std::deque<Browser> crowd;
-  for (std::size_t i = 0; i < net::most_connections(); ++i) {
+  for (std::size_t i = 0; i < net::most_side_connections(); ++i) {
     crowd.emplace_back(served, get("/events"));
     tests::until(served.io, [&] { return served.server.listeners() == i + 1; });
   }

@@ -62,7 +62,7 @@ TEST_CASE("a member does not end because its old folder was started again", "[li
   group.until([&] { return group.leader(0, 1) == "n1"; });
   boost::asio::io_context io;
   tests::LineServer old(io, "");
-  const net::Peer peer{{{0, 1}, "n1", 0}, {"127.0.0.1", old.port(), old.port(), 1'000'000'000'000'000}};
+  const net::Peer peer{{{0, 1}, "n1", 0}, {"127.0.0.1", old.port(), old.port(), 10'000'000'000'000}};
   old.line = nlohmann::json{{"type", "STATUS"},  {"group", "bellwether"}, {"node", net::to_json(peer)},
                             {"state", "member"}, {"role", "follower"},    {"incarnation", 1}}
                  .dump();
@@ -93,7 +93,7 @@ TEST_CASE("a lost folder begins anew with a number that is greater than all that
   group.until([&] { return group.leader(0, 3) == "n3"; });
   group.nodes[1]->end(SIGKILL);
   std::filesystem::remove_all(group.folder.path / "n2");
-  constexpr std::uint64_t later = 1'000'000'000'000'000;  // than the clock says
+  constexpr std::uint64_t later = 10'000'000'000'000;  // than the clock says
   net::Announcement last{.group = "bellwether", .node = {{{0, 2}, "n2", 0}, {"127.0.0.1", 0, 0, later}}};
   last.node.address.tcp_port = last.node.address.udp_port = static_cast<std::uint16_t>(std::stoi(group.ports[1]));
   last.config = net::BootstrapConfig{{{{0, 1}, "n1", 0}, {{0, 2}, "n2", 0}, {{0, 3}, "n3", 0}}, 16};

@@ -64,6 +64,9 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
 void add_grade(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }
+void add_tail(CLI::App& command, Invocation& invocation) {
+  build_when_called(command, invocation);
+}
 void add_keygen(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }

@@ -7,6 +7,7 @@
 #include "core/app/city/names.hpp"
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/cli/discovery_flags.hpp"
 #include "tools/client/clients.hpp"
 #include "tools/client/light.hpp"
 
@@ -51,6 +52,7 @@ void add_seconds(CLI::App& command, const char* names, Duration& value, const ch
 
 void add_connection_flags(CLI::App& command, ClientOptions& options) {
   add_endpoints(command, "--server", options.search.servers, "A node to ask, instead of listening to beacons");
+  add_token_flag(command, options.search.token);
   add_host(command, "--host", options.search.host, "Listen to beacons at this address (127.0.0.1)");
   add_number(command, "--beacon-port,--beacon_port", options.search.beacon_port, kPorts, "9999 if left out")
       ->type_name("PORT");

@@ -7,6 +7,7 @@
 #include "net/discovery/line_call.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/runtime/clock.hpp"
+#include "net/wire/json_value.hpp"
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/discovery_flags.hpp"
@@ -31,7 +32,7 @@ Json ask_for_removal(const boost::asio::ip::tcp::endpoint& node, const RemoveOpt
   Json answer;
   const Json request{{"type", "REMOVE"}, {"group", options.contact.group}, {"node", options.name}};
   const auto on_answer = [&](const net::LineCall::Answer& line) {
-    answer = Json::parse(line.line, nullptr, false);
+    answer = net::parse_received(line.line);
     if (!line.error.empty()) problem = net::text_of(node) + ": " + line.error;
   };
   net::LineCall::begin(io, node, request.dump(), on_answer, credentials);

@@ -10,6 +10,8 @@
 #include "net/discovery/line_call.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/mesh/endpoint_text.hpp"
+#include "net/secure/token.hpp"
+#include "net/wire/json_value.hpp"
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/discovery_flags.hpp"
@@ -27,32 +29,27 @@ struct Answers {
   std::set<tcp::endpoint> asked;
 };
 
-void ask(boost::asio::io_context& io, const std::set<tcp::endpoint>& nodes, Answers& answers) {
+std::string problem_in(const net::LineCall::Answer& answer) {
+  if (answer.line == net::kTokenNeeded) return net::text_or_empty(net::parse_received(answer.line), "reason");
+  return answer.error.empty() ? "no answer of a node" : answer.error;
+}
+
+void ask(const ContactOptions& contact, const std::vector<tcp::endpoint>& nodes, Answers& answers) {
+  const auto credentials = named_key_of(contact);
+  const std::string token = contact.key.token.empty() ? "" : net::token_line(contact.key.token) + '\n';
+  boost::asio::io_context io;
   for (const tcp::endpoint& one : nodes) {
     if (!answers.asked.insert(one).second) continue;
-    net::LineCall::begin(io, one, R"({"type":"STATUS"})", [&answers, one](const net::LineCall::Answer& answer) {
-      Json status = Json::parse(answer.line, nullptr, false);
+    const auto on_answer = [&answers, one](const net::LineCall::Answer& answer) {
+      Json status = net::parse_received(answer.line);
       if (status.is_object() && status.value("type", Json()) == "STATUS")
         answers.status.push_back(std::move(status));
       else
-        answers.silent.push_back(net::text_of(one) + ": " +
-                                 (answer.error.empty() ? "no answer of a node" : answer.error));
-    });
+        answers.silent.push_back(net::text_of(one) + ": " + problem_in(answer));
+    };
+    net::LineCall::begin(io, one, token + R"({"type":"STATUS"})", on_answer, credentials.get());
   }
-  io.restart();
   io.run();
-}
-
-// The addresses of the other nodes, from the answers.
-std::set<tcp::endpoint> mentioned(const Answers& answers) {
-  std::set<tcp::endpoint> all;
-  for (const Json& one : answers.status)
-    for (const Json& peer : one.value("peers", Json::array())) {
-      boost::system::error_code error;
-      const auto host = boost::asio::ip::make_address(peer.value("host", ""), error);
-      if (!error) all.emplace(host, peer.value("tcp_port", std::uint16_t{0}));
-    }
-  return all;
 }
 
 std::string cell_text(const Json& value) {
@@ -133,20 +130,18 @@ struct StatusOptions {
 };
 
 ExitCode show_status(const StatusOptions& options) {
-  const auto nodes = find_nodes(options.contact);
+  auto nodes = find_nodes(options.contact);
   Answers answers;
-  boost::asio::io_context io;
-  ask(io, {nodes.begin(), nodes.end()}, answers);
-  ask(io, mentioned(answers), answers);
+  ask(options.contact, nodes, answers);
+  for (const Json& one : answers.status) add_peers_in(one, nodes);
+  ask(options.contact, nodes, answers);
   try {
     show(answers, options.json);
   } catch (const Json::exception&) {
     throw BadInput("bellwether: the answer is not that of a node of this version");
   }
   for (const std::string& one : answers.silent) std::cerr << one << '\n';
-  if (nodes.empty())
-    std::cerr << "no node of group " << options.contact.group
-              << " was found; is one running, with the same --discovery?\n";
+  if (nodes.empty()) std::cerr << none_found(options.contact);
   return answers.status.empty() ? ExitCode::failed : ExitCode::held;
 }
 

@@ -16,8 +16,7 @@ namespace {
 ExitCode submit(const SubmitOptions& options) {
   auto nodes = find_nodes(options.contact);
   if (nodes.empty()) {
-    std::cerr << "no node of group " << options.contact.group
-              << " was found; is one running, with the same --discovery?\n";
+    std::cerr << none_found(options.contact);
     return ExitCode::failed;
   }
   return Submitter(options, std::move(nodes), STDIN_FILENO).run();

@@ -38,6 +38,7 @@ constexpr Command kCommands[] = {
     {"keygen", "Make a key, without which nobody belongs to a live group", add_keygen},
     {"status", "Show the state of a live group", add_status},
     {"submit", "Submit each line of stdin as an event to a live group", add_submit},
+    {"tail", "Print the delivered events of a live group, without gaps", add_tail},
     {"remove", "Remove a member from a live group, dead or not", add_remove},
     {"client", "Run a car, an ambulance, a hospital or a lamp of a live group", add_client},
     {"bench", "Measure the speed, where possible as a share of a lower bound", add_bench},

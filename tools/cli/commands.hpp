@@ -33,6 +33,7 @@ void add_explain(CLI::App& command, Invocation& invocation);
 void add_export(CLI::App& command, Invocation& invocation);
 void add_fuzz(CLI::App& command, Invocation& invocation);
 void add_grade(CLI::App& command, Invocation& invocation);
+void add_tail(CLI::App& command, Invocation& invocation);
 void add_keygen(CLI::App& command, Invocation& invocation);
 void add_live(CLI::App& command, Invocation& invocation);
 void add_logs(CLI::App& command, Invocation& invocation);

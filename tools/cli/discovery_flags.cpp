@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/cli/address_flags.hpp"
+#include "tools/node/key_file.hpp"
 
 namespace tools {
 namespace {
@@ -44,13 +45,20 @@ void add_discovery_flags(CLI::App& command, net::DiscoveryOptions& discovery) {
                {core::Duration::ms(10), core::Duration::s(3600)});
 }
 
+void add_token_flag(CLI::App& command, std::string& token) {
+  add_flag_with(command, "--token", "FILE",
+                "The file with the password of clients; a node that has one serves no client without it",
+                [&token](const std::string&, const std::string& file) { token = read_token(file); });
+}
+
 void add_key_flags(CLI::App& command, KeyOptions& key) {
   command
       .add_option("--key", key.file,
                   "The file with the group's key, from `keygen`; if left out, that of your groups on this machine")
       ->type_name("FILE");
+  add_token_flag(command, key.token);
   command.add_flag("--insecure", key.insecure, "Use no key, and trust everybody; all of the group must do so")
-      ->excludes("--key");
+      ->excludes("--key", "--token");
 }
 
 void add_contact_flags(CLI::App& command, ContactOptions& contact) {

@@ -13,6 +13,7 @@ namespace tools {
 
 // REQUIRES: the options outlive `command`.
 void add_discovery_flags(CLI::App& command, net::DiscoveryOptions& discovery);
+void add_token_flag(CLI::App& command, std::string& token);
 void add_key_flags(CLI::App& command, KeyOptions& key);
 void add_contact_flags(CLI::App& command,
                        ContactOptions& contact);  // --group, --host, and those for discovery and the key

@@ -25,6 +25,7 @@ struct ServerSearch {
   std::string host = "127.0.0.1";                       // the address of the network to listen to
   std::uint16_t beacon_port = 9999;
   core::Duration timeout = core::Duration::s(15);
+  std::string token{};  // that they ask for
 };
 
 struct ClientOptions {

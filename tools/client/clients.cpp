@@ -8,6 +8,7 @@
 #include <csignal>
 #include <iostream>
 
+#include <random>
 #include "net/runtime/clock.hpp"
 #include "tools/client/servers.hpp"
 
@@ -37,6 +38,7 @@ net::ClientBehaviour behaviour_of(const ClientOptions& options, std::uint64_t nu
   behaviour.by_hand = options.by_hand;
   behaviour.beds = options.beds;
   behaviour.stay = options.stay;
+  behaviour.session = std::random_device{}() >> 1;
   behaviour.rng = core::Rng::stream(options.seed, core::Purpose::workload, {number});
   return behaviour;
 }
@@ -58,7 +60,7 @@ std::string describe(const net::Json& event) {
 
 Clients::Clients(const ClientOptions& options)
     : options_{options},
-      finder_{options.search.servers},
+      finder_{options.search.servers, options.search.token},
       signals_{io_, SIGINT, SIGTERM},
       timer_{io_},
       keys_{STDIN_FILENO},

@@ -51,7 +51,8 @@ DataDirectory::DataDirectory(const NodeOptions& options, Log log)
       copied_{options.moved ? net::CopiedStore::use : net::CopiedStore::refuse},
       log_{std::move(log)} {
   std::error_code error;
-  fs::create_directories(path_, error);
+  if (std::error_code ignored; fs::create_directories(path_, error))
+    fs::permissions(path_, fs::perms::owner_all, ignored);
   if (error) throw BadInput("bellwether: " + path_.string() + ": cannot be made: " + error.message() + kAdvice);
   lock_ = lock_file(path_ / "lock");
   try {

@@ -6,6 +6,7 @@
 #include <list>
 
 #include "net/discovery/endpoints.hpp"
+#include "net/wire/json_value.hpp"
 #include "tools/cli/exit_code.hpp"
 #include "tools/node/key_file.hpp"
 
@@ -58,6 +59,25 @@ Endpoints find_nodes(const ContactOptions& contact) {
   Endpoints named = contact.discovery.seeds;
   named.insert(named.end(), contact.nodes.begin(), contact.nodes.end());
   return named.empty() ? listen_for(contact) : named;
+}
+
+std::unique_ptr<net::Credentials> named_key_of(const ContactOptions& contact) {
+  return contact.key.file.empty() ? nullptr : credentials_of(contact);
+}
+
+void add_peers_in(const net::Json& status, Endpoints& nodes) {
+  for (const net::Json& peer : status.value("peers", net::Json::array())) {
+    boost::system::error_code error;
+    const auto host = boost::asio::ip::make_address(net::text_or_empty(peer, "host"), error);
+    const net::Json port = peer.is_object() ? peer.value("tcp_port", net::Json()) : net::Json();
+    if (error || !port.is_number_unsigned() || port.get<std::uint64_t>() > UINT16_MAX) continue;
+    const Endpoints::value_type address(host, port.get<std::uint16_t>());
+    if (std::ranges::find(nodes, address) == nodes.end()) nodes.push_back(address);
+  }
+}
+
+std::string none_found(const ContactOptions& contact) {
+  return "no node of group " + contact.group + " was found; is one running, with the same --discovery?\n";
 }
 
 }  // namespace tools

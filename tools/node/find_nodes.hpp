@@ -16,4 +16,13 @@ std::vector<boost::asio::ip::tcp::endpoint> find_nodes(const ContactOptions& con
 // With what the command shows that it belongs to the group; null: with --insecure. Throws BadInput.
 std::unique_ptr<net::Credentials> credentials_of(const ContactOptions& contact);
 
+// The same, but null without --key: clients need none.
+std::unique_ptr<net::Credentials> named_key_of(const ContactOptions& contact);
+
+// Adds the members that an answer to STATUS names, unless they are there already. So one address is enough.
+void add_peers_in(const net::Json& status, std::vector<boost::asio::ip::tcp::endpoint>& nodes);
+
+// For stderr, if find_nodes() finds none.
+std::string none_found(const ContactOptions& contact);
+
 }  // namespace tools

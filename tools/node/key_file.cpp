@@ -4,6 +4,9 @@
 #include <chrono>
 #include <utility>
 
+#include <algorithm>
+#include <fstream>
+#include <iomanip>
 #include "tools/cli/exit_code.hpp"
 
 namespace tools {
@@ -33,12 +36,26 @@ net::GroupKeys read_keys(const fs::path& file, const std::string& group) {
   }
 }
 
-KeyFile::KeyFile(boost::asio::io_context& io, fs::path file, std::string group, net::Sender self, Log log)
-    : file_{std::move(file)}, group_{std::move(group)}, log_{std::move(log)}, timer_{io} {
+// A key file is refused, by its comment: a token is sent unencrypted.
+std::string read_token(const fs::path& file) {
+  std::ifstream in(file);
+  std::string token;
+  in >> std::setw(201) >> token;
+  if (token.size() >= 16 && token.size() <= 200 &&
+      std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; }))
+    return token;
+  throw BadInput("bellwether: --token: " + file.string() +
+                 (in.is_open() ? ": must begin with a word of 16 to 200 ASCII characters" : ": cannot be read") +
+                 "; `head -c 18 /dev/urandom | base64 > FILE` makes such a file");
+}
+
+KeyFile::KeyFile(boost::asio::io_context& io, const KeyOptions& key, std::string group, net::Sender self, Log log)
+    : file_{key.file}, group_{std::move(group)}, log_{std::move(log)}, timer_{io} {
   if (file_.empty()) return;
   std::error_code ignored;
   read_ = fs::last_write_time(file_, ignored);
   credentials_.emplace(read_keys(file_, group_), self);
+  credentials_->token = key.token;
   wait();
 }
 

@@ -19,10 +19,12 @@ std::filesystem::path key_file_of(const KeyOptions& key, const std::string& host
 
 net::GroupKeys read_keys(const std::filesystem::path& file, const std::string& group);  // throws BadInput
 
+std::string read_token(const std::filesystem::path& file);  // throws BadInput
+
 class KeyFile {
  public:
-  // `file`: from key_file_of(). Throws BadInput.
-  KeyFile(boost::asio::io_context& io, std::filesystem::path file, std::string group, net::Sender self, Log log);
+  // `key.file`: from key_file_of(). Throws BadInput.
+  KeyFile(boost::asio::io_context& io, const KeyOptions& key, std::string group, net::Sender self, Log log);
   KeyFile(const KeyFile&) = delete;
   KeyFile& operator=(const KeyFile&) = delete;
 

@@ -18,7 +18,7 @@ using Log = std::function<void(const std::string&)>;
 class ThrottledLog {
  public:
   explicit ThrottledLog(Log log) : log_{std::move(log)} {}
-  void operator()(const std::string& text);
+  void operator()(std::string text);
 
  private:
   Log log_;

@@ -27,6 +27,13 @@ struct OriginalOptions {
 struct KeyOptions {
   std::string file;       // "": that of this user's groups on this machine
   bool insecure = false;  // everybody is trusted
+  std::string token{};    // of clients; "": none
+};
+
+// What a node does with the events that it delivers.
+struct OutputOptions {
+  bool print = false;              // on stdout
+  std::uint64_t history_mb = 256;  // kept for `tail`
 };
 
 struct NodeOptions {
@@ -44,7 +51,7 @@ struct NodeOptions {
   std::int64_t rank = 0;
   net::Form wire = net::Form::binary;
   std::string record;  // folder of recordings; "": none
-  bool print = false;  // events on stdout as they are delivered
+  OutputOptions output;
   std::optional<HttpOptions> http;
   KeyOptions key;
   core::Config settings;  // but for the members

@@ -59,7 +59,11 @@ NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config,
       engine{io,
              engine_options,
              recovered.durable,
-             {sockets, records, clock, recovered.store.get(), recording.get(), &lamps}} {}
+             {sockets, records, clock, recovered.store.get(), recording.get(), &lamps}},
+      delivered{engine.node(),
+                config,
+                {std::filesystem::path(options.data) / "history", options.output.history_mb << 20},
+                recovered.incarnation == 1} {}
 
 void NodeRuntime::begin(boost::asio::ip::tcp::acceptor acceptor, net::LineHandler& line_handler,
                         const net::Membership& membership) {

@@ -5,6 +5,7 @@
 #include "net/runtime/engine.hpp"
 #include "net/runtime/sockets.hpp"
 #include "tools/node/data_directory.hpp"
+#include "tools/node/delivered_events.hpp"
 
 namespace tools {
 
@@ -32,6 +33,7 @@ struct NodeRuntime {
   const net::Engine::Options engine_options;
   std::unique_ptr<net::RecordingWriter> recording;  // null: the options ask for none
   net::Engine engine;
+  DeliveredEvents delivered;
 };
 
 }  // namespace tools

@@ -68,7 +68,7 @@ NodeServer::NodeServer(asio::io_context& io, const NodeOptions& options, DataDir
       data_{data},
       log_{std::move(log)},
       throttled_log_{log_},
-      key_{io, options.key.file, options.group, {data.file.self.id, data.file.boots}, log_},
+      key_{io, options.key, options.group, {data.file.self.id, data.file.boots}, log_},
       early_listener_{listen_at(io, options), options.group, api_, key_.credentials()},
       membership_{io,
                   options,
@@ -85,7 +85,7 @@ NodeServer::NodeServer(asio::io_context& io, const NodeOptions& options, DataDir
     refuse_datagram_port(options, error);
   }
   if (options.http) open_status_server(*options.http);
-  if (options.print) printer_.emplace(STDOUT_FILENO);
+  if (options.output.print) printer_.emplace(STDOUT_FILENO);
 }
 
 void NodeServer::open_status_server(const HttpOptions& http) {
@@ -161,6 +161,10 @@ bool NodeServer::decided(core::EventId own) const {
   return pending.empty() || own.number < pending.front()->id.number;
 }
 
+Json NodeServer::events_from(core::Seq from) const {
+  return runtime_->delivered.from(from);
+}
+
 void NodeServer::start_hold_timer() {
   const auto timer =
       std::make_shared<asio::steady_timer>(io_, std::chrono::nanoseconds(config().timing.hold_timeout.ns));
@@ -189,6 +193,7 @@ Json NodeServer::remove(const std::string& name) {
 }
 
 void NodeServer::on(const core::Record& record) {
+  runtime_->delivered.on(record);
   api_.on_record(record);
   if (record.kind == Kind::deliver) on_delivery(record);
   if (record.kind == Kind::snapshot) {

@@ -45,6 +45,7 @@ class NodeServer final : public net::NodeApi, public core::RecordSink {
     return runtime_->engine.node().parts().log.clients().result_of(client, number);
   }
   void start_hold_timer() override;
+  [[nodiscard]] net::Json events_from(core::Seq from) const override;
   [[nodiscard]] bool retiring() const override { return retiring_; }
   [[nodiscard]] bool decided(core::EventId own) const override;
   std::string admit(const net::Peer& newcomer) override;

@@ -5,7 +5,9 @@
 
 #include "net/http/metrics.hpp"
 #include "net/runtime/clock.hpp"
+#include "net/secure/credentials.hpp"
 #include "tools/node/city_json.hpp"
+#include "tools/node/tail_feed.hpp"
 #include "tools/trace/json.hpp"
 
 namespace tools {
@@ -33,11 +35,11 @@ StatusServer::StatusServer(boost::asio::io_context& io, const boost::asio::ip::t
       stream_{static_cast<std::uint64_t>(started_.ns)},
       timer_{io},
       poller_{io, [this] { changed_ = true; }, credentials},
-      server_{io, at, site(page, name)} {
+      server_{io, at, site(page, name, credentials == nullptr ? "" : credentials->token)} {
   on_timer();
 }
 
-net::HttpSite StatusServer::site(std::string_view page, const std::string& name) {
+net::HttpSite StatusServer::site(std::string_view page, const std::string& name, const std::string& token) {
   net::HttpSite site;
   site.name = name;
   site.pages["/"] = [page] { return HttpAnswer{200, "text/html; charset=utf-8", std::string(page)}; };
@@ -47,6 +49,7 @@ net::HttpSite StatusServer::site(std::string_view page, const std::string& name)
     return HttpAnswer{200, net::Metrics::kType,
                       metrics_of(node_.group(), runtime_, membership_, counts_, uptime() - core::Instant{})};
   };
+  site.feeds["/tail"] = [this, token](const net::FeedRequest& request) { return open_tail(node_, token, request); };
   site.stream = "/events";
   site.greeting = [this](std::string_view last) { return "retry: 500\n\n" + status_event() + stream_.after(last); };
   return site;

@@ -1,5 +1,5 @@
 // The HTTP server of a node (`node --http`): a live page, the events that it shows (/events), the status of the group
-// (/status.json), metrics for Prometheus (/metrics), and /health for load balancers.
+// (/status.json), delivered events (/tail), metrics for Prometheus (/metrics), and /health for load balancers.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -37,7 +37,7 @@ class StatusServer {
     core::Seq commit = 0, delivered = 0;
   };
 
-  [[nodiscard]] net::HttpSite site(std::string_view page, const std::string& name);
+  [[nodiscard]] net::HttpSite site(std::string_view page, const std::string& name, const std::string& token);
   [[nodiscard]] net::Json status() const;
   [[nodiscard]] net::Json members(const net::Json& self, core::Instant now) const;
   [[nodiscard]] net::Json rates() const;

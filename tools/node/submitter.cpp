@@ -27,18 +27,6 @@ constexpr core::Duration kStatusTimeout = core::Duration::s(2);  // for a node's
 constexpr core::Duration kShowProblemAfter = core::Duration::s(1);
 constexpr int kPollMs = 500;
 
-// A JSON string; bytes that are not UTF-8 become a list of numbers.
-Json payload_of(const std::string& text) {
-  try {
-    static_cast<void>(Json(text).dump());
-    return text;
-  } catch (const Json::type_error&) {
-    Json list = Json::array();
-    for (const char byte : text) list.push_back(static_cast<unsigned char>(byte));
-    return list;
-  }
-}
-
 // No other client has it.
 std::string random_name() {
   std::random_device device;
@@ -51,8 +39,8 @@ Submitter::Submitter(const SubmitOptions& options, std::vector<Endpoint> nodes, 
     : options_{options},
       client_{options.client.empty() ? random_name() : options.client},
       nodes_{std::move(nodes)},
-      known_{nodes_.begin(), nodes_.end()},
-      input_{input} {}
+      input_{input},
+      socket_{options.contact} {}
 
 ExitCode Submitter::run() {
   catch_interrupts();
@@ -73,7 +61,9 @@ bool Submitter::connect() {
     if (queued_.empty()) read_meanwhile();
     if (done()) return false;
     const core::Instant now = net::machine_time();
-    if (now - last_success_ > kGiveUpAfter || timeouts_ >= nodes_.size()) {
+    const bool denied = !socket_.denial().empty();
+    if (denied) problem_ = net::text_of(session_.node) + " " + socket_.denial();
+    if (now - last_success_ > kGiveUpAfter || timeouts_ >= nodes_.size() || (denied && nodes_.size() == 1)) {
       give_up();
       return false;
     }
@@ -172,7 +162,7 @@ void Submitter::send_lines() {
 }
 
 void Submitter::submit(const Line& line) {
-  Json event{{"type", options_.type}, {"payload", payload_of(line.text)}};
+  Json event{{"type", options_.type}, {"payload", net::json_of_bytes(line.text)}};
   // The node links the events of one connection. The first of them names the last one of the connection before. What
   // follows a repetition is not linked: if the first copy was ordered, the group rejects the second, and all that
   // depends on it. A node keeps the order of its own events anyway.
@@ -193,7 +183,7 @@ void Submitter::on_answer(const std::string& text) {
   const Json type = answer.value("type", Json());
   if (type == "STATUS") {
     session_.is_node = true;
-    return add_peers(answer);
+    return add_peers_in(answer, nodes_);
   }
   const Json request = answer.value("request", Json());
   const auto found = request.is_number_unsigned() ? pending_.find(request.get<std::uint64_t>()) : pending_.end();
@@ -207,18 +197,6 @@ void Submitter::on_answer(const std::string& text) {
   const bool closed = type == "ERROR" && answer.value("closed", Json()) == true;
   if (!refused && !closed) return on_decision(answer, line);
   on_refusal(std::move(line), net::text_or_empty(answer, "reason"));
-}
-
-// Adds the other members of the node's group, so that one address is enough.
-void Submitter::add_peers(const Json& status) {
-  for (const Json& peer : status.value("peers", Json::array())) {
-    boost::system::error_code error;
-    const auto host = boost::asio::ip::make_address(net::text_or_empty(peer, "host"), error);
-    const Json port = peer.is_object() ? peer.value("tcp_port", Json()) : Json();
-    if (error || !port.is_number_unsigned() || port.get<std::uint64_t>() > UINT16_MAX) continue;
-    const Endpoint address(host, port.get<std::uint16_t>());
-    if (known_.insert(address).second) nodes_.push_back(address);
-  }
 }
 
 void Submitter::on_decision(const Json& answer, const Line& line) {

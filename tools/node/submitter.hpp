@@ -6,7 +6,6 @@
 #include <deque>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <set>
 
 #include "core/base/time.hpp"
 #include "net/discovery/peer.hpp"
@@ -56,7 +55,6 @@ class Submitter {
   void queue_lines();
   void send_lines();
   void submit(const Line& line);
-  void add_peers(const net::Json& status);
   void show_problem(core::Instant now);
   void give_up();
   void report_uncertain();
@@ -65,7 +63,6 @@ class Submitter {
   const SubmitOptions& options_;
   const std::string client_;
   std::vector<Endpoint> nodes_;
-  std::set<Endpoint> known_;
   std::size_t next_node_ = 0;
   LineSource input_;
   LineSocket socket_;

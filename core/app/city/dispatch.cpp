@@ -8,6 +8,11 @@
 namespace core {
 namespace {
 
+// "car7", or "car7~1234".
+std::string with_session(const std::string& car, std::uint32_t session) {
+  return session == 0 ? car : car + "~" + std::to_string(session);
+}
+
 // The step that must come before. Not for `released` and the first two steps: advance() handles them.
 DispatchStep before(DispatchStep step) {
   return static_cast<DispatchStep>(static_cast<std::uint8_t>(step) - 1);
@@ -26,7 +31,9 @@ bool can_be_released(const CarCrash& crash) {
 }  // namespace
 
 std::string name_of_crash(const CarCrashReport& report, EventId event) {
-  if (report.number != 0) return report.car + "/" + std::to_string(report.number);
+  if (report.number != 0)
+    return with_session(report.car, CarCrashReport::session_of(report.number)) + "/" +
+           std::to_string(report.number & UINT32_MAX);
   return report.car + "/" + std::to_string(event.origin) + "." + std::to_string(event.number);
 }
 
@@ -44,7 +51,7 @@ std::optional<DispatchFact> Dispatch::apply(const Event& event) {
 std::optional<DispatchFact> Dispatch::report(const Event& event) {
   const auto report = value_in<CarCrashReport>(event.payload);
   if (!report || report->car.empty() || !report->at.valid()) return std::nullopt;
-  std::uint64_t& last = last_report_[report->car];
+  std::uint64_t& last = last_report_[with_session(report->car, CarCrashReport::session_of(report->number))];
   if (report->number != 0 && report->number <= last) return std::nullopt;
   last = std::max(last, report->number);
   const std::string id = name_of_crash(*report, event.id);
@@ -169,8 +176,8 @@ const Unit* Dispatch::unit(UnitKind kind, const std::string& id) const {
   return found == units(kind).end() ? nullptr : &found->second;
 }
 
-std::uint64_t Dispatch::reports_of(const std::string& car) const {
-  const auto found = last_report_.find(car);
+std::uint64_t Dispatch::reports_of(const std::string& car, std::uint32_t session) const {
+  const auto found = last_report_.find(with_session(car, session));
   return found == last_report_.end() ? 0 : found->second;
 }
 

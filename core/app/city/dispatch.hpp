@@ -13,12 +13,14 @@
 namespace core {
 
 // A car reports a crash. `number` counts the reports of one car, from 1, so that a repeated report is recognised; 0:
-// the car does not count, and each report is a new crash.
+// the car does not count, and each report is a new crash. A car that starts again does not know its last number. So the
+// upper 32 bits are a session, which it draws at each start, and each session counts by itself.
 struct CarCrashReport {
   std::string car;
   std::uint64_t number = 0;
   GeoPoint at;
 
+  static constexpr std::uint32_t session_of(std::uint64_t n) { return static_cast<std::uint32_t>(n >> 32); }
   static constexpr std::string_view kType = "dispatch.reported";
   static void fields(auto& m, auto&& visit) { visit("car", m.car), visit("number", m.number), visit("at", m.at); }
 };
@@ -127,7 +129,7 @@ class Dispatch {
   [[nodiscard]] const Unit* unit(UnitKind kind, const std::string& id) const;
   [[nodiscard]] std::uint64_t completed() const { return completed_; }
   // The highest report number of this car.
-  [[nodiscard]] std::uint64_t reports_of(const std::string& car) const;
+  [[nodiscard]] std::uint64_t reports_of(const std::string& car, std::uint32_t session = 0) const;
 
   static void fields(auto& m, auto&& visit) {
     visit("crashes", m.crashes_), visit("by_age", m.by_age_), visit("ambulances", m.ambulances_);

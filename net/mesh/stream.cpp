@@ -1,0 +1,85 @@
+#include "net/mesh/stream.hpp"
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/write.hpp>
+
+namespace net {
+
+using boost::system::error_code;
+
+namespace {
+
+constexpr auto kTlsFailed = asio::error::access_denied;
+
+// By default, Asio writes 64 kB with each system call.
+std::size_t all_at_once(error_code error, std::size_t) {
+  return error ? 0 : SIZE_MAX;
+}
+
+}  // namespace
+
+std::string handshake_problem(error_code error) {
+  return error == kTlsFailed ? "it does not have this group's key" : "";
+}
+
+void Stream::receive_records(auto then) {
+  socket_.async_read_some(asio::buffer(received_), [self = shared_from_this(), then = std::move(then)](
+                                                       error_code error, std::size_t size) mutable {
+    self->tls_->input = {self->received_.data(), size};
+    then(error);
+  });
+}
+
+void Stream::send_records(auto then) {
+  sending_.clear();
+  std::swap(sending_, tls_->output);
+  asio::async_write(socket_, asio::buffer(sending_), all_at_once,
+                    [self = shared_from_this(), then = std::move(then)](error_code error, std::size_t size) {
+                      then(self->tls_->failed() ? kTlsFailed : error, size);
+                    });
+}
+
+void Stream::begin_tls(Tls& tls, TlsSession::Side side, OnHandshake then) {
+  tls_.emplace(tls, side);
+  received_.resize(4 << 10);  // a stranger gets little memory
+  shake_hands(std::move(then));
+}
+
+// A side that fails still sends its alert, so that the other one can tell why.
+void Stream::shake_hands(OnHandshake then) {
+  const bool done = tls_->shake_hands();
+  send_records([this, done, then = std::move(then)](error_code error, std::size_t) {
+    if (error || done) return then(error);
+    receive_records([this, then](error_code broken) { broken ? then(broken) : shake_hands(then); });
+  });
+}
+
+void Stream::read_some(asio::mutable_buffer bytes, OnBytes then) {
+  if (!tls_) return socket_.async_read_some(bytes, std::move(then));
+  auto decrypt = [self = shared_from_this(), bytes, then = std::move(then)](error_code error = {}) mutable {
+    const std::size_t size = self->tls_->decrypt({static_cast<char*>(bytes.data()), bytes.size()});
+    if (size == 0 && self->tls_->failed()) return then(kTlsFailed, 0);
+    error || size > 0 ? then(error, size) : self->read_some(bytes, std::move(then));
+  };
+  if (!tls_->needs_input() || tls_->failed()) return asio::post(socket_.get_executor(), std::move(decrypt));
+  received_.resize(std::max(received_.size(), bytes.size()));
+  receive_records(std::move(decrypt));
+}
+
+void Stream::write(asio::const_buffer bytes, OnBytes then) {
+  if (!tls_) {
+    asio::async_write(
+        socket_, bytes, all_at_once,
+        [self = shared_from_this(), then = std::move(then)](error_code error, std::size_t size) { then(error, size); });
+    return;
+  }
+  tls_->encrypt({static_cast<const char*>(bytes.data()), bytes.size()});
+  send_records(std::move(then));
+}
+
+void Stream::close() {
+  error_code ignored;
+  socket_.close(ignored);
+}
+
+}  // namespace net

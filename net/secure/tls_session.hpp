@@ -1,0 +1,44 @@
+// One side of a TLS connection, without a socket: bytes in, bytes out. asio::ssl::stream takes a turn of the event loop
+// and a system call for each record of 16 kB; with this, a whole batch is encrypted and then written at once.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+
+struct ssl_st;
+
+namespace net {
+
+class Tls;
+
+class TlsSession {
+ public:
+  enum class Side { client, server };
+  // REQUIRES: `tls` outlives the session.
+  TlsSession(Tls& tls, Side side);
+  TlsSession(const TlsSession&) = delete;
+  TlsSession& operator=(const TlsSession&) = delete;
+
+  std::string_view input;  // from the peer, not consumed yet: the caller sets it when it is empty
+  std::string output;      // for the peer: the caller sends and removes it
+
+  // Goes on as far as the input allows. True: both sides have shown that they have a key.
+  bool shake_hands();
+  // Returns how many bytes it has put there. REQUIRES for both: the handshake is done.
+  std::size_t decrypt(std::span<char> plain);
+  void encrypt(std::string_view plain);
+  // decrypt() can do nothing before there is more input.
+  [[nodiscard]] bool needs_input() const;
+  // The peer has no key, has ended the session, or its bytes were changed. Nothing more can be done.
+  [[nodiscard]] bool failed() const { return failed_; }
+
+ private:
+  bool succeeded(int result);
+
+  std::unique_ptr<ssl_st, void (*)(ssl_st*)> ssl_;
+  bool failed_ = false;
+};
+
+}  // namespace net

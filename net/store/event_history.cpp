@@ -1,0 +1,93 @@
+#include "net/store/event_history.hpp"
+
+#include <fstream>
+#include <sstream>
+
+#include "core/order/snapshot.hpp"
+#include "net/wire/hex.hpp"
+
+namespace net {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// The first line of a file: format, version, and the checksum of the entries that follow.
+std::string history_head(std::string_view entries) {
+  return "bellwether-history 1 " + hex_of(core::checksum(entries)) + "\n";
+}
+
+}  // namespace
+
+EventHistory::EventHistory(fs::path folder, std::uint64_t limit) : folder_{std::move(folder)}, limit_{limit} {
+  std::error_code error, unreadable;
+  for (fs::directory_iterator next(folder_, error), end; next != end; next.increment(error)) {
+    File file{.bytes = next->file_size(unreadable)};
+    char dash = 0;
+    std::istringstream(next->path().filename().string()) >> file.first >> dash >> file.last;
+    if (!unreadable && path_of(file) == next->path()) keep(file);
+  }
+  drop_beyond(limit_);
+}
+
+fs::path EventHistory::path_of(const File& file) const {
+  return folder_ / (std::to_string(file.first) + "-" + std::to_string(file.last));
+}
+
+void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& event) {
+  if (limit_ == 0 || (!files_.empty() && seq <= files_.rbegin()->second.last)) return;
+  if (seq != unwritten_.last + 1) flush();
+  if (unwritten_.first == 0) unwritten_.first = seq;
+  unwritten_.last = seq;
+  unwritten_.bytes += size_of(event);
+  entries_.put(seq), entries_.put(epoch), entries_.put(event);
+  if (unwritten_.bytes > kFileBytes) flush();
+}
+
+void EventHistory::flush() {
+  if (unwritten_.first == 0) return;
+  File file = std::exchange(unwritten_, {});
+  const std::string entries = std::exchange(entries_, {}).take(), head = history_head(entries);
+  std::error_code ignored;
+  fs::create_directory(folder_, ignored);
+  std::ofstream(path_of(file), std::ios::binary) << head << entries;
+  file.bytes = head.size() + entries.size();
+  keep(file);
+  drop_beyond(limit_);
+}
+
+void EventHistory::keep(File file) {
+  constexpr std::uint64_t kBlock = 4 << 10;  // of the disk
+  file.bytes += kBlock - file.bytes % kBlock;
+  if (files_.emplace(file.first, file).second) bytes_ += file.bytes;
+}
+
+void EventHistory::drop_beyond(std::uint64_t limit) {
+  for (std::error_code ignored; bytes_ > limit; files_.erase(files_.begin())) {
+    fs::remove(path_of(files_.begin()->second), ignored);
+    bytes_ -= files_.begin()->second.bytes;
+  }
+}
+
+std::vector<core::Entry> EventHistory::read(core::Seq from) const {
+  const auto later = files_.upper_bound(from);
+  if (later == files_.begin()) return {};
+  std::ostringstream content;
+  content << std::ifstream(path_of(std::prev(later)->second), std::ios::binary).rdbuf();
+  const std::string_view bytes = content.view().substr(content.view().find('\n') + 1);
+  if (!content.view().starts_with(history_head(bytes))) return {};
+  std::vector<core::Entry> entries;
+  for (core::Reader in(bytes); !in.left().empty();) {
+    core::Entry entry;
+    in.get(entry);
+    if (in.ok() && entry.seq == from + entries.size()) entries.push_back(std::move(entry));
+  }
+  return entries;
+}
+
+core::Seq EventHistory::next_after(core::Seq seq) const {
+  const auto later = files_.upper_bound(seq);
+  return later == files_.end() ? UINT64_MAX : later->first;
+}
+
+}  // namespace net

@@ -1,0 +1,50 @@
+// Delivered events for consumers that were away: the log drops them after two snapshots. They are kept in files of
+// consecutive entries, named FIRST-LAST; the oldest are deleted when the limit is reached.
+//
+// The protocol never reads them, so they are not synced, and a disk that fails stops nothing here. What is damaged or
+// could not be written is missing, as are the events that the node got as a snapshot. Another node may have them.
+#pragma once
+
+#include <filesystem>
+#include <map>
+
+#include "core/base/codec.hpp"
+#include "core/event/event.hpp"
+
+namespace net {
+
+class EventHistory {
+ public:
+  static constexpr std::size_t kFileBytes = 64 << 10;  // a file ends with the entry that exceeds this
+
+  // `limit`: bytes; 0: nothing is kept. Goes on with the files in the folder, which is made when it is needed.
+  EventHistory(std::filesystem::path folder, std::uint64_t limit);
+
+  // A node delivers entries again after a restart: those that are here already are ignored.
+  void add(core::Seq seq, core::Epoch epoch, const core::Event& event);
+  // Writes what was added. Only what is written can be read.
+  void flush();
+  void clear() { drop_beyond(0); }
+
+  // Consecutive entries that begin with this one; none: it is missing.
+  [[nodiscard]] std::vector<core::Entry> read(core::Seq from) const;
+  // Where the next file after this entry begins; UINT64_MAX: there is none.
+  [[nodiscard]] core::Seq next_after(core::Seq seq) const;
+
+ private:
+  struct File {
+    core::Seq first = 0, last = 0;
+    std::uint64_t bytes = 0;
+  };
+  [[nodiscard]] std::filesystem::path path_of(const File& file) const;
+  void keep(File file);
+  void drop_beyond(std::uint64_t limit);
+
+  std::filesystem::path folder_;
+  std::uint64_t limit_, bytes_ = 0;
+  std::map<core::Seq, File> files_;  // by their first entry
+  File unwritten_;
+  core::Writer entries_;  // of that file
+};
+
+}  // namespace net

@@ -1,0 +1,43 @@
+// Prints the delivered events of a group in their order, without gaps. It reads from one node at a time, and goes on at
+// the next one when that fails, has no leader, or does not have the next event.
+#pragma once
+
+#include <map>
+
+#include "tools/cli/exit_code.hpp"
+#include "tools/node/line_socket.hpp"
+
+namespace tools {
+
+struct TailOptions {
+  ContactOptions contact;
+  core::Seq from = 0;  // 0: the oldest that the first node has
+  std::uint64_t count = UINT64_MAX;
+  std::string cursor;  // the file with the number of the next event; "": none
+};
+
+class Consumer {
+ public:
+  using Endpoint = boost::asio::ip::tcp::endpoint;
+  // Both throw BadInput if the cursor cannot be read or written. REQUIRES: there are nodes.
+  Consumer(const TailOptions& options, std::vector<Endpoint> nodes);
+  ExitCode run();
+
+ private:
+  [[nodiscard]] bool goes_on() const;
+  std::string read_from(const Endpoint& node);  // returns why it has stopped
+  net::Json ask(net::Json request);             // an object; empty: there was no answer
+  bool print(const net::Json& events);          // false: they are not the next ones
+  void save_cursor() const;
+
+  const TailOptions& options_;
+  std::vector<Endpoint> nodes_;
+  LineSocket socket_;
+  core::Seq next_;
+  std::uint64_t left_;
+  std::map<Endpoint, core::Seq> gone_;  // nodes that lack the next event, and the first one after it that they have
+  std::map<Endpoint, std::string> problems_;  // as told since the last event
+  bool answered_ = false;                     // by any node, ever
+};
+
+}  // namespace tools
