@@ -109,6 +109,23 @@ add_test(NAME torture COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/t
          --seconds 30)
 set_tests_properties(amnesia torture PROPERTIES RUN_SERIAL TRUE)
 
+# Strangers who attack real nodes, and a short soak. Each has a network of its own, with nothing but loopback.
+set(isolated ${CMAKE_CURRENT_SOURCE_DIR}/isolated ${Python3_EXECUTABLE})
+add_test(NAME attacks COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/attacks.py $<TARGET_FILE:bellwether>)
+add_test(NAME soak COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/soak.py $<TARGET_FILE:bellwether> --seconds 30)
+set_tests_properties(attacks soak PROPERTIES SKIP_RETURN_CODE 77)
+
+# The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
+option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
+file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
+add_executable(fuzzers ${sources} core/cluster.cpp ../tools/node/tail_feed.cpp)  # one source, not all of `live`
+target_link_libraries(fuzzers PRIVATE exports service edge)
+if(LIBFUZZER)
+  target_compile_definitions(fuzzers PRIVATE WITH_LIBFUZZER)
+  target_link_options(fuzzers PRIVATE -fsanitize=fuzzer)
+endif()
+add_test(NAME corpora COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzzers/run $<TARGET_FILE:fuzzers>)
+
 # The pages in a real browser.
 add_test(NAME pages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pages/run $<TARGET_FILE:bellwether>)
 # They take the longest, so they begin first.

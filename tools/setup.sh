@@ -20,6 +20,7 @@ package_of() {
     ninja) echo ninja-build ;;
     npm) echo nodejs npm ;;
     locale-gen) echo locales ;;
+    ip) echo iproute2 ;;
     mpirun) echo openmpi-bin ;;
     sbatch) echo slurm-wlm ;;
     munged) echo munge ;;
