@@ -50,6 +50,7 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   if (!marked) marks_.create(0);
   if (empty) return make_tables(owner);
   facts_.emplace(database_);
+  check_facts();
   is_old_ = found < kVersion;
   if (found == kUnsealed) return seal_unsealed(owner);
   check_seal(*mark);
@@ -116,6 +117,12 @@ void SealedDatabase::check_seal(std::uint64_t mark) {
     damaged("of " + std::to_string(mark) + " batches that were written, the last " + std::to_string(mark - batch_) +
             " are missing in it and in " + file_ + "-wal");
   if (total != total_) damaged("rows are missing or old");
+}
+
+// A fact whose name is damaged would seem never to have been written, while its sum still counts.
+void SealedDatabase::check_facts() {
+  for (Statement rows(database_, "SELECT name FROM facts"); rows.next();)
+    if (!fact(std::string(rows.bytes(0)))) damaged("a row cannot be found by its name");
 }
 
 std::uint64_t SealedDatabase::sum_of_rows() {

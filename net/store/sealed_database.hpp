@@ -55,6 +55,7 @@ class SealedDatabase {
   void set_version(std::int64_t version);
   void make_tables(const std::string& owner);
   void seal_unsealed(const std::string& owner);
+  void check_facts();
   void check_seal(std::uint64_t mark);
   [[nodiscard]] std::uint64_t sum_of_rows();
 

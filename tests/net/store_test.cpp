@@ -7,6 +7,7 @@
 #include "net/store/store.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/writings.hpp"
+#include "tests/tools/folder.hpp"
 
 namespace {
 
@@ -162,4 +163,14 @@ TEST_CASE("a batch is written completely or not at all") {
   CHECK(store.load().pending.empty());
   store.write(std::vector<WriteAheadRecord>{core::PromiseMade{3, 1}});
   CHECK(store.load().promised == 3);
+}
+
+TEST_CASE("a promise whose name in the store is damaged is not silently forgotten") {
+  const tests::Folder folder("fact_name");
+  const core::Config config = tests::group_of(3);
+  const auto file = folder.path / "store.db";
+  net::Store(file, config, 0, "demo").write(std::vector<core::WriteAheadRecord>{core::PromiseMade{2, 1}});
+  const std::string name = GENERATE("CAST('prOmise' AS BLOB)", "'promise'");  // one bit of the name, or of its type
+  net::Sqlite(file.string()).run(("UPDATE facts SET name = " + name + " WHERE name = CAST('promise' AS BLOB)").c_str());
+  CHECK_THROWS_AS(net::Store(file, config, 0, "demo").load(), net::StoreDamaged);
 }
