@@ -114,6 +114,7 @@ set(isolated ${CMAKE_CURRENT_SOURCE_DIR}/isolated ${Python3_EXECUTABLE})
 add_test(NAME attacks COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/attacks.py $<TARGET_FILE:bellwether>)
 add_test(NAME soak COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/soak.py $<TARGET_FILE:bellwether> --seconds 30)
 set_tests_properties(attacks soak PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(attacks PROPERTIES RUN_SERIAL TRUE)  # a node that is starved of CPU would lose the lead
 
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
