@@ -57,6 +57,10 @@ TEST_CASE("a lie is refused and named, and costs no election") {
   refused(1, 2, Coordinator{1, 1}, "COORDINATOR names a second leader in its epoch");
   refused(2, 0, Order{1, 2, {1, 1}, {{2, 1, tests::event_at(1, 2)}}, 2}, "ORDER contradicts an entry of the log");
   refused(1, 0, Order{2, 1, {1, 1}, {{2, 2, tests::event_at(2, 2)}}, 2}, "ORDER contradicts an entry of the log");
+  refused(2, 0, StateSync{1, {7, 2}, 1, 0, 0, "x", 0}, "STATE_SYNC contradicts an entry of the log");
+  refused(2, 0, Order{1, kNobody, {}, {}, 0}, "ORDER names no leader");
+  refused(0, 1, Refuse{1, Refusal::outranks, 1}, "REFUSE pretends to a higher rank");
+  refused(1, 2, Submit{0, {group.node(0).log().at(2).event}}, "SUBMIT speaks for another member");
   refused(0, 1, Answer{}, "ANSWER pretends to a higher rank");
   refused(0, 2, Ack{1, 1, 0, 1}, "ACK speaks for another member");
   refused(0, 2, Ack{1, 2, 1, 1}, "ACK speaks for another member");

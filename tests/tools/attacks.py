@@ -174,6 +174,7 @@ def flood_of_requests(group):
 
 def forged_log_lines(group):
     ask(group.first.port, {"client_id": "c", "client_type": "\n\x1b[2Jforged", "status": "register"}, {"type": "STATUS"})
+    wait_for("the line is logged", lambda: b"[2Jforged" in group.first.log.read_bytes(), 5)
     require(b"\x1b" not in group.first.log.read_bytes(), "a stranger controls the terminal")
 
 
