@@ -73,7 +73,7 @@ class Writer {
   }
 
  private:
-  // Where the next bytes go. To append them to the string one by one takes several times as long.
+  // Where the next bytes go. The string grows in steps, not with each number.
   char* room_for(std::size_t count) {
     if (bytes_.size() - size_ < count) bytes_.resize(size_ + count + std::clamp<std::size_t>(size_, 50, 200));
     return bytes_.data() + size_;
