@@ -36,7 +36,7 @@ Findings::Findings(const Scenario& scenario) {
     if (scenario.test && !(judges_order(*scenario.test) && is_about_order(invariant))) continue;
     const std::string_view name = name_of(invariant);
     judged_[i] = expect.all_invariants || contains(expect.invariants, name) || contains(expect.violations, name) ||
-                 contains(expect.tolerated, name);
+                 contains(expect.tolerated, name) || invariant == Invariant::honesty;
   }
 }
 

@@ -39,7 +39,9 @@ const std::vector<InvariantRule>& invariants() {
       {"linearizable",
        "The key-value store gives the results of a single store that applies one operation after another. A read sees "
        "every write that was acknowledged before the read was submitted, at any node."},
-      {"honesty", "Only messages of a liar are refused as lies: correct nodes never contradict each other."}};
+      {"honesty",
+       "Only messages of a liar are refused as lies: correct nodes never contradict each other. Judged even if it is "
+       "not listed."}};
   return all;
 }
 
