@@ -55,6 +55,8 @@ void DispatchChecker::on(const Record& record) {
   check_beds(record, fact);
   check_order(view, record, fact);
   apply(view, fact);
+  // A car that has moved to this node takes that for the acknowledgement.
+  if (fact.step == State::reported) acknowledged_.try_emplace(fact.crash, record.at);
   if (fact.step == State::completed) completed_.insert(fact.crash);
 }
 
