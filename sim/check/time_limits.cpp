@@ -71,7 +71,8 @@ Duration TimeLimits::queueing_time(Member leader) const {
   std::uint64_t thinnest = UINT64_MAX;
   for (std::size_t i = 0; i < scenario_.group.size(); ++i)
     if (i != leader) thinnest = std::min(thinnest, conditions_.between(leader, static_cast<Member>(i)).bits_per_second);
-  return Duration::us(static_cast<std::int64_t>(core::kWindowBytes * 8'000'000 / std::max<std::uint64_t>(thinnest, 1)));
+  constexpr std::uint64_t kWindowBits = core::kWindowBytes * 8;  // std::size_t has 32 bits in the playground
+  return Duration::us(static_cast<std::int64_t>(kWindowBits * 1'000'000 / std::max<std::uint64_t>(thinnest, 1)));
 }
 
 // SUBMIT and ORDER, each with a repeat. A large message goes in pieces, each of which may wait for an answer.
