@@ -1,4 +1,5 @@
 #include "net/discovery/datagram_channel.hpp"
+#include "net/wire/json_value.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/multicast.hpp>
@@ -38,7 +39,10 @@ void DatagramChannel::send(std::string_view bytes) {
 void DatagramChannel::read() {
   socket_.async_receive_from(asio::buffer(bytes_), from_, lifetime_.guard([this](error_code error, std::size_t size) {
     if (error == asio::error::operation_aborted) return;
-    if (!error) handler_({bytes_.data(), size}, from_);
+    try {
+      if (!error) handler_({bytes_.data(), size}, from_);
+    } catch (const Json::exception&) {  // a field of a type that the handler has not thought of: the datagram is lost
+    }
     read();
   }));
 }

@@ -14,7 +14,8 @@ Sockets::Sockets(asio::io_context& io, const MessageCodec& codec, core::Member s
       log_{std::move(log)},
       credentials_{credentials},
       sent_(addresses_.size()),
-      received_(addresses_.size()) {}
+      received_(addresses_.size()),
+      told_closed_(addresses_.size()) {}
 
 void Sockets::open(MessageHandler& handler) {
   open(handler, asio::ip::tcp::acceptor(io_, addresses_[self_]));
@@ -44,7 +45,12 @@ void Sockets::on_message(core::Message message, std::string_view written) {
 
 void Sockets::send(core::Member to, const core::Message& message, std::string_view written) {
   sent_[to].count(written);
-  if (message.type() == core::MessageType::heartbeat)
+  // A leader that has lost its quorum says so once on the connection. If only its datagrams are lost, the others still
+  // hear it there, and would wait for its ANSWER.
+  const auto* const heartbeat = std::get_if<core::Heartbeat>(&message.body);
+  const bool closes =
+      heartbeat != nullptr && std::exchange(told_closed_[to], heartbeat->closed_epoch) < heartbeat->closed_epoch;
+  if (heartbeat != nullptr && (heartbeat->sees_quorum || !closes))
     datagrams_->send(to, written);
   else
     mesh_->send(to, written);

@@ -68,6 +68,7 @@ class Sockets final : public Transport, private MessageHandler {
   Credentials* credentials_;
   MessageHandler* handler_ = nullptr;     // set by open()
   std::vector<Traffic> sent_, received_;  // by member
+  std::vector<core::Epoch> told_closed_;  // by member: of the last heartbeat to it
   std::optional<Mesh> mesh_;
   std::optional<Datagrams> datagrams_;
 };

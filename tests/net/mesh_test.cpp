@@ -164,6 +164,37 @@ TEST_CASE("of too many clients, the one that was silent for longest makes room; 
   REQUIRE(setrlimit(RLIMIT_NOFILE, &before) == 0);
 }
 
+TEST_CASE("a leader whose datagrams are lost still tells that it has stepped down, once") {
+  Group group(Form::binary);  // the second member reads no datagrams
+  group.meshes[0].reset();
+  net::Sockets leader(group.io, group.codec, 0, group.addresses, Form::binary, [](const std::string&) {});
+  leader.open(group.kept[0]);
+  group.until([&] { return leader.is_connected(1); });
+  const auto send = [&](const core::Message& message) {
+    leader.send(1, message, group.codec.encode(message, Form::binary));
+  };
+  core::Heartbeat heartbeat;
+  heartbeat.hears = core::MemberSet{2};
+  for (const core::Epoch closed : {0U, 1U, 1U}) heartbeat.closed_epoch = closed, send({0, heartbeat, {}});
+  send({0, core::Election{}, {}});
+  leader.flush();
+  const std::vector<core::Message>& received = group.kept[1].messages;
+  group.until([&] { return !received.empty() && received.back().type() == core::MessageType::election; });
+  REQUIRE(received.size() == 2);
+  CHECK(std::get<core::Heartbeat>(received[0].body).closed_epoch == 1);
+}
+
+TEST_CASE("a connection speaks for one member only") {
+  Group group(Form::binary);
+  group.until([&] { return group.meshes[0]->is_connected(1); });
+  group.send(0, 1, 1);
+  group.meshes[0]->send(1, group.codec.encode({1, core::Claim{2}, {}}, Form::binary));
+  group.meshes[0]->flush();
+  group.until([&] { return !group.complaints.empty(); });
+  CHECK(group.complaints[0].find("two members") != std::string::npos);
+  CHECK(group.kept[1].messages.size() == 1);
+}
+
 TEST_CASE("a port in use is an error") {
   Group group(Form::binary);
   Kept kept;

@@ -105,6 +105,8 @@ TEST_CASE("a node with a token serves only clients that have it, or the key", "[
     CHECK(call(" --token token") == 0);
     CHECK(call(" --key key") == 0);
     CHECK(call(" --token key") == 2);  // it would be sent unencrypted
+    group.folder.write("bare", std::string(64, 'a'));
+    CHECK(call(" --token bare") == 2);
     CHECK(call(" --key other.key") == 1);
     CHECK(has(group.folder.read("err"), " key"));
     for (const char* flags : {"", " --token other"}) {

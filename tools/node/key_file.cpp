@@ -41,6 +41,9 @@ std::string read_token(const fs::path& file) {
   std::ifstream in(file);
   std::string token;
   in >> std::setw(201) >> token;
+  if (token.size() == 64 && token.find_first_not_of("0123456789abcdef") == std::string::npos)
+    throw BadInput("bellwether: --token: " + file.string() + ": 64 hex digits look like a key, and a token is sent " +
+                   "unencrypted; use --key, or a token of another length");
   if (token.size() >= 16 && token.size() <= 200 &&
       std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; }))
     return token;
