@@ -31,3 +31,10 @@ export async function faultsOfAccess(page) {
   const { violations } = await page.evaluate(() => globalThis.axe.run());
   return violations.map((v) => `${v.id}: ${v.help} (${v.nodes.map((n) => n.target.join(' ')).join(', ')})`);
 }
+
+/** A module of tools/web/src that needs no browser. */
+export function importSource(path) {
+  const options = { entryPoints: [`tools/web/src/${path}`], bundle: true, format: 'esm', write: false };
+  const [{ text }] = require('esbuild').buildSync(options).outputFiles;
+  return import(`data:text/javascript,${encodeURIComponent(text)}`);
+}

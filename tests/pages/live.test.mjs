@@ -52,7 +52,7 @@ test('the city is shown: lamps change, and a crash goes its way', async () => {
   await says('.dispatch', 'a1 → c1~');
   const [car] = (await page.textContent('.dispatch')).match(/c1~\d+/); // with its session
   await says('.dispatch', `a1 → ${car}/1`);
-  await says('.dispatch', `${car}/2`);
+  await says('.dispatch', 'c1/2');
   await says('.feed', `crash ${car}/1: dispatched, a1, mercy`);
   for (const colours of ['north green, east red', 'north red, east green'])
     await page.waitForSelector(`[aria-label^="Intersection 1: ${colours}"]`, patience);

@@ -215,9 +215,9 @@ TEST_CASE("completed: every crash that was acknowledged early enough is complete
     CHECK(verdict() ==
           std::pair{false, std::string{"1 of 1 crash acknowledged by 45.000 s not completed, the first x/1"}});
   }
-  SECTION("known at another node only, where the car may see it") {
+  SECTION("reported without an ack: a car that has moved here sees that") {
     submit();
-    city.tell(n2, id, {"x/1", DispatchStep::reported, "", "", 0});
+    city.tell(n1, id, {"x/1", DispatchStep::reported, "", "", 0});
     CHECK(verdict().second == "1 of 1 crash acknowledged by 45.000 s not completed, the first x/1");
   }
   SECTION("acknowledged too late to ask for it") {

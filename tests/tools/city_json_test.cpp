@@ -75,10 +75,12 @@ TEST_CASE("city: units and open crashes are told as they stand", "[city]") {
   const Json dispatch = town.json().at("dispatch");
   CHECK(dispatch["open"] == 1);
   CHECK(dispatch["completed"] == 0);
-  CHECK(dispatch["crashes"].dump() == R"([{"crash":"car7/1","step":"reported","ambulance":null,"hospital":null}])");
-  CHECK(dispatch["ambulances"].dump() == R"([{"ambulance":"a1","state":"free","crash":null,"at":"n1"}])");
+  CHECK(dispatch["crashes"].dump() ==
+        R"([{"crash":"car7/1","step":"reported","position":[0,0],"corridor":false,"ambulance":null,"hospital":null}])");
+  CHECK(dispatch["ambulances"].dump() ==
+        R"([{"ambulance":"a1","state":"free","crash":null,"at":"n1","position":[0,0]}])");
   CHECK(dispatch["hospitals"].dump() ==
-        R"([{"hospital":"mercy","beds_free":4,"beds_reserved":0,"admitted":0,"at":"n2"}])");
+        R"([{"hospital":"mercy","beds_free":4,"beds_reserved":0,"admitted":0,"position":[0,0],"at":"n2"}])");
   CHECK_FALSE(town.json().contains("lights"));
 
   town.apply(core::event_of(core::UnitGone{"a1", core::UnitKind::ambulance, 1}));

@@ -71,7 +71,7 @@ TEST_CASE("a trace ends with the verdict, the digest and the counts of what occu
   outcome.counts[static_cast<std::size_t>(Kind::send)] = 7;
   CHECK(trace_of({}, outcome).back() ==
         R"({"kind":"end","at":60000000000,"verdict":"fail","digest":"00000000000000010000000000000002",)"
-        R"("counts":{"crash":2,"send":7}})");
+        R"("counts":{"crash":2,"send":7},"expectations":[]})");
   outcome.judgement.passed = true;
   CHECK(nlohmann::json::parse(trace_of({}, outcome).back())["verdict"] == "pass");
 }

@@ -81,6 +81,9 @@ TEST_CASE("what is no record is said with its line and what it lacks") {
   CHECK(complaint(R"({"kind":"commit","at":1,"node":"n9","seq":1,"epoch":1})") ==
         R"(2: there is no node "n9" in the header)");
   CHECK(complaint(R"({"kind":"commit","at":1,"node":"n1","epoch":1})") == "2: a commit has a whole number `seq`");
+  CHECK(complaint(R"({"kind":"crash","at":1})") == "2: `node` is missing");
+  CHECK(complaint(R"({"kind":"submit","at":1,"node":"n1","event":"n1:1","depends_on":[],"type":"x","map":7})") ==
+        "2: `map` has neither a position nor stops");
   CHECK(complaint(R"({"kind":"dance","at":1})") == R"(2: this program knows no kind "dance")");
   CHECK(complaint(R"({"kind":"role","at":1,"node":"n1","role":"king","epoch":1})") ==
         R"(2: this program knows no role "king")");

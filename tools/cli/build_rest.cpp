@@ -52,6 +52,9 @@ void add_bench(CLI::App& command, Invocation& invocation) {
 void add_check(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }
+void add_city(CLI::App& command, Invocation& invocation) {
+  build_when_called(command, invocation);
+}
 void add_client(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }

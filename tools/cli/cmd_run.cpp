@@ -161,6 +161,7 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
     document.end(result.has_value());
   } else if (result) {
     std::cout << story.text(*result, Style::of_stdout(), options.program);
+    if (page) std::cout << "  report: " << options.report << "; open it in a browser\n";
   }
   return exit_code(result.has_value(), result && result->outcome.judgement.passed);
 }

@@ -7,8 +7,8 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/cli/output_place.hpp"
-#include "tools/explain/explain_report.hpp"
 #include "tools/trace/read/record_reader.hpp"
+#include "tools/web/account.hpp"
 #include "tools/web/report_file.hpp"
 
 namespace tools {
@@ -28,8 +28,9 @@ struct Copied {
 
 // Copies the trace into the page; an incomplete trace up to its last complete record. Every line is parsed here, so
 // that the page can read all of them.
-Copied copy(const std::string& path, ByteSink& out) {
+Copied copy(const std::string& path, ReportFile& report) {
   RecordReader reader(path);
+  ByteSink& out = report.next_trace(reader.scenario());
   Copied copied;
   out.write(reader.text() + "\n");
   for (; reader.next(); ++copied.records) {
@@ -52,9 +53,12 @@ Json account_of(const std::string& path, bool violated, const std::string& progr
   RecordReader reader(path);
   const sim::Scenario scenario = scenario_to_save(reader);
   const Job job{&scenario, reader.seed(), reader.header().value("mode", Json()) == "live" ? Mode::live : Mode::sim};
-  CausalGraph graph;
-  while (violated && reader.next()) graph.on(reader.record());
-  Json account = explanations_json(explain(graph, scenario), job, program);
+  Account listener(job);
+  std::vector<core::RecordSink*> sinks;
+  listener.listen(sinks, violated);
+  while (reader.next())
+    for (core::RecordSink* sink : sinks) sink->on(reader.record());
+  Json account = listener.end(nullptr, program);
   account["name"] = std::filesystem::path(path).filename().string();
   return account;
 }
@@ -69,7 +73,7 @@ ExitCode make_page(const ViewOptions& options) {
   Json accounts = Json::array();
   std::uint64_t records = 0;
   for (const std::string& path : traces) {
-    const Copied copied = copy(path, report.next_trace());
+    const Copied copied = copy(path, report);
     records += copied.records;
     accounts.push_back(account_of(path, copied.violated, options.program));
   }

@@ -34,6 +34,7 @@ constexpr Command kCommands[] = {
     {"export", "Convert a trace for Perfetto, ShiViz or Mermaid", add_export},
     {"live", "Run scenarios in real time: a process for each node, real sockets and disks", add_live},
     {"replay", "Run recorded live nodes again, and their group in the simulator", add_replay},
+    {"city", "Start a live group with traffic lights and ambulances, to look at and to break", add_city},
     {"node", "Run a member of a live group", add_node},
     {"keygen", "Make a key, without which nobody belongs to a live group", add_keygen},
     {"status", "Show the state of a live group", add_status},

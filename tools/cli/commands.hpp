@@ -27,6 +27,7 @@ struct Invocation {
 // the command.
 void add_bench(CLI::App& command, Invocation& invocation);
 void add_check(CLI::App& command, Invocation& invocation);
+void add_city(CLI::App& command, Invocation& invocation);
 void add_client(CLI::App& command, Invocation& invocation);
 void add_diff(CLI::App& command, Invocation& invocation);
 void add_explain(CLI::App& command, Invocation& invocation);

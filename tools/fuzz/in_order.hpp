@@ -23,6 +23,21 @@ struct Work {
   std::function<void()> meanwhile = [] {};  // in the caller's thread, every 100 ms while it waits
 };
 
+#ifdef __wasi__  // the engine of the playground has no threads
+
+template <class Result>
+bool in_order(std::size_t jobs, unsigned, const Work<Result>& work) {
+  for (std::size_t next = 0; next < jobs; ++next) {
+    std::optional<Result> result = work.job(next);
+    if (!result) return false;
+    if (!work.use(std::move(*result))) return true;
+    work.meanwhile();
+  }
+  return true;
+}
+
+#else
+
 template <class Result>
 class Pool {
  public:
@@ -108,5 +123,7 @@ bool in_order(std::size_t jobs, unsigned threads, const Work<Result>& work) {
   if (threads == 0) threads = std::max(1U, std::thread::hardware_concurrency());
   return Pool<Result>(jobs, static_cast<unsigned>(std::min<std::size_t>(threads, jobs)), work).use_results();
 }
+
+#endif
 
 }  // namespace tools

@@ -7,6 +7,7 @@
 #include "core/app/city/names.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/trace/json.hpp"
+#include "tools/trace/map_json.hpp"
 
 namespace tools {
 namespace {
@@ -46,8 +47,11 @@ Json ambulances(const core::Config& config, const core::Dispatch& dispatch) {
   for (const auto& [name, unit] : dispatch.ambulances()) {
     if (list.size() == kMostListed) break;
     const char* const state = !unit.crash.empty() ? "busy" : !unit.here() ? "gone" : unit.available ? "free" : "off";
-    list.push_back(
-        {{"ambulance", name}, {"state", state}, {"crash", or_null(unit.crash)}, {"at", server_of(config, unit)}});
+    list.push_back({{"ambulance", name},
+                    {"state", state},
+                    {"crash", or_null(unit.crash)},
+                    {"at", server_of(config, unit)},
+                    {"position", position_json(unit.at)}});
   }
   return list;
 }
@@ -60,18 +64,21 @@ Json hospitals(const core::Config& config, const core::Dispatch& dispatch) {
                     {"beds_free", unit.beds_free()},
                     {"beds_reserved", unit.reserved},
                     {"admitted", unit.admitted},
+                    {"position", position_json(unit.at)},
                     {"at", server_of(config, unit)}});
   }
   return list;
 }
 
-Json crashes(const core::Dispatch& dispatch) {
+Json crashes(const core::Dispatch& dispatch, const core::Lights& lights) {
   Json list = Json::array();
   for (const auto& [age, name] : dispatch.by_age()) {
     if (list.size() == kMostListed) break;
     const core::CarCrash& crash = *dispatch.crash(name);
     list.push_back({{"crash", name},
                     {"step", core::name_of(crash.step)},
+                    {"position", position_json(crash.at)},
+                    {"corridor", lights.has_corridor(name, crash.step)},
                     {"ambulance", or_null(crash.ambulance)},
                     {"hospital", or_null(crash.hospital)}});
   }
@@ -94,7 +101,7 @@ Json city_json(const core::Config& config, const core::CityState& city, const Js
   const core::Dispatch& dispatch = city.dispatch;
   out["dispatch"] = {{"open", dispatch.crashes().size()},
                      {"completed", dispatch.completed()},
-                     {"crashes", crashes(dispatch)},
+                     {"crashes", crashes(dispatch, city.lights)},
                      {"ambulances", ambulances(config, dispatch)},
                      {"hospitals", hospitals(config, dispatch)}};
   return out;

@@ -26,13 +26,6 @@ Json violations(const sim::Judgement& judgement) {
   return list;
 }
 
-Json expectations(const sim::Judgement& judgement) {
-  Json list = Json::array();
-  for (const sim::Expectation& expectation : judgement.expectations)
-    list.push_back({{"name", expectation.name}, {"held", expectation.held}, {"detail", expectation.detail}});
-  return list;
-}
-
 Json detector(const sim::DetectorReport& report) {
   return {{"detections", report.detections},
           {"delay_ms",
@@ -42,6 +35,13 @@ Json detector(const sim::DetectorReport& report) {
 }
 
 }  // namespace
+
+Json expectations_json(const sim::Judgement& judgement) {
+  Json list = Json::array();
+  for (const sim::Expectation& expectation : judgement.expectations)
+    list.push_back({{"name", expectation.name}, {"held", expectation.held}, {"detail", expectation.detail}});
+  return list;
+}
 
 Json verdict_json(const Result& result) {
   const sim::Scenario& scenario = *result.job.scenario;
@@ -64,7 +64,7 @@ Json verdict_json(const Result& result) {
             {"epoch", judgement.epoch},
             {"longest_leaderless_s", seconds(judgement.longest_leaderless)},
             {"violations", violations(judgement)},
-            {"expectations", expectations(judgement)},
+            {"expectations", expectations_json(judgement)},
             {"detector", detector(judgement.detector)},
             {"notes", judgement.notes}};
   if (scenario.test) {

@@ -127,4 +127,9 @@ Json scenario_json(const sim::Scenario& scenario) {
   return json;
 }
 
+std::variant<sim::Scenario, std::vector<sim::Problem>> scenario_of_json(Json json, const std::string& file) {
+  if (json.value("description", Json()) == "") json.erase("description");  // a file says nothing rather than this
+  return sim::decode(json_text(json), file);
+}
+
 }  // namespace tools

@@ -1,5 +1,6 @@
 #include "tools/trace/jsonl_trace.hpp"
 
+#include "tools/report/verdict_json.hpp"
 #include "tools/scenario/scenario_json.hpp"
 #include "tools/trace/json.hpp"
 #include "tools/trace/json_line.hpp"
@@ -39,6 +40,7 @@ void JsonlTrace::end(const sim::Outcome& outcome) {
   JsonLine line(buffer_);
   line.text("kind", "end").number("at", outcome.end.ns).text("verdict", outcome.judgement.passed ? "pass" : "fail");
   line.text("digest", outcome.digest.hex()).raw("counts", json_text(counts));
+  line.raw("expectations", json_text(expectations_json(outcome.judgement)));
   line.end();
   flush();
   out_.commit();

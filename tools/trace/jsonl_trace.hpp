@@ -23,10 +23,11 @@ class JsonlTrace : public core::RecordSink {
   void on(const core::Record& record) override;
   // Writes the last line and commits `out`. Throws BadInput if the file could not be written.
   void end(const sim::Outcome& outcome);
+  // Passes on the lines that it still holds.
+  void flush();
 
  private:
   void write_header(const sim::Scenario& scenario, std::uint64_t seed, Mode mode);
-  void flush();
 
   ByteSink& out_;
   RecordJson json_;

@@ -1,8 +1,10 @@
 #include "tools/trace/record_json.hpp"
 
+#include <nlohmann/json.hpp>
 #include "core/app/city/names.hpp"
 #include "core/group/voters.hpp"
 #include "tools/trace/fault_text.hpp"
+#include "tools/trace/map_json.hpp"
 
 namespace tools {
 namespace {
@@ -136,6 +138,8 @@ void RecordJson::event_fields(JsonLine& line, const Record& record) const {
     line.raw("voters", json_list(voters, [&](core::Member member) { return name(member); }));
   }
   if (record.event->rejects.number != 0) line.raw("rejects", event_id(record.event->rejects));
+  if (record.kind != Kind::submit) return;
+  if (const Json map = map_json(*record.event); !map.is_null()) line.raw("map", json_text(map));
 }
 
 void RecordJson::fault_fields(JsonLine& line, const Record& record) const {

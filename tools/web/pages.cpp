@@ -3,7 +3,7 @@
 // The assembler reads the files; PAGES is their folder.
 asm(".pushsection .rodata\n"
     "bellwether_report_page: .incbin \"" PAGES
-    "/report.html\"\n"
+    "/../../../scenarios/playground.html\"\n"
     "bellwether_report_page_end:\n"
     "bellwether_live_page: .incbin \"" PAGES
     "/live.html\"\n"

@@ -5,7 +5,8 @@
 
 namespace tools {
 
-// Of a run. What it shows goes in place of kPageData: see tools/web/report_file.hpp.
+// The playground. With a run in place of kPageData it is a report: see tools/web/report_file.hpp. All that follows in
+// its body is the engine.
 std::string_view report_page();
 constexpr std::string_view kPageData = "<!--bellwether:data-->";
 

@@ -27,7 +27,8 @@ ReportFile::ReportFile(const std::string& path) : file_{path} {
   file_.write(head());
 }
 
-ByteSink& ReportFile::next_trace() {
+ByteSink& ReportFile::next_trace(const sim::Scenario& scenario) {
+  runnable_ = runnable_ || !scenario.test;
   file_.write("<script type=\"application/octet-stream\" id=\"trace-" + std::to_string(traces_++) + "\">");
   packed_.emplace(file_);
   return *this;
@@ -39,7 +40,8 @@ void ReportFile::end(nlohmann::ordered_json traces) {
                                        {"program", "bellwether " BELLWETHER_VERSION},
                                        {"traces", std::move(traces)}};
   file_.write("<script type=\"application/json\" id=\"account\">" + in_script(account) + "</script>\n");
-  file_.write(report_page().substr(head().size() + kPageData.size()));
+  const std::string_view rest = report_page().substr(head().size() + kPageData.size());
+  file_.write(runnable_ ? rest : rest.substr(rest.rfind("</body>")));
   file_.commit();
 }
 

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/scenario/scenario.hpp"
 #include "tools/trace/output_file.hpp"
 #include "tools/web/packed_text.hpp"
 
@@ -20,9 +21,9 @@ class ReportFile : private ByteSink {
   explicit ReportFile(const std::string& path);
 
   // Begins the next trace: its lines go there, then a commit. Valid until the next call.
-  ByteSink& next_trace();
-  // `traces`: of each trace what tools/explain/explain_report.hpp says of its run, and its "name". The file stands in
-  // its place from now on. Throws BadInput if the disk did not take it.
+  ByteSink& next_trace(const sim::Scenario& scenario);
+  // `traces`: of each trace its Account. The file stands in its place from now on.
+  // Throws BadInput if the disk did not take it.
   void end(nlohmann::ordered_json traces);
 
  private:
@@ -32,6 +33,7 @@ class ReportFile : private ByteSink {
   OutputFile file_;
   std::optional<PackedText> packed_;
   int traces_ = 0;
+  bool runnable_ = false;  // the page can run one of the scenarios: else it does without the engine
 };
 
 }  // namespace tools

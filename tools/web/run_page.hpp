@@ -1,12 +1,12 @@
-// The HTML page of one run: its trace, and an explanation if it failed.
+// The HTML page of one run: its trace, its story, and an explanation if it failed.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "tools/cli/campaign.hpp"
-#include "tools/explain/causal_graph.hpp"
 #include "tools/trace/jsonl_trace.hpp"
+#include "tools/web/account.hpp"
 #include "tools/web/report_file.hpp"
 
 namespace tools {
@@ -15,18 +15,17 @@ class RunPage {
  public:
   // REQUIRES: both outlive it.
   RunPage(ReportFile& file, const Job& job)
-      : file_{file}, job_{job}, trace_{file.next_trace(), *job.scenario, job.seed, job.mode} {}
+      : file_{file}, trace_{file.next_trace(*job.scenario), *job.scenario, job.seed, job.mode}, account_{job} {}
 
   // The records of the run go to these sinks, too.
-  void listen(std::vector<core::RecordSink*>& sinks) { sinks.insert(sinks.end(), {&trace_, &graph_}); }
+  void listen(std::vector<core::RecordSink*>& sinks) { sinks.push_back(&trace_), account_.listen(sinks); }
   // The run has ended; the file stands in its place from now on. `program`: as it was called.
   void end(const sim::Outcome& outcome, const std::string& program);
 
  private:
   ReportFile& file_;
-  const Job& job_;
   JsonlTrace trace_;
-  CausalGraph graph_;
+  Account account_;
 };
 
 }  // namespace tools

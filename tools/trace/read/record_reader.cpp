@@ -8,6 +8,8 @@
 #include "core/group/voters.hpp"
 #include "sim/scenario/decode.hpp"
 #include "tools/cli/exit_code.hpp"
+#include "tools/scenario/scenario_json.hpp"
+#include "tools/trace/map_json.hpp"
 
 namespace tools {
 namespace {
@@ -16,11 +18,13 @@ using core::Kind;
 
 constexpr std::size_t kRoleCount = 6, kColourCount = 3;
 
+bool needs_node(Kind kind) {
+  return kind != Kind::drop && kind != Kind::fault && kind != Kind::heal && kind != Kind::violation;
+}
+
 sim::Scenario scenario_in(const TraceReader& trace) {
   const Json& header = trace.header();
-  Json config = header.value("config", Json::object());
-  if (config.value("description", Json()) == "") config.erase("description");  // a file says nothing rather than this
-  auto decoded = sim::decode(json_text(config), trace.path());
+  auto decoded = scenario_of_json(header.value("config", Json::object()), trace.path());
   if (auto* problems = std::get_if<std::vector<sim::Problem>>(&decoded))
     throw BadInput(trace.path() + ":1: its `config` is no scenario of this program: " + problems->front().message);
   auto& scenario = std::get<sim::Scenario>(decoded);
@@ -47,6 +51,7 @@ bool RecordReader::next() {
 void RecordReader::read(const Json& line) {
   record_ = {.at = {static_cast<std::int64_t>(number(line, "at"))}, .kind = named<Kind>(line, "kind", core::kKinds)};
   if (line.contains("node")) record_.node = member(line, "node");
+  if (record_.node == core::kNobody && needs_node(record_.kind)) wrong("`node` is missing");
   switch (record_.kind) {
     case Kind::crash:
       record_.left = line.value("left", Json(false)) == true;
@@ -151,6 +156,11 @@ void RecordReader::read_event(const Json& line) {
     core::MemberSet voters(scenario_.group.members.size());
     for (const Json& voter : line["voters"]) voters.insert(member(voter));
     event_.payload = core::to_text(voters, scenario_.group.members.size());
+  }
+  try {
+    if (line.contains("map")) event_.payload = payload_with(line["map"]);
+  } catch (const Json::exception&) {
+    wrong("`map` has neither a position nor stops");
   }
   record_.event = &event_;
 }

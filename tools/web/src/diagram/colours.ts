@@ -4,15 +4,24 @@ const NAMES = [
   'ground', 'raised', 'line', 'text', 'quiet', 'accent', 'leader', 'candidate', 'good', 'bad', 'past', 'future',
   'follower', 'traffic', 'outage', 'fault', 'lamp-red', 'lamp-yellow', 'lamp-green',
 ] as const;
-const NODES = 8;
 
 export type Hue = (typeof NAMES)[number];
 
 export interface Colours {
   of: Record<Hue, string>;
-  /** Of lane 0, 1 …; they come again after the eighth. */
-  nodes: string[];
 }
+
+/** Each colour has one meaning, in the diagram and in the table. Nodes have names, not colours. */
+const KINDS_OF: Partial<Record<Hue, string[]>> = {
+  leader: ['role', 'leader'],
+  candidate: ['suspect', 'trust'],
+  good: ['submit', 'order', 'commit', 'deliver', 'ack', 'request', 'answer'],
+  fault: ['fault', 'heal', 'crash', 'restart', 'pause', 'resume', 'drop'],
+  bad: ['violation', 'reject', 'refused', 'lie'],
+  quiet: ['send', 'recv'],
+};
+
+export const hueOf = (kind: string): Hue => NAMES.find((hue) => KINDS_OF[hue]?.includes(kind)) ?? 'text';
 
 /** A colour's red, green and blue, 0..255. */
 export function channels(colour: string): [number, number, number] {
@@ -29,9 +38,8 @@ export function readColours(host: HTMLElement): Colours {
     return getComputedStyle(probe).color;
   };
   const of = Object.fromEntries(NAMES.map((name) => [name, resolve(name)])) as Record<Hue, string>;
-  const nodes = Array.from({ length: NODES }, (_, i) => resolve(`node-${i + 1}`));
   probe.remove();
-  return { of, nodes };
+  return { of };
 }
 
 /** Calls `act` when the colours may have changed; returns a function that stops this. */

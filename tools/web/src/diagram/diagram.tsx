@@ -1,14 +1,16 @@
 // The space-time diagram: a lane for each node, messages as arrows, and an overview of the whole run below.
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { hovered, selected, trace } from '../report/state';
-import { NOWHERE } from '../trace/trace';
+import { cursor, hovered, pointed, selected, trace } from '../report/state';
+import { NOBODY, NOWHERE } from '../trace/trace';
 import { readColours, whenColoursChange } from './colours';
 import './diagram.css';
 import { keepDrawn, keepWindow } from './keep';
 import { attachBrush, OVERVIEW } from './overview';
-import { pick } from './pick';
+import { laneAt, pick } from './pick';
 import { viewer } from './probe';
+import type { Scene } from './scene';
+import { bandHalf, middle } from './layout';
 import { colours, drawn, fold, layoutNow, scroll, size } from './stage';
 import { exportSvg } from './svg';
 import { Tip, type TipAt } from './tip';
@@ -61,6 +63,7 @@ export function Diagram() {
     const found = find(event);
     if (found?.group !== undefined) fold(found.group);
     else selected.value = found?.place ?? NOWHERE;
+    if (drawn.peek() !== null) pointAt(drawn.peek()!, event.offsetX, event.offsetY);
   };
 
   return (
@@ -78,11 +81,25 @@ export function Diagram() {
         />
         <canvas ref={over} class="over" aria-hidden="true" />
         <Scroller />
-        {tip.value !== null && trace.value !== null && <Tip at={tip.value} trace={trace.value} room={size.value} />}
+        {tip.value?.place === hovered.value && <Tip at={tip.value} trace={trace.value!} room={size.value} />}
       </div>
       <canvas class="overview" ref={overview} style={{ height: `${OVERVIEW}px` }} aria-hidden="true" />
     </div>
   );
+}
+
+/** A band selects the record that it begins with. But the moment and the node that are meant are under the pointer. */
+function pointAt(scene: Scene, x: number, y: number): void {
+  const { scale, model, layout } = scene.input;
+  if (y < layout.top || y > layout.height) return;
+  const lane = laneAt(scene, y);
+  const onBand = lane >= 0 && Math.abs(y - scene.y(middle(layout, lane))) <= bandHalf(layout);
+  const onArrow = scene.single && !onBand && (model.trace.partner[selected.value] ?? NOWHERE) !== NOWHERE;
+  if (onArrow) return;
+  if (lane >= 0) pointed.value = { node: lane, peer: NOBODY };
+  if (x < layout.left) return;
+  const at = scale.sort === 'time' ? scene.value(x) : model.trace.at[scale.first(scene.value(x))]!;
+  cursor.value = Math.min(at, model.trace.until);
 }
 
 function onKey(event: KeyboardEvent): void {

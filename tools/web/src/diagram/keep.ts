@@ -1,6 +1,6 @@
 // Redraws the canvases when signals have changed: at most once per frame.
 import { effect, untracked } from '@preact/signals';
-import { causes, chain, hovered, selected, shown, trace, view, type Window } from '../report/state';
+import { causes, chain, cursor, hovered, selected, shown, trace, view, type Window } from '../report/state';
 import { inside, stopSliding } from './moves';
 import { drawOverview, OVERVIEW } from './overview';
 import { scale, type Scale } from './scale';
@@ -22,6 +22,7 @@ export function keepDrawn(base: HTMLCanvasElement, over: HTMLCanvasElement, over
     }
     stale = false;
     Object.assign(scene.input, { hovered: hovered.peek(), selected: selected.peek(), chain: chain.peek() });
+    scene.input.cursor = cursor.peek();
     drawOverlay(over, scene);
   };
   const soon = (): void => void (frame ||= requestAnimationFrame(draw));
@@ -37,7 +38,7 @@ export function keepDrawn(base: HTMLCanvasElement, over: HTMLCanvasElement, over
       untracked(() => reveal(place));
     }),
     effect(() => {
-      void [hovered.value, selected.value, chain.value];
+      void [hovered.value, selected.value, chain.value, cursor.value];
       soon();
     }),
   ];

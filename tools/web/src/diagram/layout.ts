@@ -2,6 +2,7 @@
 import type { Model } from './model';
 
 export type GroupName = 'lights' | 'ambulances';
+type Folded = ReadonlySet<GroupName>;
 
 export interface Row {
   sort: 'node' | 'group' | 'lights' | 'ambulance';
@@ -42,15 +43,13 @@ const HEAD = 22;
 const APPROACH = [10, 7, 5];
 export const LAMP_GAP = 6;
 const AMBULANCE = 22;
-const LEGEND = 26;
 const TICKS = 26;
 export const HEAD_ROW = 17;
 const BELOW = 6;
 
-export function layOut(model: Model, width: number, full: number, folded: ReadonlySet<GroupName>): Layout {
-  const legend = full > 300 && width > 640 ? LEGEND : 0;
+export function layOut(model: Model, width: number, full: number, legend: number, folded: Folded): Layout {
   const height = full - legend;
-  const left = width < 720 ? 84 : 124;
+  const left = width < 560 ? 84 : 124;
   const faultRows = model.faults.reduce((most, fault) => Math.max(most, fault.row + 1), 0);
   const flags = model.violations.length > 0;
   const top = TICKS + faultRows * HEAD_ROW + (flags ? HEAD_ROW : 0) + 4;
@@ -75,14 +74,14 @@ export function layOut(model: Model, width: number, full: number, folded: Readon
 
 /** The height of a node's lane: enough for labels and numbers if there are few nodes, at least a band otherwise. */
 function leastLane(nodes: number): number {
-  return nodes <= 8 ? 44 : nodes <= 16 ? 34 : 18;
+  return nodes <= 8 ? 40 : nodes <= 16 ? 34 : 18;
 }
 
 function sum(rows: Row[]): number {
   return rows.reduce((all, row) => all + row.height, 0);
 }
 
-function cityRows(model: Model, folded: ReadonlySet<GroupName>, approach: number): Row[] {
+function cityRows(model: Model, folded: Folded, approach: number): Row[] {
   const rows: Row[] = [];
   const group = (name: GroupName, title: string, parts: Row[]): void => {
     if (parts.length === 0) return;

@@ -26,6 +26,9 @@ export interface Model {
   ambulances: Ambulance[];
   /** For each label, the number of its topic. */
   topics: Uint8Array;
+  /** The kinds of records that the trace has, and the topics of its messages. */
+  kinds: Set<number>;
+  sent: Set<number>;
   /** For each block of places, the last place at which one of its messages arrives. */
   reach: Int32Array;
 }
@@ -49,6 +52,9 @@ const TOPIC_OF: Record<string, Topic> = {
 
 export function readModel(trace: Trace): Model {
   const faults = readFaults(trace);
+  const topics = Uint8Array.from(trace.labels, (label) => TOPICS.indexOf(TOPIC_OF[label] ?? 'state'));
+  const sent = new Set<number>();
+  for (let i = 0; i < trace.size; ++i) if (trace.kind[i] === KIND.send) sent.add(topics[trace.label[i]!]!);
   return {
     trace,
     courses: readTimelines(trace),
@@ -57,7 +63,9 @@ export function readModel(trace: Trace): Model {
     violations: readViolations(trace),
     intersections: byIntersection(readLamps(trace)),
     ambulances: byAmbulance(readCalls(trace)),
-    topics: Uint8Array.from(trace.labels, (label) => TOPICS.indexOf(TOPIC_OF[label] ?? 'state')),
+    topics,
+    kinds: new Set(trace.kind.subarray(0, trace.size)),
+    sent,
     reach: reachOf(trace),
   };
 }

@@ -1,5 +1,6 @@
 // Moves the window along the axis, and keeps it inside the run.
-import { shown, trace, view, type Window } from '../report/state';
+import { selected, shown, trace, view, type Window } from '../report/state';
+import { NOWHERE } from '../trace/trace';
 import { scale, type Scale } from './scale';
 
 /** The smallest window: nanoseconds, or records. */
@@ -35,11 +36,13 @@ export function zoomTo(place: number): void {
   slideTo(inside(now, { from: middle - span / 2, to: middle + span / 2 }));
 }
 
-/** `factor` > 1 shows more detail; `at` (0..1) is the part of the window that keeps its place. */
-export function zoomBy(factor: number, at = 0.5): void {
+/** `factor` > 1 shows more detail. The selected record keeps its place if it is in sight, else the middle does. */
+export function zoomBy(factor: number): void {
   const now = scale.value;
   if (now === null) return;
   const { from, to } = target();
+  const part = selected.value === NOWHERE ? -1 : (now.of(selected.value) - from) / (to - from);
+  const at = part >= 0 && part <= 1 ? part : 0.5;
   const fixed = from + (to - from) * at;
   const span = Math.max((to - from) / factor, smallest(now));
   slideTo(inside(now, { from: fixed - span * at, to: fixed + span * (1 - at) }));

@@ -26,8 +26,10 @@ export function drawOverview(pen: Pen, model: Model, colours: Colours): void {
     if (from === to) pen.rect(x(from), 2, 1.5, OVERVIEW - 4, colours.of.fault, 0.8);
   for (const span of model.courses.roles)
     if (span.role === 'leader') {
-      const colour = colours.nodes[span.lane % colours.nodes.length]!;
-      pen.rect(x(span.from), LEADERS.top, Math.max(x(span.to) - x(span.from), 1), LEADERS.height, colour);
+      const [name, room] = [model.trace.nodes[span.lane]!, x(span.to) - x(span.from)];
+      pen.rect(x(span.from), LEADERS.top - 2, Math.max(room - 1, 1), LEADERS.height + 5, colours.of.leader);
+      const look = { colour: colours.of.ground, size: 9, bold: true };
+      if (pen.width(name, 9, true) + 6 < room) pen.text(x(span.from) + 3, LEADERS.top + 4, name, look);
     }
   for (const { place } of model.violations) pen.rect(x(place) - 1, 2, 2, OVERVIEW - 4, colours.of.bad);
   drawTitles(pen, left, colours);

@@ -64,7 +64,8 @@ function fromLine(x: number, y: number, x1: number, y1: number, x2: number, y2: 
   return (x1 + part * dx - x) ** 2 + (y1 + part * dy - y) ** 2;
 }
 
-function laneAt(scene: Scene, y: number): number {
+/** -1: none. */
+export function laneAt(scene: Scene, y: number): number {
   const { layout } = scene.input;
   return layout.lanes.findIndex((row) => {
     const top = scene.y(row.y);

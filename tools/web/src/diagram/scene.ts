@@ -18,6 +18,8 @@ export interface SceneInput {
   chain: readonly number[];
   selected: number;
   hovered: number;
+  /** Nanoseconds. */
+  cursor: number;
   colours: Colours;
   layout: Layout;
   scroll: number;

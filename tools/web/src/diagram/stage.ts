@@ -1,10 +1,11 @@
 // Combines the signals into a scene and draws it onto the canvases.
 import { signal } from '@preact/signals';
-import { causes, chain, hovered, selected, shown, trace, view } from '../report/state';
+import { causes, chain, cursor, hovered, selected, shown, trace, view } from '../report/state';
 import type { Trace } from '../trace/trace';
 import { CanvasPen } from './canvas';
 import type { Colours } from './colours';
 import { drawFrame } from './draw/frame';
+import { legendHeight } from './draw/legend';
 import { drawOver } from './draw/over';
 import { layOut, type GroupName, type Layout } from './layout';
 import { readModel, type Model } from './model';
@@ -41,7 +42,8 @@ export function fold(group: GroupName): void {
 export function layoutNow(): Layout | null {
   const { width, height } = size.value;
   if (trace.value === null || width === 0) return null;
-  return layOut(modelOf(trace.value), width, height, folded.value);
+  const model = modelOf(trace.value);
+  return layOut(model, width, height, legendHeight(model, width), folded.value);
 }
 
 /** The current scene; null before the page has a size. */
@@ -57,6 +59,7 @@ export function sceneNow(): Scene | null {
     chain: chain.value,
     selected: selected.value,
     hovered: hovered.value,
+    cursor: cursor.value,
     colours: colours.value,
     layout,
     scroll: Math.min(scroll.value, Math.max(0, layout.content + layout.top - layout.height)),

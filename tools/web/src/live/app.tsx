@@ -79,9 +79,9 @@ function Group() {
   return (
     <>
       <Members />
+      <City />
       <Plots />
       <Links />
-      <City />
     </>
   );
 }

@@ -1,6 +1,6 @@
 // The city, if the group has one.
 import { DispatchView } from './dispatch';
-import { LightsView } from './lights';
+import { LiveMap } from './map';
 import { status } from './state';
 import type { Dispatch } from './status';
 
@@ -15,7 +15,7 @@ export function City() {
   if (city == null || (city.lights === undefined && !isServed(city.dispatch))) return null;
   return (
     <section class="city" aria-label="City">
-      {city.lights !== undefined && <LightsView lights={city.lights} />}
+      <LiveMap lights={city.lights} dispatch={city.dispatch} />
       {isServed(city.dispatch) && <DispatchView dispatch={city.dispatch!} />}
     </section>
   );

@@ -1,4 +1,5 @@
 // Emergency dispatch: open crashes and how far each has come, ambulances, hospitals.
+import { shortName } from '../city/streets';
 import type { Ambulance, Crash, Dispatch, Hospital } from './status';
 import { count } from './words';
 
@@ -52,7 +53,7 @@ function Row({ crash }: { crash: Crash }) {
   const done = steps.indexOf(crash.step) + 1;
   return (
     <tr>
-      <th scope="row">{crash.crash}</th>
+      <th scope="row" title={crash.crash}>{shortName(crash.crash)}</th>
       <td>
         <progress max={steps.length} value={done} aria-label={`Way of ${crash.crash}`} />{' '}
         {crash.step.replaceAll('_', ' ')}

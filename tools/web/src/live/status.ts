@@ -1,7 +1,8 @@
 // The types of /status.json and of `status` events.
 
+import type { Crossing, Position } from '../city/streets';
+
 export type Role = 'follower' | 'electing' | 'claiming' | 'leader' | 'recovering' | 'learner';
-export type Colour = 'RED' | 'YELLOW' | 'GREEN';
 
 /** The state that a member reports. */
 export interface MemberStatus {
@@ -60,14 +61,11 @@ export interface NodeStatus extends MemberStatus {
   recording?: string | null;
 }
 
-export interface Crossing {
-  intersection: number;
-  lamps: { approach: string; colour: Colour | null }[];
-}
 export interface Ambulance {
   ambulance: string;
   state: 'free' | 'busy' | 'off' | 'gone';
   crash: string | null;
+  position: Position;
 }
 export interface Hospital {
   hospital: string;
@@ -75,11 +73,15 @@ export interface Hospital {
   /** For patients on their way. */
   beds_reserved: number;
   admitted: number;
+  position: Position;
   at: string | null;
 }
 export interface Crash {
   crash: string;
   step: string;
+  position: Position;
+  /** The group has ordered greens for this step. */
+  corridor: boolean;
   ambulance: string | null;
   hospital: string | null;
 }

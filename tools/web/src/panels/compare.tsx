@@ -1,15 +1,18 @@
 // The first difference between two traces, and a summary of all differences.
 import { computed } from '@preact/signals';
 import { countDifferences, differing, firstDifferencePerNode } from '../trace/compare';
+import { leadersOf, orderDifference } from '../trace/outcome';
 import { NOWHERE, type Trace } from '../trace/trace';
 import { clock, sentence } from '../trace/words';
 import { showRecordOf } from '../report/look';
-import { account, current, firstDifferenceAt, selected, traces } from '../report/state';
+import { accounts, current, firstDifferenceAt, selected, traces } from '../report/state';
 
 const BEFORE = 3;
 const AFTER = 8;
 
 const nodes = computed(() => firstDifferencePerNode(traces.value[0]!, traces.value[1]!));
+const leaders = computed(() => traces.value.map(leadersOf));
+const order = computed(() => orderDifference(traces.value[0]!, traces.value[1]!));
 const counts = computed(() => countDifferences(traces.value[0]!, traces.value[1]!));
 
 export function Compare() {
@@ -17,6 +20,8 @@ export function Compare() {
   if (at === NOWHERE) return <p class="pad">The two traces are equal, record by record.</p>;
   return (
     <div class="compare">
+      <Leaders />
+      <Order />
       <section>
         <h2>They part at record {at.toLocaleString('en')}</h2>
         <Both place={at} />
@@ -32,7 +37,39 @@ export function Compare() {
   );
 }
 
-const name = (i: number) => `${'AB'[i]}: ${account.value!.traces[i]!.name}`;
+const name = (i: number) => `${'AB'[i]}: ${accounts.value[i]!.name}`;
+
+function Leaders() {
+  return (
+    <section>
+      <h2>Who led</h2>
+      {traces.value.map((one, i) => (
+        <p key={i} class="ways">
+          {name(i)}
+          {leaders.value[i]!.map((place) => (
+            <button key={place} class="small" onClick={() => showRecordOf(i, place)}>
+              {one.nodes[one.node[place]!]} from {clock(one.at[place]!, 3)}
+            </button>
+          ))}
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function Order() {
+  const first = order.value;
+  return (
+    <section>
+      <h2>{first === null ? 'The same events in the same order' : `The order differs from number ${first.seq} on`}</h2>
+      {first?.places.map((place, i) => (
+        <div key={i}>
+          {name(i)} {place === NOWHERE ? 'delivers no more' : <Line of={traces.value[i]!} place={place} number={i} />}
+        </div>
+      ))}
+    </section>
+  );
+}
 
 /** The fields of both records; differences are emphasised. */
 function Both({ place }: { place: number }) {

@@ -1,6 +1,7 @@
 // The selected record: its fields, what led to it, and the state of its node at that time.
 import { FUTURE, PAST } from '../trace/causes';
 import { historyOf, path } from '../trace/chains';
+import { originText } from '../trace/origin';
 import { KIND, meaningOf } from '../trace/kinds';
 import { nodeStateAt, type NodeState } from '../trace/node_state';
 import { findNext } from '../trace/steps';
@@ -14,7 +15,7 @@ import { Icon } from './icon';
 export function Details() {
   const place = selected.value;
   return (
-    <section class="details" aria-labelledby="details-title">
+    <section class={place === NOWHERE ? 'details nothing' : 'details'} aria-labelledby="details-title">
       <h2 id="details-title">Record</h2>
       {place === NOWHERE ? <Nothing /> : <Chosen trace={trace.value!} place={place} />}
     </section>
@@ -30,6 +31,7 @@ function Nothing() {
 }
 
 function Chosen({ trace: all, place }: { trace: Trace; place: number }) {
+  const origin = originText(all, place);
   return (
     <>
       <p class="sentence">
@@ -37,6 +39,7 @@ function Chosen({ trace: all, place }: { trace: Trace; place: number }) {
       </p>
       <RelatedRecords trace={all} place={place} />
       <Causes />
+      {origin !== '' && <p class="origin"><b>Why?</b> {origin}</p>}
       <Chain trace={all} place={place} />
       <State trace={all} place={place} />
       <FieldList trace={all} place={place} />

@@ -40,10 +40,14 @@ function scenarioText(): string {
 }
 
 function save(content: string | Blob, ending: string, type: string): void {
+  download(content, `${trace.value!.header.scenario}.${ending}`, type);
+}
+
+export function download(content: string | Blob, name: string, type: string): void {
   const url = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement('a');
   link.href = url;
-  link.download = `${trace.value!.header.scenario}.${ending}`;
+  link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
   notice.value = `Saved as ${link.download}.`;

@@ -1,13 +1,15 @@
 // The scenario, its verdict and its main figures.
+import type { ComponentChildren } from 'preact';
 import { KIND } from '../trace/kinds';
+import { leadersOf } from '../trace/outcome';
 import type { Trace } from '../trace/trace';
 import { span } from '../trace/words';
-import { account, current, trace, traces } from '../report/state';
+import { accounts, current, trace, traces } from '../report/state';
 import { stories } from '../report/stories';
 import { switchToTrace } from '../report/look';
 import { Copy } from './copy';
 
-export function Header() {
+export function Header({ children }: { children: ComponentChildren }) {
   const all = trace.value!;
   const { description } = all.header.config;
   return (
@@ -16,6 +18,7 @@ export function Header() {
         <h1>{all.header.scenario}</h1>
         <Badge trace={all} />
         {traces.value.length > 1 && <Switch />}
+        {children}
       </div>
       {description && (
         <p class="description" title={description}>
@@ -30,7 +33,7 @@ export function Header() {
 function Badge({ trace: all }: { trace: Trace }) {
   if (all.end === null) return <span class="badge torn">no end: the trace was cut off</span>;
   const passed = all.end.verdict === 'pass';
-  const as = passed && stories.value.length > 0 ? ', violating as it was to' : '';
+  const as = passed && stories.value.length > 0 ? ', with declared violations' : '';
   return <span class={`badge ${all.end.verdict}`}>{passed ? `✓ passed${as}` : '✗ failed'}</span>;
 }
 
@@ -39,7 +42,7 @@ function Switch() {
     <div class="segmented" role="group" aria-label="Trace">
       {traces.value.map((_, i) => (
         <button key={i} aria-pressed={current.value === i} onClick={() => switchToTrace(i)}>
-          {'AB'[i]}: {account.value!.traces[i]!.name}
+          {'AB'[i]}: {accounts.value[i]!.name}
         </button>
       ))}
     </div>
@@ -55,7 +58,7 @@ function Figures({ trace: all }: { trace: Trace }) {
     ['duration', config.duration ?? span(all.until)],
     ['records', all.size.toLocaleString('en')],
     ['deliveries', count(all, KIND.deliver).toLocaleString('en')],
-    ['elections', elections(all)],
+    ['elections', leadersOf(all).length],
     ['epochs', highestEpoch(all)],
   ];
   const digest = all.end?.digest ?? '';
@@ -82,14 +85,6 @@ function Figures({ trace: all }: { trace: Trace }) {
 function count(all: Trace, kind: number): number {
   let out = 0;
   for (let i = 0; i < all.size; ++i) if (all.kind[i] === kind) ++out;
-  return out;
-}
-
-/** The number of times that a node became leader. */
-function elections(all: Trace): number {
-  const leader = all.labels.indexOf('leader');
-  let out = 0;
-  for (let i = 0; i < all.size; ++i) if (all.kind[i] === KIND.role && all.label[i] === leader) ++out;
   return out;
 }
 

@@ -3,7 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from './icon';
 
-export function Menu({ label, children }: { label: string; children: ComponentChildren }) {
+/** `closes`: a choice closes it, too. */
+export function Menu({ label, closes, children }: { label: string; closes?: boolean; children: ComponentChildren }) {
   const box = useRef<HTMLDetailsElement>(null);
   const [isOpen, setOpen] = useState(false); // a closed menu renders no items: there may be thousands
   useEffect(() => {
@@ -24,12 +25,17 @@ export function Menu({ label, children }: { label: string; children: ComponentCh
       document.removeEventListener('pointerdown', close);
     };
   }, []);
+  const onChoice = (event: Event): void => {
+    if (!closes || (event.target as HTMLElement).closest('button') === null) return;
+    box.current!.querySelector('summary')!.focus();
+    box.current!.open = false;
+  };
   return (
     <details class="menu" ref={box} onToggle={() => setOpen(box.current!.open)}>
       <summary>
         {label} <Icon sign="down" />
       </summary>
-      {isOpen && <div class="choices">{children}</div>}
+      {isOpen && <div class="choices" onClick={onChoice}>{children}</div>}
     </details>
   );
 }

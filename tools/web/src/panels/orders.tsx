@@ -33,6 +33,7 @@ export function Orders({ trace, orders }: { trace: Trace; orders: Order[] }) {
           ))}
         </tbody>
       </table>
+      <p class="quiet">Events are named NODE:COUNT. With @EPOCH:1 a leader begins its epoch.</p>
       {lanes.length > MOST && <p class="quiet">and at {lanes.length - MOST} more nodes</p>}
     </div>
   );

@@ -2,6 +2,7 @@
 // are in the document, so a million rows cost no more than thirty.
 import { computed, effect, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { hueOf } from '../diagram/colours';
 import { KINDS } from '../trace/kinds';
 import { NOWHERE, type Trace } from '../trace/trace';
 import { clock, nameOf, what } from '../trace/words';
@@ -86,7 +87,7 @@ function Row({ trace: all, place, row }: { trace: Trace; place: number; row: num
     >
       <span role="gridcell" class="time">{clock(all.at[place]!)}</span>
       <span role="gridcell" class="node">{nameOf(all, all.node[place]!)}</span>
-      <span role="gridcell" class={`kind k-${kind}`}>{all.kindOf(place)}</span>
+      <span role="gridcell" class="kind" style={{ color: `var(--${hueOf(kind)})` }}>{all.kindOf(place)}</span>
       <span role="gridcell" class="what">{what(all, place)}</span>
       <span role="gridcell" class="number">{all.seq[place] || ''}</span>
       <span role="gridcell" class="epoch">{all.epoch[place] || ''}</span>

@@ -1,24 +1,29 @@
-// The violations of the run as cards, each with the events that led to it; if there is none, what held.
-import { useEffect, useRef } from 'preact/hooks';
+// The violations of the run as cards, each with the events that led to it; its story, and its results.
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { chainOf, open, ordersOf, stories, type Story } from '../report/stories';
 import { select, showChain } from '../report/look';
-import { account, current, openCard, selected, trace } from '../report/state';
-import { NOWHERE, type Trace } from '../trace/trace';
+import { openCard, selected, shownAccount, trace } from '../report/state';
+import { NOWHERE } from '../trace/trace';
 import { clock } from '../trace/words';
 import type { Step, Thread } from '../report/account';
 import { Copy } from './copy';
 import { Icon } from './icon';
 import { Orders } from './orders';
+import { Results, StoryLines } from './story';
 
 export function Verdict() {
   const found = stories.value;
+  const box = useRef<HTMLElement>(null);
+  useLayoutEffect(() => void (box.current!.scrollTop = 0), [trace.value]);
   return (
-    <section class="verdict" aria-labelledby="verdict-title">
+    <section ref={box} class="verdict" aria-labelledby="verdict-title">
       <h2 id="verdict-title">{heading(found)}</h2>
       {found.map((one, i) => (
         <Card key={i} story={one} number={i} />
       ))}
-      {found.length === 0 && <Held trace={trace.value!} />}
+      {found.length > 0 && <h2>What happened</h2>}
+      <StoryLines />
+      <Results />
       <Repeat />
     </section>
   );
@@ -31,7 +36,7 @@ const isExpectation = ({ invariant }: Story) => invariant.startsWith('expect ');
 function heading(found: Story[]): string {
   const rules = found.filter((one) => !isExpectation(one)).length;
   if (rules > 0) return `${rules} ${rules === 1 ? 'rule' : 'rules'} violated`;
-  return found.length > 0 ? 'An expectation did not hold' : 'Verdict';
+  return found.length > 0 ? 'An expectation did not hold' : 'What happened';
 }
 
 function Card({ story, number }: { story: Story; number: number }) {
@@ -40,7 +45,7 @@ function Card({ story, number }: { story: Story; number: number }) {
   useEffect(() => {
     const list = box.current!.parentElement!;
     if (isOpen) list.scrollTop = box.current!.offsetTop - list.offsetTop - GAP;
-  }, [isOpen]);
+  }, [isOpen, story]);
   return (
     <article ref={box} class={isOpen ? 'card open' : 'card'} data-invariant={story.invariant}>
       <h3>
@@ -77,7 +82,7 @@ function Inside({ story }: { story: Story }) {
             <Icon sign="why" />
             Show the chain
           </button>
-          {more > 0 && <span class="quiet">{more} more: key v</span>}
+          {more > 0 && <span class="quiet">and {more} more; <kbd>v</kbd> goes to the next</span>}
         </div>
       )}
       {orders.length > 0 && <Orders trace={trace.value!} orders={orders} />}
@@ -112,47 +117,8 @@ function StepLine({ step }: { step: Step }) {
   );
 }
 
-function Held({ trace: all }: { trace: Trace }) {
-  if (all.end === null) return <BrokenOff />;
-  const expect = all.header.config.expect ?? {};
-  const failed = all.end.verdict === 'fail';
-  return (
-    <article class={failed ? 'card open' : 'card held'}>
-      <h3>{failed ? 'No invariant was violated, but one of these did not hold' : 'Everything held'}</h3>
-      <p>
-        {expect.invariants === undefined || expect.invariants === 'all'
-          ? 'Every invariant was watched during the whole run.'
-          : `Watched: ${(expect.invariants as string[]).join(', ').replaceAll('_', ' ')}.`}
-      </p>
-      <ul class={failed ? 'wishes' : 'wishes held'}>
-        {expectationsOf(expect).map((text) => <li key={text}>{text}</li>)}
-      </ul>
-    </article>
-  );
-}
-
-function BrokenOff() {
-  return (
-    <article class="card">
-      <h3>The trace breaks off</h3>
-      <p>No rule is violated as far as it goes. It has no end, so nobody has judged the run.</p>
-    </article>
-  );
-}
-
-/** The expectations of the scenario as text. */
-function expectationsOf(expect: Record<string, unknown>): string[] {
-  const out: string[] = [];
-  if (expect.final_leader) out.push(`Leader at the end: ${expect.final_leader}`);
-  if (expect.leader_within) out.push(`Never without a leader for longer than ${expect.leader_within}`);
-  if (expect.delivered) out.push('Every accepted event is delivered everywhere');
-  for (const [kind, least] of Object.entries((expect.at_least as object | undefined) ?? {}))
-    out.push(`At least ${least} × ${kind}`);
-  return out;
-}
-
 function Repeat() {
-  const { repeat } = account.value!.traces[current.value]!;
+  const { repeat } = shownAccount.value!;
   if (repeat === '') return null;
   return (
     <p class="repeat">

@@ -23,12 +23,23 @@ export interface Explanation {
   threads: Thread[];
 }
 
+/** A main event of the run, with the time, kind and node of its record. */
+export interface StoryLine {
+  at: number;
+  kind: string;
+  node: string | null;
+  text: string;
+}
+
 export interface TraceAccount {
   /** The name of the file, or of the scenario. */
   name: string;
   /** The command that repeats this run; '' if there is none. */
   repeat: string;
   explanations: Explanation[];
+  story?: StoryLine[];
+  figures?: { name: string; text: string }[];
+  notes?: string[];
 }
 
 export interface Account {
@@ -39,8 +50,9 @@ export interface Account {
   traces: TraceAccount[];
 }
 
-export function readAccount(): Account {
-  return JSON.parse(document.getElementById('account')!.textContent!) as Account;
+/** null in the playground. */
+export function readAccount(): Account | null {
+  return JSON.parse(document.getElementById('account')?.textContent ?? 'null') as Account | null;
 }
 export function traceText(number: number): string {
   return document.getElementById(`trace-${number}`)!.textContent!;

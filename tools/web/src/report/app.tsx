@@ -1,22 +1,25 @@
 // The layout of the page.
+import type { ComponentChildren } from 'preact';
+import { CityPanel } from '../city/panel';
 import { Diagram } from '../diagram/diagram';
 import { Details } from '../panels/details';
 import { Divider, upper } from '../panels/divider';
 import { Filters } from '../panels/filters';
 import { Header } from '../panels/header';
 import { Help } from '../panels/help';
-import { Announcements } from '../panels/announcements';
 import { Tabs } from '../panels/tabs';
 import { Toolbar } from '../panels/toolbar';
 import { Verdict } from '../panels/verdict';
 
-export function App() {
+/** `action` stands beside the title, `bar` above the diagram. */
+export function App({ action, bar }: { action: ComponentChildren; bar: ComponentChildren }) {
   return (
     <>
-      <Header />
+      <Header>{action}</Header>
       <section aria-label="Commands and filters">
         <Toolbar />
         <Filters />
+        {bar}
       </section>
       <main style={upper.value === null ? undefined : { '--upper': `${upper.value}%` }}>
         <section class="picture" aria-label="Space-time diagram">
@@ -25,11 +28,11 @@ export function App() {
         <Divider />
         <Tabs />
         <aside aria-label="Verdict and record">
+          <CityPanel />
           <Verdict />
           <Details />
         </aside>
       </main>
-      <Announcements />
       <Help />
     </>
   );

@@ -3,6 +3,7 @@ import { fit, panBy, zoomBy, zoomTo } from '../diagram/moves';
 import { scale } from '../diagram/scale';
 import { KIND } from '../trace/kinds';
 import { historyOf, path } from '../trace/chains';
+import { originText } from '../trace/origin';
 import { nearest, findNext, type Direction } from '../trace/steps';
 import { NOBODY, NOWHERE } from '../trace/trace';
 import { switchToTrace, select, showChain, switchAxis } from './look';
@@ -84,6 +85,13 @@ function pin(): void {
   pinned.value = pinned.value === selected.value ? NOWHERE : selected.value;
 }
 
+function showHistory(place: number): void {
+  const origin = originText(trace.value!, place);
+  const history = historyOf(trace.value!, place);
+  if (origin === '' && history.length > 1) showChain(history);
+  else notice.value = origin || 'No message led to this: it comes from a timer, a client or the scenario.';
+}
+
 /** Shows the causal chain from the pinned record to the selected one, else the chain that led to it. */
 export function why(): void {
   const place = selected.value;
@@ -93,7 +101,7 @@ export function why(): void {
   }
   const all = trace.value!;
   if (all.kind[place] === KIND.violation) return openStoryOf(place);
-  if (pinned.value === NOWHERE || pinned.value === place) return showChain(historyOf(all, place));
+  if (pinned.value === NOWHERE || pinned.value === place) return showHistory(place);
   const ends = [Math.min(pinned.value, place), Math.max(pinned.value, place)] as const;
   const found = path(all, ...ends);
   if (found.length === 0) notice.value = 'The pinned record and this one did not cause one another.';

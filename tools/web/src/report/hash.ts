@@ -2,8 +2,8 @@
 import { batch, effect } from '@preact/signals';
 import { NOWHERE } from '../trace/trace';
 import {
-  axis, chain, current, hiddenNodes, onlyMatches, openCard, pinned, query, selected, showHeartbeats, tab, theme, trace,
-  traces, view, type Tab, type Theme,
+  axis, chain, current, hiddenNodes, linkedScenario, onlyMatches, openCard, pinned, query, selected, showHeartbeats,
+  tab, theme, trace, traces, view, type Tab, type Theme,
 } from './state';
 
 const LATER = 250; // ms: browsers limit how often an address changes
@@ -13,6 +13,7 @@ export function encodeAddress(): string {
   const all = trace.value!;
   const { from, to } = view.value;
   const parts: [string, string | false][] = [
+    ['scenario', linkedScenario.value !== '' && linkedScenario.value],
     ['run', current.value > 0 && 'AB'[current.value]!],
     ['axis', axis.value === 'rank' && 'order'],
     ['view', `${round(from)}..${round(to)}`],
@@ -34,10 +35,13 @@ export function encodeAddress(): string {
 const readable = (code: string) => ({ '%3A': ':', '%2C': ',', '%20': '+' })[code]!;
 const round = (value: number) => Number(value.toFixed(axis.value === 'time' ? 0 : 1));
 
+/** '' if it has none. */
+export const scenarioIn = (hash: string): string => new URLSearchParams(hash.slice(1)).get('scenario') ?? '';
+
 /** False if the address has no state. Invalid values, such as places of another trace, are ignored. */
 export function restore(hash: string): boolean {
   const said = new URLSearchParams(hash.replace(/^#/, ''));
-  if ([...said.keys()].length === 0) return false;
+  if (trace.value === null || [...said.keys()].every((key) => key === 'scenario')) return false;
   batch(() => {
     current.value = said.get('run') === 'B' && traces.value.length > 1 ? 1 : 0;
     axis.value = said.get('axis') === 'order' ? 'rank' : 'time';
@@ -71,8 +75,9 @@ function oneOf<T extends string>(text: string | null, values: [T, ...T[]]): T {
 export function keepAddress(): void {
   let timer = 0;
   effect(() => {
-    const hash = `#${encodeAddress()}`;
     clearTimeout(timer);
+    if (trace.value === null) return;
+    const hash = `#${encodeAddress()}`;
     timer = window.setTimeout(() => hash !== location.hash && history.replaceState(null, '', hash), LATER);
   });
   addEventListener('hashchange', () => restore(location.hash));

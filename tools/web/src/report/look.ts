@@ -1,11 +1,12 @@
 // Moves the window to records: as little as possible, and not at all if they are visible already.
+import { effect } from '@preact/signals';
 import { inside, stopSliding } from '../diagram/moves';
 import { scale } from '../diagram/scale';
-import { NOWHERE } from '../trace/trace';
+import { NOBODY, NOWHERE } from '../trace/trace';
 import { rank } from './rank';
 import {
-  axis, chain, current, firstDifferenceAt, hiddenNodes, openCard, pinned, places, query, selected, showHeartbeats,
-  shown, trace, traces, view, type Window,
+  axis, chain, current, cursor, firstDifferenceAt, hiddenNodes, openCard, pinned, places, pointed, query, selected,
+  showHeartbeats, shown, trace, traces, view, type Window,
 } from './state';
 
 const AIR = 1.16; // the window is a little wider than the records in it
@@ -52,6 +53,26 @@ function neighbours(place: number): [number, number] {
   const at = rank(place);
   const near = (i: number) => all[Math.max(0, Math.min(i, all.length - 1))] ?? place;
   return [Math.min(place, near(at - AROUND)), Math.max(place, near(at + AROUND))];
+}
+
+/** Shows the time around a moment, without a selection that would dim the rest. All in nanoseconds. */
+export function showMoment(at: number, before: number, after: number): void {
+  selected.value = openCard.value = NOWHERE;
+  chain.value = [];
+  axis.value = 'time';
+  setView({ from: at - before, to: at + after });
+  cursor.value = at;
+}
+
+/** The cursor of time follows the selection, and so does the node or link that a new fault would strike. */
+export function keepCursor(): void {
+  effect(() => {
+    const [all, place] = [trace.value, selected.value];
+    if (all === null || place === NOWHERE) return;
+    cursor.value = all.at[place]!;
+    const peer = all.partner[place] === NOWHERE ? NOBODY : all.peer[place]!;
+    if (all.node[place] !== NOBODY) pointed.value = { node: all.node[place]!, peer };
+  });
 }
 
 export function showChain(at: readonly number[]): void {

@@ -5,7 +5,7 @@ import { firstDifference } from '../trace/compare';
 import { hideHeartbeats, hideNodes, matches, parse } from '../trace/filters';
 import { KIND } from '../trace/kinds';
 import { NOBODY, NOWHERE, type Trace } from '../trace/trace';
-import type { Account } from './account';
+import type { TraceAccount } from './account';
 
 export type Axis = 'time' | 'rank';
 export type Theme = 'auto' | 'light' | 'dark';
@@ -17,17 +17,25 @@ export interface Window {
   to: number;
 }
 
-export const account = signal<Account | null>(null);
+/** One for each trace. */
+export const accounts = signal<TraceAccount[]>([]);
 export const traces = signal<Trace[]>([]);
 /** The index of the trace that is shown. */
 export const current = signal(0);
 export const trace = computed<Trace | null>(() => traces.value[current.value] ?? null);
+export const shownAccount = computed(() => accounts.value[current.value]);
+/** The scenario as the address has it; '' while the page shows the run that the program wrote into it. */
+export const linkedScenario = signal('');
 
 export const axis = signal<Axis>('time');
 export const view = signal<Window>({ from: 0, to: 1 });
 /** Places; NOWHERE: none. */
 export const selected = signal(NOWHERE);
 export const hovered = signal(NOWHERE);
+/** The cursor of time, in nanoseconds: the moment of the map, and of a new fault. */
+export const cursor = signal(0);
+/** The lanes of the node or link that was clicked last. */
+export const pointed = signal({ node: 0, peer: NOBODY });
 /** The record from which "why?" starts. */
 export const pinned = signal(NOWHERE);
 /** The causal chain that is highlighted, as ascending places. */

@@ -1,12 +1,14 @@
 // The violations that the page explains: with the explanation that the program provided, else with the record's detail.
 import { computed } from '@preact/signals';
+import { inside } from '../diagram/moves';
+import { scale } from '../diagram/scale';
 import { through } from '../trace/chains';
 import { KIND } from '../trace/kinds';
 import { ordersAround, type Order } from '../trace/orders';
 import { NOWHERE, type Trace } from '../trace/trace';
 import type { Explanation, Thread } from './account';
 import { zoomToRecords, select } from './look';
-import { account, chain, current, openCard, trace } from './state';
+import { chain, openCard, shownAccount, trace, view } from './state';
 
 export interface Story extends Explanation {
   /** The place of the violation's record; NOWHERE if it was found after the end of the run. */
@@ -19,7 +21,7 @@ export const stories = computed<Story[]>(() => {
   const all = trace.value;
   if (all === null) return [];
   const found = violations(all);
-  const told = account.value?.traces[current.value]?.explanations ?? [];
+  const told = shownAccount.value?.explanations ?? [];
   const explained = told.map((one) => story(one, found));
   const rest = found.filter(({ invariant }) => !told.some((one) => one.invariant === invariant));
   const firsts = rest.filter((one, i) => rest.findIndex(({ invariant }) => invariant === one.invariant) === i);
@@ -87,9 +89,12 @@ export function open(number: number): void {
   const near = around.filter((place) => trace.value!.at[place]! > one.at - NEAR);
   chain.value = around;
   zoomToRecords(at === NOWHERE ? around : [...near, at]);
+  const { from, to } = view.value;
+  view.value = inside(scale.value!, { from, to: to + (to - from) * AFTER });
   if (at !== NOWHERE) select(at);
 }
 
+const AFTER = 0.3; // of the window is added behind a violation, to show what comes of it
 const NEAR = 4e9; // ns before a violation that are visible when its card opens
 
 /** Opens the card of the violation of this record. */

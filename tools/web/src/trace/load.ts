@@ -5,11 +5,15 @@ const TURN = 40; // ms of work between two frames
 const SLICE = 1 << 20; // letters of base64 that are read together: a multiple of four
 
 /** Called between frames. */
-type Progress = (records: number) => void;
+type Progress = (records: number, at: number) => void;
 
 /** Throws an Error with a message for people. */
 export async function loadTrace(base64: string, progress: Progress): Promise<Trace> {
-  return readTrace(bytesOf(base64.trim()).pipeThrough(new DecompressionStream('gzip')), progress);
+  return readTrace(unpacked(base64), progress);
+}
+
+export function unpacked(base64: string, format: CompressionFormat = 'gzip'): ReadableStream<Uint8Array> {
+  return bytesOf(base64.trim()).pipeThrough(new DecompressionStream(format));
 }
 
 /** In pieces, so that decompression and reading start at once. */
@@ -43,7 +47,7 @@ export async function readTrace(bytes: ReadableStream<Uint8Array>, progress: Pro
       else if (line !== '') trace.add(line);
     }
     if (performance.now() - turn < TURN) continue;
-    progress(trace?.size ?? 0);
+    progress(trace?.size ?? 0, trace?.until ?? 0);
     await new Promise((resume) => setTimeout(resume));
     turn = performance.now();
   }
@@ -56,5 +60,5 @@ function header(line: string): Header {
   const fields = JSON.parse(exact) as Header & { format?: string; version?: number };
   if (fields.format !== 'bellwether-trace') throw new Error('This is no trace: its first line is not a header.');
   if (fields.version !== 1) throw new Error(`This trace has version ${fields.version}; this page reads version 1.`);
-  return fields;
+  return { ...fields, line };
 }

@@ -14,6 +14,8 @@ export interface Header {
   storage: string;
   nodes: { name: string; id: string | number; rank: number }[];
   config: Record<string, any>;
+  /** As it stands in the file. */
+  line: string;
 }
 
 export interface End {
@@ -21,6 +23,7 @@ export interface End {
   verdict: 'pass' | 'fail';
   digest: string;
   counts: Record<string, number>;
+  expectations?: { name: string; held: boolean; detail: string }[];
 }
 
 export const NOBODY = -1;
@@ -51,7 +54,7 @@ export class Trace {
   seq = new Int32Array(1024);
   labels: string[] = [''];
   events: string[] = [''];
-  /** The complete records of faults, violations, lights and dispatch. */
+  /** The complete records of faults, violations, lights, dispatch, and positions on the map. */
   rare = new Map<number, Fields>();
   end: End | null = null;
 
@@ -130,7 +133,7 @@ export class Trace {
     this.seq[place] = (record.seq as number | undefined) ?? 0;
     this.partner[place] = NOWHERE;
     if (record.msg !== undefined) this.#join(place, kind, record.msg as number);
-    if (RARE.has(record.kind)) this.rare.set(place, record);
+    if (RARE.has(record.kind) || record.map !== undefined) this.rare.set(place, record);
     this.#keep(text);
   }
 

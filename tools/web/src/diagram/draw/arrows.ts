@@ -20,8 +20,8 @@ export const LOOKS: Record<Topic | 'lost' | 'past' | 'future' | 'apart', Look> =
   heartbeat: { hue: 'quiet', width: 0.7, alpha: 0.45, dash: [2, 3] },
   receipt: { hue: 'quiet', width: 0.9, alpha: 0.6, dash: [5, 3] },
   state: { hue: 'text', width: 1.2, alpha: 0.8 },
-  order: { hue: 'accent', width: 1.1, alpha: 0.8 },
-  lost: { hue: 'bad', width: 1, alpha: 0.75, dash: [3, 3] },
+  order: { hue: 'good', width: 1.1, alpha: 0.8 },
+  lost: { hue: 'fault', width: 1, alpha: 0.75, dash: [3, 3] },
   election: { hue: 'candidate', width: 1.7, alpha: 1 },
   future: { hue: 'future', width: 1.5, alpha: 0.9 },
   past: { hue: 'past', width: 1.5, alpha: 0.9 },
@@ -32,7 +32,7 @@ type LookName = keyof typeof LOOKS;
 const CROWD = 500;
 const HEAD = 6;
 /** The length of the arrow of a message that is lost at once, as a share of the way. */
-const LOST_AT = 0.4;
+export const LOST_AT = 0.4;
 
 /** Everything with the same appearance: lines, arrow heads, and crosses of lost messages. */
 interface Bundle {
@@ -55,7 +55,8 @@ export function drawArrows(pen: Pen, scene: Scene): void {
     const width = crowded ? Math.min(1, look.width) : look.width; // finer lines are much faster
     pen.lines(bundle.lines, { colour, width, alpha: look.alpha * fade, dash: crowded ? [] : (look.dash ?? []) });
     pen.triangles(bundle.heads, colour, look.alpha * fade);
-    pen.shapes('cross', bundle.crosses, 3.5, name === 'apart' ? colour : colours.of.bad, colours.of.ground, look.alpha);
+    const cross = name === 'apart' ? colour : colours.of.fault;
+    pen.shapes('cross', bundle.crosses, 3.5, cross, colours.of.ground, look.alpha);
   }
   scene.count('arrows', number);
 }
@@ -99,7 +100,7 @@ function addArrow(scene: Scene, to: Bundle, sent: number, got: number): void {
   const { trace } = model;
   const [from, target] = [trace.node[sent]!, trace.peer[sent]!];
   if (from === NOBODY || target === NOBODY) return;
-  const below = bandHalf(layout) + 5; // there a line tells whom the node follows
+  const below = bandHalf(layout) + 5; // there a line tells whether the node knows a leader
   const above = bandHalf(layout) + 1;
   const down = target > from ? 1 : -1;
   const x1 = scene.x(sent);

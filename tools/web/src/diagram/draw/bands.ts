@@ -13,6 +13,7 @@ const HUES: Record<string, Hue> = {
   recovering: 'follower',
   learner: 'follower',
 };
+const SHORTEST_TEXT = 30; // px
 const SLENDER = 1.5; // px: the least width of a band
 
 interface Extent {
@@ -70,8 +71,7 @@ function drawBeliefs(pen: Pen, scene: Scene, half: number): void {
   for (const span of model.courses.follows) {
     const at = extent(scene, span);
     if (at === null) continue;
-    const colour = colours.nodes[span.leader % colours.nodes.length]!;
-    pen.rect(at.x, at.y + half + 1.5, at.width, height, colour);
+    pen.rect(at.x, at.y + half + 1.5, at.width, height, colours.of.leader, 0.5);
     scene.count('beliefs');
   }
 }
@@ -87,7 +87,9 @@ export function drawBandTexts(pen: Pen, scene: Scene): void {
     if (at === null) continue;
     const x = Math.max(at.x, layout.left) + 1;
     const right = at.x + at.width;
-    const text = [`${span.role} · epoch ${span.epoch}`, span.role].find(
+    if (right - x < SHORTEST_TEXT) continue;
+    const role = roleText(scene, span, x);
+    const text = [`${role} · epoch ${span.epoch}`, role].find(
       (words) => x + pen.width(words, 10) + 8 <= right,
     );
     if (text === undefined || x < free[span.lane]!) continue;
@@ -97,6 +99,14 @@ export function drawBandTexts(pen: Pen, scene: Scene): void {
     pen.text(x, at.y - half - 7, text, look);
     scene.count('epochs');
   }
+}
+
+/** "follows n5" where a follower knows its leader at the pixel where the text begins. */
+function roleText(scene: Scene, { role, lane }: RoleSpan, x: number): string {
+  const { model, scale } = scene.input;
+  const place = scale.first(scene.value(x + 2)) - 1;
+  const known = model.courses.follows.find((one) => one.lane === lane && one.from <= place && place < one.to);
+  return role === 'follower' && known !== undefined ? `follows ${model.trace.nodes[known.leader]}` : role;
 }
 
 /** The pixels of a span; null if it is outside the window. */

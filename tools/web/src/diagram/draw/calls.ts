@@ -29,8 +29,8 @@ function drawCall(pen: Pen, scene: Scene, call: Call, y: number, height: number)
   const { colours, layout } = scene.input;
   const [x, end] = [scene.near(call.from), scene.near(call.to)];
   const waiting = isWaiting(call);
-  const colour = colours.of[waiting ? 'bad' : 'accent'];
-  pen.rect(x, y, Math.max(end - x, 2), height, colour, waiting ? 0.35 : 0.22);
+  const colour = colours.of[waiting ? 'outage' : 'traffic'];
+  pen.rect(x, y, Math.max(end - x, 2), height, colour, 0.35);
   pen.rect(x, y, 2, height, colour);
   let free = Math.max(x, layout.left) + 6;
   const title = cut(pen, call.crash, 10, Math.max(0, end - free));
@@ -50,7 +50,7 @@ function drawSteps(pen: Pen, scene: Scene, call: Call, y: number, height: number
     const text = STEPS[step];
     if (text === undefined) return;
     const x = scene.near(place);
-    pen.lines([x, y, x, y + height], { colour: colours.of.accent, alpha: 0.8 });
+    pen.lines([x, y, x, y + height], { colour: colours.of.quiet, alpha: 0.8 });
     scene.boxes.push({ x: x - 3, y, width: 6, height, place });
     const begin = Math.max(x + 5, free, layout.left);
     const end = scene.near(call.steps[i + 1]?.place ?? call.to);

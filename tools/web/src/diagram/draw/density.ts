@@ -19,7 +19,7 @@ const SORTS: Sort[] = [
   { hue: 'traffic', weight: 1 },
   { hue: 'candidate', weight: 30 },
   { hue: 'text', weight: 3 },
-  { hue: 'bad', weight: 4 },
+  { hue: 'fault', weight: 4 },
   { hue: 'good', weight: 1 },
 ];
 const [ORDINARY, ELECTION, STATE, LOST, DEED] = [0, 1, 2, 3, 4];

@@ -23,7 +23,7 @@ export function drawFrame(pen: Pen, scene: Scene): void {
     drawFlags(pen, scene);
   });
   drawGutter(pen, scene);
-  if (layout.legend > 0) drawLegend(pen, scene);
+  drawLegend(pen, scene);
 }
 
 function drawPlot(pen: Pen, scene: Scene): void {

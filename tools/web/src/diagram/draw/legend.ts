@@ -1,86 +1,92 @@
-// The legend: the colours and shapes of the current picture, as many entries as fit.
-import type { Hue } from '../colours';
+// The legend: every colour and shape that the picture of this trace can have, in as many rows as that takes.
+import { KIND, type KindName } from '../../trace/kinds';
+import type { Colours, Hue } from '../colours';
+import { TOPICS, type Model, type Topic } from '../model';
 import type { Pen } from '../pen';
 import type { Scene } from '../scene';
-import { MARKS } from './marks';
+import { LOOKS } from './arrows';
+import { inksOf, MARKS } from './marks';
 
 interface Entry {
   text: string;
-  draw: (pen: Pen, scene: Scene, x: number, y: number) => void;
+  draw: (pen: Pen, colours: Colours, x: number, y: number) => void;
 }
 
-const SIGN = 16; // px: width of an entry's symbol
-const band = (hue: Hue, text: string): Entry => ({
+const [SIGN, LETTER, GAP, ROW, MARGIN] = [14, 5.6, 12, 14, 8]; // px
+
+const band = (hue: Hue, text: string, height = 8, alpha = 1): Entry => ({
   text,
-  draw: (pen, { input: seen }, x, y) => pen.rect(x, y - 4, SIGN, 8, seen.colours.of[hue]),
+  draw: (pen, { of }, x, y) => pen.rect(x, y - height / 2, SIGN, height, of[hue], alpha),
 });
-const outage = (sort: 'lines' | 'dots', text: string): Entry => ({
+
+const hatch = (sort: 'lines' | 'dots', text: string, ground: Hue = 'ground'): Entry => ({
   text,
-  draw: (pen, { input: seen }, x, y) => pen.hatch(x, y - 4, SIGN, 8, seen.colours.of.outage, sort),
-});
-const arrow = (hue: Hue, text: string, width: number, dash?: number[]): Entry => ({
-  text,
-  draw: (pen, { input: seen }, x, y) => {
-    const colour = seen.colours.of[hue];
-    pen.lines([x, y, x + SIGN - 4, y], { colour, width, dash: dash ?? [] });
-    pen.triangles([x + SIGN, y, x + SIGN - 6, y - 3, x + SIGN - 6, y + 3], colour);
-  },
-});
-const mark = (kind: keyof typeof MARKS, text: string = kind): Entry => ({
-  text,
-  draw: (pen, { input: seen }, x, y) => {
-    const { shape, size, hue, edge } = MARKS[kind]!;
-    pen.shapes(shape, [x + SIGN / 2, y], size, seen.colours.of[hue], seen.colours.of[edge ?? 'ground']);
+  draw: (pen, { of }, x, y) => {
+    pen.rect(x, y - 4, SIGN, 8, of[ground]);
+    pen.hatch(x, y - 4, SIGN, 8, of.outage, sort);
   },
 });
 
-const DOWN = outage('lines', 'down');
-const ROLES = [band('leader', 'leader'), band('candidate', 'electing'), band('follower', 'follower'), DOWN];
-const CONES = [band('past', 'may have caused it'), band('future', 'it may have caused')];
-const SINGLE = [
-  arrow('candidate', 'election', 1.7),
-  arrow('accent', 'event', 1.1),
-  arrow('quiet', 'receipt', 0.9, [5, 3]),
-  mark('reject', 'lost'),
-  mark('submit'),
-  mark('order', 'order, its number'),
-  mark('commit'),
-  mark('deliver', 'deliver, its number'),
-  mark('ack'),
-  mark('suspect'),
-];
-const PROGRAMS = [
-  arrow('accent', 'message', 1.1),
-  mark('reject', 'lost'),
-  mark('request'),
-  mark('answer'),
-  mark('log', 'line on stderr'),
-  mark('submit'),
-  mark('deliver', 'deliver, its number'),
-  mark('ack'),
-];
-const DENSE = [
-  band('traffic', 'messages between two lanes'),
-  band('candidate', 'elections'),
-  band('bad', 'lost'),
-  band('good', 'what a node did'),
-];
+const arrow = (look: Topic | 'lost'): Entry => ({
+  text: look === 'order' ? 'events' : look === 'state' ? 'other message' : look,
+  draw: (pen, { of }, x, y) => {
+    const { hue, width, dash = [] } = LOOKS[look];
+    pen.lines([x, y, x + SIGN - 4, y], { colour: of[hue], width, dash });
+    if (look === 'lost') pen.shapes('cross', [x + SIGN - 3, y], 3, of[hue], of.ground);
+    else pen.triangles([x + SIGN, y, x + SIGN - 6, y - 3, x + SIGN - 6, y + 3], of[hue]);
+  },
+});
+
+const mark = (kind: KindName): Entry => ({
+  text: MARKS[kind]!.numbered ? `${kind} #` : kind,
+  draw: (pen, colours, x, y) => pen.shapes(MARKS[kind]!.shape, [x + SIGN / 2, y], 4, ...inksOf(kind, colours)),
+});
+
+/** `single`: records are drawn one by one. `cones`: one of them is selected. */
+function entriesOf({ kinds, sent, trace }: Model, single: boolean, cones: boolean): Entry[] {
+  const given = (kind: KindName, ...entries: Entry[]) => (kinds.has(KIND[kind]) ? entries : []);
+  const dense = [band('traffic', 'messages'), band('text', 'other messages'), band('good', 'what a node did')];
+  const arrows = [...TOPICS.filter((_, i) => sent.has(i)).map(arrow), ...given('drop', arrow('lost'))];
+  const marks = (Object.keys(MARKS) as KindName[]).flatMap((kind) => given(kind, mark(kind)));
+  const voteless = ['learner', 'recovering'].filter((role) => trace.labels.includes(role));
+  return [
+    ...given('role', band('leader', 'leader'), band('candidate', 'electing'), band('follower', 'follower')),
+    ...voteless.map((role) => hatch('lines', role, 'follower')),
+    ...given('leader', band('leader', 'knows a leader', 3, 0.5)),
+    ...given('crash', hatch('lines', 'down')),
+    ...given('pause', hatch('dots', 'paused', 'follower')),
+    ...given('fault', band('fault', 'fault', 8, 0.35)),
+    ...given('violation', band('bad', 'violation')),
+    ...(single ? [...arrows, ...marks] : [...dense, band('fault', 'lost')]),
+    ...given('light', band('lamp-green', 'green'), band('lamp-yellow', 'yellow'), band('lamp-red', 'red', 3)),
+    ...given('dispatch', band('traffic', 'on a call', 8, 0.35), band('outage', 'crash waits', 8, 0.35)),
+    ...(cones ? [band('past', 'possible cause'), band('future', 'possible effect')] : []),
+  ];
+}
+
+function arranged(entries: Entry[], width: number): (Entry & { x: number; row: number })[] {
+  let [free, row] = [MARGIN, 0];
+  return entries.map((entry) => {
+    const room = SIGN + entry.text.length * LETTER + GAP;
+    if (free + room > width) [free, row] = [MARGIN, row + 1];
+    free += room;
+    return { ...entry, x: free - room, row };
+  });
+}
+
+/** It is the same at each zoom and selection, so that the lanes stay where they are. */
+export function legendHeight(model: Model, width: number): number {
+  const rows = [true, false].map((single) => arranged(entriesOf(model, single, true), width).at(-1)!.row + 1);
+  return Math.max(...rows) * ROW + MARGIN;
+}
 
 export function drawLegend(pen: Pen, scene: Scene): void {
-  const { layout, colours, causes } = scene.input;
-  const y = layout.height + layout.legend / 2;
+  const { layout, colours, causes, model } = scene.input;
   pen.rect(0, layout.height, layout.width, layout.legend, colours.of.ground);
   pen.lines([0, layout.height + 0.5, layout.width, layout.height + 0.5], { colour: colours.of.line });
-  const programs = (scene.input.model.trace.end?.counts.request ?? 0) > 0; // they need not have leaders
-  const roles = programs ? [DOWN] : ROLES;
-  const first = causes === null ? roles : [...roles, ...CONES];
-  const single = programs ? PROGRAMS : SINGLE;
-  let x = 14;
-  for (const entry of [...first, ...(scene.single ? single : causes === null ? DENSE : [])]) {
-    const width = SIGN + 6 + pen.width(entry.text, 10);
-    if (x + width > layout.width - 8) return;
-    entry.draw(pen, scene, x, y);
-    pen.text(x + SIGN + 6, y, entry.text, { colour: colours.of.quiet, size: 10 });
-    x += width + 18;
+  for (const { text, draw, x, row } of arranged(entriesOf(model, scene.single, causes !== null), layout.width)) {
+    const y = layout.height + MARGIN / 2 + (row + 0.5) * ROW;
+    draw(pen, colours, x, y);
+    pen.text(x + SIGN + 3, y, text, { colour: colours.of.quiet, size: 10 });
   }
 }

@@ -70,7 +70,7 @@ function drawTitle(pen: Pen, scene: Scene, row: Row): void {
   const open = layout.rows.some((other) => other.sort === (row.group === 'lights' ? 'lights' : 'ambulance'));
   pen.shapes(open ? 'down' : 'right', [13, y], 4, colours.of.quiet, colours.of.raised);
   const title = open ? row.title : `${row.title} (${row.index})`;
-  pen.text(23, y, title, { colour: colours.of.text, bold: true, size: 11 });
+  pen.text(23, y, cut(pen, title, 12, layout.left - 29), { colour: colours.of.text, bold: true, size: 11 });
   scene.boxes.push({ x: 0, y: scene.y(row.y), width: layout.left, height: row.height, place: -1, text: row.group! });
 }
 
@@ -81,12 +81,9 @@ function drawNodeTitle(pen: Pen, scene: Scene, row: Row): void {
   const y = scene.y(middle(layout, row.index));
   const size = row.height >= 24 ? 13 : 11;
   const small = tall && layout.left > 100;
-  const colour = colours.nodes[row.index % colours.nodes.length]!;
-  const name = cut(pen, row.title, size, right - 22);
+  const name = cut(pen, row.title, size, right - 8);
   const at = small ? y - 6 : y;
   pen.text(right, at, name, { colour: colours.of.text, align: 'right', bold: true, size });
-  const sign = right - pen.width(name, size, true) - 9;
-  pen.shapes('square', [sign, at], size >= 13 ? 4.5 : 3.5, colour, colours.of.ground);
   if (!small) return;
   const { id, rank } = model.trace.header.nodes[row.index]!;
   const tail = String(id).length > 8 ? `…${String(id).slice(-5)}` : String(id);

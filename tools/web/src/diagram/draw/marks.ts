@@ -1,16 +1,15 @@
 // Records as small shapes in the bands of their nodes; records of the same moment are stacked.
-import { KIND, type KindName } from '../../trace/kinds';
+import { KIND, KINDS, type KindName } from '../../trace/kinds';
 import { NOBODY } from '../../trace/trace';
-import type { Hue } from '../colours';
+import { hueOf, type Colours } from '../colours';
 import { bandHalf, middle } from '../layout';
 import type { Pen, Shape } from '../pen';
 import type { Scene } from '../scene';
 
 interface Mark {
   shape: Shape;
-  hue: Hue;
   size: number;
-  edge?: Hue;
+  hollow?: boolean;
   /** Its sequence number is written where there is room. */
   numbered?: boolean;
   /** It stands in the band whatever else happened at that moment. */
@@ -18,25 +17,26 @@ interface Mark {
 }
 
 export const MARKS: Partial<Record<KindName, Mark>> = {
-  commit: { shape: 'tick', hue: 'quiet', size: 3 },
-  submit: { shape: 'diamond', hue: 'text', size: 3.5 },
-  order: { shape: 'square', hue: 'ground', edge: 'text', size: 4, numbered: true },
-  deliver: { shape: 'disc', hue: 'good', size: 4, numbered: true },
-  ack: { shape: 'up', hue: 'good', size: 4 },
-  reject: { shape: 'cross', hue: 'bad', size: 3.5 },
-  refused: { shape: 'ring', hue: 'bad', size: 4 },
-  snapshot: { shape: 'square', hue: 'future', size: 5, numbered: true },
-  request: { shape: 'down', hue: 'accent', size: 3.5 },
-  answer: { shape: 'up', hue: 'accent', size: 3.5 },
-  log: { shape: 'tick', hue: 'text', size: 3 },
-  suspect: { shape: 'down', hue: 'candidate', size: 5 },
-  trust: { shape: 'ring', hue: 'good', size: 4 },
-  leave: { shape: 'right', hue: 'quiet', size: 5 },
-  start: { shape: 'right', hue: 'good', size: 5, life: true },
-  restart: { shape: 'right', hue: 'good', size: 6, life: true },
-  resume: { shape: 'right', hue: 'good', size: 6, life: true },
-  pause: { shape: 'bars', hue: 'candidate', size: 5, life: true },
-  crash: { shape: 'cross', hue: 'bad', size: 6, life: true },
+  commit: { shape: 'tick', size: 3 },
+  submit: { shape: 'diamond', size: 3.5 },
+  order: { shape: 'square', hollow: true, size: 4, numbered: true },
+  deliver: { shape: 'disc', size: 4, numbered: true },
+  ack: { shape: 'up', size: 4 },
+  reject: { shape: 'cross', size: 3.5 },
+  refused: { shape: 'ring', size: 4 },
+  lie: { shape: 'diamond', size: 5 },
+  snapshot: { shape: 'square', size: 5, numbered: true },
+  request: { shape: 'down', size: 3.5 },
+  answer: { shape: 'ring', size: 3.5 },
+  log: { shape: 'tick', size: 3 },
+  suspect: { shape: 'down', size: 5 },
+  trust: { shape: 'ring', size: 4 },
+  leave: { shape: 'down', size: 5 },
+  start: { shape: 'right', size: 5, life: true },
+  restart: { shape: 'right', size: 6, life: true },
+  resume: { shape: 'up', size: 6, life: true },
+  pause: { shape: 'bars', size: 5, life: true },
+  crash: { shape: 'cross', size: 6, life: true },
 };
 const BY_KIND = new Map(Object.entries(MARKS).map(([name, mark]) => [KIND[name as KindName], mark]));
 /** Above this number, marks have no outline: this is faster, and they are too close for outlines. */
@@ -71,9 +71,9 @@ export function drawMarks(pen: Pen, scene: Scene): void {
     heaps.set(key, heaps.get(key) ?? []);
     heaps.get(key)!.push(x, y);
   }
-  for (const [number, mark] of BY_KIND) {
-    drawHeap(pen, scene, mark, heaps.get(`${number} 1`), 0.18);
-    drawHeap(pen, scene, mark, heaps.get(`${number} 0`), 1);
+  for (const number of BY_KIND.keys()) {
+    drawHeap(pen, scene, KINDS[number]!, heaps.get(`${number} 1`), 0.18);
+    drawHeap(pen, scene, KINDS[number]!, heaps.get(`${number} 0`), 1);
   }
   scene.count('marks', scene.marks.length / 3);
   drawNumbers(pen, scene);
@@ -83,13 +83,19 @@ function hang(depth: number, half: number): number {
   return depth === 0 ? 0 : half + 8 + (depth - 1) * HANG;
 }
 
-function drawHeap(pen: Pen, scene: Scene, mark: Mark, middles: number[] | undefined, alpha: number): void {
+/** The colours of a mark's inside and of its edge. */
+export function inksOf(kind: KindName, { of }: Colours): [string, string] {
+  return MARKS[kind]!.hollow ? [of.ground, of[hueOf(kind)]] : [of[hueOf(kind)], of.ground];
+}
+
+function drawHeap(pen: Pen, scene: Scene, kind: KindName, middles: number[] | undefined, alpha: number): void {
   if (middles === undefined) return;
   const { colours, layout } = scene.input;
   const small = (layout.lanes[0]?.height ?? 0) < 40 ? 0.7 : 1;
-  const crowded = scene.marks.length / 3 > CROWD && mark.edge === undefined;
-  const edge = crowded ? '' : colours.of[mark.edge ?? 'ground'];
-  pen.shapes(mark.shape, middles, mark.size * small, colours.of[mark.hue], edge, alpha);
+  const { shape, size, hollow } = MARKS[kind]!;
+  const crowded = scene.marks.length / 3 > CROWD && !hollow;
+  const [inside, edge] = inksOf(kind, colours);
+  pen.shapes(shape, middles, size * small, inside, crowded ? '' : edge, alpha);
 }
 
 function bandY(scene: Scene, place: number): number {

@@ -1,20 +1,29 @@
-// The overlay: the causal chain, the selected record, and the record under the pointer.
+// The overlay: the cursor of time, the causal chain, the selected record, and the record under the pointer.
 import { hops } from '../../trace/chains';
 import { KIND } from '../../trace/kinds';
 import { NOBODY, NOWHERE } from '../../trace/trace';
 import { bandHalf, middle } from '../layout';
 import type { Pen } from '../pen';
 import type { Scene } from '../scene';
-import { head } from './arrows';
+import { head, LOST_AT } from './arrows';
 
 export function drawOver(pen: Pen, scene: Scene): void {
   const { layout, selected, hovered, colours } = scene.input;
   const { left, top, width, height } = layout;
   pen.within(left - 6, top, width - left + 6, height - top, () => {
+    drawCursor(pen, scene);
     drawChain(pen, scene);
     if (hovered !== NOWHERE && hovered !== selected) drawOne(pen, scene, hovered, colours.of.quiet, 1.5);
     if (selected !== NOWHERE) drawOne(pen, scene, selected, colours.of.text, 2.5);
   });
+}
+
+function drawCursor(pen: Pen, scene: Scene): void {
+  const { cursor, scale, model, layout, colours } = scene.input;
+  const x = scale.sort === 'time' ? scene.xOf(cursor) : scene.x(model.trace.first(cursor));
+  if (cursor === 0 || x < layout.left || x > layout.right) return;
+  pen.lines([x, layout.top, x, layout.height], { colour: colours.of.text, alpha: 0.5 });
+  pen.triangles([x - 5, layout.top, x + 5, layout.top, x, layout.top + 7], colours.of.text);
 }
 
 /** A vertical line, a ring around the record, and its whole message. */
@@ -36,18 +45,24 @@ function drawChain(pen: Pen, scene: Scene): void {
   const { trace } = model;
   const places = chain.filter((place) => place >= 0 && place < trace.size && trace.node[place] !== NOBODY);
   for (const [from, to] of hops(trace, places)) drawHop(pen, scene, from, to, colours.of.past, 3);
-  const dots = places.flatMap((place) => [scene.near(place), scene.y(middle(layout, trace.node[place]!))]);
+  const reached = places.filter((place) => trace.kind[place] !== KIND.drop);
+  const dots = reached.flatMap((place) => [scene.near(place), scene.y(middle(layout, trace.node[place]!))]);
   pen.shapes('disc', dots, 5, colours.of.past, colours.of.ground);
   scene.count('chain', places.length);
 }
 
-/** A line from one record to a later one, with an arrow head if it changes the lane. */
+/** A line from one record to a later one, with an arrow head if it changes the lane; a lost message ends in a cross. */
 function drawHop(pen: Pen, scene: Scene, from: number, to: number, colour: string, width: number): void {
   const { layout, model, colours } = scene.input;
   const [a, b] = [model.trace.node[from]!, model.trace.node[to]!];
   if (a === NOBODY || b === NOBODY) return;
   const [x1, x2] = [scene.near(from), scene.near(to)];
   const [y1, y2] = [scene.y(middle(layout, a)), scene.y(middle(layout, b))];
+  if (model.trace.kind[to] === KIND.drop) {
+    const end = [x1 + (x2 - x1) * LOST_AT, y1 + (y2 - y1) * LOST_AT];
+    pen.lines([x1, y1, ...end], { colour, width, dash: [4, 4] });
+    return pen.shapes('cross', end, 6, colour, colours.of.ground);
+  }
   pen.lines([x1, y1, x2, y2], { colour: colours.of.ground, width: width + 3, alpha: 0.7 });
   pen.lines([x1, y1, x2, y2], { colour, width });
   if (a !== b) pen.triangles(head(x1, y1, x2, y2, 8 + width), colour);

@@ -1,0 +1,139 @@
+#include "tools/report/story_lines.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "core/group/voters.hpp"
+#include "sim/check/names.hpp"
+#include "tools/trace/fault_text.hpp"
+#include "tools/trace/group_text.hpp"
+
+namespace tools {
+namespace {
+
+using core::Kind;
+using core::Record;
+
+}  // namespace
+
+StoryLines::StoryLines(const sim::Scenario& scenario)
+    : scenario_(scenario),
+      record_text_(scenario),
+      leads_(scenario.group.size(), 0),
+      voters_(core::founders_of(scenario.group)) {}
+
+void StoryLines::on(const Record& record) {
+  switch (record.kind) {
+    case Kind::start:
+    case Kind::restart:
+    case Kind::crash:
+    case Kind::pause:
+    case Kind::resume:
+    case Kind::leave:
+      return on_node(record);
+    case Kind::deliver:
+      return on_deliver(record);
+    case Kind::snapshot:
+      return add_line(record, record_text_.sentence(record));
+    case Kind::lie:
+    case Kind::refused:
+      return on_refusal(record);
+    case Kind::role:
+      return on_role(record);
+    case Kind::fault:
+    case Kind::heal:
+      return on_fault(record);
+    case Kind::violation:
+      if (violated_.insert(record.more->text).second)
+        add_line(record, record.more->text + " is violated for the first time");
+      return;
+    default:
+      return;
+  }
+}
+
+void StoryLines::on_node(const Record& record) {
+  const Record& first = group_.first;
+  const bool same = first.kind == record.kind && first.forgot == record.forgot && first.left == record.left;
+  if (group_.members.empty() || !same || first.at != record.at) {
+    flush_group();
+    group_ = {record, {}};
+  }
+  group_.members.push_back(record.node);
+  if (record.kind == Kind::crash || record.kind == Kind::pause)
+    on_leader_lost(record, leads_[record.node], record.kind == Kind::crash ? "crashed" : "was paused");
+  if (record.kind != Kind::crash) return;
+  leads_[record.node] = 0;
+  recovering_.erase(record.node);
+}
+
+void StoryLines::on_role(const Record& record) {
+  const core::Epoch led = std::exchange(leads_[record.node], record.role == core::Role::leader ? record.epoch : 0);
+  if (record.role != core::Role::recovering) recovering_.erase(record.node);
+  if (record.role == core::Role::recovering && recovering_.insert(record.node).second)
+    add_line(record, record_text_.sentence(record));
+  if (record.role == core::Role::leader) {
+    std::string text = record_text_.sentence(record);
+    if (loss_ && record.epoch > newest_)
+      text += ", " + sim::in_seconds(record.at - loss_->at) + " after " + loss_->text;
+    if (record.epoch > newest_) loss_.reset();
+    newest_ = std::max(newest_, record.epoch);
+    add_line(record, text);
+  } else if (led != 0) {
+    nlohmann::ordered_json fields = record_text_.fields(record);
+    fields["led"] = led;
+    add_line(record, record_text(fields));
+    on_leader_lost(record, led, "stepped down");
+  }
+}
+
+void StoryLines::on_leader_lost(const Record& record, core::Epoch led, const std::string& how) {
+  if (led != 0 && led == newest_ && !loss_)
+    loss_ = {record.at, record.kind, record.node, record_text_.name(record.node) + " " + how};
+}
+
+void StoryLines::on_fault(const Record& record) {
+  const std::string text = fault_text(record, scenario_);
+  if (!text.empty()) add_line(record, text);
+}
+
+// One line for each change of the voters, when the first node delivers it.
+void StoryLines::on_deliver(const Record& record) {
+  if (record.event == nullptr || !core::changes_voters(*record.event)) return;
+  if (!voter_changes_.insert(record.id).second) return;
+  const core::MemberSet before = std::exchange(voters_, core::voters_in(record.event->payload, leads_.size()));
+  std::vector<core::Member> voters, added, removed;
+  for (core::Member member = 0; member < leads_.size(); ++member) {
+    if (voters_.has(member)) voters.push_back(member);
+    if (voters_.has(member) && !before.has(member)) added.push_back(member);
+    if (!voters_.has(member) && before.has(member)) removed.push_back(member);
+  }
+  std::string text = "the voters are now " + members_text(voters, scenario_.group);
+  if (!added.empty()) text += ", with " + members_text(added, scenario_.group);
+  if (!removed.empty()) text += ", without " + members_text(removed, scenario_.group);
+  add_line(record, text);
+}
+
+void StoryLines::on_refusal(const Record& record) {
+  if (refusals_.insert({record.node, record.peer}).second) add_line(record, record_text_.sentence(record));
+}
+
+void StoryLines::flush_group() {
+  if (group_.members.empty()) return;
+  lines_.push_back(
+      {group_.first.at, group_.first.kind, group_.first.node, record_text_.sentence(group_.first, group_.members)});
+  group_.members.clear();
+}
+
+void StoryLines::add_line(const Record& record, std::string text) {
+  flush_group();
+  lines_.push_back({record.at, record.kind, record.node, std::move(text)});
+}
+
+const std::vector<StoryLines::Line>& StoryLines::end() {
+  flush_group();
+  return lines_;
+}
+
+}  // namespace tools

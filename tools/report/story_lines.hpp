@@ -1,0 +1,63 @@
+// The main events of a run, a sentence for each: who crashed, who led how soon, what was violated.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/base/member_set.hpp"
+#include "core/trace/record.hpp"
+#include "tools/trace/record_text.hpp"
+
+namespace tools {
+
+class StoryLines : public core::RecordSink {
+ public:
+  struct Line {
+    core::Instant at;  // these three are of its record
+    core::Kind kind;
+    core::Member node;
+    std::string text;
+  };
+
+  // REQUIRES: the scenario outlives it.
+  explicit StoryLines(const sim::Scenario& scenario);
+
+  void on(const core::Record& record) override;
+  [[nodiscard]] bool needs_messages() const override { return false; }
+  // No more records come. Returns all lines, in the order of time.
+  const std::vector<Line>& end();
+  [[nodiscard]] bool is_violated(const std::string& invariant) const { return violated_.contains(invariant); }
+
+ private:
+  // Several nodes that start, crash ... at the same instant get one line.
+  struct Group {
+    core::Record first{};  // of their records, which carry no event and no details
+    std::vector<core::Member> members;
+  };
+
+  void on_node(const core::Record& record);
+  void on_role(const core::Record& record);
+  void on_fault(const core::Record& record);
+  void on_deliver(const core::Record& record);
+  void on_refusal(const core::Record& record);
+  void on_leader_lost(const core::Record& record, core::Epoch led, const std::string& how);
+  void flush_group();
+  void add_line(const core::Record& record, std::string text);
+
+  const sim::Scenario& scenario_;
+  RecordText record_text_;
+  std::vector<Line> lines_;
+  Group group_;
+  std::vector<core::Epoch> leads_;  // the epoch that each member leads; 0: none
+  std::set<std::string> violated_;  // invariants
+  core::Epoch newest_ = 0;          // highest epoch that had a leader
+  core::MemberSet voters_;
+  std::set<core::EventId> voter_changes_;  // that have a line
+  std::set<core::Member> recovering_;
+  std::set<core::Link> refusals_;  // that have a line
+  std::optional<Line> loss_;       // how the newest leader was lost, until there is another
+};
+
+}  // namespace tools

@@ -1,0 +1,50 @@
+# The simulator in WebAssembly, from the same sources as the program. `build`, beside this file, sets it up.
+cmake_minimum_required(VERSION 3.25)
+set(CMAKE_SYSTEM_NAME Generic)
+set(CMAKE_CXX_COMPILER clang++-19)
+set(CMAKE_CXX_COMPILER_TARGET wasm32-wasi)
+set(CMAKE_TRY_COMPILE_TARGET_TYPE STATIC_LIBRARY)
+project(engine LANGUAGES CXX)
+
+cmake_path(SET root NORMALIZE ${PROJECT_SOURCE_DIR}/../../../)
+set(yaml ${PROJECT_BINARY_DIR}/yaml-cpp)
+file(COPY /usr/include/nlohmann DESTINATION include)  # /usr/include itself has this machine's C library
+
+add_executable(engine.wasm engine.cpp exceptions.cpp)
+set_target_properties(engine.wasm PROPERTIES CXX_STANDARD 20 UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+target_include_directories(engine.wasm PRIVATE ${root} ${yaml}/include ${PROJECT_BINARY_DIR}/include)
+target_compile_options(engine.wasm PRIVATE -Os -DNDEBUG -fwasm-exceptions -ffp-contract=off -ffile-prefix-map=${root}=)
+# With the stack first, its overflow is a trap.
+target_link_options(engine.wasm PRIVATE -mexec-model=reactor LINKER:--strip-all,--stack-first,-z,stack-size=1048576)
+
+# unit(NAME PATTERN...): these sources are compiled as one. The linker drops what nothing calls.
+function(unit name)
+  list(TRANSFORM ARGN PREPEND ${root} REGEX "^[^/]")
+  list(TRANSFORM ARGN APPEND .cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${ARGN})
+  list(FILTER sources EXCLUDE REGEX "/(diff_report|difference_text|record_reader|seed_results|swarm[a-z_]*)\\.cpp$")
+  target_sources(engine.wasm PRIVATE ${sources})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})  # a later unit takes them from an earlier one
+endfunction()
+
+unit(core core/*)
+unit(node core/node/*)
+unit(message core/message/*)
+unit(city core/app/city/*)
+unit(sim sim/*)
+foreach(folder check explore hunt scenario)
+  unit(${folder} sim/${folder}/*)
+endforeach()
+unit(trace tools/trace/json* tools/trace/record_* tools/trace/*_text tools/trace/map_json tools/explain/* tools/web/account)
+unit(report tools/report/* tools/scenario/scenario_json* tools/cli/campaign)
+unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file tools/scenario/write/*yaml*)
+unit(yaml ${yaml}/src/d* ${yaml}/src/ex* ${yaml}/src/null ${yaml}/src/parser ${yaml}/src/r* ${yaml}/src/s* ${yaml}/src/tag)
+
+# The program has this table from the assembler, whose directives differ here.
+file(READ ${root}tools/trace/records.json records)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${root}tools/trace/records.json)
+file(CONFIGURE OUTPUT records_json.cpp @ONLY CONTENT [[
+#include "tools/trace/records_json.hpp"
+std::string_view tools::records_json() { return R"json(@records@)json"; }
+]])
+target_sources(engine.wasm PRIVATE ${PROJECT_BINARY_DIR}/records_json.cpp)

@@ -1,0 +1,36 @@
+// The step of the current tour.
+import { showMoment } from '../report/look';
+import { cursor, shownAccount } from '../report/state';
+import { run, shrink } from './actions';
+import { text, tour } from './state';
+import type { Tour } from './tours';
+
+export async function goToStep(of: Tour, step: number): Promise<void> {
+  const { scenario, shrunk, look, moment } = of.steps[step]!;
+  tour.value = { of, step };
+  text.value = scenario;
+  if (!(await (shrunk ? shrink() : run(scenario, false)))) return;
+  if (matchMedia('(width < 860px)').matches) document.querySelector('.picture')?.scrollIntoView();
+  if (look === undefined) return;
+  const { at } = shownAccount.value!.story!.find((line) => look.line.test(line.text))!;
+  showMoment(at, look.before * 1e9, look.after * 1e9);
+  if (moment !== undefined) cursor.value = moment * 1e9;
+}
+
+export function Guide() {
+  if (tour.value === null) return null;
+  const { of, step } = tour.value;
+  const last = step + 1 === of.steps.length;
+  return (
+    <section class="guide" aria-label="Tour">
+      <h2>{of.title} · {step + 1} of {of.steps.length}</h2>
+      <p aria-live="polite">{of.steps[step]!.text}</p>
+      <div class="acts">
+        <button disabled={step === 0} onClick={() => void goToStep(of, step - 1)}>Back</button>
+        <button class="primary" onClick={() => (last ? (tour.value = null) : void goToStep(of, step + 1))}>
+          {last ? 'End the tour' : 'Next'}
+        </button>
+      </div>
+    </section>
+  );
+}

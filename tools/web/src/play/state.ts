@@ -1,0 +1,17 @@
+// The state of the playground as signals; that of the run which it shows is in report/state.ts.
+import { signal } from '@preact/signals';
+import type { Tour } from './tours';
+
+/** Whether the editor is open; in a report it is closed at first. */
+export const editing = signal(false);
+/** The scenario in the editor. */
+export const text = signal('');
+/** The scenario of the run that is shown. */
+export const shownText = signal('');
+/** The work that goes on; null: none. */
+export const task = signal<AbortController | null>(null);
+/** How far that work is. */
+export const progress = signal('');
+/** What the last work has come to. */
+export const outcome = signal('');
+export const tour = signal<{ of: Tour; step: number } | null>(null);

@@ -1,0 +1,131 @@
+// Guided tours. Each step has a scenario, which is really run, and says where to look.
+export interface TourStep {
+  text: string;
+  scenario: string;
+  /** The scenario is shrunk first. */
+  shrunk?: boolean;
+  /** A line of the run's story, and the seconds around it that are in sight. Without it: the violation, or all. */
+  look?: { line: RegExp; before: number; after: number };
+  /** The second that the map shows. */
+  moment?: number;
+}
+
+export interface Tour {
+  title: string;
+  steps: TourStep[];
+}
+
+const group = (name: string, nodes: number, quorum: string, fault: string) => `version: 1
+name: ${name}
+duration: 35s
+nodes: ${nodes}
+group: {quorum: ${quorum}}
+network:
+  default: {latency: 3ms..8ms, loss: 0%}
+workload:
+  - {submit: 2/s, from: all, start: 2s}
+faults:
+  - at: 5s
+    ${fault}
+    for: 10s
+`;
+
+const lights = (leases: boolean) => `version: 1
+name: ${leases ? 'with' : 'without'}-leases
+duration: 60s
+nodes: 4
+workload:
+  - lights: {intersections: 1, leases: ${leases}}
+faults:
+  - {at: 12s, isolate: n2, for: 25s}
+`;
+
+const FENCE = group('fenced-bully', 3, 'majority', 'isolate: n3');
+const PARTITION = 'partition: [[n1, n2], [n3, n4, n5]]';
+const SPLIT = group('split-brain', 5, 'none', PARTITION);
+
+const fence: TourStep[] = [
+  {
+    text: `In the Bully algorithm the highest node leads. Here that is not enough: n3 sends CLAIM for epoch 1, and leads
+      only when it has a PROMISE from another node. With its own that makes two of three: a quorum.`,
+    scenario: FENCE,
+    look: { line: /^n3 leads/, before: 0.008, after: 0.008 },
+  },
+  {
+    text: `At 5 s, n3 is cut off. It is still the highest, and it takes itself for the leader. But no quorum stores
+      what it orders, so it delivers nothing. When it notices the silence, it steps down.`,
+    scenario: FENCE,
+    look: { line: /^n3 steps down/, before: 2.5, after: 1 },
+  },
+  {
+    text: `n2 claims epoch 2. A node that promises it ignores epoch 1. Any two quorums have a node in common, so n3
+      could never commit in epoch 1 again, even if it had not stepped down. That is the fence.`,
+    scenario: FENCE,
+    look: { line: /^n2 leads/, before: 0.018, after: 0.01 },
+  },
+  {
+    text: `n3 returns. The bully gets its place back, but by the same rules: it first fetches what it has missed, and
+      then needs a quorum for a new epoch. Try “pause” in place of “isolate”.`,
+    scenario: FENCE,
+    look: { line: /^n3 leads epoch 3/, before: 4, after: 1 },
+  },
+];
+
+const split: TourStep[] = [
+  {
+    text: `The two systems that bellwether descends from have no quorum. In a partition each side elects its highest
+      node: now n2 and n5 both lead.`,
+    scenario: SPLIT,
+    look: { line: /^n2 leads/, before: 3, after: 6 },
+  },
+  {
+    text: `Found: both leaders give the same number to different events. The card of the violation has the rule, what
+      each node has delivered, and the steps that led there.`,
+    scenario: SPLIT,
+  },
+  {
+    text: `Shrunk: the page tries smaller and smaller scenarios, and keeps each that fails in the same way. What is left
+      in the editor is all that this bug needs.`,
+    scenario: SPLIT,
+    shrunk: true,
+  },
+  {
+    text: `Mended: the first scenario again, with “quorum: majority”. n1 and n2 elect nobody. Their events wait, and are
+      delivered after the partition. Try 100 seeds.`,
+    scenario: group('mended', 5, 'majority', PARTITION),
+  },
+];
+
+const leases: TourStep[] = [
+  {
+    text: `One crossing, and a node for each of its four lamps. The group agrees on whose turn it is. East and west are
+      green when n2, which has the eastern lamp, is cut off.`,
+    scenario: lights(false),
+    look: { line: /isolate/, before: 12, after: 4 },
+  },
+  {
+    text: `The other three are a quorum and go on: north and south are next. But no command reaches the eastern lamp, so
+      it stays green. The order of events is right, and cars collide all the same.`,
+    scenario: lights(false),
+  },
+  {
+    text: `With leases, each green comes with its end. The lamp turns yellow and red by its own clock, without any
+      message. The others cannot know that yet, so all four are red.`,
+    scenario: lights(true),
+    look: { line: /isolate/, before: 4, after: 16 },
+    moment: 18,
+  },
+  {
+    text: `They wait until the lease is over even on a slow clock. Then north and south get green. A fault costs some
+      seconds, but never safety. Press play below the map to watch the rest.`,
+    scenario: lights(true),
+    look: { line: /isolate/, before: 4, after: 30 },
+    moment: 24,
+  },
+];
+
+export const TOURS: Tour[] = [
+  { title: 'How a quorum fences a bully', steps: fence },
+  { title: 'A split brain: found, shrunk, mended', steps: split },
+  { title: 'Why lights need leases', steps: leases },
+];

@@ -1,0 +1,79 @@
+// The column beside the run: examples and tours, the editor, and what can be done with its scenario.
+import { copy } from '../panels/copy';
+import { download } from '../panels/export';
+import { Menu } from '../panels/menu';
+import { traces } from '../report/state';
+import { MOST_NODES_TO_SHRINK, run, SEEDS, shrink, stop, trySeeds } from './actions';
+import { Editor } from './editor';
+import { EXAMPLES, forEditor } from './examples';
+import { goToStep, Guide } from './guide';
+import { encodeScenario } from './link';
+import { outcome, progress, shownText, task, text, tour } from './state';
+import { TOURS } from './tours';
+
+export function Workbench() {
+  return (
+    <section class="workbench" aria-label="Scenario">
+      <div class="acts">
+        <b class="brand">bellwether</b>
+        <Menu label="Tours" closes>
+          {TOURS.map((one) => <button key={one.title} onClick={() => void goToStep(one, 0)}>{one.title}</button>)}
+        </Menu>
+        <Menu label="Examples" closes><Examples /></Menu>
+        <Menu label="Share" closes><Share /></Menu>
+      </div>
+      <Guide />
+      <Actions />
+      <Status />
+      <Editor />
+    </section>
+  );
+}
+
+function Examples() {
+  const open = (file: string): void => {
+    tour.value = null;
+    void run(forEditor(file), false);
+  };
+  return Object.entries(EXAMPLES).flatMap(([topic, files]) => [
+    <h2 key={topic}>{topic}</h2>,
+    ...Object.entries(files).map(([title, file]) => <button key={title} onClick={() => open(file)}>{title}</button>),
+  ]);
+}
+
+function Share() {
+  const command = 'tools/run scenario.yaml --report run.html';
+  const link = async () => `${location.href.split('#')[0]}#scenario=${await encodeScenario(text.value)}`;
+  return (
+    <>
+      <button onClick={async () => copy(await link(), 'Link copied.')}>Copy a link that holds the scenario</button>
+      <button onClick={() => download(text.value, 'scenario.yaml', 'application/yaml')}>Download scenario.yaml</button>
+      <p class="quiet">The same run, with the same digest, in a clone of bellwether:</p>
+      <button onClick={() => void copy(command)}>Copy <code>{command}</code></button>
+    </>
+  );
+}
+
+function Actions() {
+  const last = traces.value[0];
+  const shrinkable = last?.end?.verdict === 'fail' && last.nodes.length <= MOST_NODES_TO_SHRINK;
+  const about = `The smallest scenario that still fails; for failed runs of up to ${MOST_NODES_TO_SHRINK} nodes`;
+  return (
+    <div class="acts">
+      <button class="primary" title="Ctrl+Enter" onClick={() => void run()}>Run</button>
+      <button disabled={task.value === null} onClick={stop}>Stop</button>
+      <button title="Other random delays and losses" onClick={() => void trySeeds()}>Try {SEEDS} seeds</button>
+      <button disabled={!shrinkable} title={about} onClick={() => void shrink()}>Shrink</button>
+      {last !== undefined && text.value !== shownText.value && <span class="quiet">not run yet</span>}
+    </div>
+  );
+}
+
+function Status() {
+  return (
+    <div class="status" data-busy={task.value !== null}>
+      {task.value !== null && <p><progress aria-label="Working" /> {progress.value}</p>}
+      <p role="status">{outcome.value}</p>
+    </div>
+  );
+}
