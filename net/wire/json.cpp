@@ -25,7 +25,8 @@ std::string to_json(const core::Message& message, const core::Config& config, co
             {"group", group},
             {"epoch", epoch_of(message)}};
   std::visit([&](const auto& body) { writer.add(json, body); }, message.body);
-  return json.dump();
+  // Names are text even then. Those in a damaged recording need not be UTF-8.
+  return json.dump(-1, ' ', false, raw ? Json::error_handler_t::replace : Json::error_handler_t::strict);
 }
 
 core::Message message_of(const Json& json, const core::Config& config, const std::string& group) {
