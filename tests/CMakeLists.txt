@@ -127,17 +127,34 @@ if(LIBFUZZER)
 endif()
 add_test(NAME corpora COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzzers/run $<TARGET_FILE:fuzzers>)
 
-# The pages in a real browser.
-add_test(NAME pages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pages/run $<TARGET_FILE:bellwether>)
-# They take the longest, so they begin first.
-set_tests_properties(pages PROPERTIES COST 300)
-set_tests_properties(programs PROPERTIES COST 200)
-set_tests_properties(tools PROPERTIES COST 100)
+# The simulator in the playground, and the pages in a real browser: in three parts that take about as long.
+set(pages ${CMAKE_CURRENT_SOURCE_DIR}/pages/run $<TARGET_FILE:bellwether>)
+file(GLOB others CONFIGURE_DEPENDS pages/*.test.mjs)
+list(FILTER others EXCLUDE REGEX "/(engine|playground|report|view|access)\\.test\\.mjs$")
+add_test(NAME engine COMMAND ${pages} tests/pages/engine.test.mjs)
+add_test(NAME pages_playground COMMAND ${pages} tests/pages/playground.test.mjs)
+add_test(NAME pages_report
+         COMMAND ${pages} tests/pages/report.test.mjs tests/pages/view.test.mjs tests/pages/access.test.mjs)
+add_test(NAME pages_diagram COMMAND ${pages} ${others})
+set_tests_properties(pages_playground pages_report pages_diagram PROPERTIES RESOURCE_LOCK browser)  # it uses both cores
+
+# What a stranger types, reads and installs.
+add_test(NAME command_line COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/command_line.py $<TARGET_FILE:bellwether>)
+add_test(NAME guides COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guides $<TARGET_FILE:bellwether>)
+add_test(NAME install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install)
+set_tests_properties(command_line guides install PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(guides install PROPERTIES RESOURCE_LOCK release_build)
 
 # The part that needs no other build; the whole of it: tests/determinism.
 add_test(NAME determinism COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism --quick --binary $<TARGET_FILE:bellwether>)
 set_tests_properties(determinism PROPERTIES PROCESSORS 2)
 
+# They take the longest, so they begin first. Where CI is short of time, they take turns.
+set_tests_properties(pages_playground pages_report pages_diagram programs guides install determinism
+  PROPERTIES LABELS slow COST 200)
+set_tests_properties(tools engine PROPERTIES COST 100)
+
 # Nodes without --key make one for all groups of a user. Tests leave nothing there.
 get_property(all_tests DIRECTORY PROPERTY TESTS)
-set_property(TEST ${all_tests} APPEND PROPERTY ENVIRONMENT XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
+set_property(TEST ${all_tests} APPEND PROPERTY ENVIRONMENT XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state
+  COLUMNS= FORCE_COLOR= GITHUB_ACTIONS=)  # nor do they print otherwise because of these

@@ -5,10 +5,13 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <exception>
 #include <iostream>
 
 #include "core/base/check.hpp"
 #include "tools/cli/command_line.hpp"
+#include "tools/cli/interrupt.hpp"
+#include "tools/cli/terminal.hpp"
 
 namespace {
 
@@ -20,10 +23,33 @@ void fill_if_closed(int number) {
     throw tools::BadInput("bellwether: /dev/null cannot be opened");
 }
 
+// Says what the current exception is about, and returns the exit code.
+int report_exception() {
+  try {
+    if (std::current_exception()) throw;
+    std::cerr << "bellwether: internal error, please report it: the program was terminated\n";
+  } catch (const tools::BadInput& error) {
+    tools::print_text(std::cerr, std::string{error.what()} + '\n');
+  } catch (const tools::CutShort&) {
+    return static_cast<int>(ExitCode::interrupted);
+  } catch (const core::CheckFailed& failed) {
+    std::cerr << "bellwether: internal error, please report it: " << failed.what() << '\n';
+  } catch (const std::bad_alloc&) {
+    std::cerr << "bellwether: out of memory; try fewer nodes, a shorter run, or -j 1\n";
+  } catch (const std::exception& error) {  // a file, a socket or a thread
+    std::cerr << "bellwether: " << error.what() << '\n';
+  } catch (...) {
+    std::cerr << "bellwether: internal error, please report it: an unknown exception\n";
+  }
+  return static_cast<int>(ExitCode::bad_input);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
-  std::signal(SIGPIPE, SIG_IGN);  // a closed pipe is reported below, like a full disk
+  std::signal(SIGPIPE, SIG_IGN);                               // a closed pipe is reported below, like a full disk
+  std::signal(SIGXFSZ, SIG_IGN);                               // and so is `ulimit -f`
+  std::set_terminate([] { std::_Exit(report_exception()); });  // for other threads, and for destructors
   try {
     fill_if_closed(STDIN_FILENO);
     // Otherwise the next file would get its number, and the results.
@@ -37,13 +63,7 @@ int main(int argc, char** argv) {
       throw tools::BadInput(std::string("bellwether: stdout cannot be written: ") +
                             (errno != 0 ? std::strerror(errno) : "it was closed meanwhile, or is full"));
     return static_cast<int>(code);
-  } catch (const tools::BadInput& error) {
-    std::cerr << error.what() << '\n';
-    return static_cast<int>(ExitCode::bad_input);
-  } catch (const core::CheckFailed&) {
-    throw;                                 // a defect of this program: it ends with a core dump
-  } catch (const std::exception& error) {  // a file, a socket or the memory
-    std::cerr << "bellwether: " << error.what() << '\n';
-    return static_cast<int>(ExitCode::bad_input);
+  } catch (...) {
+    return report_exception();
   }
 }

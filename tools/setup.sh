@@ -21,6 +21,8 @@ package_of() {
     npm) echo nodejs npm ;;
     locale-gen) echo locales ;;
     ip) echo iproute2 ;;
+    man) echo man-db ;;
+    dpkg-shlibdeps) echo dpkg-dev ;;
     mpirun) echo openmpi-bin ;;
     sbatch) echo slurm-wlm ;;
     munged) echo munge ;;

@@ -61,7 +61,11 @@ Expectation delivered_all(const RunFacts& run) {
   const BitSet due = run.history.accepted(latest, all);
   if (const auto halted = run.electorate.halted())
     return {"delivered", true, "not required: the group halted by design at " + in_seconds(*halted)};
-  if (due.count() == 0) return {"delivered", false, "no event was accepted by " + in_seconds(latest), "no event"};
+  if (due.count() == 0)
+    return {"delivered", false,
+            "no event was accepted early enough: those of the last " + in_seconds(run.end - latest) +
+                " (election_timeout + hold_timeout) do not count",
+            "no event"};
   std::vector<std::string> parts;
   const BitSet live = run.connectivity.live_nodes();
   live.each([&](std::size_t node) {

@@ -15,8 +15,9 @@ std::optional<Failure> failure_of(const Scenario& scenario, const Outcome& outco
     if (!listed(scenario.expect.violations, violation.invariant) &&
         !listed(scenario.expect.tolerated, violation.invariant))
       return Failure{violation.invariant, violation.at, violation.detail, violation.condition};
+  // A fault without a target and an invariant with nothing to judge are no failures of the nodes.
   for (const Expectation& expectation : outcome.judgement.expectations)
-    if (!expectation.held && expectation.name != "faults")
+    if (!expectation.held && expectation.name != "faults" && !listed(scenario.expect.invariants, expectation.name))
       return Failure{"expect " + expectation.name, outcome.end, expectation.detail, expectation.reason,
                      expectation.reached};
   return std::nullopt;

@@ -52,6 +52,7 @@ std::string letters(std::size_t number) {
 // Gives the events new names, and forgets the lines of the old file.
 Scenario named(Scenario scenario) {
   for (Fault& fault : scenario.faults) fault.line = 0;
+  scenario.overrides.clear();
   for (std::size_t i = 0; i < scenario.events.size(); ++i) scenario.events[i].name = letters(i);
   return scenario;
 }

@@ -102,7 +102,7 @@ void decode_fault(const yaml::Node& item, Context& context) {
   if (lasts && !can_end(*action)) {
     context.problems.add(fields.key("for"), "for: " + in_words(*action) + " has no end; leave 'for' out");
   }
-  context.scenario.faults.push_back({*trigger, *action, lasts, item.line});
+  context.scenario.faults.push_back({*trigger, *action, lasts, item.source == nullptr ? item.line : 0});
 }
 
 }  // namespace

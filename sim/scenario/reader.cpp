@@ -46,25 +46,30 @@ std::vector<std::string_view> lines_of(std::string_view text) {
   }
 }
 
+void quote_line(Problem& problem, const std::vector<std::string_view>& lines) {
+  const auto index = static_cast<std::size_t>(problem.line) - 1;
+  if (index >= lines.size()) return;
+  problem.source = lines[index];
+  problem.column = in_characters(problem.source, problem.column);
+}
+
 }  // namespace
 
-void Problems::add(int line, int byte_column, std::string message) {
-  if (!full()) found_.push_back({line, byte_column, std::move(message), ""});
+void Problems::add(int line, int byte_column, std::string message, const yaml::Source* source) {
+  if (full()) return;
+  found_.push_back({line, byte_column, std::move(message), "", source != nullptr ? source->name : ""});
+  if (source != nullptr) quote_line(found_.back(), lines_of(source->text));
 }
 
 std::vector<Problem> Problems::listed(std::string_view text) const {
   std::vector<Problem> list = found_;
   std::sort(list.begin(), list.end(), [](const Problem& a, const Problem& b) {
-    return std::tie(a.line, a.column, a.message) < std::tie(b.line, b.column, b.message);
+    return std::tie(a.file, a.line, a.column, a.message) < std::tie(b.file, b.line, b.column, b.message);
   });
   if (list.size() > kMostListed) list.resize(kMostListed);
   const std::vector<std::string_view> lines = lines_of(text);
-  for (Problem& problem : list) {
-    const auto index = static_cast<std::size_t>(problem.line) - 1;
-    if (index >= lines.size()) continue;
-    problem.source = lines[index];
-    problem.column = in_characters(problem.source, problem.column);
-  }
+  for (Problem& problem : list)
+    if (problem.file.empty()) quote_line(problem, lines);
   return list;
 }
 
@@ -92,9 +97,7 @@ Fields::Fields(const yaml::Node& map, std::string path, Problems& problems)
   for (std::size_t i = 0; i < map.keys.size(); ++i) {
     const yaml::Node& key = map.keys[i];
     const auto [first, fresh] = places_.try_emplace(key.text, i);
-    if (key.text == "<<") {
-      problems.add(key, "merge keys (<<) are not supported; write the keys out");
-    } else if (!fresh && !ignored(key.text)) {
+    if (!fresh && !ignored(key.text)) {
       const std::string line = std::to_string(map.keys[first->second].line);
       problems.add(key, "key " + quoted(key.text) + " is here twice, first in line " + line + "; keep one");
     }
@@ -143,7 +146,7 @@ bool Fields::need_one(std::string_view what, const Words& names) const {
 void Fields::finish() const {
   for (const auto& [name, place] : places_) {
     if (problems_.full()) return;
-    if (ignored(name) || name == "<<" || contains(known_, name)) continue;
+    if (ignored(name) || contains(known_, name)) continue;
     const std::string in = path_.empty() ? "" : " in " + path_;
     problems_.add(map_.keys[place], "unknown key " + quoted(name) + in + hint(name, known_));
   }

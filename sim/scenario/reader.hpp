@@ -18,8 +18,10 @@ namespace sim {
 class Problems {
  public:
   // Does nothing once full, so that a file full of mistakes costs little.
-  void add(const yaml::Node& where, std::string message) { add(where.line, where.column, std::move(message)); }
-  void add(int line, int byte_column, std::string message);
+  void add(const yaml::Node& where, std::string message) {
+    add(where.line, where.column, std::move(message), where.source);
+  }
+  void add(int line, int byte_column, std::string message, const yaml::Source* source = nullptr);
   [[nodiscard]] bool none() const { return found_.empty(); }
   [[nodiscard]] std::size_t count() const { return found_.size(); }
   [[nodiscard]] bool full() const { return found_.size() == kMostCollected; }

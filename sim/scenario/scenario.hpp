@@ -185,7 +185,7 @@ struct Fault {
   Action action;
   std::optional<Duration>
       lasts;     // `for`: after this time the fault ends: crashed nodes restart, paused ones resume, links open
-  int line = 0;  // in the file, for messages
+  int line = 0;  // in the file, for messages; 0: it is from elsewhere
 };
 
 struct SubmitLoad {
@@ -300,8 +300,14 @@ struct Expect {
   std::vector<std::uint32_t> order;  // indices in Scenario::events: each is delivered before the next one
 };
 
-struct Scenario {
-  std::string file;  // as given on the command line; "" when made by code
+// Where a scenario comes from. None of this changes its runs.
+struct ScenarioSource {
+  std::string file;                    // as given on the command line; "" when made by code
+  std::vector<std::string> included;   // the files that it includes
+  std::vector<std::string> overrides;  // of values of the file, by its `matrix` or by --set: "nodes=3"
+};
+
+struct Scenario : ScenarioSource {
   std::string name;
   std::string description;
   std::uint64_t seed = 1;

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
+#include <span>
 #include <sstream>
 #include <utility>
 
@@ -33,11 +35,37 @@ std::size_t depth_of(const Node& node) {
   return depth + 1;
 }
 
+// Replaces `<<` by the keys of the maps that it names. Keys of the map itself win, then those of earlier maps
+// (yaml.org/type/merge.html).
+void resolve_merge_keys(Node& map) {
+  if (map.index_of("<<") == map.keys.size()) return;
+  std::vector<Node> keys = std::exchange(map.keys, {}), items = std::exchange(map.items, {});
+  std::set<std::string> taken;
+  for (const Node& key : keys) taken.insert(key.text);
+  const auto add = [&](Node& key, Node& item) {
+    map.keys.push_back(std::move(key));
+    map.items.push_back(std::move(item));
+  };
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (keys[i].text != "<<" || !keys[i].plain) {
+      add(keys[i], items[i]);
+      continue;
+    }
+    for (Node& other : items[i].list() ? std::span{items[i].items} : std::span{&items[i], 1}) {
+      if (!other.map())
+        throw Refusal{keys[i].line, keys[i].column,
+                      "<<: expected keys with values, or a list of such, as in '<<: *base'"};
+      for (std::size_t k = 0; k < other.keys.size(); ++k)
+        if (taken.insert(other.keys[k].text).second) add(other.keys[k], other.items[k]);
+    }
+  }
+}
+
 // Builds the tree from the parser's events, and stops the parser (by throwing a Refusal) before
 // nesting or aliases grow beyond bounds. The parser recurses only after it has told us of a new level.
 class Builder : public YAML::EventHandler {
  public:
-  explicit Builder(std::size_t bytes) : most_{std::max(kMaxNodes, bytes / 4)} {}
+  Builder(std::size_t bytes, const Source* source) : source_{source}, most_{std::max(kMaxNodes, bytes / 4)} {}
 
   Node take() { return std::move(root_); }
   [[nodiscard]] bool empty() const { return documents_ == 0; }
@@ -97,6 +125,7 @@ class Builder : public YAML::EventHandler {
     count(mark, 1);
     Node node;
     node.kind = kind;
+    node.source = source_;
     node.line = mark.line + 1;
     node.column = mark.column + 1;
     return node;
@@ -111,6 +140,7 @@ class Builder : public YAML::EventHandler {
   void close() {
     Open done = std::move(open_.back());
     open_.pop_back();
+    resolve_merge_keys(done.node);
     add(std::move(done.node), done.anchor);
   }
 
@@ -129,6 +159,7 @@ class Builder : public YAML::EventHandler {
     (key ? parent.keys : parent.items).push_back(std::move(node));
   }
 
+  const Source* source_;
   Node root_;
   std::vector<Open> open_;
   std::map<YAML::anchor_t, Node> anchors_;
@@ -163,11 +194,15 @@ Refusal refusal_at_end(std::string_view text, std::string message) {
 
 }  // namespace
 
-std::variant<Node, Refusal> parse(std::string_view text) {
+std::size_t Node::index_of(std::string_view key) const {
+  return static_cast<std::size_t>(std::ranges::find(keys, key, &Node::text) - keys.begin());
+}
+
+std::variant<Node, Refusal> parse(std::string_view text, const Source* source) {
   if (const auto problem = text_problem(text)) return *problem;
   // The comment ends the file with neither a blank nor a ':'. After a blank the parser takes an open quote for closed.
   std::istringstream in{std::string{text} + "\n#"};
-  Builder builder(text.size());
+  Builder builder(text.size(), source);
   try {
     YAML::Parser parser(in);
     while (parser.HandleNextDocument(builder)) {

@@ -162,7 +162,8 @@ Complaints layout(const SourceFile& file) {
 }
 
 Complaints top_level_names(const std::vector<std::string>& names) {
-  constexpr std::array<std::string_view, 12> allowed{"CMakeLists.txt", "CMakePresets.json",
+  constexpr std::array<std::string_view, 14> allowed{"CHANGELOG.md",   "CONTRIBUTING.md",
+                                                     "CMakeLists.txt", "CMakePresets.json",
                                                      "LICENSE",        "README.md",
                                                      "SECURITY.md",    "build",
                                                      "core",           "net",
@@ -172,9 +173,10 @@ Complaints top_level_names(const std::vector<std::string>& names) {
 }
 
 Complaints names_in_tools(const std::vector<std::string>& names) {
-  constexpr std::array<std::string_view, 20> allowed{
-      "city",     "cli",  "client", "explain", "export", "fuzz",     "grade",    "live", "maelstrom", "program",
-      "main.cpp", "node", "replay", "report",  "run",    "scenario", "setup.sh", "test", "trace",     "web"};
+  constexpr std::array<std::string_view, 22> allowed{
+      "package", "statistics", "city",      "cli",     "client",   "explain", "export", "fuzz",
+      "grade",   "live",       "maelstrom", "program", "main.cpp", "node",    "replay", "report",
+      "run",     "scenario",   "setup.sh",  "test",    "trace",    "web"};
   return not_among(allowed, names, "nothing lies loose in tools/; put it into the folder that says what it does");
 }
 

@@ -1,8 +1,9 @@
 // Whether people with other needs can use the report: axe-core's rules in several states of the page.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { faultsOfAccess } from './browser.mjs';
-import { visit } from './reports.mjs';
+import { faultsOfAccess, open } from './browser.mjs';
+import { browser, file, program, visit } from './reports.mjs';
 
 const STATES = {
   open: async () => {},
@@ -46,3 +47,16 @@ test('accessible and without sideways scrolling when magnified to 200 %, and in 
     },
     { viewport: { width: 700, height: 450 }, forcedColors: 'active', reducedMotion: 'reduce' },
   ));
+
+test('the statistics of many runs are accessible, light and dark, wide and narrow', async () => {
+  execFileSync(program, ['run', 'scenarios/leader-crash.yaml', '--seeds', '1..5', '--report', file('seeds.html')]);
+  for (const [colorScheme, width] of Object.entries({ light: 400, dark: 1400 })) {
+    const options = { colorScheme, viewport: { width, height: 900 } };
+    const { page, context, errors, requests } = await open(browser, `file://${file('seeds.html')}`, options);
+    assert.equal(await page.locator('svg.plot').count(), 2);
+    assert.equal(await page.locator('td').first().textContent(), '5'); // one fail-over in each run
+    assert.deepEqual([await faultsOfAccess(page), errors, requests.length], [[], [], 1]);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    await context.close();
+  }
+});

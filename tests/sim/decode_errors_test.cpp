@@ -51,9 +51,10 @@ TEST_CASE("a file is a map with a version and nodes") {
   wrong("duration: [1s]\n", "3:11: duration: expected a single value, not a list");
   wrong("zebra: 1\n",
         "3:1: unknown key 'zebra'; known: version, name, description, seed, duration, nodes, group, timing, program, "
-        "network, disk, expect, workload, messages, faults, steps");
+        "network, disk, expect, workload, messages, faults, steps, include, matrix");
   wrong("seed: 1\nseed: 2\n", "4:1: key 'seed' is here twice, first in line 3; keep one");
-  wrong("timing: {hold_timeout: 1s, <<: {}}\n", "3:28: merge keys (<<) are not supported; write the keys out");
+  wrong("timing: {hold_timeout: 1s, <<: 7}\n",
+        "3:28: <<: expected keys with values, or a list of such, as in '<<: *base'");
 }
 
 TEST_CASE("numbers are decimal, without quotes, groups or leading zeros") {

@@ -223,7 +223,6 @@ std::string refused(const Folder& folder, const std::string& arguments) {
 TEST_CASE("bad usage: exit code 2 and what to do instead") {
   const Folder folder;
   const auto complaint = [&](const std::string& arguments) { return refused(folder, arguments); };
-  CHECK(has(complaint(""), "bellwether --help"));
   CHECK(has(complaint("rnu good.yaml"), "did you mean 'run'"));
   CHECK(has(complaint("run good.yaml --sed 1"), "did you mean '--seed'"));
   CHECK(has(complaint("--versoin"), "did you mean '--version'"));
@@ -266,7 +265,7 @@ TEST_CASE("a pipe or an open file takes a trace") {
   CHECK(folder.read("results/out").starts_with(R"({"kind":"header")"));
   REQUIRE(call(folder, "run good.yaml --trace /dev/stdout").code == 0);
   CHECK(has(folder.read("results/out"), R"("verdict":"pass")"));
-  CHECK(has(folder.read("results/out"), "✓ passed"));  // the story follows
+  CHECK(has(folder.read("results/err"), "✓ passed"));  // the story stays out of the trace
 }
 
 TEST_CASE("the value of a flag is checked: what is wrong, and what is expected") {

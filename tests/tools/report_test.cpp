@@ -163,7 +163,7 @@ TEST_CASE("a run and a summary have the results of the failure detectors") {
   table.add(report);
   report.p50 = Duration::ms(9000);
   table.add(report);
-  CHECK(table.text() == "deaths detected after 2.06 s, 2.40 s, 3.00 s, 0.75 false suspicions, 0.25 flaps per run");
+  CHECK(table.text() == "deaths detected after 2.061 s (median), 0.75 false suspicions per run");
   CHECK(table.cells() == "2.06 s | 2.40 s | 3.00 s | 0.75 | 0.25");
 }
 

@@ -44,7 +44,7 @@ bool keys_keep(const Json& map, const Json& rules) {
              patterns = rules.value("patternProperties", Json::object());
   if (std::any_of(required.begin(), required.end(), [&](const Json& key) { return !map.contains(key); })) return false;
   for (const auto& [key, value] : map.items()) {
-    bool kept = names.contains(key) ? keeps(value, names[key]) : rules.value("additionalProperties", true);
+    bool kept = keeps(value, names.value(key, rules.value("additionalProperties", Json(true))));
     for (const auto& [pattern, other] : patterns.items())
       if (matches(key, pattern)) kept = keeps(value, other);
     if (!kept) return false;
@@ -54,6 +54,7 @@ bool keys_keep(const Json& map, const Json& rules) {
 
 // Whether a value keeps the rules of JSON Schema that ours has.
 bool keeps(const Json& value, const Json& rules) {
+  if (rules.is_boolean()) return rules.get<bool>();
   if (rules.contains("$ref"))
     return keeps(value, schema().at(Json::json_pointer(rules["$ref"].get<std::string>().substr(1))));
   const auto kept = [&](const char* key) {
@@ -62,6 +63,7 @@ bool keeps(const Json& value, const Json& rules) {
   };
   if (rules.contains("anyOf") && kept("anyOf") == 0) return false;
   if (rules.contains("oneOf") && kept("oneOf") != 1) return false;
+  if (rules.contains("else") && !keeps(value, rules["if"]) && !keeps(value, rules["else"])) return false;
   if (rules.contains("allOf") && kept("allOf") != static_cast<std::ptrdiff_t>(rules["allOf"].size())) return false;
   if (rules.contains("const") && value != rules["const"]) return false;
   if (rules.contains("enum") && std::count(rules["enum"].begin(), rules["enum"].end(), value) == 0) return false;

@@ -148,7 +148,7 @@ TEST_CASE("what makes no page is said, and no page is left behind") {
   complains("view split.yaml -o page.html", "split.yaml:1: is no trace");
   folder.write("bad.jsonl", folder.read("run.jsonl").substr(0, 5000) + "\n{\"kind\":\"ack\",\"at\":1}\n{}\n");
   complains("view bad.jsonl -o page.html", "bad.jsonl:");
-  complains("run split.yaml --seeds 1..2 --report page.html", "--report needs exactly one run");
+  complains("run split.yaml --seeds 1..2 --report page.html --trace t", "--trace needs exactly one run");
   complains("run split.yaml --report split.yaml", "--report: split.yaml is the scenario itself");
   complains("run split.yaml --report page.html --trace page.html", "cannot be both");
   const std::string trace = folder.read("run.jsonl");

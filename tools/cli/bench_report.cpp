@@ -1,4 +1,5 @@
 #include "tools/cli/bench_report.hpp"
+#include "tools/cli/terminal.hpp"
 
 #include <unistd.h>
 
@@ -82,7 +83,7 @@ ordered_json json_of(const Run& run) {
 }  // namespace
 
 BenchReport::BenchReport(std::ostream& out, Style style, bool json)
-    : out_(out), style_(style), json_(json), terminal_(isatty(STDERR_FILENO) != 0) {}
+    : out_(out), style_(style), json_(json), terminal_(Terminal::of(STDERR_FILENO).escapes) {}
 
 bool BenchReport::ReportContext(const Context&) {
   if (!json_)

@@ -58,6 +58,15 @@ void add_city(CLI::App& command, Invocation& invocation) {
 void add_client(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }
+void add_compare(CLI::App& command, Invocation& invocation) {
+  build_when_called(command, invocation);
+}
+void add_completion(CLI::App& command, Invocation& invocation) {
+  build_when_called(command, invocation);
+}
+void add_manual(CLI::App& command, Invocation& invocation) {
+  build_when_called(command, invocation);
+}
 void add_export(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
@@ -19,10 +20,13 @@ struct Job {
   std::string tested{};  // see RunOptions
 };
 
+struct RunTimes;
+
 struct Result {
   Job job;
   sim::Outcome outcome;
   double wall_s = 0;
+  std::shared_ptr<const RunTimes> times{};  // null: not measured (tools/statistics/run_times.hpp)
 };
 
 // The jobs of a command: each scenario with its own seed, with the given one, or with each of a range.

@@ -13,6 +13,7 @@
 #include "tools/cli/flags.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/output_place.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/fuzz/check_report.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/report/status_line.hpp"
@@ -53,6 +54,7 @@ sim::Scenario group_of(const sim::Scenario& scenario) {
       !scenario.own_settings.empty())
     std::cerr << "bellwether: of " << scenario.file << " only the group counts; the rest is what check explores\n";
   sim::Scenario only;
+  only.included = scenario.included;
   only.seed = scenario.seed;
   only.group = group;
   only.group.apps = {};
@@ -62,7 +64,7 @@ sim::Scenario group_of(const sim::Scenario& scenario) {
 
 sim::Scenario group_of(const CheckOptions& options) {
   if (!options.file.empty()) {
-    const std::vector<sim::Scenario> scenarios = load_scenarios({options.file});
+    const std::vector<sim::Scenario> scenarios{load_scenario(options.file)};
     refuse_tests(scenarios, "check");
     return group_of(scenarios.front());
   }
@@ -129,11 +131,6 @@ std::string place_for(const CheckOptions& options, const std::string& signature)
   return out;
 }
 
-void check_place(const CheckOptions& options) {
-  refuse_input("-o", options.out, {options.file}, "the scenario");
-  check_writable(options.out.empty() ? place_for(options, "result") : options.out);
-}
-
 ExitCode exit_code(Ended ended) {
   if (ended == Ended::interrupted) return ExitCode::interrupted;
   return ended == Ended::found ? ExitCode::failed : ExitCode::held;
@@ -141,7 +138,9 @@ ExitCode exit_code(Ended ended) {
 
 ExitCode check_group_of(const CheckOptions& options) {
   const sim::Scenario group = group_of(options);
-  check_place(options);
+  Inputs inputs{"the scenario", group.included};
+  inputs.paths.push_back(options.file);
+  prepare_outputs({{"-o", place_for(options, "result")}}, inputs, options.json);
   catch_interrupts();
   CheckReport report = explore(group, options);
   if (report.result) {
@@ -151,7 +150,7 @@ ExitCode check_group_of(const CheckOptions& options) {
   if (options.json)
     std::cout << json_text(check_json(report), 2) << '\n';
   else
-    std::cout << check_text(report, options.program, Style::of_stdout());
+    print_text(std::cout, check_text(report, options.program, Style::of_stdout()));
   return exit_code(report.ended);
 }
 

@@ -4,6 +4,7 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/report/diff_report.hpp"
 #include "tools/trace/json.hpp"
 
@@ -16,12 +17,13 @@ struct DiffOptions {
 };
 
 ExitCode diff(const DiffOptions& options) {
+  if (options.a == "-" && options.b == "-") wrong_usage("diff: only one of the traces can be stdin");
   TraceReader a(options.a), b(options.b);
   const TraceDiff diff = compare(a, b);
   if (options.json)
     std::cout << json_text(diff_json(diff), 2) << '\n';
   else
-    std::cout << diff_text(diff, options.a, options.b, Style::of_stdout(), columns_of_stdout());
+    print_text(std::cout, diff_text(diff, options.a, options.b, Style::of_stdout(), columns_of_stdout()));
   return diff.equal() ? ExitCode::held : ExitCode::failed;
 }
 

@@ -8,6 +8,7 @@
 #include "tools/cli/flags.hpp"
 #include "tools/cli/help_list.hpp"
 #include "tools/cli/interrupt.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/explain/explain_report.hpp"
 #include "tools/report/diff_report.hpp"
 #include "tools/scenario/scenario_files.hpp"
@@ -20,13 +21,14 @@ namespace {
 struct ExplainOptions {
   std::string file;
   std::optional<std::uint64_t> seed;  // beats the file's
+  std::vector<std::string> overrides;
   bool json = false;
   std::string program;  // as it was called
   std::string tested;   // in place of the scenario's `program`; "": none
 };
 
 ExitCode explain_failure(const ExplainOptions& options, const Invocation& invocation) {
-  std::vector<sim::Scenario> scenarios = load_scenarios({options.file});
+  std::vector<sim::Scenario> scenarios{load_scenario(options.file, options.overrides)};
   load_programs(scenarios, options.tested, invocation);
   if (scenarios.front().test) catch_interrupts();  // else the programs would leave their files behind
   const Job job{&scenarios.front(), options.seed.value_or(scenarios.front().seed), Mode::sim, options.tested};
@@ -35,7 +37,8 @@ ExitCode explain_failure(const ExplainOptions& options, const Invocation& invoca
     const Json json = explanations_json(explanations, job, options.program);
     std::cout << json_text(json, 2) << '\n';
   } else {
-    std::cout << explanations_text(explanations, job, options.program, Style::of_stdout(), columns_of_stdout());
+    print_text(std::cout,
+               explanations_text(explanations, job, options.program, Style::of_stdout(), columns_of_stdout()));
   }
   const bool held = std::all_of(explanations.begin(), explanations.end(), [](const auto& e) { return e.declared; });
   return held ? ExitCode::held : ExitCode::failed;
@@ -48,6 +51,7 @@ void add_explain(CLI::App& command, Invocation& invocation) {
   options->program = invocation.program;
   command.add_option("FILE", options->file, "A scenario file that fails")->required();
   add_number(command, "--seed", options->seed, {}, "Seed instead of the file's");
+  add_set_flag(command, options->overrides);
   add_program_flag(command, options->tested);
   command.add_flag("--json", options->json, "Print the explanations as one JSON document");
   command.footer(

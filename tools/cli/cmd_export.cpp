@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "tools/cli/commands.hpp"
+#include "tools/cli/input_place.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/trace_flags.hpp"
 #include "tools/export/mermaid.hpp"
@@ -56,17 +57,18 @@ void feed(RecordReader& reader, const Selection& selection, const Stretch& stret
 
 // nullptr: to stdout.
 std::unique_ptr<OutputFile> open_output(const ExportOptions& options) {
-  if (options.out.empty()) return nullptr;
-  refuse_input("-o", options.out, {options.trace}, "the trace");
+  if (options.out.empty() || options.out == "-") return nullptr;
+  prepare_outputs({{"-o", options.out}}, {"the trace", {options.trace}});
   return std::make_unique<OutputFile>(options.out);
 }
 
 ExitCode export_trace(const ExportOptions& options) {
-  RecordReader reader(options.trace);
+  std::optional<RereadableInput> twice;
+  const std::string trace = options.around.empty() ? options.trace : twice.emplace(options.trace).path();
+  RecordReader reader(trace);
   const Selection selection(options.wanted, reader.scenario());
   Stretch stretch;
-  if (!options.around.empty())
-    stretch = stretch_around(options.around, options.wanted, options.trace, options.messages);
+  if (!options.around.empty()) stretch = stretch_around(options.around, options.wanted, trace, options.messages);
   const std::unique_ptr<OutputFile> file = open_output(options);
   if (file == nullptr) std::signal(SIGPIPE, SIG_DFL);  // `| head` may close the pipe early; that is no error
   const Output out = [&](std::string_view text) {

@@ -10,6 +10,7 @@
 #include "tools/cli/flags.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/output_place.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
 #include "tools/fuzz/in_order.hpp"
 #include "tools/fuzz/saved_failures.hpp"
@@ -32,7 +33,7 @@ void print(const Campaign& campaign, bool json) {
   if (json)
     std::cout << json_text(fuzz_json(campaign), 2) << '\n';
   else
-    std::cout << fuzz_text(campaign, Style::of_stdout());
+    print_text(std::cout, fuzz_text(campaign, Style::of_stdout()));
 }
 
 ExitCode merge(const FuzzOptions& options) {
@@ -48,6 +49,7 @@ class ResultFolder {
  public:
   explicit ResultFolder(const std::string& folder) : folder_{folder} {
     std::error_code ignored;
+    if (folder == "-") throw BadInput("--out: the results are several files; name a folder");
     made_ = !std::filesystem::exists(folder, ignored);
     if (!made_ && !std::filesystem::is_directory(folder, ignored))
       throw BadInput("--out: " + folder + " is there and no folder");
@@ -118,7 +120,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   };
   in_order(runs_of(shard, plan.runs.value_or(kNoEnd)), options.threads, work);
   line.hide();
-  std::cerr << progress_text(stats, line.seconds()) << '\n';
+  print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
 }
 
 // Names the program and its test; the rest of each run is random. Throws BadInput if the flags contradict each other.
@@ -142,7 +144,7 @@ std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
 ExitCode fuzz(const FuzzOptions& options, const Invocation& invocation) {
   if (!options.merge.empty()) return merge(options);
   std::vector<sim::Scenario> files = test_of(options);
-  if (!options.file.empty()) files = load_scenarios({options.file});
+  if (!options.file.empty()) files = {load_scenario(options.file)};
   const sim::Scenario* base = files.empty() ? nullptr : &files.front();
   if (base != nullptr && !base->steps.empty())
     throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");

@@ -7,10 +7,13 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/cli/interrupt.hpp"
+#include "tools/cli/output_place.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/grade/grade_documents.hpp"
 #include "tools/grade/grade_page.hpp"
 #include "tools/grade/grade_text.hpp"
 #include "tools/maelstrom/test_programs.hpp"
+#include "tools/scenario/scenario_files.hpp"
 #include "tools/trace/json.hpp"
 #include "tools/trace/output_file.hpp"
 
@@ -68,16 +71,26 @@ void print(const Rubric& rubric, const std::vector<Grade>& grades, bool complete
     std::cout << grades_json(rubric, grades, complete).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
     return;
   }
-  for (const Grade& grade : grades) std::cout << lost_points_text(rubric, grade, Style::of_stdout());
+  for (const Grade& grade : grades) print_text(std::cout, lost_points_text(rubric, grade, Style::of_stdout()));
+}
+
+Inputs inputs_of(const Rubric& rubric, const std::string& folder, const std::vector<Submission>& programs) {
+  Inputs inputs{"an input", {rubric.file, folder}};
+  for (const RubricItem& item : rubric.items)
+    for (const std::string& file : files_of({item.scenario})) inputs.paths.push_back(file);
+  for (const Submission& program : programs) inputs.paths.push_back(folder + "/" + program.name);
+  return inputs;
 }
 
 ExitCode grade(GradeOptions options) {
   const Rubric rubric = load_rubric(options.rubric);
   const Submissions found = find_submissions(options.folder, rubric.program);
   check_scenarios(rubric);
+  prepare_outputs({{"--junit", options.junit}, {"--report", options.report}},
+                  inputs_of(rubric, options.folder, found.programs), options.json);
   const std::unique_ptr<OutputFile> junit = open_output(options.junit), report = open_output(options.report);
   const std::string pages = folder_for_pages(options.report);
-  if (report) {
+  if (report && !OutputFile::is_in_place(options.report)) {
     options.grading.pages = std::filesystem::path(options.report).parent_path() / pages;
     make_folder(options.grading.pages);
   }
@@ -101,7 +114,7 @@ ExitCode grade(GradeOptions options) {
 }
 
 constexpr const char* kHelp =
-    "RUBRIC.yaml lists scenarios that test programs (README.md, \"Test your own program\"), with points.\n"
+    "RUBRIC.yaml lists scenarios that test programs (scenarios/programs/README.md), with points.\n"
     "Paths count from its folder:\n"
     "  - {scenario: quiet.yaml, seeds: 1..5, points: 4}\n"
     "  - {scenario: partition.yaml, seeds: 1..20, points: 6}\n"

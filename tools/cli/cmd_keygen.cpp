@@ -10,6 +10,7 @@ namespace tools {
 namespace {
 
 ExitCode make_key(const std::string& file) {
+  if (file == "-") wrong_usage("-o: a key belongs in a file that only you can read; name one");
   try {
     net::write_new_key(file);
   } catch (const net::KeyError& wrong) {

@@ -36,7 +36,7 @@ void add_live(CLI::App& command, Invocation& invocation) {
       "  bellwether live scenarios/live/flapping.yaml --keep there            then: bellwether replay there\n"
       "Exit codes: 0 all held, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
   command.callback([options, &invocation] {
-    const std::vector<sim::Scenario> scenarios = load_to_run(options->files);
+    const std::vector<sim::Scenario> scenarios = load_to_run(*options);
     refuse_tests(scenarios, "live");
     check_playable(scenarios);
     invocation.exit_code = run_scenarios(scenarios, *options, live_runner(*options));

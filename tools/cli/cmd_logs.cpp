@@ -1,6 +1,4 @@
 // `logs`: prints a trace as text.
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -28,9 +26,8 @@ struct LogsOptions {
 
 std::size_t width_of_terminal() {
   constexpr std::size_t kUsual = 80;
-  winsize size{};
-  if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return kUsual;
-  return std::clamp<std::size_t>(size.ws_col, TextLog::kLeastWidth, TextLog::kMostWidth);
+  const std::size_t columns = Style::of_stdout().columns;
+  return columns == 0 ? kUsual : std::clamp(columns, TextLog::kLeastWidth, TextLog::kMostWidth);
 }
 
 std::set<core::Kind> kinds_of(const std::string& flag, const std::string& list) {

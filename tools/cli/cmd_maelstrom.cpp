@@ -9,7 +9,9 @@
 #include "tools/cli/flags.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/maelstrom_flags.hpp"
+#include "tools/cli/output_place.hpp"
 #include "tools/cli/run_options.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/fuzz/in_order.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 #include "tools/maelstrom/test_result.hpp"
@@ -82,11 +84,18 @@ std::optional<TestResult> test_once(const MaelstromOptions& options, std::size_t
 }
 
 ExitCode run_maelstrom(const MaelstromOptions& options) {
+  Inputs inputs{"the program", options.test.arguments};
+  inputs.paths.push_back(options.test.program);
+  prepare_outputs({{"--trace", options.trace}}, inputs, options.json);
   catch_interrupts();
   bool valid = true;
   const auto show = [&](const TestResult& result) {
     valid = valid && result.valid();
-    std::cout << (options.json ? json_of(result).dump() + "\n" : text_of(result, Style::of_stdout())) << std::flush;
+    if (options.json)
+      std::cout << json_of(result).dump() << '\n';
+    else
+      print_text(std::cout, text_of(result, Style::of_stdout()));
+    std::cout.flush();
   };
   std::optional<TestResult> first;  // until its repetition has ended
   std::size_t shown = 0;

@@ -7,6 +7,8 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/cli/interrupt.hpp"
+#include "tools/cli/output_place.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/replay/replay_report.hpp"
 #include "tools/report/status_line.hpp"
 #include "tools/scenario/scenario_files.hpp"
@@ -76,7 +78,7 @@ struct OriginalRun {
   explicit OriginalRun(const fs::path& folder) {
     std::error_code ignored;
     const std::string file = (folder / "scenario.yaml").string(), trace = (folder / "trace.jsonl").string();
-    if (fs::exists(file, ignored)) scenario = std::move(load_scenarios({file}).front());
+    if (fs::exists(file, ignored)) scenario = load_scenario(file);
     if (scenario && fs::exists(trace, ignored)) faults = recorded_faults_in(trace, *scenario);
   }
 };
@@ -92,7 +94,7 @@ void replay_group(const std::vector<RecordedRun>& runs, const std::string& folde
       rebuild_scenario(runs, beside.scenario ? &*beside.scenario : nullptr, beside.faults ? &*beside.faults : nullptr);
   if (!group.rebuilt.impossible.empty()) return;
   sim::Scenario& scenario = group.rebuilt.scenario;
-  group.out = out.empty() ? (fs::path(folder) / "replay.yaml").string() : out;
+  group.out = out;
   scenario.file = group.out;
   OutputFile file(group.out);
   file.write(scenario_yaml(scenario, comment_on(runs)));
@@ -115,8 +117,18 @@ void print(const std::vector<RecordedRun>& runs, const std::optional<GroupReplay
     return;
   }
   const Style style = Style::of_stdout();
-  for (const RecordedRun& run : runs) std::cout << run_text(run, style);
-  if (group) std::cout << group_text(*group, style, options.program);
+  for (const RecordedRun& run : runs) print_text(std::cout, run_text(run, style));
+  if (group) print_text(std::cout, group_text(*group, style, options.program));
+}
+
+std::string place_for(const ReplayOptions& options) {
+  return options.out.empty() ? (fs::path(options.recordings.front()) / "replay.yaml").string() : options.out;
+}
+
+Inputs inputs_in(const std::string& folder) {
+  Inputs inputs{"the recorded run", {folder + "/scenario.yaml", folder + "/trace.jsonl"}};
+  for (const std::string& file : recordings_in(folder)) inputs.paths.insert(inputs.paths.end(), {file, file + ".tail"});
+  return inputs;
 }
 
 ExitCode replay_all(const ReplayOptions& options) {
@@ -126,12 +138,13 @@ ExitCode replay_all(const ReplayOptions& options) {
   if (folder && options.recordings.size() > 1) throw BadInput("bellwether: name one folder, or some of its files");
   if (!folder && !options.out.empty()) wrong_usage("-o: a scenario needs all recordings of a group; name their folder");
   if (options.node_only && !options.out.empty()) wrong_usage("-o: with --node-only no scenario is written");
+  if (folder && !options.node_only) prepare_outputs({{"-o", place_for(options)}}, inputs_in(first), options.json);
   std::vector<net::RecordingReader> recordings = open(folder ? recordings_in(first) : options.recordings);
   const std::vector<RecordedRun> runs = run_all(recordings);
   const bool equal =
       std::none_of(runs.begin(), runs.end(), [](const RecordedRun& run) { return run.replayed.difference; });
   std::optional<GroupReplay> group;
-  if (folder && equal && !options.node_only) replay_group(runs, first, options.out, group.emplace());
+  if (folder && equal && !options.node_only) replay_group(runs, first, place_for(options), group.emplace());
   print(runs, group, options);
   const bool fails = group && group->result && !group->result->outcome.judgement.passed;
   return equal && !fails ? ExitCode::held : ExitCode::failed;

@@ -14,7 +14,7 @@ namespace tools {
 void add_scenario_flags(CLI::App& command, RunOptions& options);
 
 // Loads scenario files, and prints on stderr what they ask for and cannot have. Throws BadInput.
-std::vector<sim::Scenario> load_to_run(const std::vector<std::string>& files);
+std::vector<sim::Scenario> load_to_run(const RunOptions& options);
 
 // Runs the scenarios of the options' files by `runner` and prints what happened. Throws BadInput.
 ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, const Runner& runner);

@@ -3,12 +3,15 @@
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "sim/scenario/units.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/cli/input_place.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/output_place.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/fuzz/shrink_failure.hpp"
 #include "tools/report/style.hpp"
@@ -24,6 +27,7 @@ struct ShrinkOptions {
   std::string file;
   std::string out;                    // "": beside the file, as NAME-min.yaml
   std::optional<std::uint64_t> seed;  // beats the file's
+  std::vector<std::string> overrides;
   bool json = false;
   unsigned threads = 0;  // 0: one for each core
   std::optional<core::Duration> time;
@@ -34,10 +38,8 @@ struct ShrinkOptions {
 // The file for the result. Only a file that the user has named is replaced.
 std::string place_for(const ShrinkOptions& options) {
   std::error_code ignored;
-  if (!options.out.empty()) {
-    refuse_input("-o", options.out, {options.file}, "the scenario");
-    return options.out;
-  }
+  if (!options.out.empty()) return options.out;
+  if (is_stream(options.file)) return "-";
   const fs::path file(options.file);
   const std::string out = (file.parent_path() / (file.stem().string() + "-min.yaml")).string();
   if (fs::exists(out, ignored))
@@ -85,30 +87,34 @@ void print_words(const sim::Scenario& scenario, const ShrinkResult& result, cons
   const Style style = Style::of_stdout();
   sim::Scenario small = result.shrunk.scenario;
   small.file = out;
-  std::cout << style.bold(scenario.name) << " fails by " << style.red(result.after.signature) << '\n'
-            << "  was    " << with_duration(scenario) << '\n'
-            << "  is     " << with_duration(small) << "; " << minimality_in_words(result.shrunk) << '\n'
-            << "  fails  at " << seconds(result.after.at) << ": " << result.after.detail << '\n'
-            << "  tried  " << result.shrunk.tried << " smaller scenarios\n"
-            << "  again  " << repeat_command(options.program, {&small, small.seed}) << '\n';
+  std::ostringstream text;
+  text << style.bold(scenario.name) << " fails by " << style.red(result.after.signature) << '\n'
+       << "  was    " << with_duration(scenario) << '\n'
+       << "  is     " << with_duration(small) << "; " << minimality_in_words(result.shrunk) << '\n'
+       << "  fails  at " << seconds(result.after.at) << ": " << result.after.detail << '\n'
+       << "  tried  " << result.shrunk.tried << " smaller scenarios\n"
+       << "  again  " << repeat_command(options.program, {&small, small.seed}) << '\n';
+  print_text(std::cout, text.str());
 }
 
-// A run can also fail because a fault strikes nobody. That is a mistake in the file, and no failure to shrink.
+// A run can also fail because a fault strikes nobody, or an invariant judges nothing. That is a mistake in the file,
+// and no failure to shrink.
 void check_passes(const sim::Scenario& scenario, std::uint64_t seed) {
   sim::Outcome outcome;
   sim::try_out(scenario, seed, &outcome);
   for (const sim::Expectation& expectation : outcome.judgement.expectations)
     if (!expectation.held)
-      throw BadInput(expectation.detail + "\nThat is why the scenario fails with seed " + std::to_string(seed) +
-                     "; correct the fault, for there is nothing to shrink.");
+      throw BadInput((expectation.name == "faults" ? "" : expectation.name + ": ") + expectation.detail +
+                     "\nThat is why the scenario fails with seed " + std::to_string(seed) +
+                     "; correct the file, for there is nothing to shrink.");
 }
 
 ExitCode shrink(const ShrinkOptions& options, const Invocation& invocation) {
-  std::vector<sim::Scenario> scenarios = load_scenarios({options.file});
+  std::vector<sim::Scenario> scenarios{load_scenario(options.file, options.overrides)};
   load_programs(scenarios, options.tested, invocation);
   const sim::Scenario& scenario = scenarios.front();
   const std::string out = place_for(options);
-  check_writable(out);
+  prepare_outputs({{"-o", out}}, {"the scenario", files_of(scenarios)}, options.json);
   catch_interrupts();
   const std::uint64_t seed = options.seed.value_or(scenario.seed);
   const std::optional<ShrinkResult> result = shrink_failure({&scenario, seed, options.threads, true, options.time});
@@ -121,7 +127,11 @@ ExitCode shrink(const ShrinkOptions& options, const Invocation& invocation) {
   } else if (result) {
     print_words(scenario, *result, options, out);
   } else {
-    std::cout << scenario.name << " passes with seed " << seed << "; there is nothing to shrink, and nothing written\n";
+    print_text(std::cout, scenario.name + " passes with seed " + std::to_string(seed) +
+                              "; there is nothing to shrink, and nothing written\n" +
+                              (scenario.expect.violations.empty()
+                                   ? ""
+                                   : "It expects its violations. To shrink them, add: --set expect=null\n"));
   }
   if (interrupted()) return ExitCode::interrupted;
   return result ? ExitCode::failed : ExitCode::held;
@@ -141,6 +151,7 @@ void add_shrink(CLI::App& command, Invocation& invocation) {
   add_duration(command, "--time", options->time,
                "Search for so long at most (real time); if left out, until a fixed amount of work is done");
   add_threads(command, options->threads);
+  add_set_flag(command, options->overrides);
   add_program_flag(command, options->tested);
   command.add_flag("--json", options->json, "Print the result as one JSON document");
   command.footer(

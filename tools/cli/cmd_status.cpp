@@ -97,10 +97,20 @@ std::vector<std::string> row(const Json& status) {
           phis(status)};
 }
 
+// Members that others know of, and that have not answered.
+std::set<std::string> silent_members(const std::vector<Json>& status) {
+  std::set<std::string> names;
+  for (const Json& one : status)
+    for (const Json& voter : one.value("voters", Json::array())) names.insert(cell_text(voter));
+  for (const Json& one : status) names.erase(cell_text(one.value("member", Json())));
+  return names;
+}
+
 void print_table(const std::vector<Json>& status) {
   std::vector<std::vector<std::string>> rows{
       {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "phi of the others"}};
   for (const Json& one : status) rows.push_back(row(one));
+  for (const std::string& name : silent_members(status)) rows.push_back({name, "-", "down"});
   std::vector<std::size_t> widths(rows[0].size());
   for (const auto& cells : rows)
     for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
@@ -112,7 +122,10 @@ void print_table(const std::vector<Json>& status) {
   for (const Json& one : status)
     if (one.contains("trouble"))
       std::cout << cell_text(one["node"]["name"]) << ": " << cell_text(one["trouble"]) << '\n';
-  if (!status.empty() && status[0].contains("voters")) std::cout << "voters: " << status[0]["voters"].dump() << '\n';
+  if (status.empty() || !status[0].contains("voters")) return;
+  std::cout << "voters:";
+  for (const Json& voter : status[0]["voters"]) std::cout << ' ' << cell_text(voter);
+  std::cout << '\n';
 }
 
 void show(Answers& answers, bool as_json) {

@@ -6,24 +6,42 @@
 #include "sim/scenario/units.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/cli/terminal.hpp"
+#include "tools/report/style.hpp"
 #include "tools/scenario/scenario_files.hpp"
 
 namespace tools {
 namespace {
 
-ExitCode validate(const std::vector<std::string>& files) {
-  std::vector<std::string> warnings;
-  const std::vector<sim::Scenario> scenarios = load_scenarios(files, &warnings);
-  for (std::size_t i = 0; i < scenarios.size(); ++i) {
-    const sim::Scenario& scenario = scenarios[i];
+// A line for each variant. Throws BadInput.
+std::string validate_file(const std::string& file) {
+  std::string warnings;
+  const std::vector<sim::Scenario> variants = load_scenarios({file}, {}, &warnings);
+  print_text(std::cerr, warnings);
+  std::string lines;
+  for (const sim::Scenario& scenario : variants) {
     const bool lacks_program = scenario.test && scenario.test->program.empty();
-    std::cerr << warnings[i];
-    std::cout << scenario.file << ": fine: " << sim::counted(scenario.group.size(), "node") << ", "
-              << sim::show(scenario.duration) << ", " << sim::counted(scenario.faults.size(), "fault")
-              << (lacks_program ? "; name the program to test with `run --program`" : "")
-              << (warnings[i].empty() ? "" : "; but see the warnings") << '\n';
+    lines += with_variant(scenario.file, scenario) + ": fine: " + sim::counted(scenario.group.size(), "node") + ", " +
+             sim::show(scenario.duration) + ", " + sim::counted(scenario.faults.size(), "fault") +
+             (lacks_program ? "; name the program to test with `run --program`" : "") +
+             (warnings.empty() ? "" : "; but see the warnings") + '\n';
   }
-  return ExitCode::held;
+  return lines;
+}
+
+ExitCode validate(const std::vector<std::string>& files) {
+  std::string valid;
+  ExitCode code = ExitCode::held;
+  for (const std::string& file : files) {
+    try {
+      valid += validate_file(file);
+    } catch (const BadInput& wrong) {
+      print_text(std::cerr, std::string{wrong.what()} + '\n');
+      code = ExitCode::bad_input;
+    }
+  }
+  print_text(code == ExitCode::held ? std::cout : std::cerr, valid);  // bad input leaves stdout empty
+  return code;
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "sim/check/names.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/cli/input_place.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/trace/read/record_reader.hpp"
 #include "tools/web/account.hpp"
@@ -58,27 +59,28 @@ Json account_of(const std::string& path, bool violated, const std::string& progr
   listener.listen(sinks, violated);
   while (reader.next())
     for (core::RecordSink* sink : sinks) sink->on(reader.record());
-  Json account = listener.end(nullptr, program);
-  account["name"] = std::filesystem::path(path).filename().string();
-  return account;
+  return listener.end(nullptr, program);
 }
 
 ExitCode make_page(const ViewOptions& options) {
   if (options.trace.empty() == options.compare.empty())
     wrong_usage("view: name a trace, or two as `--compare A B`; not both");
   const std::vector<std::string> traces = options.trace.empty() ? options.compare : std::vector{options.trace};
-  const std::string out = options.out.empty() ? traces.front() + ".html" : options.out;
-  refuse_input("-o", out, traces, "the trace");
+  const std::string beside = is_stream(traces.front()) ? "-" : traces.front() + ".html";
+  const std::string out = options.out.empty() ? beside : options.out;
+  prepare_outputs({{"-o", out}}, {"the trace", traces});
   ReportFile report(out);
   Json accounts = Json::array();
   std::uint64_t records = 0;
   for (const std::string& path : traces) {
-    const Copied copied = copy(path, report);
+    const RereadableInput input{path};
+    const Copied copied = copy(input.path(), report);
     records += copied.records;
-    accounts.push_back(account_of(path, copied.violated, options.program));
+    accounts.push_back(account_of(input.path(), copied.violated, options.program));
+    accounts.back()["name"] = std::filesystem::path(input_path(path)).filename().string();
   }
   report.end(std::move(accounts));
-  std::cout << out << ": " << sim::counted(records, "record") << "; open it in a browser\n";
+  if (out != "-") std::cout << out << ": " << sim::counted(records, "record") << "; open it in a browser\n";
   return ExitCode::held;
 }
 
@@ -88,7 +90,8 @@ void add_view(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<ViewOptions>();
   options->program = invocation.program;
   command.add_option("TRACE", options->trace, "A trace, as `run --trace` and `live --trace` write it");
-  command.add_option("-o,--out", options->out, "The page; if left out, TRACE with .html added")->type_name("OUT.html");
+  command.add_option("-o,--out", options->out, "The page; if left out, TRACE with .html added, or stdout for a pipe")
+      ->type_name("OUT.html");
   command.add_option("--compare", options->compare, "Two traces in one page, which shows where they first differ")
       ->type_name("A B")
       ->expected(2);

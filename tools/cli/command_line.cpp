@@ -6,7 +6,10 @@
 #include <iostream>
 
 #include "sim/scenario/suggest.hpp"
+#include "tools/cli/command_tree.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/cli/commit.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {
@@ -22,6 +25,7 @@ constexpr Command kCommands[] = {
     {"run", "Replay scenarios in virtual time and print what happened", add_run},
     {"explain", "Explain why a scenario fails: the rule, the evidence, the causes", add_explain},
     {"validate", "Check scenario files without running them", add_validate},
+    {"compare", "Compare the results of two versions or settings, with confidence intervals", add_compare},
     {"schema", "Print the JSON Schema of scenario files", add_schema},
     {"fuzz", "Run random scenarios with faults, and shrink those that fail", add_fuzz},
     {"check", "Explore everything that can happen to a small group", add_check},
@@ -43,11 +47,13 @@ constexpr Command kCommands[] = {
     {"remove", "Remove a member from a live group, dead or not", add_remove},
     {"client", "Run a car, an ambulance, a hospital or a lamp of a live group", add_client},
     {"bench", "Measure the speed, where possible as a share of a lower bound", add_bench},
+    {"manual", "Write the man pages", add_manual},
+    {"completion", "Print a script that completes commands in bash, zsh or fish", add_completion},
 };
 
 std::string version_text() {
-  return "bellwether " BELLWETHER_VERSION "\ntrace format " + std::to_string(kTraceVersion) +
-         "\ncompiled by " BELLWETHER_COMPILER "\n";
+  return "bellwether " BELLWETHER_VERSION "\ncommit " + std::string{commit_name()} + "\ntrace format " +
+         std::to_string(kTraceVersion) + "\ncompiled by " BELLWETHER_COMPILER "\n";
 }
 
 sim::Words command_names() {
@@ -58,10 +64,8 @@ sim::Words command_names() {
 
 sim::Words flag_names(const CLI::App& command) {
   sim::Words names;
-  for (const CLI::Option* option : command.get_options()) {
-    for (const std::string& name : option->get_snames()) names.push_back("-" + name);
-    for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
-  }
+  for (const CLI::Option* option : command.get_options())
+    for (const std::string& flag : flags_of(*option)) names.push_back(flag);
   return names;
 }
 
@@ -78,7 +82,7 @@ std::string unknown_flag(const sim::Words& known, const std::vector<std::string>
     const std::string flag = arguments[i].substr(0, arguments[i].find('='));
     const bool has_value = flag.size() > 2 && flag[1] != '-' && is_known(flag.substr(0, 2));  // as -j2
     if (flag == "--") return "";  // what follows is for another program
-    if (flag.starts_with('-') && !is_number(flag) && !has_value && !is_known(flag)) return flag;
+    if (flag.starts_with('-') && flag != "-" && !is_number(flag) && !has_value && !is_known(flag)) return flag;
   }
   return "";
 }
@@ -97,9 +101,16 @@ std::vector<std::string> with_plain_dashes(std::vector<std::string> arguments) {
   return arguments;
 }
 
+// `bellwether` and `bellwether help run` mean --help.
+std::vector<std::string> with_help_flag(std::vector<std::string> arguments) {
+  if (arguments.size() > 1 && arguments[1] != "help") return arguments;
+  if (arguments.size() > 1) arguments.erase(arguments.begin() + 1);
+  arguments.emplace_back("--help");
+  return arguments;
+}
+
 // What CLI11 says is wrong, or a better message about an unknown word.
 std::string describe(const CLI::ParseError& error, const CLI::App& app, const std::vector<std::string>& arguments) {
-  if (arguments.size() < 2) return "no command; `bellwether --help` lists them";
   const std::string& name = arguments[1];
   const sim::Words commands = command_names();
   if (std::count(commands.begin(), commands.end(), name) == 0) {
@@ -128,17 +139,20 @@ void pass_arguments_on(CLI::App& command, std::function<void()> callback) {
 }
 
 ExitCode run_command_line(const std::vector<std::string>& given) {
-  const std::vector<std::string> arguments = with_plain_dashes(given);
-  CLI::App app("Nodes elect a leader, order events and lose none, in a deterministic simulator.", "bellwether");
+  const std::vector<std::string> arguments = with_help_flag(with_plain_dashes(given));
+  CLI::App app("Test distributed protocols under crashes and partitions, in virtual time and live.", "bellwether");
   Invocation invocation{.arguments = arguments, .program = arguments.front()};
   app.set_version_flag("--version", version_text());
   app.require_subcommand(1);
-  app.footer("`bellwether COMMAND --help` shows the flags of a command, with examples.");
+  app.footer(
+      "`bellwether COMMAND --help` shows the flags of a command, with examples.\n"
+      "In place of a file, - is stdin or stdout. COLUMNS, NO_COLOR, FORCE_COLOR and TERM=dumb are respected.\n"
+      "Exit codes: 0 all held, 1 something failed or differs, 2 bad usage, bad input or an error, 130 interrupted.");
   for (const Command& command : kCommands) command.add(*app.add_subcommand(command.name, command.summary), invocation);
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend() - 1));
   } catch (const CLI::CallForHelp&) {
-    std::cout << app.help();
+    print_text(std::cout, app.help());
   } catch (const CLI::CallForVersion& version) {
     std::cout << version.what();
   } catch (const CLI::ParseError& error) {

@@ -59,6 +59,19 @@ inline void add_program_flag(CLI::App& command, std::string& program) {
       ->type_name("CMD");
 }
 
+inline void add_set_flag(CLI::App& command, std::vector<std::string>& overrides) {
+  const auto read = [&overrides](const CLI::results_t& texts) {
+    for (const std::string& text : texts)
+      if (text.find('=') >= text.size() - 1)
+        wrong_usage("--set: " + sim::quoted(text) + " is not PATH=VALUE, as in group.quorum=none");
+    overrides = texts;
+    return true;
+  };
+  command.add_option("--set", read, "Replace a value of the file, as in group.quorum=none; may be repeated")
+      ->type_name("PATH=VALUE")
+      ->take_all();
+}
+
 struct TimeLimits {
   core::Duration least{1}, most{INT64_MAX};  // both included
 };

@@ -6,10 +6,19 @@
 
 namespace tools {
 
-// Throws BadInput if `path` is one of the inputs, under whatever name. `flag` and `what` are for the message: "-o",
-// "the scenario".
-void refuse_input(const std::string& flag, const std::string& path, const std::vector<std::string>& inputs,
-                  const std::string& what);
+struct OutputPlace {
+  std::string flag;  // for messages: "-o"
+  std::string path;  // "": not wanted; "-": stdout
+};
+
+struct Inputs {
+  std::string what;  // for messages: "the scenario"
+  std::vector<std::string> paths;
+};
+
+// Throws BadInput if an output cannot be written, or if it is an input or another output, under whatever name. `json`:
+// stdout is taken by --json. If an output is stdout, all that std::cout gets from now on goes to stderr.
+void prepare_outputs(std::vector<OutputPlace> outputs, const Inputs& inputs, bool json = false);
 
 // Throws BadInput if no file can be written at `path`. One that is there stays as it is.
 void check_writable(const std::string& path);

@@ -11,6 +11,7 @@ namespace tools {
 namespace fs = std::filesystem;
 
 RunFolder::RunFolder(const std::string& kind, const std::string& keep) : path_{keep}, kept_{!keep.empty()} {
+  if (keep == "-") throw BadInput("--keep: the data are several files; name a folder");
   if (kept_) {
     std::error_code error;
     if (!fs::create_directories(path_, error) && !error && !fs::is_empty(path_, error))

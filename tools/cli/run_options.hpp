@@ -14,11 +14,13 @@ namespace tools {
 struct RunOptions {
   Mode mode = Mode::sim;
   std::vector<std::string> files;
-  std::optional<std::uint64_t> seed;  // beats the file's
+  std::vector<std::string> overrides;  // "PATH=VALUE"
+  std::optional<std::uint64_t> seed;   // beats the file's
   std::optional<SeedRange> seeds;
   std::string trace;   // the file for it; "": none
   std::string report;  // likewise, as a page
   std::string junit;   // the file for all results as JUnit XML; "": none
+  std::string csv;     // likewise, as CSV
   bool json = false;
   unsigned threads = 0;    // 0: one for each core
   std::string program;     // as it was called, for the command that repeats a run

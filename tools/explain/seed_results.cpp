@@ -26,7 +26,7 @@ std::string text_of(const FailedRun& failed, const std::string& indent) {
 }
 
 JunitCase junit_case(const std::string& group, const sim::Scenario& scenario, const SeedResults& results) {
-  JunitCase one{.group = group, .name = scenario.name, .seconds = results.wall_s};
+  JunitCase one{.group = group, .name = with_variant(scenario.name, scenario), .seconds = results.wall_s};
   if (!results.first_failed) return one;
   const FailedRun& failed = *results.first_failed;
   one.failure = {.type = failed.violated,

@@ -31,7 +31,7 @@ void read_scenario(sim::Fields& fields, const std::string& rubric_file, RubricIt
   if (!fs::is_regular_file(file, ignored))
     return problems.add(fields.value("scenario"),
                         "scenario: there is no file " + file + "; paths count from the folder of the rubric");
-  item.scenario = load_scenarios({file}).front();
+  item.scenario = load_scenario(file);
   item.seeds = {item.scenario.seed, item.scenario.seed};
   if (const std::string why = unfit(item.scenario); !why.empty())
     problems.add(fields.value("scenario"), "scenario: " + file + " " + why);

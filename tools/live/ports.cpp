@@ -34,9 +34,20 @@ int bind_port(int type, int port) {
   return held;
 }
 
+// A port can be bound even where loopback is down, but there is no route to it. Nothing is sent.
+void check_loopback() {
+  const int probe = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  const boost::asio::ip::tcp::endpoint any{boost::asio::ip::address_v4::loopback(), kFirst};
+  const int error = probe >= 0 && connect(probe, any.data(), static_cast<socklen_t>(any.size())) != 0 ? errno : 0;
+  close(probe);
+  if (error != 0)
+    throw std::system_error(error, std::generic_category(), "no network, not even 127.0.0.1; try `ip link set lo up`");
+}
+
 }  // namespace
 
 Ports::Ports(std::size_t count) {
+  check_loopback();
   std::random_device any;
   for (int tries = 0; tries < kTries && held_.size() < count; ++tries) {
     const int port = kFirst + static_cast<int>(any() % (kLast - kFirst));

@@ -111,6 +111,8 @@ std::string virtual_time_problem() try {
   return "";
 } catch (const ProgramError& error) {
   return error.what();
+} catch (const std::filesystem::filesystem_error&) {
+  return "TMPDIR is no folder; name one, or unset it";
 }
 
 }  // namespace tools

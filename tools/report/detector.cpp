@@ -43,10 +43,9 @@ void DetectorTable::add(const sim::DetectorReport& report) {
 
 std::string DetectorTable::text() const {
   if (p50_.empty() && false_suspicions_ == 0) return "";
-  std::string out = "deaths detected after ";
-  for (const std::string& delay : delays()) out += delay + ", ";
-  return (p50_.empty() ? "no death detected, " : out) + per_run(false_suspicions_) + " false suspicions, " +
-         per_run(flaps_) + " flaps per run";
+  std::string out =
+      p50_.empty() ? "no death detected" : "deaths detected after " + sim::in_seconds(median(p50_)) + " (median)";
+  return false_suspicions_ == 0 ? out : out + ", " + per_run(false_suspicions_) + " false suspicions per run";
 }
 
 std::string DetectorTable::cells() const {

@@ -17,8 +17,7 @@ class DetectorTable {
  public:
   void add(const sim::DetectorReport& report);
 
-  // "deaths detected after 2.06 s, 2.40 s, 2.40 s, 0.12 false suspicions, 0.12 flaps per run"; empty if no node
-  // suspected another.
+  // "deaths detected after 2.061 s (median), 0.12 false suspicions per run"; empty if no node suspected another.
   [[nodiscard]] std::string text() const;
   // The cells of a Markdown table: "2.06 s | 2.40 s | 2.40 s | 0.12 | 0.12". REQUIRES: a death was detected.
   [[nodiscard]] std::string cells() const;

@@ -1,8 +1,5 @@
 #include "tools/report/diff_report.hpp"
 
-#include <sys/ioctl.h>
-#include <unistd.h>
-
 #include <algorithm>
 
 #include "tools/report/difference_text.hpp"
@@ -147,9 +144,8 @@ Json diff_json(const TraceDiff& diff) {
 
 std::size_t columns_of_stdout() {
   constexpr std::size_t kLeast = 80, kUsual = 100, kMost = 120;
-  winsize size{};
-  if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return kUsual;
-  return std::clamp<std::size_t>(size.ws_col, kLeast, kMost);
+  const std::size_t columns = Style::of_stdout().columns;
+  return columns == 0 ? kUsual : std::clamp(columns, kLeast, kMost);
 }
 
 }  // namespace tools

@@ -39,8 +39,8 @@ std::string Story::title(const Result& result, const Style& style) const {
   const std::string rules = scenario_.test
                                 ? ", test " + scenario_.test->test
                                 : ", quorum of " + std::to_string(group.quorum_of(core::founders_of(group).count()));
-  std::string out = style.bold(scenario_.name) + " · seed " + std::to_string(result.job.seed) + " · " +
-                    sim::counted(group.size(), "node") + rules + " · " + sim::show(scenario_.duration) +
+  std::string out = style.bold(with_variant(scenario_.name, scenario_)) + " · seed " + std::to_string(result.job.seed) +
+                    " · " + sim::counted(group.size(), "node") + rules + " · " + sim::show(scenario_.duration) +
                     (result.job.mode == Mode::sim ? " of virtual time\n" : ", live\n");
   if (!scenario_.description.empty()) out += style.faint(scenario_.description) + "\n";
   return out;

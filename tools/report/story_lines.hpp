@@ -26,7 +26,7 @@ class StoryLines : public core::RecordSink {
 
   void on(const core::Record& record) override;
   [[nodiscard]] bool needs_messages() const override { return false; }
-  // No more records come. Returns all lines, in the order of time.
+  // All lines so far, in the order of time. Later records join none of them.
   const std::vector<Line>& end();
   [[nodiscard]] bool is_violated(const std::string& invariant) const { return violated_.contains(invariant); }
 

@@ -1,4 +1,6 @@
 #include "tools/report/style.hpp"
+#include "sim/scenario/decode.hpp"
+#include "tools/cli/terminal.hpp"
 
 #include <unistd.h>
 
@@ -9,14 +11,14 @@ namespace tools {
 namespace {
 
 std::string command(const std::string& program, const std::string& name, const Job& job) {
-  return shell_word(program) + " " + name + " " + shell_word(job.scenario->file) + " --seed " +
-         std::to_string(job.seed) + (job.tested.empty() ? "" : " --program " + shell_word(job.tested));
+  return shell_word(program) + " " + name + " " + shell_word(job.scenario->file) + set_flags(*job.scenario) +
+         " --seed " + std::to_string(job.seed) + (job.tested.empty() ? "" : " --program " + shell_word(job.tested));
 }
 
 // For characters, by the first variable that is set (POSIX, chapter 8.2).
 std::string_view locale() {
   for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"})
-    if (const char* value = std::getenv(name); value != nullptr && *value != '\0') return value;
+    if (const std::string_view value = environment_variable(name); !value.empty()) return value;
   return "";
 }
 
@@ -27,9 +29,18 @@ bool is_utf8(std::string_view name) {
 }  // namespace
 
 Style Style::of_stdout() {
-  const char* no_color = std::getenv("NO_COLOR");
-  return {.colour = isatty(STDOUT_FILENO) != 0 && (no_color == nullptr || *no_color == '\0'),
-          .ascii = !is_utf8(locale())};
+  const Terminal terminal = Terminal::of(STDOUT_FILENO);
+  return {.colour = terminal.colour, .ascii = !is_utf8(locale()), .columns = terminal.columns};
+}
+
+std::string set_flags(const sim::Scenario& scenario) {
+  std::string flags;
+  for (const std::string& assignment : scenario.overrides) flags += " --set " + shell_word(assignment);
+  return flags;
+}
+
+std::string with_variant(const std::string& name, const sim::Scenario& scenario) {
+  return scenario.overrides.empty() ? name : name + " [" + sim::variant_of(scenario) + "]";
 }
 
 std::string shell_word(const std::string& word) {

@@ -10,9 +10,10 @@ namespace tools {
 
 struct Style {
   bool colour = false;
-  bool ascii = false;  // pictures have only ASCII characters
+  bool ascii = false;       // pictures have only ASCII characters
+  std::size_t columns = 0;  // of the terminal; 0: there is none
 
-  // Colour only where stdout is a terminal and NO_COLOR is not set; ASCII where the locale has no UTF-8.
+  // As its Terminal says; ASCII where the locale has no UTF-8.
   static Style of_stdout();
 
   [[nodiscard]] std::string green(std::string_view text) const { return paint("32", text); }
@@ -31,6 +32,12 @@ struct Style {
 
 // Quoted for a shell if necessary.
 std::string shell_word(const std::string& word);
+
+// " --set nodes=3 ...": the flags that choose this variant of its file.
+std::string set_flags(const sim::Scenario& scenario);
+
+// "crash.yaml [nodes=3]": a name, and which variant of its file the scenario is.
+std::string with_variant(const std::string& name, const sim::Scenario& scenario);
 
 // The command that repeats this run, for a shell.
 std::string repeat_command(const std::string& program, const Job& job);

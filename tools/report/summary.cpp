@@ -1,8 +1,10 @@
 #include "tools/report/summary.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include "sim/check/names.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/report/findings.hpp"
 
 namespace tools {
@@ -10,12 +12,16 @@ namespace {
 
 constexpr std::size_t kFailuresInFull = 3, kSeedsNamed = 12;
 
+std::string label_of(const Job& job) {
+  return with_variant(job.scenario->file, *job.scenario);
+}
+
 }  // namespace
 
 Summary::Summary(const Jobs& jobs, std::ostream& out, Style style, std::string program)
     : jobs_(jobs), out_(out), style_(style), program_(std::move(program)) {
   for (std::size_t i = 0; i < jobs.size(); i += jobs.per_scenario())
-    width_ = std::max(width_, jobs.at(i).scenario->file.size());
+    width_ = std::max(width_, label_of(jobs.at(i)).size());
 }
 
 void Summary::add(const Result& result) {
@@ -34,23 +40,25 @@ void Summary::add(const Result& result) {
                              "      repeat: " + repeat_command(program_, result.job) + "\n");
   else if (!judgement.passed && file_.more.size() < kSeedsNamed)
     file_.more.push_back(result.job.seed);
-  current_ = result.job.scenario->file;
+  current_ = label_of(result.job);
   if (file_.passed + file_.failed == jobs_.per_scenario()) print_file(current_);
 }
 
 void Summary::print_file(const std::string& name) {
-  out_ << style_.mark(file_.failed == 0) << ' ' << padded(name, width_ + 2) << file_.passed << " passed";
-  if (file_.failed != 0) out_ << ", " << style_.red(std::to_string(file_.failed) + " failed");
-  if (!file_.programs) out_ << "; without a leader for at most " << sim::in_seconds(file_.leaderless);
-  if (!file_.programs && jobs_.per_scenario() > 1) out_ << " (seed " << file_.leaderless_seed << ')';
-  if (const std::string text = file_.detector.text(); !text.empty()) out_ << "; " << text;
-  out_ << '\n';
-  for (const std::string& failure : file_.failures) out_ << failure;
+  std::ostringstream text;
+  text << style_.mark(file_.failed == 0) << ' ' << padded(name, width_ + 2) << file_.passed << " passed";
+  if (file_.failed != 0) text << ", " << style_.red(std::to_string(file_.failed) + " failed");
+  if (!file_.programs) text << "; without a leader for at most " << sim::in_seconds(file_.leaderless);
+  if (!file_.programs && jobs_.per_scenario() > 1) text << " (seed " << file_.leaderless_seed << ')';
+  if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;
+  text << '\n';
+  for (const std::string& failure : file_.failures) text << failure;
   if (file_.failed > file_.failures.size()) {
-    out_ << "    … " << file_.failed - file_.failures.size() << " more: seeds";
-    for (const std::uint64_t seed : file_.more) out_ << ' ' << seed;
-    out_ << (file_.failed > file_.failures.size() + file_.more.size() ? " …\n" : "\n");
+    text << "    … " << file_.failed - file_.failures.size() << " more: seeds";
+    for (const std::uint64_t seed : file_.more) text << ' ' << seed;
+    text << (file_.failed > file_.failures.size() + file_.more.size() ? " …\n" : "\n");
   }
+  print_text(out_, text.str());
   out_.flush();
   file_ = {};
 }

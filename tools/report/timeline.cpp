@@ -221,7 +221,8 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   const std::vector<Member> members = rows_to_show();
   std::size_t width = kNoLeader.size();
   for (const Member member : members) width = std::max(width, columns_of(short_name(member, scenario_)));
-  const TimeScale scale{end, kColumns - kIndent - width - kLabelGap};
+  const std::size_t columns = style.columns == 0 ? kColumns : std::clamp(style.columns, kColumns / 2, kColumns);
+  const TimeScale scale{end, columns - kIndent - width - kLabelGap};
   const FaultLanes::Drawing faults = faults_.draw(scale, style);
   const auto line = [&](std::string_view label, const Strip& strip) { return row_of(label, width, strip.text(style)); };
   std::string out;

@@ -67,6 +67,7 @@ Json verdict_json(const Result& result) {
             {"expectations", expectations_json(judgement)},
             {"detector", detector(judgement.detector)},
             {"notes", judgement.notes}};
+  if (!scenario.overrides.empty()) json["set"] = scenario.overrides;
   if (scenario.test) {
     json["stats"] = program_stats_json(outcome);
     json["warnings"] = outcome.programs.warnings;

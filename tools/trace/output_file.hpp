@@ -19,11 +19,11 @@ class OutputFile : public ByteSink {
   OutputFile(const OutputFile&) = delete;
   OutputFile& operator=(const OutputFile&) = delete;
 
-  // Pipes and devices are written directly, and what is named by its place in /dev: /dev/stdout, which is also "-", or
+  // Pipes and devices are written directly, and files that are open already: /dev/stdout, which is also "-", or
   // /dev/fd/3.
   [[nodiscard]] static bool is_in_place(const std::string& path);
 
-  void write(std::string_view bytes) override { std::fwrite(bytes.data(), 1, bytes.size(), file_.get()); }
+  void write(std::string_view bytes) override;  // commit() reports errors
   void commit() override;
 
  private:
@@ -36,6 +36,8 @@ class OutputFile : public ByteSink {
   std::string path_;                 // as given, for messages
   std::filesystem::path target_;     // with links resolved
   std::filesystem::path temporary_;  // empty: written directly
+  int error_ = 0;                    // of the first write that has failed
+  bool unnamed_ = false;             // it gets even its temporary name only in commit()
   std::unique_ptr<std::FILE, Close> file_;
 };
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "tools/cli/exit_code.hpp"
+#include "tools/cli/input_place.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {
@@ -38,7 +39,7 @@ std::string why_no_trace(int first_byte) {
 TraceReader::TraceReader(const std::string& path) : path_(path) {
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored)) throw BadInput(path + ": is a folder, not a trace");
-  in_.open(path, std::ios::binary);
+  in_.open(input_path(path), std::ios::binary);
   if (!in_) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
   if (const int first = in_.peek(); first != '{') wrong(1, why_no_trace(first));
   next();

@@ -248,6 +248,22 @@ Json latency() {
   return {{"anyOf", {pattern(one_or_range), shapes.schema("A distribution.")}}};
 }
 
+Json include() {
+  const Json file = schema_of(format::Text{});
+  return value(
+      "Files whose keys count where this file does not set them; their paths count from its folder. Maps are "
+      "merged, lists are replaced, and `null` removes a key.",
+      {{"anyOf", {file, array_of(file)}}});
+}
+
+Json matrix() {
+  return value(
+      "One variant of the scenario for each combination of these values. A path has dots between its keys, and "
+      "items of lists count from 0: `faults.0.at`.",
+      {{"type", "object"}, {"additionalProperties", {{"type", "array"}, {"minItems", 1}}}},
+      "{nodes: [3, 5], timing.heartbeat_interval: [100ms, 500ms]}");
+}
+
 Json definitions() {
   Text about = "Write a node's name, or a word: ";
   for (const auto& word : format::kNodeWords) about += "`" + Text{word.text} + "`, ";
@@ -272,9 +288,14 @@ std::string scenario_schema() {
       .add("messages", messages())
       .add("faults", faults())
       .add("steps", steps())
-      .add("expect", expect());
+      .add("expect", expect())
+      .add("include", include())
+      .add("matrix", matrix());
   Json schema{{"$schema", "http://json-schema.org/draft-07/schema#"}, {"title", "bellwether scenario"}};
   schema.update(keys.schema("A group of nodes, what happens to it, and what must hold."));
+  schema["if"] = Json::parse(R"({"anyOf": [{"required": ["include"]}, {"required": ["matrix"]}]})");
+  schema["else"]["required"] = Json(schema["required"]);  // either may supply these
+  schema.erase("required");
   schema["definitions"] = definitions();
   return schema.dump(2) + "\n";
 }

@@ -5,6 +5,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "tools/cli/interrupt.hpp"
+#include "tools/cli/terminal.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/report/verdict_json.hpp"
 #include "tools/scenario/scenario_json.hpp"
@@ -95,6 +96,10 @@ Json answer_to(const Json& request) {
 }
 
 }  // namespace
+
+Terminal Terminal::of(int) {
+  return {};
+}
 
 [[clang::export_name("call")]] void call() {
   std::string text(page_input_size(), ' ');

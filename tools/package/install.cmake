@@ -1,0 +1,34 @@
+# What `cmake --install` copies, and the Debian package of the same.
+include(GNUInstallDirs)
+set(data ${CMAKE_INSTALL_DATADIR})
+
+install(TARGETS bellwether)
+install(DIRECTORY scenarios DESTINATION ${data}/bellwether USE_SOURCE_PERMISSIONS PATTERN __pycache__ EXCLUDE)
+install(FILES README.md SECURITY.md CHANGELOG.md TYPE DOC)
+install(FILES LICENSE TYPE DOC RENAME copyright)
+foreach(folder core net tools/cli)
+  install(FILES ${folder}/README.md DESTINATION ${CMAKE_INSTALL_DOCDIR}/${folder})
+endforeach()
+install(FILES tools/node/example.yaml tools/node/bellwether.service DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
+
+# The program writes its own manual and completions. The package installs what is built: it does not build the tests.
+set(made ${PROJECT_BINARY_DIR}/share)
+set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
+add_custom_command(TARGET bellwether POST_BUILD VERBATIM
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/write_help $<TARGET_FILE:bellwether> ${made})
+install(DIRECTORY ${made}/man1 TYPE MAN)
+install(FILES ${made}/bash DESTINATION ${data}/bash-completion/completions RENAME bellwether)
+install(FILES ${made}/fish DESTINATION ${data}/fish/vendor_completions.d RENAME bellwether.fish)
+foreach(folder site-functions vendor-completions)  # Debian's zsh reads the first in /usr/local, the second in /usr
+  install(FILES ${made}/zsh DESTINATION ${data}/zsh/${folder} RENAME _bellwether)
+endforeach()
+
+set(CPACK_GENERATOR DEB)
+set(CPACK_PACKAGE_CONTACT "The bellwether maintainers <maintainers@bellwether.invalid>" CACHE STRING "Who makes the package")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "simulator and live emulator for distributed protocols")
+set(CPACK_PACKAGE_DESCRIPTION "Replays crashes and partitions in virtual time, checks invariants, and\nshrinks failures. Tests its own protocol and programs in any language.")
+set(CPACK_STRIP_FILES ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS python3)
+include(CPack)

@@ -1,0 +1,37 @@
+#include "tools/statistics/result_files.hpp"
+
+#include "tools/cli/annotation.hpp"
+#include "tools/statistics/run_times.hpp"
+
+namespace tools {
+
+ResultFiles::ResultFiles(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, bool several)
+    : program_{options.program}, rows_{scenarios} {
+  if (!options.junit.empty()) junit_.emplace(options.junit);
+  if (!options.csv.empty()) csv_.emplace(options.csv);
+  if (!options.report.empty() && several) page_.emplace(options.report);
+}
+
+void ResultFiles::add(const Result& result) {
+  if (results_.empty() || results_.back().scenario != result.job.scenario) results_.push_back({result.job.scenario});
+  ScenarioResults& results = results_.back();
+  results.seeds.add(result, program_);
+  if (csv_) csv_->write(rows_.lines(result));
+  if (!page_) return;
+  results.failover.add(result.times->failover, result.job.seed);
+  results.ack.add(result.times->ack, result.job.seed);
+}
+
+void ResultFiles::end() {
+  JunitSuite suite{"bellwether", {}};
+  for (const ScenarioResults& results : results_) {
+    const JunitCase& one =
+        suite.cases.emplace_back(junit_case(results.scenario->file, *results.scenario, results.seeds));
+    if (one.failure) annotate({.file = one.group, .message = one.failure->message + "\n" + one.failure->text});
+  }
+  if (junit_) junit_->write(junit_xml({suite})), junit_->commit();
+  if (csv_) csv_->commit();
+  if (page_) page_->write(statistics_page(results_)), page_->commit();
+}
+
+}  // namespace tools
