@@ -156,5 +156,6 @@ set_tests_properties(tools engine PROPERTIES COST 100)
 
 # Nodes without --key make one for all groups of a user. Tests leave nothing there.
 get_property(all_tests DIRECTORY PROPERTY TESTS)
-set_property(TEST ${all_tests} APPEND PROPERTY ENVIRONMENT XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state
-  COLUMNS= FORCE_COLOR= GITHUB_ACTIONS=)  # nor do they print otherwise because of these
+set_property(TEST ${all_tests} APPEND PROPERTY ENVIRONMENT XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
+# These would change what the program prints. They are unset: to Node.js, even an empty FORCE_COLOR means yes.
+set_property(TEST ${all_tests} PROPERTY ENVIRONMENT_MODIFICATION COLUMNS=unset: FORCE_COLOR=unset: GITHUB_ACTIONS=unset:)
