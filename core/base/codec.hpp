@@ -75,8 +75,12 @@ class Writer {
  private:
   // Where the next bytes go. The string grows in steps, not with each number.
   char* room_for(std::size_t count) {
-    if (bytes_.size() - size_ < count) bytes_.resize(size_ + count + std::clamp<std::size_t>(size_, 50, 200));
+    if (bytes_.size() - size_ < count) grow(count);
     return bytes_.data() + size_;
+  }
+  // Apart, so that the rest is small enough to be inlined.
+  [[gnu::noinline]] void grow(std::size_t count) {
+    bytes_.resize(size_ + count + std::clamp<std::size_t>(size_, 50, 2'000));
   }
 
   std::string bytes_;

@@ -45,12 +45,6 @@ class MemberSet {
     for (std::size_t i = 0; i < more_.size(); ++i) total += count_ones(more_[i] & other.more_[i]);
     return total;
   }
-  // How many are in all three.
-  [[nodiscard]] std::size_t count_common(const MemberSet& other, const MemberSet& third) const {
-    std::size_t total = count_ones(first_ & other.first_ & third.first_);
-    for (std::size_t i = 0; i < more_.size(); ++i) total += count_ones(more_[i] & other.more_[i] & third.more_[i]);
-    return total;
-  }
   [[nodiscard]] bool empty() const { return count() == 0; }
   [[nodiscard]] std::size_t bytes() const { return 8 * (1 + more_.size()); }
 

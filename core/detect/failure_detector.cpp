@@ -34,23 +34,24 @@ FailureDetector::FailureDetector(const Config& config, Member self, std::int64_t
       regular_bound_{bound_of(Arrivals{config.timing.heartbeat_interval}, config.timing, k)},
       least_beyond_mean_{config.timing.phi_acceptable_pause + times(config.timing.phi_min_stddev, k)},
       longest_bound_{longest_bound(config.timing, k)},
-      peers_(config.size()),
+      peers_(config.size(), {{}, {}, Arrivals{config.timing.heartbeat_interval}}),
+      broken_links_{config.size() - 1},
       hears_{config.size()},
-      hear_me_{config.size()} {}
+      two_way_{config.size()} {}
 
 void FailureDetector::start(const Config& config, Instant now) {
-  for (std::size_t i = 0; i < peers_.size(); ++i)
-    peers_[i] = {.last = now,
-                 .last_heartbeat = Instant::never(),
-                 .suspected = !config.members[i].founder,  // a member that joins later is not there yet
-                 .arrivals = Arrivals{config.timing.heartbeat_interval}};
+  for (std::size_t i = 0; i < peers_.size(); ++i) {
+    peers_[i].last = now;
+    peers_[i].last_heartbeat = Instant::never();
+    peers_[i].suspected = !config.members[i].founder;  // a member that joins later is not there yet
+  }
   due_ = now;
 }
 
 bool FailureDetector::on_message(const Config& config, Instant now, Member peer, bool heartbeat) {
   Peer& p = peers_[peer];
   p.last = now;
-  hears_.insert(peer);
+  if (!p.heard) set_directions(peer, true, p.hears_me);
   const bool back = std::exchange(p.suspected, false);
   if (back) due_ = std::min(due_, deadline_of(config, peer));
   if (!heartbeat) return back;
@@ -62,18 +63,18 @@ bool FailureDetector::on_message(const Config& config, Instant now, Member peer,
   return back;
 }
 
-void FailureDetector::set_hears_me(Member peer, bool hears_me) {
-  if (hears_me)
-    hear_me_.insert(peer);
-  else
-    hear_me_.erase(peer);
+void FailureDetector::set_directions(Member peer, bool heard, bool hears_me) {
+  if (two_way(peer)) ++broken_links_;
+  peers_[peer].heard = heard, peers_[peer].hears_me = hears_me;
+  if (two_way(peer)) --broken_links_;
+  heard ? hears_.insert(peer) : hears_.erase(peer);
+  two_way(peer) ? two_way_.insert(peer) : two_way_.erase(peer);
 }
 
 bool FailureDetector::suspect(Member peer) {
   Peer& p = peers_[peer];
   p.last_heartbeat = Instant::never();
-  hears_.erase(peer);
-  hear_me_.erase(peer);
+  set_directions(peer, false, false);
   return !std::exchange(p.suspected, true);
 }
 

@@ -29,7 +29,9 @@ class FailureDetector {
   // Any message is a sign of life; only the gaps between heartbeats are samples. True if the peer was suspected until
   // now.
   bool on_message(const Config& config, Instant now, Member peer, bool heartbeat);
-  void set_hears_me(Member peer, bool hears_me);
+  void set_hears_me(Member peer, bool hears_me) {
+    if (peers_[peer].hears_me != hears_me) set_directions(peer, hears(peer), hears_me);
+  }
   // The connection broke, or the deadline has come. True if the peer was not suspected until now.
   bool suspect(Member peer);
   // Suspects no peer before `until`, and the current gaps are no samples: this node was asleep itself.
@@ -55,18 +57,20 @@ class FailureDetector {
   // A message from `peer` comes next: prefetches the memory that it will need.
   void prefetch(Member peer) const {
     __builtin_prefetch(&peers_[peer].last, 1);
-    __builtin_prefetch(&peers_[peer].arrivals, 1);
+    __builtin_prefetch(&peers_[peer].suspected, 1);
   }
 
   [[nodiscard]] Instant due() const { return due_; }
   [[nodiscard]] bool suspects(Member peer) const { return peers_[peer].suspected; }
-  [[nodiscard]] bool hears(Member peer) const { return hears_.has(peer); }
+  [[nodiscard]] bool hears(Member peer) const { return peer < peers_.size() && peers_[peer].heard; }
   [[nodiscard]] const MemberSet& hears() const { return hears_; }
-  [[nodiscard]] bool two_way(Member peer) const { return hears_.has(peer) && hear_me_.has(peer); }
+  [[nodiscard]] bool two_way(Member peer) const { return hears(peer) && peers_[peer].hears_me; }
   // The number of these members with a link that works both ways, this node included if it is one of them.
   [[nodiscard]] std::size_t two_way_count(const MemberSet& voters) const {
-    return (voters.has(self_) ? 1 : 0) + hears_.count_common(hear_me_, voters);
+    return (voters.has(self_) ? 1 : 0) + two_way_.count_common(voters);
   }
+  // The number of all other members without such a link.
+  [[nodiscard]] std::size_t broken_links() const { return broken_links_; }
   [[nodiscard]] std::int64_t deviations() const { return k_; }
   // The bound for a peer whose heartbeats are regular.
   [[nodiscard]] Duration regular_bound() const { return regular_bound_; }
@@ -77,22 +81,22 @@ class FailureDetector {
   [[nodiscard]] const Arrivals& arrivals(Member peer) const { return peers_[peer].arrivals; }
 
   static void fields(auto& m, auto&& visit) {
-    visit("peers", m.peers_), visit("hears", m.hears_), visit("hear_me", m.hear_me_);
-    visit("not_before", m.not_before_), visit("due", m.due_);
+    visit("peers", m.peers_), visit("not_before", m.not_before_), visit("due", m.due_);
   }
 
  private:
   struct Peer {
     Instant last;            // when its last message came
     Instant last_heartbeat;  // when that came; never: none since it was suspected
-    bool suspected = false;
     Arrivals arrivals;
+    bool suspected = false, heard = false, hears_me = false;
     static void fields(auto& m, auto&& visit) {
       visit("last", m.last), visit("last_heartbeat", m.last_heartbeat), visit("suspected", m.suspected);
-      visit("arrivals", m.arrivals);
+      visit("heard", m.heard), visit("hears_me", m.hears_me), visit("arrivals", m.arrivals);
     }
   };
 
+  void set_directions(Member peer, bool heard, bool hears_me);
   [[nodiscard]] Instant deadline_of(const Config& config, Member peer) const;
   // Not later than the deadline, and computed in a tenth of the time.
   [[nodiscard]] Instant earliest_deadline_of(Member peer) const {
@@ -104,9 +108,11 @@ class FailureDetector {
   Duration regular_bound_;
   Duration least_beyond_mean_, longest_bound_;
   std::vector<Peer> peers_;
-  MemberSet hears_, hear_me_;
   Instant not_before_;
   Instant due_ = Instant::never();
+  // These follow from peers_. A heartbeat that brings no news leaves them alone: in a large group they are not cached.
+  std::size_t broken_links_ = 0;
+  MemberSet hears_, two_way_;
 };
 
 }  // namespace core

@@ -7,9 +7,7 @@
 namespace core {
 
 PeerTable::PeerTable(const Config& config, Member self)
-    : links_{config, self, deviations_at(config.timing.phi_threshold_milli)},
-      views_(config.size()),
-      config_mismatches_{config.size()} {}
+    : links_{config, self, deviations_at(config.timing.phi_threshold_milli)}, views_(config.size()) {}
 
 void PeerTable::start(const Context& c) {
   links_.start(c.config, c.now);
@@ -38,13 +36,14 @@ bool PeerTable::on_message(const Context& c, const Message& message) {
 bool PeerTable::has_other_settings(const Context& c, const Message& message) {
   if (const auto* heartbeat = std::get_if<Heartbeat>(&message.body)) {
     if (heartbeat->config == c.config.digest) {
+      if (config_mismatches_.empty()) return false;
       config_mismatches_.erase(message.from);
     } else {
       config_mismatches_.insert(message.from);
       c.send(message.from, SettingsTold{settings_of(c.config)});
     }
   }
-  return config_mismatches_.has(message.from) && message.type() != MessageType::settings;
+  return config_mismatches_.contains(message.from) && message.type() != MessageType::settings;
 }
 
 void PeerTable::on_heartbeat(const Context& c, Member from, const Heartbeat& m) {

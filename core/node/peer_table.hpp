@@ -3,10 +3,12 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/detect/failure_detector.hpp"
+#include "core/group/voters.hpp"
 #include "core/node/context.hpp"
 
 namespace core {
@@ -48,11 +50,12 @@ class PeerTable {
   // This node was asleep itself: it suspects nobody before `until`.
   void suppress_until(Instant until) { links_.suppress_until(until); }
 
+  void prefetch(Member peer) const { links_.prefetch(peer), __builtin_prefetch(&views_[peer].rate, 1); }
   [[nodiscard]] const FailureDetector& links() const { return links_; }
   [[nodiscard]] const PeerView& view(Member peer) const { return views_[peer]; }
   // Voters that hear this node and are heard by it make a quorum. Without that it neither claims nor goes on leading.
-  [[nodiscard]] bool sees_quorum(const MemberSet& voters, std::size_t quorum) const {
-    return links_.two_way_count(voters) >= quorum;
+  [[nodiscard]] bool sees_quorum(const Voters& voters, std::size_t quorum) const {
+    return voters.count() >= quorum + links_.broken_links() || links_.two_way_count(voters.now()) >= quorum;
   }
   // One of these voters, other than this node, could win an election. `willing`: reserved ones do not count.
   [[nodiscard]] bool another_can_lead(const MemberSet& voters, bool willing) const;
@@ -73,7 +76,7 @@ class PeerTable {
 
   FailureDetector links_;
   std::vector<PeerView> views_;
-  MemberSet config_mismatches_;                    // peers with other settings: only SETTINGS counts from them
+  std::set<Member> config_mismatches_;             // peers with other settings: only SETTINGS counts from them
   std::map<Member, std::string> logged_mismatch_;  // what differs, as last logged
 };
 

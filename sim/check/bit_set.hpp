@@ -48,11 +48,14 @@ class BitSet {
 
   // Calls `use(number)` for each element, ascending.
   void each(auto&& use) const {
-    for (std::size_t i = 0; i < words_.size(); ++i) {
-      for (std::uint64_t word = words_[i]; word != 0; word &= word - 1) {
-        use(i * 64 + static_cast<std::size_t>(std::countr_zero(word)));
-      }
-    }
+    any([&](std::size_t number) { return use(number), false; });
+  }
+  // Likewise, until `holds` returns true.
+  bool any(auto&& holds) const {
+    for (std::size_t i = 0; i < words_.size(); ++i)
+      for (std::uint64_t word = words_[i]; word != 0; word &= word - 1)
+        if (holds(i * 64 + static_cast<std::size_t>(std::countr_zero(word)))) return true;
+    return false;
   }
 
  private:

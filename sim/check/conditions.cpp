@@ -25,20 +25,11 @@ Members meant_by(const Target& target, const Members& struck, Member leader) {
 
 }  // namespace
 
-Duration suspicion_timeout(const core::Timing& timing) {
-  return core::bound_of(core::Arrivals{timing.heartbeat_interval}, timing,
-                        core::deviations_at(timing.phi_threshold_milli));
-}
-
-Duration longest_suspicion_timeout(const core::Timing& timing) {
-  return core::longest_bound(timing, core::deviations_at(timing.phi_threshold_milli));
-}
-
-Conditions::Conditions(const Scenario& scenario)
-    : scenario_{scenario},
-      network_{scenario, 0},
-      devices_{scenario},
-      suspicion_timeout_{suspicion_timeout(scenario.group.timing)} {
+Conditions::Conditions(const Scenario& scenario) : scenario_{scenario}, network_{scenario, 0}, devices_{scenario} {
+  const core::Timing& timing = scenario.group.timing;
+  const std::int64_t deviations = core::deviations_at(timing.phi_threshold_milli);
+  suspicion_timeout_ = core::bound_of(core::Arrivals{timing.heartbeat_interval}, timing, deviations);
+  longest_suspicion_timeout_ = core::longest_bound(timing, deviations);
   if (scenario.disk_latency) usual_sync_.emplace(*scenario.disk_latency);
 }
 

@@ -12,10 +12,6 @@
 
 namespace sim {
 
-// The silence after which a node with regular heartbeats is suspected, and the longest that any node can bear.
-Duration suspicion_timeout(const core::Timing& timing);
-Duration longest_suspicion_timeout(const core::Timing& timing);
-
 class Conditions {
  public:
   // REQUIRES: the scenario outlives it.
@@ -42,6 +38,9 @@ class Conditions {
   [[nodiscard]] bool hangs(Member member) const;
   // The clock's rate is as right as the group assumes.
   [[nodiscard]] bool clock_is_right(Member member) const;
+  // The silence after which a node with regular heartbeats is suspected, and the longest that any node can bear.
+  [[nodiscard]] Duration suspicion_timeout() const { return suspicion_timeout_; }
+  [[nodiscard]] Duration longest_suspicion_timeout() const { return longest_suspicion_timeout_; }
 
  private:
   struct Active {
@@ -62,7 +61,7 @@ class Conditions {
   ActiveFaults devices_;
   std::vector<Active> active_;  // oldest first
   std::optional<LatencyTable> usual_sync_;
-  Duration suspicion_timeout_;
+  Duration suspicion_timeout_, longest_suspicion_timeout_;
 };
 
 }  // namespace sim

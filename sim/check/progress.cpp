@@ -28,9 +28,8 @@ bool linked(const Connectivity& connectivity, Member a, Member b) {
 
 // Its process runs and has a link to one of the others.
 bool reaches_any(const Connectivity& connectivity, Member member, const BitSet& others) {
-  bool any = false;
-  others.each([&](std::size_t other) { any = any || linked(connectivity, member, static_cast<Member>(other)); });
-  return any && connectivity.runs(member);
+  return connectivity.runs(member) &&
+         others.any([&](std::size_t other) { return linked(connectivity, member, static_cast<Member>(other)); });
 }
 
 }  // namespace
@@ -140,7 +139,7 @@ void ProgressChecker::on_role(const Record& record) {
   Node& node = nodes_[record.node];
   // The candidate has not noticed yet that it is cut off. Its claim makes the leader step down, but cannot succeed.
   if (record.role == core::Role::claiming && quorum_ && !in_quorum(record.node) && !node.reachable &&
-      record.at < node.reachable_until + longest_suspicion_timeout(sources_.scenario.group.timing))
+      record.at < node.reachable_until + sources_.conditions.longest_suspicion_timeout())
     give_time(record.at + limits_.of_replacement(record.node));
   // One that has only just become slow, or returns and is eager, may claim once before it notices.
   if (record.role == core::Role::claiming && quorum_ && !in_quorum(record.node) && !std::exchange(node.claimed, true))
@@ -278,13 +277,14 @@ void ProgressChecker::on_joined(Member member, Instant at) {
   const bool leads = member == sources_.leadership.of_all(sources_.connectivity);
   // What a leader was sent in a short silence is lost, and the others wait longer and longer with each repeat.
   if (leads && !node.failures.empty() &&
-      at < node.failures.back() + longest_suspicion_timeout(timing) + timing.heartbeat_interval * 2) {
+      at < node.failures.back() + sources_.conditions.longest_suspicion_timeout() + timing.heartbeat_interval * 2) {
     const Instant repeated = at + core::Backoff::kMost * 2 + limits_.of_transfer(with_leader_, pending_bytes_);
     for (Node& other : nodes_)
       if (!other.pending.empty()) other.member_since = std::max(other.member_since, repeated);
   }
   // Nobody gives up a node that fails for such a short time: its last heartbeat may have come just before.
-  if (!node.failures.empty() && at < node.failures.back() + suspicion_timeout(timing) + timing.heartbeat_interval * 2)
+  if (!node.failures.empty() &&
+      at < node.failures.back() + sources_.conditions.suspicion_timeout() + timing.heartbeat_interval * 2)
     node.failures.pop_back();
   std::uint64_t bytes = 0;
   for (const Pending& pending : node.pending) bytes += pending.bytes;

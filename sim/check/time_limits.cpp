@@ -53,8 +53,8 @@ bool TimeLimits::never_syncs(Member member) const {
 // Until the silence of a leader is noticed, and others know that too; then an election.
 Duration TimeLimits::of_replacement(Member failed) const {
   const core::Timing& timing = scenario_.group.timing;
-  Duration time = longest_suspicion_timeout(timing) + timing.heartbeat_interval + timing.answer_timeout * 2;
-  if (failed != kNobody && never_syncs(failed)) time = time + suspicion_timeout(timing) * core::DiskDelay::kSyncs;
+  Duration time = conditions_.longest_suspicion_timeout() + timing.heartbeat_interval + timing.answer_timeout * 2;
+  if (failed != kNobody && never_syncs(failed)) time = time + conditions_.suspicion_timeout() * core::DiskDelay::kSyncs;
   if (failed != kNobody && is_slow(failed))
     time = time + timing.heartbeat_interval * kNoticeSlow + queueing_time(failed);
   return time;
@@ -63,7 +63,7 @@ Duration TimeLimits::of_replacement(Member failed) const {
 // Until the silence is noticed, and a heartbeat of another node tells what is missing.
 Duration TimeLimits::of_detour() const {
   const core::Timing& timing = scenario_.group.timing;
-  return longest_suspicion_timeout(timing) + timing.heartbeat_interval * 2;
+  return conditions_.longest_suspicion_timeout() + timing.heartbeat_interval * 2;
 }
 
 // The heartbeats that tell of thin links wait in them, behind all that a leader sends ahead.

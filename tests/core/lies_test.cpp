@@ -67,6 +67,16 @@ TEST_CASE("a lie is refused and named, and costs no election") {
   refused(0, 2, Ack{1, 0, 0, 99}, "ACK acknowledges entries that do not exist");
   refused(0, 2, Recover{1, UINT64_MAX}, "RECOVER has a number that is out of range");
   refused(0, 2, Recover{1, 5, false, {2}}, "RECOVER speaks for its receiver");
+  const std::string nested = *LargeMessages::encode({1, Fragment{1, 1, 0, "x"}, {}});
+  refused(1, 0, Fragment{7, nested.size(), 0, nested}, "FRAGMENT is a part of no large message");
+}
+
+TEST_CASE("a forged ORDER that comes early does not replace the true entry") {
+  Group group;
+  const Entry third{3, 1, tests::event_at(1, 3)}, fourth{4, 1, tests::event_at(1, 4)};
+  group.forge(2, 0, Order{1, 2, {1, 3}, {{4, 1, tests::event_at(1, 5)}}, 2});
+  group.forge(2, 0, Order{1, 2, {1, 2}, {third, fourth}, 2});
+  CHECK(group.node(0).log().at(4) == fourth);
 }
 
 TEST_CASE("the group recovers from a lie that could be true") {

@@ -13,13 +13,23 @@ using core::Member;
 TEST_CASE("a quorum is seen only over links that work both ways") {
   tests::Part part{5, 0};
   core::PeerTable peers = tests::peers_at(part, {1, 2});
-  const core::MemberSet all = core::MemberSet::all(5);
+  const core::Voters all{core::MemberSet::all(5)};
   CHECK(peers.sees_quorum(all, 3));
   const core::Message deaf = tests::heartbeat(2, part.members({1}));
   peers.on_message(part.context(), deaf);
   peers.on_heartbeat(part.context(), 2, std::get<core::Heartbeat>(deaf.body));
   CHECK(peers.links().hears(2));
   CHECK_FALSE(peers.sees_quorum(all, 3));
+}
+
+TEST_CASE("only links to voters count for a quorum") {
+  tests::Part part{5, 0};
+  core::PeerTable peers = tests::peers_at(part, {1, 2});
+  CHECK(peers.sees_quorum(core::Voters{part.members({0, 1, 3})}, 2));
+  CHECK_FALSE(peers.sees_quorum(core::Voters{part.members({0, 3, 4})}, 2));
+  CHECK_FALSE(peers.sees_quorum(core::Voters{part.members({1, 2, 3, 4})}, 3));
+  for (int twice = 0; twice < 2; ++twice) peers.on_link_down(part.context(), 1);
+  CHECK(peers.links().broken_links() == 3);
 }
 
 TEST_CASE("a peer with other settings is ignored until its settings are equal") {

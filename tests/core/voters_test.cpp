@@ -92,22 +92,17 @@ TEST_CASE("the founders vote at first") {
   CHECK(core::to_text(core::founders_of(config), 4) == "0 2");
 }
 
-TEST_CASE("all, and how many are in two or three sets") {
+TEST_CASE("all, and how many are in two sets") {
   for (const std::size_t size : {std::size_t{1}, std::size_t{64}, std::size_t{65}, std::size_t{200}}) {
     const MemberSet all = MemberSet::all(size);
     CHECK(all.count() == size);
     CHECK_FALSE(all.has(static_cast<Member>(size)));
     core::Rng rng{size};
-    const MemberSet a = random_set(rng, size), b = random_set(rng, size), c = random_set(rng, size);
-    std::size_t two = 0, three = 0;
-    for (Member m = 0; m < size; ++m) {
-      two += a.has(m) && b.has(m) ? 1U : 0U;
-      three += a.has(m) && b.has(m) && c.has(m) ? 1U : 0U;
-    }
+    const MemberSet a = random_set(rng, size), b = random_set(rng, size);
+    std::size_t two = 0;
+    for (Member m = 0; m < size; ++m) two += a.has(m) && b.has(m) ? 1U : 0U;
     CHECK(a.count_common(b) == two);
-    CHECK(a.count_common(b, c) == three);
     CHECK(a.count_common(all) == a.count());
-    CHECK(a.count_common(b, all) == two);
   }
 }
 

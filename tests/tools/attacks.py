@@ -182,6 +182,10 @@ def unread_output(group):
     subprocess.run([PROGRAM, "submit", "--to", "127.0.0.1:7001"], input=b"z\n" * 2000, capture_output=True, check=True)
 
 
+def other_users(group):
+    require(group.first.folder.stat().st_mode & 0o077 == 0, "other users may enter the data folder")
+
+
 def car_again(group):
     report = {"number": 2**63 - 1, "latitude": 48.7, "longitude": 9.1}
     ask(group.first.port, {"client_id": "car7", "client_type": "Car", "status": "report_crash", "payload": report})
@@ -196,6 +200,8 @@ def control(group):
         send_datagram(("127.0.0.1", group.first.port), line(forged))
         wait_for(f"{forged} is counted as a lie", lambda: group.lies() == count, 5)
     require("refuses a lie of n2" in group.first.log.read_text(), "the liar is not named")
+    send_datagram(("127.0.0.1", group.first.port), line(message("CLAIM", "n1", epoch=group.epoch + 1)))
+    wait_for("its own name is refused", lambda: "in the name of this node itself" in group.first.log.read_text(), 5)
     group.require_unharmed()
     requests = [{"type": "ADMIT", "node": ghost(100)}, *false_foundings(), group.moved_members()]
     for forged in [*group.possible_messages(), *requests]:
@@ -204,7 +210,7 @@ def control(group):
 
 
 ATTACKS = [forged_log_lines, forged_messages, invented_members, events_of_the_group, costly_json, idle_connections,
-           endless_lines, flood_of_requests, unread_output, car_again]
+           endless_lines, flood_of_requests, unread_output, other_users, car_again]
 
 
 def attack(folder, flags, attacks):

@@ -63,12 +63,17 @@ TEST_CASE("a Raft whose leader reads without a quorum is refuted by partitions; 
   CHECK(folder.read("out").find("not-linearizable") != std::string::npos);
 }
 
-TEST_CASE("a program in C++", "[programs]") {
+TEST_CASE("a compiled program is tested, also with a sanitizer", "[programs]") {
   if (!tests::can_run("g++")) return;
   const tests::Folder folder{"maelstrom_cpp"};
   const std::string binary = folder.path / "unique_ids";
-  REQUIRE(std::system(("g++ -std=c++17 " SOURCE_DIR "/scenarios/programs/unique_ids.cpp -o " + binary).c_str()) == 0);
-  CHECK(folder.call("maelstrom test -w unique-ids --node-count 3 --time-limit 5 --bin " + binary) == 0);
+  const auto compile = [](const std::string& arguments) { REQUIRE(std::system(("g++ " + arguments).c_str()) == 0); };
+  compile("-std=c++17 -c " SOURCE_DIR "/scenarios/programs/unique_ids.cpp -o " + binary + ".o");
+  for (const char* sanitizer : {"", "-fsanitize=address", "-fsanitize=thread"}) {  // their libraries claim addresses
+    CAPTURE(sanitizer);
+    compile(binary + ".o -o " + binary + " " + sanitizer);
+    CHECK(folder.call("maelstrom test -w unique-ids --node-count 3 --time-limit 5 --bin " + binary) == 0);
+  }
 }
 
 TEST_CASE("a sequencer without a quorum loses events in a partition, and only there", "[programs]") {

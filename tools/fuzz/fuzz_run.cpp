@@ -29,6 +29,7 @@ struct FaultCounter : core::RecordSink {
   void on(const core::Record& record) override {
     if (record.kind == core::Kind::fault) ++counts[kind_of(scenario.faults.at(record.number).action)];
   }
+  [[nodiscard]] bool needs_messages() const override { return false; }
   const sim::Scenario& scenario;
   Counts counts;
 };

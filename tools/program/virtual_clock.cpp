@@ -26,7 +26,7 @@ asm(R"(
   .hidden bellwether_clock_code, bellwether_clock_gettime, bellwether_gettimeofday, bellwether_time
   .hidden bellwether_getcpu, bellwether_getrandom, bellwether_clock_code_end
 bellwether_clock_code:           # rax = now, r8 = the page; carry: past the limit
-  movabsq $0x100000000000, %r8
+  movabsq $0x555500000000, %r8
   movq (%r8), %rax
   addq 16(%r8), %rax
   cmpq %rax, 8(%r8)
@@ -108,7 +108,8 @@ extern "C" const char bellwether_clock_code[], bellwether_clock_gettime[], bellw
 namespace tools::program {
 namespace {
 
-constexpr Address kPageAddress = 0x100000000000;  // free in all programs; the code above knows it
+// Just below where programs are loaded: sanitizers claim most other addresses. The code above knows it.
+constexpr Address kPageAddress = 0x555500000000;
 constexpr std::size_t kPageSize = 4096;
 
 struct ClockFunction {
