@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/event/prefetch.hpp"
+
 namespace core {
 
 ReplicatedLog::ReplicatedLog(const Config& config, Log entries, SnapshotRef snapshot, CrashVector crashes)
@@ -57,6 +59,7 @@ void ReplicatedLog::commit_to(const Context& c, Epoch epoch, Seq seq) {
 const Entry* ReplicatedLog::deliver_next(const Context& c) {
   if (delivered_ >= std::min(commit_, entries_.size())) return nullptr;
   const Entry& entry = entries_.at(++delivered_);
+  if (delivered_ + kPrefetchAhead <= entries_.size()) prefetch(entries_.at(delivered_ + kPrefetchAhead).event);
   clients_.apply(*entry.event, entry.seq);
   c.out.fact(
       Record{.kind = Kind::deliver, .node = c.self, .epoch = entry.epoch, .seq = entry.seq, .id = entry.event->id},

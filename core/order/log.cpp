@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
+#include "core/event/prefetch.hpp"
 
 namespace core {
 
@@ -17,6 +18,7 @@ std::vector<Entry> Log::piece(Seq after, Seq last, std::size_t bytes) const {
   std::vector<Entry> out;
   std::size_t taken = 0;
   for (Seq seq = after + 1; seq <= std::min(last, size()) && (out.empty() || taken < bytes); ++seq) {
+    if (seq + kPrefetchAhead <= size()) prefetch(at(seq + kPrefetchAhead).event);
     out.push_back(at(seq));
     taken += size_of(*at(seq).event);
   }
@@ -45,10 +47,14 @@ void Log::write(std::span<const Entry> entries) {
 
 void Log::begin_after(Point base) {
   if (base.seq <= base_.seq) return;
-  if (has(base))
-    entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(base.seq - base_.seq));
-  else
-    entries_.clear();
+  const auto dropped = static_cast<std::size_t>(has(base) ? base.seq - base_.seq : entries_.size());
+  for (std::size_t i = 0; i + 2 * kPrefetchAhead < dropped; ++i) {
+    prefetch(entries_[i + 2 * kPrefetchAhead].event);
+    const std::string& payload = entries_[i + kPrefetchAhead].event->payload;
+    __builtin_prefetch(payload.data(), 1), __builtin_prefetch(payload.data() + payload.size(), 1);
+    entries_[i].event.reset();
+  }
+  entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(dropped));
   base_ = base;
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "core/event/prefetch.hpp"
+
 namespace core {
 
 bool Replication::acknowledge(const Log& log, Member follower, Seq matched) {
@@ -10,8 +12,10 @@ bool Replication::acknowledge(const Log& log, Member follower, Seq matched) {
   if (matched <= p.matched || matched > log.size()) return false;
   const Seq kept = log.base().seq + 1;
   const bool dropped = p.matched + 1 < kept;  // the sizes of some entries on their way are no longer known: count again
-  for (Seq seq = std::max({p.matched + 1, p.base, kept}); !dropped && seq <= std::min(matched, p.next - 1); ++seq)
+  for (Seq seq = std::max({p.matched + 1, p.base, kept}); !dropped && seq <= std::min(matched, p.next - 1); ++seq) {
+    if (seq + kPrefetchAhead <= matched) prefetch(log.at(seq + kPrefetchAhead).event);
     p.in_flight -= std::min(p.in_flight, size_of(*log.at(seq).event));
+  }
   p.matched = matched;
   p.next = std::max(p.next, matched + 1);
   if (!dropped) return true;

@@ -13,7 +13,9 @@ constexpr std::int64_t kVersion = 3;
 constexpr std::string_view kBatch = "batch";  // the fact with the number of the last batch and the sum of all rows
 
 std::int64_t sum_of(std::string_view key, std::string_view bytes) {
-  return static_cast<std::int64_t>(core::checksum(std::string(key) + '=' + std::string(bytes)));
+  std::string row;
+  row.reserve(key.size() + 1 + bytes.size());
+  return static_cast<std::int64_t>(core::checksum(row.append(key).append(1, '=').append(bytes)));
 }
 
 }  // namespace
@@ -177,11 +179,11 @@ std::optional<std::string> SealedDatabase::fact(std::string_view name) {
   return bytes;
 }
 
-void SealedDatabase::put_row(Statement& into, std::uint64_t number, const std::string& bytes) {
+Statement& SealedDatabase::bind_row(Statement& into, int place, std::uint64_t number, const std::string& bytes) {
   const auto key = static_cast<std::int64_t>(number);
   const std::int64_t sum = sum_of(std::to_string(key), bytes);
   total_ += static_cast<std::uint64_t>(sum);
-  into.bind(0, key).bind(1, bytes).bind(2, sum).run();
+  return into.bind(3 * place, key).bind(3 * place + 1, bytes).bind(3 * place + 2, sum);
 }
 
 void SealedDatabase::remove(Statement& removal) {

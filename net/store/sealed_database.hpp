@@ -35,7 +35,9 @@ class SealedDatabase {
   void put_fact(std::string_view name, const std::string& bytes);
   // Nothing: there is no such row.
   [[nodiscard]] std::optional<std::string> fact(std::string_view name);
-  void put_row(Statement& into, std::uint64_t number, const std::string& bytes);
+  // Binds `number, bytes, sum` of the row that has this place in a statement. REQUIRES: the bytes last until that has
+  // run.
+  Statement& bind_row(Statement& into, int place, std::uint64_t number, const std::string& bytes);
   // Runs a statement that deletes rows and returns their `sum`.
   void remove(Statement& removal);
   // The bytes of a row: `number, bytes, sum`.

@@ -5,8 +5,11 @@
 namespace net {
 
 Sqlite::Sqlite(const std::string& file) : file_{file} {
+  // No locks for each call and each allocation: one thread at a time uses a database, and nobody reads the statistics.
+  [[maybe_unused]] static const int configured = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+  constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
   sqlite3* made = nullptr;
-  const int code = sqlite3_open_v2(file.c_str(), &made, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, nullptr);
+  const int code = sqlite3_open_v2(file.c_str(), &made, flags, nullptr);
   database_.reset(made);
   if (code != SQLITE_OK) fail("open it");
 }

@@ -74,6 +74,28 @@ TEST_CASE("written records are there when the store is opened again") {
   }
 }
 
+TEST_CASE("a batch with many entries and own events is written as its records would be one by one") {
+  const Home home;
+  std::vector<WriteAheadRecord> records;
+  std::vector<core::Entry> entries;
+  for (std::uint64_t number = 1; number <= 100; ++number) {
+    const auto own = std::make_shared<const core::Event>(core::Event{.id = core::EventId::of(1, number),
+                                                                     .depends_on = {},
+                                                                     .type = "t",
+                                                                     .payload = std::to_string(number),
+                                                                     .rejects = {}});
+    records.emplace_back(core::EventAccepted{own});
+    if (number % 10 == 3) records.emplace_back(core::EventsDecided{number - 1});
+    entries.push_back({number, 1, own});
+  }
+  records.emplace_back(core::LogWritten{entries});
+  core::PersistentState expected;
+  for (const WriteAheadRecord& record : records) expected.apply(record);
+  REQUIRE(expected.pending.size() == 8);
+  home.open().write(records);
+  check_equal(home.open().load(), expected);
+}
+
 TEST_CASE("a node that has lost its state starts as such") {
   const Home home;
   Writings writings(7);
