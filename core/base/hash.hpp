@@ -94,12 +94,19 @@ void hash(Out& out, const std::optional<T>& value) {
   if (value) hash(out, *value);
 }
 
+// What Out makes of the name of a field. The names are compared when the program is compiled.
+template <class Out>
+struct FieldChoice {
+  consteval FieldChoice([[maybe_unused]] const char* name) {
+    if constexpr (requires { Out::skips(name); }) skipped = Out::skips(name);
+  }
+  bool skipped = false;
+};
+
 template <std::derived_from<Hasher> Out, Listed T>
 void hash(Out& out, const T& value) {
-  T::fields(value, [&]([[maybe_unused]] const char* name, const auto& field) {
-    if constexpr (requires { Out::skips(name); })
-      if (Out::skips(name)) return;
-    hash(out, field);
+  T::fields(value, [&](FieldChoice<Out> choice, const auto& field) {
+    if (!choice.skipped) hash(out, field);
   });
 }
 

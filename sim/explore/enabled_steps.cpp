@@ -60,15 +60,17 @@ bool can_fire(const Process& process, core::Timer timer, bool quiet, bool inform
 // If messages arrive in the order of sending, heartbeats that carry news are sent one after the other, by member.
 void add_timers(const State& state, bool quiet, bool informed, std::vector<Step>& out) {
   bool heartbeat = false;
-  for (Member node = 0; node < state.size(); ++node)
+  for (Member node = 0; node < state.size(); ++node) {
+    if (!state.up(node) || (!quiet && state.processes[node]->immediate_timers == 0)) continue;
     for (const core::Timer timer : kFired) {
-      if (!state.up(node) || !can_fire(*state.processes[node], timer, quiet, informed)) continue;
+      if (!can_fire(*state.processes[node], timer, quiet, informed)) continue;
       if (timer == core::Timer::heartbeat && !informed && state.left.late != Bounds::kAny) {
         if (heartbeat || !state.has_news(node)) continue;
         heartbeat = true;
       }
       out.push_back({.kind = Step::Kind::fire, .node = node, .timer = timer});
     }
+  }
 }
 
 // What can happen to the oldest message from `peer` to `node`.
@@ -126,10 +128,10 @@ bool is_enabled(const State& state, const Step& step) {
   return std::find(steps.begin(), steps.end(), whole) != steps.end();
 }
 
-std::uint8_t least_rank_after(const State& before, const Step& step, const State& next) {
+std::uint8_t least_rank_after(const Step& step, const State& next) {
   if (next.left.anytime) return 0;
   if (const std::uint8_t rank = rank_of(step); rank != 0)
-    return before.least_rank == State::kNoExternal ? State::kNoExternal : rank;
+    return next.least_rank == State::kNoExternal ? State::kNoExternal : rank;
   return next.at_rest() ? 0 : State::kNoExternal;
 }
 

@@ -14,8 +14,8 @@ void enabled_steps(const State& state, std::vector<Step>& out);
 
 [[nodiscard]] bool is_enabled(const State& state, const Step& step);
 
-// The value of State::least_rank in `next`, the state that `step` leads to from `before`.
-[[nodiscard]] std::uint8_t least_rank_after(const State& before, const Step& step, const State& next);
+// The new value of State::least_rank in `next`, the state that `step` has led to. It still has the old value.
+[[nodiscard]] std::uint8_t least_rank_after(const Step& step, const State& next);
 
 // The timer is set, and the node will have something to do when it runs out.
 [[nodiscard]] bool has_effect(const core::Node& node, core::Timer timer);

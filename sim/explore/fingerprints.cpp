@@ -39,18 +39,17 @@ std::uint64_t fingerprint_of(const core::Record& fact) {
 }
 
 // Writes that are held follow from the states of the node and of the disk.
-void update_fingerprint(Process& process, core::Member member) {
+core::Digest fingerprint_of(const Process& process, core::Member member) {
   StateHasher hasher;
   hasher.word(member);
   if (process.node) {
     hash(hasher, *process.node);
     hash_timers(hasher, process);
-    process.heartbeat_fingerprint = fingerprint_of({.from = member, .body = process.node->heartbeat()});
   }
   if (!process.node || process.disk_hangs) hash_disk(hasher, process.disk);
   for (const HeldEffect& one : process.held)
     if (one.fingerprint != 0) hasher.word(one.fingerprint);
-  process.fingerprint = hasher.digest();
+  return hasher.digest();
 }
 
 }  // namespace sim

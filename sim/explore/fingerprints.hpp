@@ -9,7 +9,6 @@ namespace sim {
 std::uint64_t fingerprint_of(const core::Message& message);
 // 0: the fact decides nothing, since Ghost does not judge it.
 std::uint64_t fingerprint_of(const core::Record& fact);
-// Computes both fingerprints that are kept in the process.
-void update_fingerprint(Process& process, core::Member member);
+core::Digest fingerprint_of(const Process& process, core::Member member);
 
 }  // namespace sim

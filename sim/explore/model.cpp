@@ -21,29 +21,15 @@ bool is_heartbeat(const InFlightMessage& sent) {
 
 // A NACK says when the newest message came. Here that does not matter: a node asks again only when everything in flight
 // has arrived or is lost.
-core::Message without_time(core::Message& message) {
+InFlightMessage shared_message(core::Message& message) {
   if (auto* nack = std::get_if<core::Nack>(&message.body)) nack->received_until = core::Instant::never();
-  return std::move(message);
+  const std::uint64_t fingerprint = fingerprint_of(message);
+  return {std::make_shared<const core::Message>(std::move(message)), fingerprint};
 }
 
-// The messages of a step. Those to several members are shared.
-class Messages {
- public:
-  explicit Messages(core::Effects& effects) : shared_(effects.messages().size()) {
-    for (const core::Effect& effect : effects.list()) {
-      if (effect.kind != core::Effect::Kind::send || shared_[effect.index] != nullptr) continue;
-      shared_[effect.index] = std::make_shared<const core::Message>(without_time(effects.messages()[effect.index]));
-    }
-  }
-  // Null: the effect is no message.
-  [[nodiscard]] const std::shared_ptr<const core::Message>& of(const core::Effect& effect) const {
-    return effect.kind == core::Effect::Kind::send ? shared_[effect.index] : none_;
-  }
-
- private:
-  std::vector<std::shared_ptr<const core::Message>> shared_;
-  std::shared_ptr<const core::Message> none_;
-};
+void note_heartbeat(Process& process, Member member) {
+  if (process.node) process.heartbeat_fingerprint = fingerprint_of({.from = member, .body = process.node->heartbeat()});
+}
 
 // The oldest message is lost, or all messages of the link are overtaken by those of the other links.
 void lose_or_delay(State& next, const Step& step) {
@@ -88,6 +74,8 @@ State Model::cold_start(core::RecordSink* records) {
   for (Member member = 0; member < config_.size(); ++member) {
     auto process = std::make_shared<Process>();
     start(state, member, *process);
+    note_heartbeat(*process, member);
+    process->fingerprint = fingerprint_of(*process, member);
     state.processes.push_back(process);
   }
   return state;
@@ -131,32 +119,44 @@ bool Model::within_bounds(const State& state) const {
 
 State Model::apply(const State& state, const Step& step, core::RecordSink* records) {
   trace_.to(records);
-  crash_points_.clear();
-  executed_ = 0;
-  State next = state;
-  if (step.kind == Kind::lose || step.kind == Kind::delay) {
-    lose_or_delay(next, step);
-    next.least_rank = least_rank_after(state, step, next);
-    return next;
-  }
-  auto process = std::make_shared<Process>(*state.processes[step.node]);
-  take_step(next, step, *process);
-  classify_timers(*state.processes[step.node], *process, step);
-  update_fingerprint(*process, step.node);
-  next.processes[step.node] = process;
-  next.least_rank = least_rank_after(state, step, next);
-  next.ghost.check_durability(next.processes, config_.quorum_of(config_.size()));
-  return next;
+  Draft draft;
+  draft.start_from(state);
+  take(draft, step);
+  return draft.finish();
 }
 
 State Model::apply_checked(const State& state, const Step& step) {
+  Draft draft;
+  draft.start_from(state);
+  take_checked(draft, step);
+  return draft.finish();
+}
+
+void Model::take_checked(Draft& draft, const Step& step) {
+  trace_.to(nullptr);
   try {
-    return apply(state, step);
+    take(draft, step);
   } catch (const core::CheckFailed& failure) {
-    State same = state;
-    same.ghost.violated("check", failure.what());
-    return same;
+    draft.state().ghost.violated("check", failure.what());
   }
+}
+
+void Model::take(Draft& draft, const Step& step) {
+  crash_points_.clear();
+  executed_ = 0;
+  wrote_ = false;
+  State& next = draft.state();
+  if (step.kind == Kind::lose || step.kind == Kind::delay) {
+    lose_or_delay(next, step);
+  } else {
+    Process& process = draft.edit(step.node);
+    const core::Timers before = process.node ? process.node->parts().timers : core::Timers{};
+    take_step(next, step, process);
+    classify_timers(before, process, step);
+    note_heartbeat(process, step.node);
+    if (wrote_) next.ghost.check_durability(next.processes, config_.quorum_of(config_.size()));
+  }
+  next.least_rank = least_rank_after(step, next);
 }
 
 void Model::take_step(State& next, const Step& step, Process& process) {
@@ -217,18 +217,28 @@ void Model::run_effects(State& next, const Step& step, Process& process) {
   if (!process.disk_hangs) process.node->on_own_messages(process.now, effects_);
   if (const char* const broken = process.node->inconsistency()) next.ghost.violated("check", broken);
   if (process.disk_hangs) return hold_effects(next, step, process);
-  Messages messages(effects_);
-  for (const core::Effect& effect : effects_.list())
-    if (!execute(next, step, process, effects_, effect, messages.of(effect))) return;
+  messages_.assign(effects_.messages().size(), {});
+  for (const core::Effect& effect : effects_.list()) {
+    if (effect.kind == core::Effect::Kind::send && effect.to == step.node) continue;  // the node has had it
+    if (!execute(next, step, process, effects_, effect, message_of(effects_, effect))) return;
+  }
   if (!crash_points_.empty()) crash_points_.pop_back();  // a crash at the end is a step of its own
+}
+
+// A message to several members is shared. Without a message: the effect sends none.
+const InFlightMessage& Model::message_of(core::Effects& effects, const core::Effect& effect) {
+  if (effect.kind != core::Effect::Kind::send) return no_message_;
+  InFlightMessage& sent = messages_[effect.index];
+  if (sent.message == nullptr) sent = shared_message(effects.messages()[effect.index]);
+  return sent;
 }
 
 // A crash between two facts is the same as one after the second, so crash points are only behind writes and messages.
 // False: the process has ended.
 bool Model::execute(State& next, const Step& step, Process& process, const core::Effects& of,
-                    const core::Effect& effect, const std::shared_ptr<const core::Message>& message) {
-  if (effect.kind == core::Effect::Kind::send && effect.to == step.node) return true;  // the node has had it
+                    const core::Effect& effect, const InFlightMessage& message) {
   ++executed_;
+  wrote_ = wrote_ || effect.kind != core::Effect::Kind::send;
   if (effect.kind == core::Effect::Kind::persist) process.disk.apply(of.persists()[effect.index]);
   if (effect.kind == core::Effect::Kind::send) send(next, step.node, effect.to, message);
   if (effect.kind == core::Effect::Kind::fact && !on_fact(next, of.facts()[effect.index], process))
@@ -245,20 +255,21 @@ bool Model::execute(State& next, const Step& step, Process& process, const core:
 // Only what need not wait for the disk leaves the node. A crash after the step loses the rest. A message that equals
 // one that waits already would tell the receiver nothing new.
 void Model::hold_effects(State& next, const Step& step, Process& process) {
-  Messages messages(effects_);
-  const auto all = std::make_shared<const core::Effects>(std::move(effects_));
+  messages_.assign(effects_.messages().size(), {});
+  const auto all = std::make_shared<core::Effects>(std::move(effects_));
   effects_ = core::Effects{};
   for (const core::Effect& effect : all->list()) {
     if (effect.after == core::After::nothing) {
-      if (!execute(next, step, process, *all, effect, messages.of(effect))) return;
+      if (!execute(next, step, process, *all, effect, message_of(*all, effect))) return;
       continue;
     }
-    HeldEffect one{effect, all, messages.of(effect), 0};
+    HeldEffect one{effect, all, message_of(*all, effect), 0};
     if (effect.kind == core::Effect::Kind::fact) one.fingerprint = fingerprint_of(all->facts()[effect.index]);
-    if (one.message != nullptr) one.fingerprint = core::mix64(fingerprint_of(*one.message) + effect.to) | 1;
-    const bool repeated = one.message != nullptr &&
-                          std::any_of(process.held.begin(), process.held.end(),
-                                      [&](const HeldEffect& other) { return other.fingerprint == one.fingerprint; });
+    const bool sends = effect.kind == core::Effect::Kind::send;
+    if (sends) one.fingerprint = core::mix64(one.sent.fingerprint + effect.to) | 1;
+    const bool repeated = sends && std::any_of(process.held.begin(), process.held.end(), [&](const HeldEffect& other) {
+                            return other.fingerprint == one.fingerprint;
+                          });
     if (!repeated) process.held.push_back(std::move(one));
   }
   if (++executed_ < 255) crash_points_.push_back(static_cast<std::uint8_t>(executed_));
@@ -271,9 +282,9 @@ void Model::hold_effects(State& next, const Step& step, Process& process) {
 void Model::sync(State& next, const Step& step, Process& process) {
   process.disk_hangs = false;
   for (const HeldEffect& one : std::exchange(process.held, {})) {
-    if (one.message != nullptr && one.effect.to == step.node)
-      process.node->on_message(process.now, *one.message, effects_);
-    else if (!execute(next, step, process, *one.of, one.effect, one.message))
+    if (one.sent.message != nullptr && one.effect.to == step.node)
+      process.node->on_message(process.now, *one.sent.message, effects_);
+    else if (!execute(next, step, process, *one.of, one.effect, one.sent))
       return;
   }
   run_effects(next, step, process);
@@ -281,17 +292,17 @@ void Model::sync(State& next, const Step& step, Process& process) {
 
 // A message that equals one in flight on the same link, or the last heartbeat there, would tell the receiver nothing
 // new. It is left out, which keeps the number of states finite.
-void Model::send(State& next, Member from, Member to, const std::shared_ptr<const core::Message>& message) {
-  const InFlightMessage sent{message, fingerprint_of(*message), ++next.messages_sent};
+void Model::send(State& next, Member from, Member to, const InFlightMessage& sent) {
+  const std::uint64_t number = ++next.messages_sent;
   Channel& channel = next.channel(from, to);
   const bool in_flight =
       std::any_of(channel.in_flight.begin(), channel.in_flight.end(),
                   [&](const InFlightMessage& other) { return other.fingerprint == sent.fingerprint; });
   const bool known = is_heartbeat(sent) && channel.last_heartbeat == sent.fingerprint;
   if (in_flight || known || !next.up(to)) return;
-  trace_.on_message(core::Kind::send, from, to, sent);
   if (is_heartbeat(sent)) channel.last_heartbeat = sent.fingerprint;
-  channel.in_flight.push_back(sent);
+  channel.in_flight.push_back({sent.message, sent.fingerprint, number});
+  trace_.on_message(core::Kind::send, from, to, channel.in_flight.back());
 }
 
 // False: the node stops itself.
@@ -333,16 +344,15 @@ void Model::start(State& next, Member member, Process& process) {
   effects_.clear();
   process.node->start(process.now, effects_);
   run_effects(next, {.kind = Kind::restart, .node = member}, process);
-  update_fingerprint(process, member);
 }
 
 // Notes for each timer that the step has set whether it runs out at once, or waits longer than a heartbeat interval.
-void Model::classify_timers(const Process& before, Process& process, const Step& step) const {
+void Model::classify_timers(const core::Timers& before, Process& process, const Step& step) const {
   if (!process.node) return;
   for (const core::Timer timer : kFired) {
     const core::Instant due = process.node->due(timer);
     const bool fired = step.kind == Kind::fire && step.timer == timer;
-    if (before.node && due == before.node->due(timer) && !fired) continue;
+    if (due == before.due(timer) && !fired) continue;
     const std::uint32_t bit = 1U << static_cast<unsigned>(timer);
     const auto set = [bit](std::uint32_t& bits, bool value) { bits = value ? bits | bit : bits & ~bit; };
     set(process.immediate_timers, due <= process.now);

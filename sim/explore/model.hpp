@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "sim/explore/draft.hpp"
 #include "sim/explore/enabled_steps.hpp"
 
 namespace sim {
@@ -34,9 +35,11 @@ class Model {
 
   // The state after a step. REQUIRES: is_enabled(state, step).
   State apply(const State& state, const Step& step, core::RecordSink* records = nullptr);
-  // The same, but if a check of the program fails, returns the old state with a violation of `check`.
+  // The same, but if a check of the program fails, returns a state with a violation of `check`.
   State apply_checked(const State& state, const Step& step);
-  // After apply(): the numbers of effects after which a crash could have cut the step short, ascending.
+  // The same in place.
+  void take_checked(Draft& draft, const Step& step);
+  // After a step: the numbers of effects after which a crash could have cut the step short, ascending.
   [[nodiscard]] const std::vector<std::uint8_t>& crash_points() const { return crash_points_; }
 
   // No node has promised an epoch above Bounds::epochs.
@@ -44,6 +47,7 @@ class Model {
 
  private:
   void advance(State& state, const Step& step) { state = apply(state, step, trace_.sink()); }
+  void take(Draft& draft, const Step& step);
   void send_heartbeats(State& state);
   void deliver_all(State& state);
   void take_step(State& next, const Step& step, Process& process);
@@ -51,21 +55,25 @@ class Model {
   void submit(State& next, Process& process, core::Member member);
   void run_effects(State& next, const Step& step, Process& process);
   bool execute(State& next, const Step& step, Process& process, const core::Effects& of, const core::Effect& effect,
-               const std::shared_ptr<const core::Message>& message);
+               const InFlightMessage& message);
+  const InFlightMessage& message_of(core::Effects& effects, const core::Effect& effect);
   void hold_effects(State& next, const Step& step, Process& process);
   void sync(State& next, const Step& step, Process& process);
-  void send(State& next, core::Member from, core::Member to, const std::shared_ptr<const core::Message>& message);
+  void send(State& next, core::Member from, core::Member to, const InFlightMessage& sent);
   bool on_fact(State& next, const core::Record& fact, Process& process);
   void crash(State& next, core::Member member, Process& process);
   void start(State& next, core::Member member, Process& process);
-  void classify_timers(const Process& before, Process& process, const Step& step) const;
+  void classify_timers(const core::Timers& before, Process& process, const Step& step) const;
 
   const core::Config& config_;
   Bounds bounds_;
   std::uint64_t seed_;
   core::Effects effects_;
   std::vector<std::uint8_t> crash_points_;
-  std::size_t executed_ = 0;  // effects of the present step
+  std::size_t executed_ = 0;               // effects of the present step
+  bool wrote_ = false;                     // records or facts were among them
+  std::vector<InFlightMessage> messages_;  // of the present step, by their index in its effects
+  InFlightMessage no_message_;
   StepTrace trace_;
 };
 

@@ -1,115 +1,93 @@
 #include "sim/explore/search.hpp"
 
 #include <algorithm>
-#include <bit>
+#include <iterator>
+#include <utility>
 
 namespace sim {
 
-// Each step that may commute has a bit: members * (timers + peers) of them, which is at most 64.
-Search::Search(Model& model, State start, SearchLimits limits)
-    : model_{model},
-      limits_{limits},
-      size_{start.size()},
-      in_any_order_{start.left.late == Bounds::kAny},
-      visited_{reduces()} {
-  for (core::Member node = 0; node < size_; ++node) {
-    for (const core::Timer timer : kFired)
-      commuting_.push_back({.kind = Step::Kind::fire, .node = node, .timer = timer});
-    for (core::Member peer = 0; peer < size_; ++peer)
-      commuting_.push_back({.kind = Step::Kind::deliver, .node = node, .peer = peer});
-  }
-  for (const Step& a : commuting_) {
-    commute_with_.push_back(0);
-    for (std::size_t i = 0; i < commuting_.size(); ++i)
-      if (commute(a, commuting_[i])) commute_with_.back() |= StepSet{1} << i;
-  }
-  enter(std::move(start), {}, 0);
+// One after the other: a run can be longer than the stack is deep.
+Search::Choice::~Choice() {
+  while (before.use_count() == 1) before = std::exchange(before->before, nullptr);
 }
 
-// The set that contains only this step; empty if the step commutes with no other one here.
-Search::StepSet Search::set_of(const State& state, const Step& step) const {
-  const bool may_commute = step.kind == Step::Kind::deliver ||
-                           (step.kind == Step::Kind::fire && state.processes[step.node]->is_immediate(step.timer));
-  if (!reduces() || step.cut != 0 || !may_commute) return 0;
-  const auto found = std::find(commuting_.begin(), commuting_.end(), step);
-  return StepSet{1} << (found - commuting_.begin());
+Search::Search(const core::Config& config, const Bounds& bounds, std::uint64_t seed, const SearchLimits& limits,
+               Workers& workers)
+    : model_{config, bounds, seed}, limits_{limits}, workers_{workers} {
+  while (expanders_.size() < workers.size())
+    expanders_.push_back(std::make_unique<Expander>(config, bounds, seed, limits));
+  visited_ = Visited{expanders_.front()->uses_sleep_sets()};
+  enter(expanders_.front()->initial(), nullptr);
 }
 
-// The steps that stay asleep below a step: those that commute with it.
-Search::StepSet Search::still_asleep(StepSet asleep, StepSet step) const {
-  return step == 0 ? 0 : asleep & commute_with_[static_cast<std::size_t>(std::countr_zero(step))];
+bool Search::goes_on() const {
+  return !open_.empty() && !counterexample_ && figures_.states < limits_.states;
 }
 
 bool Search::run(std::uint64_t steps) {
-  const std::uint64_t until = steps_ + steps;
-  while (!path_.empty() && !counterexample_ && visited_.size() < limits_.states && steps_ < until) {
-    if (path_.back().next == path_.back().steps.size())
-      path_.pop_back();
-    else
-      advance(path_.back());
-  }
-  return !path_.empty() && !counterexample_ && visited_.size() < limits_.states;
+  const std::uint64_t until = figures_.steps + steps;
+  while (goes_on() && figures_.steps < until) run_round();
+  return goes_on();
 }
 
-// Takes the frame's next step. If a crash can cut it short, adds each way to do that as a step of its own.
-void Search::advance(Frame& frame) {
-  const Step step = frame.steps[frame.next++];
-  const StepSet own = set_of(frame.state, step);
-  const StepSet asleep = still_asleep(frame.asleep, own);
-  frame.asleep |= own;
-  ++steps_;
-  State next = model_.apply_checked(frame.state, step);
-  if (step.cut == 0 && next.left.allow(&Bounds::crashes))
-    for (const std::uint8_t cut : model_.crash_points()) {
-      Step shorter = step;
-      shorter.cut = cut;
-      frame.steps.push_back(shorter);
-    }
-  if (next.ghost.violation()) return report(next, step);
-  if (!model_.within_bounds(next)) {
-    ++beyond_;
+void Search::run_round() {
+  constexpr std::size_t kRound = 256;  // states; many more would not fit into the caches
+  const auto first = open_.end() - static_cast<std::ptrdiff_t>(std::min(open_.size(), kRound));
+  round_.assign(std::make_move_iterator(first), std::make_move_iterator(open_.end()));
+  open_.erase(first, open_.end());
+  figures_.frontier -= round_.size();
+  expansions_.resize(std::max(expansions_.size(), round_.size()));
+  workers_.run(round_.size(), *this);
+  for (std::size_t i = 0; i < round_.size(); ++i) {
+    figures_.steps += std::exchange(expansions_[i].steps, 0);
+    figures_.beyond += std::exchange(expansions_[i].beyond, 0);
+    for (Reached& reached : expansions_[i].reached)
+      if (!counterexample_) enter(std::move(reached), round_[i].last);
+  }
+}
+
+void Search::work(std::size_t worker, std::size_t index) {
+  const Reached from = std::move(round_[index].reached);  // so the workers free it, too
+  expansions_[index].reached.clear();
+  expanders_[worker]->expand(from, visited_, expansions_[index]);
+}
+
+void Search::enter(Reached&& reached, const std::shared_ptr<Choice>& before) {
+  const auto choice = [&] { return std::shared_ptr<Choice>(new Choice{reached.chosen, reached.depth, before}); };
+  if (const auto& violation = reached.state.ghost.violation()) {
+    counterexample_ = {*violation, path_of(choice().get())};
     return;
   }
-  enter(std::move(next), step, asleep);
-}
-
-// With a limit of depth, the same state at different depths counts as different, since less can follow at a greater
-// depth.
-core::Digest Search::key_of(const State& state) const {
-  core::Digest fingerprint = state.fingerprint();
-  if (limits_.depth != SearchLimits{}.depth) fingerprint.high = core::mix64(fingerprint.high + path_.size());
-  return fingerprint;
-}
-
-void Search::enter(State state, const Step& by, StepSet asleep) {
-  const auto depth = static_cast<std::uint32_t>(path_.size());
-  const auto [fresh, woken] = visited_.visit(key_of(state), asleep);
+  if (figures_.states == limits_.states) {
+    ++figures_.frontier;
+    return;
+  }
+  const auto [fresh, woken] = visited_.visit(reached.key, reached.asleep);
   if (!fresh && woken == 0) return;
-  deepest_ = std::max(deepest_, depth);
-  if (depth >= limits_.depth) {
-    ++cut_off_;
-    return;
-  }
-  Frame frame{std::move(state), by, {}, 0, asleep};
-  std::vector<Step> all;
-  enabled_steps(frame.state, all);
-  for (const Step& step : all) {
-    const StepSet own = set_of(frame.state, step);
-    if (fresh ? (own & asleep) == 0 : (own & woken) != 0) frame.steps.push_back(step);
-  }
-  path_.push_back(std::move(frame));
+  if (fresh) ++figures_.states, figures_.at_rest += reached.state.at_rest() ? 1U : 0U;
+  figures_.deepest = std::max(figures_.deepest, reached.depth);
+  ++figures_.frontier;
+  if (reached.depth >= limits_.depth) return;
+  reached.woken = woken;
+  std::shared_ptr<Choice> last = choice();
+  open_.push_back({std::move(reached), std::move(last)});
 }
 
-void Search::report(const State& state, const Step& last) {
-  Counterexample example{*state.ghost.violation(), {}};
-  for (std::size_t i = 1; i < path_.size(); ++i) example.path.push_back(path_[i].by);
-  example.path.push_back(last);
-  counterexample_ = std::move(example);
-}
-
-std::uint64_t Search::frontier() const {
-  const auto open = std::count_if(path_.begin(), path_.end(), [](const Frame& f) { return f.next < f.steps.size(); });
-  return cut_off_ + static_cast<std::uint64_t>(open);
+// Takes the steps again, to learn the forced ones.
+std::vector<Step> Search::path_of(const Choice* last) {
+  std::vector<const Choice*> choices;
+  for (; last != nullptr && last->depth > 0; last = last->before.get()) choices.push_back(last);
+  std::reverse(choices.begin(), choices.end());
+  std::vector<Step> path;
+  State state = model_.initial_state();
+  for (const Choice* choice : choices) {
+    for (std::vector<Step> next{choice->chosen}; path.size() < choice->depth; enabled_steps(state, next)) {
+      path.push_back(next.front());
+      state = model_.apply_checked(state, path.back());
+      next.clear();
+    }
+  }
+  return path;
 }
 
 }  // namespace sim

@@ -38,12 +38,18 @@ struct Bounds {
 // No limits: for paths whose steps alone say what happens.
 Bounds unlimited();
 
+struct InFlightMessage {
+  std::shared_ptr<const core::Message> message;  // null: the notice that the sender has crashed
+  std::uint64_t fingerprint = 0;
+  std::uint64_t number = 0;  // order of sending among all messages; also their number in the trace
+};
+
 // An effect of a node whose disk hangs. It waits until the writes before it are synced.
 struct HeldEffect {
   core::Effect effect;
-  std::shared_ptr<const core::Effects> of;       // all effects of the step: facts and writes are in there
-  std::shared_ptr<const core::Message> message;  // null: it is no message
-  std::uint64_t fingerprint = 0;                 // 0: it does not decide what can follow
+  std::shared_ptr<const core::Effects> of;  // all effects of the step: facts and writes are in there
+  InFlightMessage sent;                     // without a number; without a message if the effect sends none
+  std::uint64_t fingerprint = 0;            // 0: it does not decide what can follow
 };
 
 // One member, live or not. States in which it is the same share this object.
@@ -62,12 +68,6 @@ struct Process {
   [[nodiscard]] bool is_immediate(core::Timer timer) const {
     return (immediate_timers >> static_cast<unsigned>(timer) & 1) != 0;
   }
-};
-
-struct InFlightMessage {
-  std::shared_ptr<const core::Message> message;  // null: the notice that the sender has crashed
-  std::uint64_t fingerprint = 0;
-  std::uint64_t number = 0;  // order of sending among all messages; also their number in the trace
 };
 
 // One direction of a link. First in, first out.

@@ -1,6 +1,9 @@
 // A hash of everything that decides what a node can do next. Values that only measure time are left out, so nodes that
 // differ only in clocks, heartbeat intervals, waiting times and the like have the same hash. Of an instant it counts
 // only whether it is set. An event counts by its id: within one search, equal ids are equal events.
+//
+// That is not exact: a counter of heartbeats decides, for example, which peer is the next hop. Of the states with one
+// hash the search follows the first that it meets, so another order finds about 1 % more or fewer.
 #pragma once
 
 #include <string_view>

@@ -13,12 +13,17 @@ namespace sim {
 
 class Visited {
  public:
-  // `sleeps`: sleep sets are used; see search.hpp.
-  explicit Visited(bool sleeps) : sleeps_{sleeps}, fingerprints_(1 << 16), asleep_(sleeps ? 1 << 16 : 0) {}
+  // `sleeps`: sleep sets are used; see sleep_sets.hpp.
+  explicit Visited(bool sleeps = false) : sleeps_{sleeps}, fingerprints_(1 << 16), asleep_(sleeps ? 1 << 16 : 0) {}
 
-  [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::size_t bytes() const {
     return fingerprints_.size() * sizeof(core::Digest) + asleep_.size() * sizeof(std::uint64_t);
+  }
+
+  // visit() would find nothing to do. Several threads may ask at the same time.
+  [[nodiscard]] bool covers(const core::Digest& fingerprint, std::uint64_t asleep) const {
+    const std::size_t at = find(fingerprint);
+    return fingerprints_[at] == fingerprint && (!sleeps_ || (asleep_[at] & ~asleep) == 0);
   }
 
   struct Visit {
@@ -27,7 +32,7 @@ class Visited {
   };
   // The state was reached with these steps asleep. REQUIRES: `asleep` is 0 unless sleep sets are used.
   Visit visit(const core::Digest& fingerprint, std::uint64_t asleep) {
-    if (size_ * 20 >= fingerprints_.size() * 17) grow();
+    if (size_ * 4 >= fingerprints_.size() * 3) grow();
     const std::size_t at = find(fingerprint);
     const bool fresh = fingerprints_[at] == core::Digest{};
     if (fresh) ++size_, fingerprints_[at] = fingerprint;

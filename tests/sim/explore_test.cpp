@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/explore/search.hpp"
+#include "tools/fuzz/worker_threads.hpp"
 
 namespace {
 
@@ -27,31 +28,53 @@ Bounds nothing_wrong() {
           .epochs = 2};
 }
 
-struct Report {
-  std::uint64_t states = 0, steps = 0, frontier = 0;
+constexpr sim::SearchLimits kUnreduced{.sleep_sets = false, .merge_steps = false};
+
+struct Report : sim::SearchFigures {
   bool exhausted = false;
   std::optional<sim::Counterexample> found;
 };
 
-Report explore(const core::Config& config, const Bounds& bounds, const sim::SearchLimits& limits = {}) {
-  sim::Model model(config, bounds, 1);
-  sim::Search search(model, model.initial_state(), limits);
+Report explore(const core::Config& config, const Bounds& bounds, const sim::SearchLimits& limits = {},
+               sim::Workers&& workers = {}) {
+  sim::Search search(config, bounds, 1, limits, workers);
   while (search.run(1'000'000)) {
   }
-  return {search.states(), search.steps(), search.frontier(), search.exhausted(), search.counterexample()};
+  return {search.figures(), search.exhausted(), search.counterexample()};
+}
+
+Bounds random_bounds(core::Rng& rng, std::size_t members) {
+  const auto up_to = [&](unsigned most) { return static_cast<unsigned>(rng.below(most + 1)); };
+  Bounds bounds{.crashes = up_to(1),
+                .losses = up_to(1),
+                .duplicates = up_to(1),
+                .suspicions = up_to(2),
+                .submits = 1 + up_to(1),
+                .hangs = up_to(1),
+                .late = up_to(1),
+                .together = members == 2 ? 3U : 2U};
+  if (up_to(3) == 0) bounds.late = Bounds::kAny, bounds.anytime = true, bounds.epochs = 2, --bounds.together;
+  return bounds;
 }
 
 }  // namespace
 
-TEST_CASE("the reduction by commuting steps leaves out no state") {
+TEST_CASE("sleep sets leave out no state, and merged steps none at rest") {
   const core::Config three = group_of(3), two = group_of(2);
   const auto compare = [](const core::Config& config, Bounds bounds) {
     CAPTURE(config.size(), bounds.crashes, bounds.losses, bounds.suspicions, bounds.submits);
-    const Report all = explore(config, bounds, {.reduce = false});
-    const Report some = explore(config, bounds);
+    const Report all = explore(config, bounds, kUnreduced);
+    const Report some = explore(config, bounds, {.merge_steps = false});
+    const Report merged = explore(config, bounds);
     CHECK(all.exhausted);
     CHECK(some.exhausted);
-    CHECK(some.states == all.states);
+    CHECK(merged.exhausted);
+    CHECK(merged.at_rest == all.at_rest);
+    CHECK(merged.states < all.states);
+    // Of states that differ only in their counters of heartbeats the first one is followed: see state_hasher.hpp. That
+    // shows when heartbeats are lost, as a few states more.
+    CHECK(some.states >= all.states);
+    CHECK(some.states - all.states <= (bounds.losses == 0 ? 0 : all.states / 200));
     CHECK(some.steps <= all.steps);
     if (config.size() > 2) CHECK(some.steps < all.steps);  // of two, each takes what the other puts
     CHECK(all.states > 200);
@@ -70,26 +93,78 @@ TEST_CASE("the reduction by commuting steps leaves out no state") {
   compare(two, bounds);
 }
 
+TEST_CASE("with and without reductions, 200 random configurations have the same verdict", "[long]") {
+  core::Rng rng{22};
+  int violated = 0;
+  for (int i = 0; i < 200;) {
+    core::Config config =
+        group_of(rng.below(4) == 0 ? 3 : 2, rng.below(2) == 0 ? core::Quorum::none : core::Quorum::majority);
+    config.takeover = static_cast<core::Takeover>(rng.below(3));
+    config.members.front().rank = static_cast<std::int64_t>(rng.below(2));
+    const Bounds bounds = random_bounds(rng, config.size());
+    const Report all = explore(config, bounds, {.states = 4'000, .sleep_sets = false, .merge_steps = false});
+    if (!all.exhausted && !all.found) continue;  // not small
+    const Report some = explore(config, bounds);
+    ++i;
+    CAPTURE(i);
+    CHECK(some.exhausted == all.exhausted);
+    CHECK(some.found.has_value() == all.found.has_value());
+    violated += all.found ? 1 : 0;
+  }
+  CHECK(violated >= 20);
+  CHECK(violated <= 180);
+}
+
+TEST_CASE("figures and counterexample do not depend on the number of threads") {
+  const Bounds bounds{.crashes = 1, .losses = 0, .suspicions = 2, .submits = 1, .together = 2};
+  for (const core::Quorum quorum : {core::Quorum::majority, core::Quorum::none}) {
+    const Report one = explore(group_of(3, quorum), bounds);
+    const Report three = explore(group_of(3, quorum), bounds, {}, tools::WorkerThreads{3});
+    CHECK((one.found || one.states > 500));
+    CHECK(static_cast<const sim::SearchFigures&>(one) == three);
+    REQUIRE(one.found.has_value() == (quorum == core::Quorum::none));
+    if (one.found) CHECK(one.found->path == three.found.value().path);
+  }
+}
+
+TEST_CASE("each shard does a part of the search, and one of them finds a violation") {
+  const Bounds bounds{.crashes = 1, .losses = 1, .suspicions = 0, .submits = 1, .together = 2};
+  const Bounds splits{.crashes = 0, .losses = 0, .suspicions = 2, .submits = 1};
+  const Report whole = explore(group_of(3), bounds);
+  std::uint64_t at_rest = 0;
+  int found = 0;
+  for (std::uint32_t shard = 0; shard < 4; ++shard) {
+    const sim::SearchLimits limits{.shard = shard, .shards = 4, .split_at = 2};
+    const Report part = explore(group_of(3), bounds, limits);
+    CHECK(part.exhausted);
+    CHECK(part.at_rest < whole.at_rest);
+    at_rest += part.at_rest;
+    found += explore(group_of(2, core::Quorum::none), splits, limits).found ? 1 : 0;
+  }
+  CHECK(at_rest >= whole.at_rest);
+  CHECK(found > 0);
+}
+
 TEST_CASE("the number of reachable states of a small group is pinned") {
   const core::Config config = group_of(3);
   Bounds bounds = nothing_wrong();
   bounds.late = 0, bounds.anytime = false, bounds.crashes = 1, bounds.submits = 1, bounds.epochs = 3;
-  const Report first = explore(config, bounds), again = explore(config, bounds);
+  const Report first = explore(config, bounds, kUnreduced), again = explore(config, bounds, kUnreduced);
   CHECK(first.exhausted);
   CHECK(first.states == again.states);
   CHECK(first.states == 4'383);
   bounds.late = 1;
-  CHECK(explore(config, bounds).states > 2 * first.states);
+  CHECK(explore(config, bounds, kUnreduced).states > 2 * first.states);
 }
 
 TEST_CASE("the number of external events in one run has a bound of its own") {
   const core::Config config = group_of(3);
   Bounds bounds = nothing_wrong();
   bounds.late = 0, bounds.anytime = false, bounds.crashes = 1, bounds.submits = 2;
-  const std::uint64_t all = explore(config, bounds).states;
+  const std::uint64_t all = explore(config, bounds, kUnreduced).states;
   const auto with = [&](unsigned together) {
     bounds.together = together;
-    return explore(config, bounds).states;
+    return explore(config, bounds, kUnreduced).states;
   };
   CHECK(bounds.total() == 3);
   CHECK(with(3) == all);
@@ -99,8 +174,8 @@ TEST_CASE("the number of external events in one run has a bound of its own") {
   Bounds crash = bounds, submit = bounds;
   crash.submits = 0, submit.crashes = 0, submit.submits = 1;
   crash.together = submit.together = Bounds::kAny;
-  CHECK(with(1) < explore(config, crash).states + explore(config, submit).states);
-  CHECK(with(1) > explore(config, crash).states);
+  CHECK(with(1) < explore(config, crash, kUnreduced).states + explore(config, submit, kUnreduced).states);
+  CHECK(with(1) > explore(config, crash, kUnreduced).states);
 }
 
 TEST_CASE("a search that was cut off says so", "[long]") {

@@ -37,8 +37,8 @@ sim::Outcome replayed(const sim::Scenario& scenario, Kept* kept = nullptr) {
 sim::Counterexample split_brain(const sim::Scenario& scenario) {
   const sim::Bounds bounds{
       .crashes = 0, .losses = 0, .suspicions = 3, .submits = 2, .late = sim::Bounds::kAny, .anytime = true};
-  sim::Model model(scenario.group, bounds, scenario.seed);
-  sim::Search search(model, model.initial_state(), {.states = 300'000});
+  sim::Workers one;
+  sim::Search search(scenario.group, bounds, scenario.seed, {.states = 300'000}, one);
   while (search.run(100'000)) {
   }
   REQUIRE(search.counterexample());
@@ -116,7 +116,9 @@ TEST_CASE("messages are dropped when they are lost and when their receiver dies"
 
 TEST_CASE("a counterexample fails again as steps, and none of its shrunk steps can be left out") {
   sim::Scenario scenario = three("group: {quorum: none}\n");
-  const sim::Counterexample found = split_brain(scenario);
+  sim::Counterexample found = split_brain(scenario);
+  // The search finds a short path. This step is of no use to it.
+  found.path.insert(found.path.begin(), {.kind = sim::Step::Kind::fire, .node = 0, .timer = core::Timer::heartbeat});
   CHECK(broken_by(scenario, found.path) == found.violation.invariant);
   const sim::Counterexample small = sim::shrink_path(scenario.group, scenario.seed, found);
   CHECK(small.violation.invariant == found.violation.invariant);

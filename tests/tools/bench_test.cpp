@@ -3,6 +3,9 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "tests/tools/folder.hpp"
+#include "tools/cli/bench_compare.hpp"
+
 namespace {
 
 struct Call {
@@ -37,6 +40,39 @@ TEST_CASE("the event queue is measured against its lower bound") {
     CHECK(row["of_floor"] > 0.01);
     CHECK(row["bytes_each"].is_null());
   }
+}
+
+TEST_CASE("a benchmark is slower only if it is so each time, and by its floor if it has one") {
+  const tools::BenchFigures before{{"noisy", 10, {}}, {"slower", 10, {}}, {"machine", 10, 0.5}, {"share", 10, 0.5}};
+  const tools::BenchFigures now{
+      {"noisy", 20, {}}, {"slower", 20, {}}, {"machine", 20, 0.5}, {"share", 5, 0.25}, {"new", 1, {}}};
+  const auto again = [](const std::string& name) {
+    return tools::BenchFigure{name, name == "noisy" ? 10.5 : 15, 0.25};
+  };
+  const std::vector<tools::BenchChange> changes = tools::compare_benchmarks(before, now, again);
+  CHECK(tools::changes_text(changes, {}) ==
+        "noisy                            105 % of the time before\n"
+        "slower                           150 % of the time before: slower in all 5 tries\n"
+        "machine                          100 % of the time before, by its floor\n"
+        "share                            200 % of the time before, by its floor: slower in all 5 tries\n"
+        "new                              nothing to compare\n"
+        "2 of 4 slower by more than 10 %\n");
+}
+
+TEST_CASE("--compare measures again what seems slower, and refuses other files") {
+  const tests::Folder folder{"bench_compare"};
+  const auto compare = [&](const std::string& ns) {
+    folder.write("before.json", R"({"format": "bellwether-bench", "version": 1, "benchmarks": )"
+                                R"([{"name": "queue/pending/10", "ns_each": )" +
+                                    ns + "}]}");
+    return folder.call("bench --filter pending/10/ --min-time 0.01 --json --compare before.json");
+  };
+  CHECK(compare("1e9") == 0);
+  CHECK(compare("1e-9") == 1);
+  CHECK(nlohmann::json::parse(folder.read("out"))["benchmarks"][0]["tries"] == 5);
+  CHECK(compare("\"fast\"") == 2);
+  CHECK(folder.read("err").find("before.json: has no results of benchmarks") != std::string::npos);
+  CHECK(folder.call("bench --compare missing.json") == 2);
 }
 
 TEST_CASE("the table has a row for each benchmark and says what an item is") {

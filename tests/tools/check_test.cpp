@@ -37,9 +37,12 @@ TEST_CASE("what a bound allows is explored, and the verdict says so") {
             "no violation within 3 nodes, 0 crashes, 0 lost messages, 0 duplicated messages, 0 wrong suspicions and "
             "1 submission, all but losses only while the group is at rest, "));
   const std::string text = folder.read("out");
-  REQUIRE(folder.call("check " + kNothing + "--submits 1 --epochs 1") == 0);
+  REQUIRE(folder.call("check " + kNothing + "--submits 1 --epochs 1 -j 3") == 0);
   CHECK(folder.read("out") == text);
   CHECK(has(folder.read("err"), " states, "));
+  REQUIRE(folder.call("check " + kNothing + "--shard 2/3") == 0);
+  CHECK(has(folder.read("out"), "this is shard 2 of 3; the others explore the rest"));
+  CHECK(folder.call("check --shard 4/3") == 2);
 }
 
 TEST_CASE("a search that a bound ends is not called exhausted") {

@@ -13,7 +13,7 @@ namespace {
 using nlohmann::ordered_json;
 using Run = benchmark::BenchmarkReporter::Run;
 
-constexpr std::size_t kNameWidth = 31, kColumnWidth = 9;
+constexpr std::size_t kColumnWidth = 9;
 
 std::string name_of(const Run& run) {
   const std::string& arguments = run.run_name.args;
@@ -60,7 +60,7 @@ std::string row_of(const Run& run) {
   const double ns = counter(run, kNsEach).value_or(0);
   const auto of_floor = counter(run, kOfFloor);
   const auto bytes = counter(run, kBytesEach);
-  return padded(name_of(run), kNameWidth) + cell(scaled(ns, {" ns", " µs", " ms", " s"})) +
+  return padded(name_of(run), kBenchNameWidth) + cell(scaled(ns, {" ns", " µs", " ms", " s"})) +
          cell(scaled(1e9 / ns, {"", " k", " M", " G"})) + cell(of_floor ? fixed(*of_floor, 2) : "") +
          cell(bytes ? scaled(*bytes, {" B", " kB", " MB", " GB"}) : "") + "  " + run.report_label;
 }
@@ -87,7 +87,7 @@ BenchReport::BenchReport(std::ostream& out, Style style, bool json)
 
 bool BenchReport::ReportContext(const Context&) {
   if (!json_)
-    out_ << style_.bold(padded("benchmark", kNameWidth) + cell("CPU time") + cell("items/s") + cell("of floor") +
+    out_ << style_.bold(padded("benchmark", kBenchNameWidth) + cell("CPU time") + cell("items/s") + cell("of floor") +
                         cell("memory") + "  item")
          << std::endl;
   return true;
@@ -104,7 +104,7 @@ void BenchReport::add_row(const Run& run) {
   if (json_) {
     rows_.push_back(json_of(run));
   } else if (const auto error = error_of(run)) {
-    out_ << padded(name_of(run), kNameWidth) << style_.red(*error) << std::endl;
+    out_ << padded(name_of(run), kBenchNameWidth) << style_.red(*error) << std::endl;
   } else {
     out_ << row_of(run) << std::endl;
   }
@@ -114,8 +114,7 @@ void BenchReport::add_row(const Run& run) {
 void BenchReport::Finalize() {
   if (terminal_) std::cerr << "\r\033[K";
   if (json_)
-    out_ << ordered_json{{"format", "bellwether-bench"}, {"version", kBenchVersion}, {"benchmarks", rows_}}.dump(2)
-         << '\n';
+    out_ << ordered_json{{"format", kBenchFormat}, {"version", kBenchVersion}, {"benchmarks", rows_}}.dump(2) << '\n';
   else
     out_ << style_.faint("of floor: the speed as a share of a lower bound's, measured in turns with it") << '\n';
 }

@@ -11,7 +11,9 @@
 
 namespace tools {
 
+constexpr const char* kBenchFormat = "bellwether-bench";
 constexpr int kBenchVersion = 1;
+constexpr std::size_t kBenchNameWidth = 31;  // in tables
 
 // The counters that the suites set; the label of a benchmark names its item.
 constexpr const char* kNsEach = "ns_each";        // CPU nanoseconds an item

@@ -1,7 +1,7 @@
 // `check`: explores everything that can happen to a small group within its bounds.
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <memory>
@@ -16,6 +16,8 @@
 #include "tools/cli/terminal.hpp"
 #include "tools/fuzz/check_report.hpp"
 #include "tools/fuzz/regress_file.hpp"
+#include "tools/fuzz/shard.hpp"
+#include "tools/fuzz/worker_threads.hpp"
 #include "tools/report/status_line.hpp"
 #include "tools/scenario/scenario_files.hpp"
 #include "tools/trace/json.hpp"
@@ -31,13 +33,15 @@ struct CheckOptions {
   sim::SearchLimits limits{.states = 100'000'000};  // they take 2 GB; a few more would take 4
   std::optional<core::Duration> time;               // real time
   std::string out;                                  // the file for a counterexample; "": check-INVARIANT.yaml
+  std::string shard;                                // as in FuzzOptions
+  unsigned threads = 0;                             // 0: one for each core
   bool json = false;
   std::string program;  // as it was called
 };
 using Clock = std::chrono::steady_clock;
 using Ended = CheckReport::Ended;
 
-constexpr std::uint64_t kSlice = 20'000;  // steps until the clock is read again; about 0.1 s
+constexpr std::uint64_t kSlice = 50'000;  // steps until the clock is read again; about 0.1 s
 
 // A scenario with the members and settings of this one, and nothing else.
 sim::Scenario group_of(const sim::Scenario& scenario) {
@@ -73,10 +77,11 @@ sim::Scenario group_of(const CheckOptions& options) {
 }
 
 std::string progress_text(const sim::Search& search, unsigned external, double seconds) {
+  const sim::SearchFigures& figures = search.figures();
   return "up to " + std::to_string(external) + (external == 1 ? " external event: " : " external events: ") +
-         with_commas(search.states()) + " states, " +
-         with_commas(static_cast<std::uint64_t>(static_cast<double>(search.states()) / seconds)) + "/s, deepest " +
-         with_commas(search.deepest()) + ", frontier " + with_commas(search.frontier()) + ", " +
+         with_commas(figures.states) + " states, " +
+         with_commas(static_cast<std::uint64_t>(static_cast<double>(figures.states) / seconds)) + "/s, deepest " +
+         with_commas(figures.deepest) + ", frontier " + with_commas(figures.frontier) + ", " +
          with_commas(search.bytes() >> 20) + " MB of states";
 }
 
@@ -103,17 +108,27 @@ ShrinkResult shrunk(sim::Scenario scenario, const sim::Counterexample& found) {
   return *result;
 }
 
+// The later the shards part, the less often their runs meet again; but all of them explore what comes before.
+sim::SearchLimits limits_of(const CheckOptions& options) {
+  const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
+  const Shard shard = choice.shard.value_or(Shard{});
+  sim::SearchLimits limits = options.limits;
+  limits.shard = shard.index - 1, limits.shards = shard.count;
+  limits.split_at = std::max(options.bounds.total(), 2U) - 1;
+  return limits;
+}
+
 // Explores all runs with one fault or event, then all with two, and so on: most defects need few of them, and each one
 // more makes about ten times as many states.
 CheckReport explore(const sim::Scenario& group, const CheckOptions& options) {
   const Clock::time_point end =
       options.time ? Clock::now() + std::chrono::nanoseconds(options.time->ns) : Clock::time_point::max();
   const sim::Bounds& bounds = options.bounds;
-  CheckReport report{.group = &group, .bounds = bounds, .limits = options.limits};
+  CheckReport report{.group = &group, .bounds = bounds, .limits = limits_of(options)};
+  WorkerThreads workers(options.threads);
   sim::Bounds now = bounds;
   for (now.together = std::min(1U, bounds.total());; ++now.together) {
-    sim::Model model(group.group, now, group.seed);
-    sim::Search search(model, model.initial_state(), options.limits);
+    sim::Search search(group.group, now, group.seed, report.limits, workers);
     report.note(search, explore(search, now.together, options.limits, end), now.together);
     if (search.counterexample()) report.result = shrunk(group, *search.counterexample());
     if ((report.ended != Ended::exhausted && report.ended != Ended::depth) || now.together == bounds.total())
@@ -182,18 +197,23 @@ void add_check(CLI::App& command, Invocation& invocation) {
   options->program = invocation.program;
   command.add_option("FILE", options->file, "Take the group from this scenario; three nodes if left out");
   add_number(command, "--depth", options->limits.depth, {1, max_depth}, "The most steps in one run");
-  add_number(command, "--max-states", options->limits.states, {1}, "The most distinct states (100,000,000)");
+  add_number(command, "--max-states", options->limits.states, {1}, "The most states that are stored (100,000,000)");
   add_bound_flags(command, options->bounds);
   add_duration(command, "--time", options->time, "Stop after this real time");
+  command.add_option("--shard", options->shard, "Do only part I of N, from 1; */N: I from the environment")
+      ->type_name("I/N");
+  add_number(command, "-j", options->threads, {1, kMaxThreads}, "Threads; if left out, one for each core");
   command.add_option("-o,--out", options->out, "The file for a counterexample")->type_name("OUT");
   command.add_flag("--json", options->json, "Print the result as one JSON document");
   command.footer(
       "Examples:\n"
       "  bellwether check --time 60s                     three nodes; as much as a minute allows\n"
       "  bellwether check --losses 0 --submits 1         everything within these bounds, in some seconds\n"
-      "  bellwether check --max-states 200000000         all of 1 crash, 1 loss, 2 wrong suspicions, 2 events\n"
+      "  bellwether check                                all of 1 crash, 1 loss, 2 wrong suspicions, 2 events\n"
       "  bellwether check --hangs 1 --losses 0           crashes that lose writes, with inputs taken meanwhile\n"
       "  bellwether check group.yaml --time 60s          another group\n"
+      "  bellwether check --submits 3 --shard 3/8        the third of eight parts, each on its machine\n"
+      "Shards overlap: each of eight does about a third of the work. The search is exhausted when all of them are.\n"
       "A counterexample is shrunk and written as a scenario file with `steps` for `run` and `explain`;\n"
       "check-INVARIANT.yaml if -o is left out.\n"
       "Exit codes: 0 nothing found, exhausted or not; 1 a counterexample, 2 bad usage or input, 130 interrupted.");

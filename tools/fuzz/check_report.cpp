@@ -54,9 +54,9 @@ const char* name_of(Ended ended) {
   }
 }
 
-std::string figures(const CheckReport& report) {
-  return counted(report.states, "distinct state") + ", " + counted(report.steps, "step") + ", deepest " +
-         with_commas(report.deepest);
+std::string figures_text(const CheckReport& report) {
+  return counted(report.figures.states, "distinct state") + ", " + counted(report.figures.steps, "step") +
+         ", deepest " + with_commas(report.figures.deepest);
 }
 
 std::string bounds_text(const CheckReport& report) {
@@ -68,8 +68,9 @@ std::string found_text(const CheckReport& report, const std::string& program, co
   small.file = report.out;
   return style.red("violated: " + report.result->after.signature) + "\n  how    " + report.result->after.detail +
          "\n  path   " + size_in_words(small) + "; " + minimality_in_words(report.result->shrunk) + "\n  after  " +
-         figures(report) + "\n  file   " + report.out + "\n  again  " + repeat_command(program, {&small, small.seed}) +
-         "\n  why    " + explain_command(program, {&small, small.seed}) + "\n";
+         figures_text(report) + "\n  file   " + report.out + "\n  again  " +
+         repeat_command(program, {&small, small.seed}) + "\n  why    " +
+         explain_command(program, {&small, small.seed}) + "\n";
 }
 
 Json violation_json(const CheckReport& report) {
@@ -97,33 +98,32 @@ Json bounds_json(const sim::Bounds& bounds) {
 void CheckReport::note(const sim::Search& search, Ended how, unsigned external) {
   ended = how;
   if (how == Ended::exhausted) explored = external;
-  states = search.states();
-  steps = search.steps();
-  frontier = search.frontier();
-  beyond = search.beyond();
-  deepest = search.deepest();
+  figures = search.figures();
 }
 
 Ended end_of(const sim::Search& search, const sim::SearchLimits& limits) {
   if (search.counterexample()) return Ended::found;
   if (search.exhausted()) return Ended::exhausted;
-  return search.states() >= limits.states ? Ended::states : Ended::depth;
+  return search.figures().states >= limits.states ? Ended::states : Ended::depth;
 }
 
 std::string check_text(const CheckReport& report, const std::string& program, const Style& style) {
   if (report.result) return found_text(report, program, style);
   std::string text;
   if (report.ended == Ended::exhausted)
-    text = style.bold("exhausted") + ": " + figures(report) + ": no violation within ";
+    text = style.bold("exhausted") + ": " + figures_text(report) + ": no violation within ";
   else
-    text = style.bold("not exhausted") + ": " + reason_in_words(report) + ", frontier " + with_commas(report.frontier) +
-           "; " + figures(report) + ": no violation so far within ";
+    text = style.bold("not exhausted") + ": " + reason_in_words(report) + ", frontier " +
+           with_commas(report.figures.frontier) + "; " + figures_text(report) + ": no violation so far within ";
   text += bounds_text(report) + "\n";
+  if (report.limits.shards > 1)
+    text += "this is shard " + std::to_string(report.limits.shard + 1) + " of " + std::to_string(report.limits.shards) +
+            "; the others explore the rest\n";
   if (report.ended != Ended::exhausted && report.explored > 0)
     text += "all runs with up to " + counted(report.explored, "external event") +
             " (crash, loss, submission ...) were explored\n";
-  if (report.beyond > 0)
-    text += counted(report.beyond, "step") + " led beyond epoch " + with_commas(report.bounds.epochs) +
+  if (report.figures.beyond > 0)
+    text += counted(report.figures.beyond, "step") + " led beyond epoch " + with_commas(report.bounds.epochs) +
             " and were not followed\n";
   return text;
 }
@@ -134,12 +134,13 @@ Json check_json(const CheckReport& report) {
   json["bound"] = report.result || exhausted ? Json() : Json(name_of(report.ended));
   json["nodes"] = report.group->group.size();
   json["within"] = bounds_json(report.bounds);
+  json["shard"] = {{"index", report.limits.shard + 1}, {"count", report.limits.shards}};
   json["explored_together"] = report.explored;
-  json["states"] = report.states;
-  json["steps"] = report.steps;
-  json["deepest"] = report.deepest;
-  json["frontier"] = report.frontier;
-  json["beyond"] = report.beyond;
+  json["states"] = report.figures.states;
+  json["steps"] = report.figures.steps;
+  json["deepest"] = report.figures.deepest;
+  json["frontier"] = report.figures.frontier;
+  json["beyond"] = report.figures.beyond;
   json["violation"] = report.result ? violation_json(report) : Json();
   return json;
 }

@@ -19,10 +19,8 @@ struct CheckReport {
   sim::Bounds bounds;
   sim::SearchLimits limits;
   Ended ended{};
-  unsigned explored = 0;  // all runs with up to so many external events were explored
-  // Figures of the last search:
-  std::uint64_t states = 0, steps = 0, frontier = 0, beyond = 0;
-  std::uint32_t deepest = 0;
+  unsigned explored = 0;         // all runs with up to so many external events were explored
+  sim::SearchFigures figures{};  // of the last search
   // The violation that was found, and the file with its scenario.
   std::optional<ShrinkResult> result{};
   std::string out{};

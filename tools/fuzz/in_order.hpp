@@ -1,5 +1,5 @@
 // Runs jobs 0, 1, 2, ... in several threads and uses their results in that order, so the outcome does not depend on the
-// number of threads. No other code in the project that runs scenarios uses threads.
+// number of threads.
 #pragma once
 
 #include <algorithm>
