@@ -1,8 +1,24 @@
 #include "core/node/sequencer.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace core {
+namespace {
+
+// The last entry that was sent is so large that to repeat it takes a share of a thin link.
+bool is_costly_to_repeat(const Replication::Progress& p, const Log& log) {
+  return p.next - 1 > log.base().seq && size_of(*log.at(p.next - 1).event) > kRepairBytes;
+}
+
+// On a thin link, ACKs come as far apart as an entry takes. If each of these gaps caused a repeat, repeats would take
+// half of the link, and heartbeats would wait twice as long. So a wait that has grown stays as long as two gaps.
+Duration wait_for_next_ack(const Context& c, const Replication::Progress& p, const Log& log, Duration gap) {
+  const Duration grown = is_costly_to_repeat(p, log) ? std::min(gap * 2, p.repeat.wait) : Duration{};
+  return std::max(c.config.timing.retransmit, grown);
+}
+
+}  // namespace
 
 Sequencer::Sequencer(const Context& c, Epoch epoch, const ReplicatedLog& log)
     : epoch_{epoch},
@@ -121,6 +137,7 @@ void Sequencer::replicate(const Context& c, const ReplicatedLog& log) {
       else
         c.out.send(to, made.message, order_waits_for(c.self));
       p.next = made.after;
+      p.sent = c.now;
       p.in_flight += made.bytes;
       p.repeat.arm(c.now, c.config.timing.retransmit);
       c.timers.set_earlier(Timer::replicate, p.repeat.due);
@@ -147,8 +164,9 @@ void Sequencer::on_replicate_timer(const Context& c, const ReplicatedLog& log, c
   c.timers.set(Timer::replicate, replication_.due());
 }
 
-void Sequencer::repeat_last(const Context& c, Member to, const ReplicatedLog& log) {
+void Sequencer::repeat_last(const Context& c, Member to, const ReplicatedLog& log, Instant received_until) {
   Replication::Progress& p = replication_.of(to);
+  if (received_until < p.sent && is_costly_to_repeat(p, log.entries())) return;  // it may still be in the queue
   p.repeat.restart(c.now, c.config.timing.retransmit);
   source(c, log, p.next - 1).send_entries(c, to, p.next - 2, p.next - 1);
 }
@@ -156,11 +174,12 @@ void Sequencer::repeat_last(const Context& c, Member to, const ReplicatedLog& lo
 bool Sequencer::on_ack(const Context& c, const Ack& m, const Log& log) {
   if (m.voter >= c.config.size()) return false;
   if (!replication_.acknowledge(log, m.voter, m.matched)) return false;
-  Backoff& repeat = replication_.of(m.voter).repeat;
+  Replication::Progress& p = replication_.of(m.voter);
+  const Duration gap = c.now - std::exchange(p.acknowledged, c.now);
   if (unacknowledged(m.voter))
-    repeat.restart(c.now, c.config.timing.retransmit);
+    p.repeat.restart(c.now, wait_for_next_ack(c, p, log, gap));
   else
-    repeat.stop();
+    p.repeat.stop();
   return true;
 }
 

@@ -18,6 +18,8 @@ class Replication {
     Seq matched = 0;            // as the follower has acknowledged
     std::size_t in_flight = 0;  // bytes sent and not yet matched
     Backoff repeat;
+    Instant sent{};          // when `next` last grew by sending
+    Instant acknowledged{};  // when `matched` last grew
     static void fields(auto& m, auto&& visit) {
       visit("next", m.next), visit("base", m.base), visit("matched", m.matched), visit("repeat", m.repeat);
     }

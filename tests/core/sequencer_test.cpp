@@ -73,7 +73,7 @@ TEST_CASE("ORDER does not wait for the leader's disk once the first entry of its
   Leader l;
   const auto waits = [&] {
     l.sequencer.replicate(l.part.context(), l.log);
-    l.sequencer.repeat_last(l.part.context(), 0, l.log);
+    l.sequencer.repeat_last(l.part.context(), 0, l.log, core::Instant::never());
     l.sequencer.send_commit(l.part.context(), 1, l.log);
     std::set<core::After> found;
     for (const core::Effect& effect : l.part.out.list()) {
