@@ -21,7 +21,9 @@ class StateHasher : public core::Hasher {
   // - counters of heartbeats, which measure time; the relaying peer and the trust in the leader are in other fields
   // - timers: hash_timers() in fingerprints.cpp adds those that have something to do
   // - answers that were sent: an answer is either in flight, or no node waits for it
-  static constexpr std::string_view kSkipped[] = {"beat",
+  // - overdue entries, which count only under more load than a search has
+  static constexpr std::string_view kSkipped[] = {"overdue",
+                                                  "beat",
                                                   "heartbeat_count",
                                                   "reached",
                                                   "relay_sequence",
