@@ -19,7 +19,7 @@ namespace core {
 
 class LinkCapacity {
  public:
-  // With each heartbeat of a leader. `saturated`: fewer than a quorum can be sent more at the moment.
+  // With each heartbeat of a leader. `saturated`: its entries wait in queues (Sequencer::is_saturated).
   void on_leading(const Context& c, const ReplicatedLog& log, bool saturated);
   // With each heartbeat of a node that follows.
   void on_following(const Context& c, const ReplicatedLog& log);
