@@ -81,7 +81,8 @@ void LargeMessages::on_ack(const Context& c, Member from, const FragmentAck& m) 
   Outgoing& outgoing = found->second;
   const std::uint64_t total = outgoing.messages.front().message->size();
   if (m.number != outgoing.number || m.received > total) return;
-  const bool restarted = m.received == 0 && outgoing.offset > 0;  // the receiver: it has lost what it had
+  // The receiver has lost what it had. It may have got something since, if a late answer from before was believed.
+  const bool restarted = m.received < outgoing.offset && (m.received == 0 || m.gap);
   if (m.received <= outgoing.offset && !restarted) {
     if (m.received < outgoing.offset || !m.gap || outgoing.gone_back) return;
     outgoing.gone_back = true;
