@@ -8,6 +8,7 @@
 
 #include <catch2/catch.hpp>
 #include <csignal>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,10 @@ struct Pipe {
   }
   Pipe(const Pipe&) = delete;
   Pipe& operator=(const Pipe&) = delete;
+  // No REQUIRE: Catch2 is for one thread, and this may run in another.
   void write(const std::string& text) const {
-    REQUIRE(::write(ends[1], text.data(), text.size()) == static_cast<ssize_t>(text.size()));
+    if (::write(ends[1], text.data(), text.size()) != static_cast<ssize_t>(text.size()))
+      throw std::runtime_error("the pipe did not take all");
   }
   void finish() {
     if (ends[1] >= 0) close(ends[1]);

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 #include <cstdlib>
 #include <ostream>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -59,7 +60,8 @@ struct Program {
     for (core::Instant now; now <= end && !process.ended();) {
       for (; next_input != input.end() && next_input->at <= now; ++next_input) process.write_line(next_input->text);
       for (const std::string& text : process.run(now)) output.push_back({now, text});
-      REQUIRE(process.next_wakeup() > now);
+      // No REQUIRE: Catch2 is for one thread, and this runs in several.
+      if (process.next_wakeup() <= now) throw std::logic_error("the program wants to wake up in the past");
       now = std::min(process.next_wakeup(), next_input == input.end() ? core::Instant::never() : next_input->at);
     }
     return output;

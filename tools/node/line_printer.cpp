@@ -1,5 +1,6 @@
 #include "tools/node/line_printer.hpp"
 
+#include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <sys/stat.h>
@@ -17,7 +18,8 @@
 namespace tools {
 
 struct LinePrinter::Queue {
-  const int file;
+  const int
+      file;  // a descriptor of its own: the thread may outlive the printer, and the number be given to another file
   std::mutex mutex;
   std::condition_variable changed{};
   std::string waiting{};
@@ -27,6 +29,7 @@ struct LinePrinter::Queue {
   bool closed = false;    // nothing more will wait
   bool finished = false;  // the thread does nothing more
 
+  ~Queue() { close(file); }
   void run();
   [[nodiscard]] std::size_t write_now(std::string_view text) const;
   int write(std::string_view text);
@@ -76,7 +79,8 @@ int LinePrinter::Queue::write(std::string_view text) {
   return 0;
 }
 
-LinePrinter::LinePrinter(int file) : queue_{new Queue{.file = file, .mutex = {}}} {
+LinePrinter::LinePrinter(int file)
+    : queue_{new Queue{.file = fcntl(file, F_DUPFD_CLOEXEC, STDERR_FILENO + 1), .mutex = {}}} {
   std::thread([queue = queue_] { queue->run(); }).detach();
 }
 
