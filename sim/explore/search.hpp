@@ -22,7 +22,7 @@ struct Counterexample {
 
 struct SearchFigures {
   std::uint64_t states = 0;   // distinct ones that were stored; see expander.hpp
-  std::uint64_t at_rest = 0;  // of these; no reduction leaves one out
+  std::uint64_t at_rest = 0;  // of these; merged steps never pass over one
   std::uint64_t steps = 0;
   std::uint64_t beyond = 0;    // steps that led to an epoch above the bounds
   std::uint64_t frontier = 0;  // states that were not expanded: at the depth limit, or not yet

@@ -18,8 +18,8 @@
 namespace tools {
 
 struct LinePrinter::Queue {
-  const int
-      file;  // a descriptor of its own: the thread may outlive the printer, and the number be given to another file
+  // A descriptor of its own: the thread may outlive the printer, and the number be given to another file.
+  const int file;
   std::mutex mutex;
   std::condition_variable changed{};
   std::string waiting{};
