@@ -16,6 +16,15 @@ core::Epoch epoch_of(const core::Message& message) {
       message.body);
 }
 
+// Frees what it contains, from the inside. A JSON value's destructor would first move all its parts into a list, in
+// case they nest deeper than the stack allows; that would cost a tenth of the time of a message. REQUIRES: its depth is
+// limited.
+void empty(Json& json) {
+  if (!json.is_structured()) return;
+  for (Json& part : json) empty(part);
+  json.clear();
+}
+
 std::string to_json(const core::Message& message, const core::Config& config, const std::string& group, bool raw) {
   const JsonWriter writer(config, raw);
   Json json{{"type", core::name_of(message.type())},
@@ -26,7 +35,9 @@ std::string to_json(const core::Message& message, const core::Config& config, co
             {"epoch", epoch_of(message)}};
   std::visit([&](const auto& body) { writer.add(json, body); }, message.body);
   // Names are text even then. Those in a damaged recording need not be UTF-8.
-  return json.dump(-1, ' ', false, raw ? Json::error_handler_t::replace : Json::error_handler_t::strict);
+  std::string text = json.dump(-1, ' ', false, raw ? Json::error_handler_t::replace : Json::error_handler_t::strict);
+  empty(json);
+  return text;
 }
 
 core::Message message_of(const Json& json, const core::Config& config, const std::string& group) {
@@ -66,10 +77,12 @@ std::string to_json(const core::Message& message, const core::Config& config, co
 
 std::variant<core::Message, std::string> from_json(std::string_view text, const core::Config& config,
                                                    const std::string& group) {
-  const Json json = parse_received(text);
+  Json json = parse_received(text);
   if (json.is_null()) return std::string("is not JSON");
   try {
-    return message_of(json, config, group);
+    core::Message message = message_of(json, config, group);
+    empty(json);
+    return message;
   } catch (const BadValue& bad) {
     return std::string(bad.what());
   }

@@ -1,10 +1,18 @@
 #include "net/wire/json_value.hpp"
+#include <algorithm>
 #include <array>
 #include "net/wire/limits.hpp"
 
 namespace net {
 
 namespace {
+
+// The first quote after `begin` that is not escaped; the size of the text if there is none.
+std::size_t end_of_string(std::string_view text, std::size_t begin) {
+  std::size_t end = text.find('"', begin + 1);
+  while (end != text.npos && (end - text.find_last_not_of('\\', end - 1)) % 2 == 0) end = text.find('"', end + 1);
+  return std::min(end, text.size());
+}
 
 // Looks at punctuation only, so it takes linear time and no memory, whatever the text is.
 bool within_limits(std::string_view text) {
@@ -14,8 +22,7 @@ bool within_limits(std::string_view text) {
     const char c = text[i];
     if (c == '"') {
       ++parts;
-      for (++i; i < text.size() && text[i] != '"'; ++i)
-        if (text[i] == '\\') ++i;
+      i = end_of_string(text, i);
     } else if (c == '{' || c == '[') {
       if (++depth > kMaxJsonDepth) return false;
       keys[depth] = 0, ++parts;

@@ -53,6 +53,7 @@ class JsonWriter {
   template <class T>
   [[nodiscard]] Json of(const std::vector<T>& values) const {
     Json list = Json::array();
+    list.get_ref<Json::array_t&>().reserve(values.size());
     for (const T& value : values) list.push_back(of(value));
     return list;
   }
@@ -65,7 +66,11 @@ class JsonWriter {
   // Adds the fields of `value`, by name.
   template <core::Listed T>
   void add(Json& object, const T& value) const {
-    T::fields(value, [&](const char* name, const auto& field) { object[name] = of(field); });
+    // An object that grows copies all that it has, since its keys are constant.
+    std::size_t count = object.size();
+    T::fields(value, [&](const char*, const auto&) { ++count; });
+    object.get_ref<Json::object_t&>().reserve(count);
+    T::fields(value, [&](std::string_view name, const auto& field) { object[name] = of(field); });
   }
 
  private:
@@ -109,13 +114,13 @@ class JsonReader {
   }
   // Reads the field of that name.
   template <class T>
-  void get(const Json& object, const char* name, T& value) const {
+  void get(const Json& object, std::string_view name, T& value) const {
     const auto found = object.find(name);
-    if (found == object.end()) throw BadValue(std::string("has no `") + name + "`");
+    if (found == object.end()) throw BadValue("has no `" + std::string(name) + "`");
     try {
       get(*found, value);
     } catch (const BadValue& bad) {
-      throw BadValue(std::string("`") + name + "` " + bad.what());
+      throw BadValue("`" + std::string(name) + "` " + bad.what());
     }
   }
 
