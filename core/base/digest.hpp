@@ -2,7 +2,9 @@
 // Not cryptographic. Two SplitMix64-style lanes that each absorb every word, with different constants.
 #pragma once
 
+#include <bit>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -25,10 +27,25 @@ class Hasher {
     b_ ^= b_ >> 29;
     ++length_;
   }
-  void text(std::string_view bytes);
+  void text(std::string_view bytes) {
+    word(bytes.size());
+    for (; bytes.size() >= 8; bytes.remove_prefix(8)) word(number_of({bytes.data(), 8}));
+    if (!bytes.empty()) word(number_of(bytes));
+  }
   [[nodiscard]] Digest digest() const { return {mix64(a_ ^ length_), mix64(b_ + length_)}; }
 
  private:
+  // Up to eight bytes as a number, little-endian on every machine.
+  static std::uint64_t number_of(std::string_view bytes) {
+    std::uint64_t value = 0;
+    if (std::endian::native == std::endian::little && bytes.size() == 8) {
+      std::memcpy(&value, bytes.data(), 8);
+      return value;
+    }
+    for (std::size_t i = bytes.size(); i > 0; --i) value = value << 8 | static_cast<unsigned char>(bytes[i - 1]);
+    return value;
+  }
+
   std::uint64_t a_ = 0x243F6A8885A308D3ULL, b_ = 0x13198A2E03707344ULL, length_ = 0;
 };
 

@@ -50,6 +50,7 @@ EventRef Sequencer::make_entry(std::string_view type, std::string payload) {
 // A rejection is an entry too, so that no later leader decides otherwise.
 std::vector<EventRef> Sequencer::entries_of(const Context& c, const std::vector<CausalBuffer::Verdict>& verdicts) {
   std::vector<EventRef> entries;
+  entries.reserve(verdicts.size());
   for (const auto& [event, reason] : verdicts)
     entries.push_back(
         reason.empty() ? event : keep_entry(rejection_of(*event, reason, EventId::made_in(epoch_, ++own_entries_))));
@@ -59,6 +60,7 @@ std::vector<EventRef> Sequencer::entries_of(const Context& c, const std::vector<
 
 std::vector<EventRef> Sequencer::offer(const Context& c, std::span<const EventRef> events) {
   std::vector<CausalBuffer::Verdict> verdicts;
+  verdicts.reserve(events.size());
   for (const EventRef& event : events)
     if (!event->id.internal() && event->id.member() < c.config.size()) buffer_.offer(event, c.now, verdicts);
   return entries_of(c, verdicts);
@@ -103,6 +105,7 @@ void Sequencer::append(const Context& c, ReplicatedLog& log, std::span<const Eve
   const Seq end = log.entries().size();
   if (log.commit() >= end) moved_ = c.now;
   std::vector<Entry> entries;
+  entries.reserve(events.size());
   for (const EventRef& event : events) entries.push_back({end + entries.size() + 1, epoch_, event});
   log.write(c, std::move(entries));
   c.send_back(Ack{epoch_, c.self, 0, log.entries().size()});
@@ -193,7 +196,7 @@ bool Sequencer::on_ack(const Context& c, const Ack& m, const Log& log) {
 
 Seq Sequencer::committable(const Context& c, const ReplicatedLog& log) {
   const Log& entries = log.entries();
-  const Seq held = replication_.held_by(log.quorum(c.config), log.voters().now());
+  const Seq held = replication_.held_by(log.quorum(c.config), log.voters().now(), std::min(held_, log.commit()));
   if (held > held_) {
     held_ = held;
     moved_ = c.now;

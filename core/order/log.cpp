@@ -41,8 +41,8 @@ std::size_t Log::first_new(std::span<const Entry> entries) const {
 
 void Log::write(std::span<const Entry> entries) {
   check(!entries.empty() && entries.front().seq > base_.seq && entries.front().seq <= size() + 1, "a log has no gaps");
-  entries_.resize(entries.front().seq - base_.seq - 1);
-  entries_.insert(entries_.end(), entries.begin(), entries.end());
+  if (entries.front().seq <= size()) entries_.resize(entries.front().seq - base_.seq - 1);
+  for (const Entry& entry : entries) entries_.push_back(entry);
 }
 
 void Log::begin_after(Point base) {

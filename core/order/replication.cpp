@@ -1,7 +1,6 @@
 #include "core/order/replication.hpp"
 
 #include <algorithm>
-#include <functional>
 
 #include "core/event/prefetch.hpp"
 
@@ -24,15 +23,19 @@ bool Replication::acknowledge(const Log& log, Member follower, Seq matched) {
   return true;
 }
 
-Seq Replication::held_by(std::size_t quorum, const MemberSet& voters) const {
-  std::vector<Seq> held;
-  held.reserve(of_.size());
-  for (Member member = 0; member < of_.size(); ++member)
-    if (voters.has(member)) held.push_back(of_[member].matched);
-  if (held.size() < quorum) return 0;
-  const auto nth = held.begin() + static_cast<std::ptrdiff_t>(quorum - 1);
-  std::nth_element(held.begin(), nth, held.end(), std::greater<>{});
-  return *nth;
+// Goes from one acknowledged place to the next. Nearly always that is one step or none.
+Seq Replication::held_by(std::size_t quorum, const MemberSet& voters, Seq at_least) const {
+  for (Seq held = at_least;;) {
+    std::size_t ahead = 0;
+    Seq next = UINT64_MAX;
+    for (Member member = 0; member < of_.size(); ++member) {
+      if (of_[member].matched <= held || !voters.has(member)) continue;
+      ++ahead;
+      next = std::min(next, of_[member].matched);
+    }
+    if (ahead == 0 || ahead < quorum) return held;
+    held = next;
+  }
 }
 
 Instant Replication::due() const {

@@ -43,8 +43,9 @@ class Replication {
   // The follower's log equals this one up to `matched`. False: that was known.
   bool acknowledge(const Log& log, Member follower, Seq matched);
 
-  // The highest seq that `quorum` of the voters hold on their disks. The leader is a member like all others.
-  [[nodiscard]] Seq held_by(std::size_t quorum, const MemberSet& voters) const;
+  // The highest seq that `quorum` of the voters hold on their disks, or `at_least` if that is more. The leader is a
+  // member like all others.
+  [[nodiscard]] Seq held_by(std::size_t quorum, const MemberSet& voters, Seq at_least = 0) const;
   // The earliest repeat.
   [[nodiscard]] Instant due() const;
 

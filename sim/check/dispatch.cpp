@@ -44,7 +44,8 @@ std::string name_or_none(const std::string& unit) {
 void DispatchChecker::on_deliver(const Record& record) {
   View& view = views_[record.node];
   view.event = record.id;
-  view.causes = record.event != nullptr ? record.event->depends_on : std::vector<core::EventId>{};
+  view.causes.clear();
+  if (record.event != nullptr) view.causes = record.event->depends_on;
 }
 
 void DispatchChecker::on(const Record& record) {

@@ -46,7 +46,6 @@ void Findings::on_reported(std::string_view invariant, core::Instant at, std::st
 }
 
 std::size_t Findings::take_new(std::vector<Violation>& fresh) {
-  if (fresh_.empty()) return 0;  // the usual case
   const std::size_t moved = fresh_.size();
   kept_.insert(kept_.end(), fresh_.begin(), fresh_.end());
   fresh.insert(fresh.end(), fresh_.begin(), fresh_.end());

@@ -71,6 +71,7 @@ class Findings {
 
   // Moves the violations found since the last call to the end of `fresh`. Returns their number.
   std::size_t take_new(std::vector<Violation>& fresh);
+  [[nodiscard]] bool any_new() const { return !fresh_.empty(); }
 
   [[nodiscard]] std::uint64_t times_exercised(std::string_view invariant) const;  // 0 if the name has no checker
   [[nodiscard]] std::uint64_t count(std::string_view invariant) const;            // number of violations

@@ -94,7 +94,7 @@ void EffectExecutor::send(EffectBatch& batch, const core::Effect& effect, Simula
     if (!batch.write_through) host.backlog.own_messages.push_back(std::move(messages[effect.index]));
     return;
   }
-  batch.slots.resize(messages.size(), MessagePool::kNone);
+  while (batch.slots.size() <= effect.index) batch.slots.push_back(MessagePool::kNone);
   MessagePool::Slot& slot = batch.slots[effect.index];
   if (slot == MessagePool::kNone) slot = transport_.add(std::move(messages[effect.index]));
   transport_.send({batch.node, effect.to}, slot, host.node->epoch());

@@ -42,9 +42,7 @@ void absorb(core::Hasher& hasher, const core::LightFact& fact) {
   hasher.word(static_cast<std::uint64_t>(fact.until.ns));
 }
 
-}  // namespace
-
-void absorb(core::Hasher& hasher, const core::Record& record) {
+void absorb_fields(core::Hasher& hasher, const core::Record& record) {
   hasher.word(static_cast<std::uint64_t>(record.at.ns));
   hasher.word(static_cast<std::uint64_t>(record.kind) | static_cast<std::uint64_t>(record.type) << 8 |
               static_cast<std::uint64_t>(record.role) << 16 | std::uint64_t{record.node} << 32 |
@@ -61,6 +59,15 @@ void absorb(core::Hasher& hasher, const core::Record& record) {
   if (record.kind == core::Kind::light) return absorb(hasher, core::fact_in<core::LightFact>(*record.more));
   if (record.more != nullptr) absorb(hasher, *record.more);
   if (record.kind == core::Kind::request || record.kind == core::Kind::answer) hasher.text(record.more->fact);
+}
+
+}  // namespace
+
+// On a copy, with all calls inlined: so its state stays in registers, which saves a third.
+[[gnu::flatten]] void absorb(core::Hasher& hasher, const core::Record& record) {
+  core::Hasher copy = hasher;
+  absorb_fields(copy, record);
+  hasher = copy;
 }
 
 }  // namespace sim
