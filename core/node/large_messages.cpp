@@ -15,18 +15,13 @@ constexpr std::uint64_t kMostWindow = 1 << 20, kMostTotal = 64 << 20;
 }  // namespace
 
 // Sent whole, and again and again, such an event would fill a thin link, and all heartbeats would wait behind it.
-bool LargeMessages::is_large(const Event& event) {
-  return event.payload.size() > kPieceBytes;
-}
-
 bool LargeMessages::is_large(const Body& body) {
-  // Messages with several events end with the one that made them exceed kPieceBytes.
   if (const auto* order = std::get_if<Order>(&body))
-    return !order->entries.empty() && is_large(*order->entries.back().event);
+    return !order->entries.empty() && core::is_large(*order->entries.back().event);
   if (const auto* submit = std::get_if<Submit>(&body))
-    return !submit->events.empty() && is_large(*submit->events.back());
+    return !submit->events.empty() && core::is_large(*submit->events.back());
   if (const auto* found = std::get_if<Entries>(&body))
-    return !found->entries.empty() && is_large(*found->entries.back().event);
+    return !found->entries.empty() && core::is_large(*found->entries.back().event);
   return false;
 }
 

@@ -3,7 +3,7 @@
 // for dead, and the sender knows what has arrived: it repeats lost fragments, never a whole message that is only late.
 // With two under way, the answer to the second shows at once that the first was lost.
 //
-// Only messages with entries or events can be large, and only because of one large event: see kPieceBytes.
+// Only messages with entries or events can be large, and only because of one large event: see core::is_large.
 #pragma once
 
 #include <deque>
@@ -25,7 +25,6 @@ class LargeMessages {
  public:
   static constexpr std::size_t kLeast = 8 << 10;  // bytes under way at a time; also at first
 
-  [[nodiscard]] static bool is_large(const Event& event);
   [[nodiscard]] static bool is_large(const Body& body);
 
   // An encoded message, which several receivers can share.

@@ -52,7 +52,7 @@ void LocalEvents::on_heard_again(const Context& c) {
 void LocalEvents::on_timer(const Context& c, Member next_hop) {
   if (outbox_.empty()) return outbox_.repeat.stop();
   const bool large = c.large.awaits_answer(next_hop, c.now);
-  if (large && LargeMessages::is_large(*outbox_.pending().front())) {
+  if (large && is_large(*outbox_.pending().front())) {
     outbox_.repeat.restart(c.now, outbox_.repeat.wait);
     return c.timers.set(Timer::submit, outbox_.repeat.due);
   }

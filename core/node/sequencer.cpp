@@ -167,7 +167,7 @@ void Sequencer::on_replicate_timer(const Context& c, const ReplicatedLog& log, c
       continue;
     }
     const Log& all = log.entries();
-    const bool large = p.next - 1 > all.base().seq && LargeMessages::is_large(*all.at(p.next - 1).event);
+    const bool large = p.next - 1 > all.base().seq && is_large(*all.at(p.next - 1).event);
     if (peers.links().hears(to) && !(large && c.large.awaits_answer(to, c.now)))
       source(c, log, p.next - 1).send_entries(c, to, p.next - 2, p.next - 1);
     p.repeat.again(c.now);

@@ -4,6 +4,7 @@
 
 #include "core/base/check.hpp"
 #include "core/event/prefetch.hpp"
+#include "core/order/outbox.hpp"
 
 namespace core {
 
@@ -19,6 +20,7 @@ std::vector<Entry> Log::piece(Seq after, Seq last, std::size_t bytes) const {
   std::size_t taken = 0;
   for (Seq seq = after + 1; seq <= std::min(last, size()) && (out.empty() || taken < bytes); ++seq) {
     if (seq + kPrefetchAhead <= size()) prefetch(at(seq + kPrefetchAhead).event);
+    if (!out.empty() && is_large(*at(seq).event)) break;
     out.push_back(at(seq));
     taken += size_of(*at(seq).event);
   }

@@ -35,8 +35,8 @@ class Log {
   // if there is none. With such hints to each other, two nodes find the last common place of their logs in one round
   // trip per epoch at most (like the conflict term and index of etcd's Raft).
   [[nodiscard]] Point conflict_hint(Point point) const;
-  // The entries after `after`, up to `last` and about `bytes` bytes; at least one entry if there is any.
-  // REQUIRES: after >= base().seq.
+  // The entries after `after`, up to `last` and about `bytes` bytes; at least one entry if there is any, and
+  // a large one only by itself. REQUIRES: after >= base().seq.
   [[nodiscard]] std::vector<Entry> piece(Seq after, Seq last, std::size_t bytes) const;
 
   // True if the entries come one after another from `previous` on, as a message must have them.

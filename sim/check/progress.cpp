@@ -15,9 +15,6 @@ using core::Record;
 
 namespace {
 
-constexpr std::size_t kOften = 5;      // more than so many failures ...
-constexpr std::int64_t kLately = 140;  // ... within so many heartbeat intervals
-
 bool undecided(const EventFacts& event) {
   return event.seq == 0 && event.rejected_by == 0;
 }
@@ -59,7 +56,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
   sent_by_ = std::max(sent_by_, record.at) + time;
   pending.from = std::max(sent_by_, causes_sent_by(pending));
   pending.from = std::max(pending.from, record.at + limits_.of_transfer(with_leader_, pending_bytes_));
-  if (quorum_ && time > Duration::ms(10)) on_overtaken(record.at, time);
+  if (quorum_ && time > Duration::ms(10)) on_overtaken(record.node, record.at, time);
   std::deque<Pending>& others = nodes_[record.node].pending;
   if (waits_for_lost(pending, others.empty() ? nodes_[record.node].unfinished : others.back().event)) {
     lost_.insert(event);
@@ -96,12 +93,20 @@ Instant ProgressChecker::causes_sent_by(const Pending& pending) const {
   return latest;
 }
 
-// An event that comes a little later may get its place in the order first.
-void ProgressChecker::on_overtaken(Instant at, Duration time) {
+// An event that comes a little later may get its place in the order first. At another node, so may one that comes while
+// the earlier one still waits for a leader or for its repeat.
+void ProgressChecker::on_overtaken(Member by, Instant at, Duration time) {
   const Duration window = limits_.of_event(with_leader_);
-  for (Node& node : nodes_)
-    for (Pending& pending : node.pending)
-      if (at <= pending.from + window) pending.from = pending.from + time;
+  for (Node& node : nodes_) {
+    for (Pending& pending : node.pending) {
+      const Instant from = &node == &nodes_[by] ? pending.from : bound_begins(node, pending);
+      if (at <= from + window) pending.from = from + time;
+    }
+  }
+}
+
+Instant ProgressChecker::bound_begins(const Node& node, const Pending& pending) const {
+  return std::max({pending.from, node.member_since, given_until_, held_until_});
 }
 
 void ProgressChecker::on_decided(const Record& record, EventIndex event) {
@@ -119,7 +124,7 @@ void ProgressChecker::on_decided(const Record& record, EventIndex event) {
 
 void ProgressChecker::judge(Member member, const Pending& pending, Instant at) {
   Node& node = nodes_[member];
-  const Instant from = std::max({pending.from, node.member_since, given_until_, held_until_});
+  const Instant from = bound_begins(node, pending);
   if (at <= from + limits_.of_event(with_leader_) || !sources_.scenario.messages.empty() || sources_.held_up.any())
     return;
   findings_->violated(Invariant::progress, at, [&] {
@@ -217,7 +222,10 @@ void ProgressChecker::update(Instant at) {
   const BitSet back = quorum_ ? on_reach(at) : BitSet{};
   const BitSet left = old ? (found ? old->members.minus(found->members) : old->members) : BitSet{};
   const BitSet joined = found ? (old ? found->members.minus(old->members) : found->members) : BitSet{};
-  left.each([&](std::size_t member) { on_left(static_cast<Member>(member), at); });
+  left.each([&](std::size_t i) {
+    if (!nodes_[i].pending.empty()) judge(static_cast<Member>(i), nodes_[i].pending.front(), at);
+    nodes_[i].failures.on_failure(at);
+  });
   quorum_ = found;
   if (!old && quorum_) on_reach(at);  // so far nobody was asked who can be reached
   const WellQuorum before = std::exchange(with_leader_, quorum_ ? with_distant_leader() : WellQuorum{});
@@ -262,30 +270,20 @@ BitSet ProgressChecker::on_reach(Instant at) {
   return back;
 }
 
-void ProgressChecker::on_left(Member member, Instant at) {
-  Node& node = nodes_[member];
-  if (!node.pending.empty()) judge(member, node.pending.front(), at);
-  node.failures.push_back(at);
-  if (node.failures.size() > kOften + 1) node.failures.pop_front();
-}
-
 void ProgressChecker::on_joined(Member member, Instant at) {
   Node& node = nodes_[member];
-  node.returned = at;
   node.claimed = node.tried = false;
   const core::Timing& timing = sources_.scenario.group.timing;
   const bool leads = member == sources_.leadership.of_all(sources_.connectivity);
   // What a leader was sent in a short silence is lost, and the others wait longer and longer with each repeat.
-  if (leads && !node.failures.empty() &&
-      at < node.failures.back() + sources_.conditions.longest_suspicion_timeout() + timing.heartbeat_interval * 2) {
+  const Duration short_silence = sources_.conditions.longest_suspicion_timeout() + timing.heartbeat_interval * 2;
+  if (leads && node.failures.last_began_within(short_silence, at)) {
     const Instant repeated = at + core::Backoff::kMost * 2 + limits_.of_transfer(with_leader_, pending_bytes_);
     for (Node& other : nodes_)
       if (!other.pending.empty()) other.member_since = std::max(other.member_since, repeated);
   }
   // Nobody gives up a node that fails for such a short time: its last heartbeat may have come just before.
-  if (!node.failures.empty() &&
-      at < node.failures.back() + sources_.conditions.suspicion_timeout() + timing.heartbeat_interval * 2)
-    node.failures.pop_back();
+  node.failures.on_return(at, sources_.conditions.suspicion_timeout() + timing.heartbeat_interval * 2);
   std::uint64_t bytes = 0;
   for (const Pending& pending : node.pending) bytes += pending.bytes;
   node.member_since = at + core::Backoff::kMost * 2 + limits_.of_transfer(with_leader_, bytes);
@@ -341,19 +339,11 @@ bool ProgressChecker::has_lost_cause(const Pending& pending) const {
   return std::any_of(pending.causes.begin(), pending.causes.end(), is_lost);
 }
 
-// The node has failed more than kOften times lately and has been back for less than two election timeouts, and some
-// member of the quorum has not failed lately.
+// The node has failed often lately, and some member of the quorum has not failed lately at all.
 bool ProgressChecker::fails_often(Member member, Instant at) const {
-  const Duration lately = sources_.scenario.group.timing.heartbeat_interval * kLately;
-  const std::deque<Instant>& failures = nodes_[member].failures;
-  if (failures.size() <= kOften || failures.front() + lately < at) return false;
-  if (at >= nodes_[member].returned + sources_.scenario.group.timing.election_timeout * 2) return false;
-  bool steady = false;
-  quorum_->members.each([&](std::size_t i) {
-    const std::deque<Instant>& others = nodes_[i].failures;
-    steady = steady || others.empty() || others.back() + lately < at;
-  });
-  return steady;
+  const core::Timing& timing = sources_.scenario.group.timing;
+  return nodes_[member].failures.often(timing, at) &&
+         quorum_->members.any([&](std::size_t i) { return nodes_[i].failures.none(timing, at); });
 }
 
 // All that waits is sent once more to the new leader.

@@ -27,6 +27,7 @@
 #include "sim/check/history.hpp"
 #include "sim/check/leadership.hpp"
 #include "sim/check/names.hpp"
+#include "sim/check/recent_failures.hpp"
 #include "sim/check/time_limits.hpp"
 #include "sim/check/well_quorum.hpp"
 
@@ -72,8 +73,7 @@ class ProgressChecker {
     std::deque<Pending> pending;
     core::Instant member_since;  // of the well quorum, if it is in that, and has had time to repeat what was lost
     core::Seq must_have = 0;     // it lags until it has delivered up to here
-    std::deque<core::Instant> failures;
-    core::Instant returned;     // after the last of them
+    RecentFailures failures;
     EventIndex unfinished = 0;  // the last one that was not decided when the node crashed: later ones wait for it
     bool reachable = false;     // from the quorum
     core::Instant reachable_until;
@@ -85,10 +85,9 @@ class ProgressChecker {
 
   [[nodiscard]] core::Instant causes_sent_by(const Pending& pending) const;
   void on_load(core::Instant at);
-  void on_overtaken(core::Instant at, Duration time);
+  void on_overtaken(Member by, core::Instant at, Duration time);
   void update(core::Instant at);
   [[nodiscard]] core::Instant relieved_by(Member leader, core::Instant at) const;
-  void on_left(Member member, core::Instant at);
   BitSet on_reach(core::Instant at);
   void on_joined(Member member, core::Instant at);
   void on_cut_off(core::Instant at);
@@ -96,6 +95,7 @@ class ProgressChecker {
   void drop_decided(Member member);
   [[nodiscard]] bool has_lost_cause(const Pending& pending) const;
   [[nodiscard]] bool waits_for_lost(const Pending& pending, EventIndex before) const;
+  [[nodiscard]] core::Instant bound_begins(const Node& node, const Pending& pending) const;
   void judge(Member member, const Pending& pending, core::Instant at);
   void give_time(core::Instant until);
   void hold(core::Instant at);

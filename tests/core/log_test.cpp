@@ -4,6 +4,7 @@
 #include <span>
 
 #include "core/base/rng.hpp"
+#include "core/order/outbox.hpp"
 #include "tests/core/logs.hpp"
 
 using core::Entry;
@@ -100,4 +101,14 @@ TEST_CASE("two logs that ask each other for floors find their last common place"
     };
     CHECK(rounds_until_met(asks.conflict_hint(answers.last())) <= 9);  // one for each epoch there can be, and one more
   }
+}
+
+TEST_CASE("a large entry shares its piece of the log with no other") {
+  std::vector<Entry> entries = tests::entries({1, 1, 1, 1});
+  core::Event large = *entries[2].event;
+  large.payload.resize(core::kPieceBytes + 1);
+  entries[2].event = std::make_shared<const core::Event>(large);
+  const Log log{entries};
+  CHECK(log.piece(0, 4, core::kPieceBytes).size() == 2);
+  CHECK(log.piece(2, 4, core::kPieceBytes).size() == 1);
 }

@@ -30,10 +30,12 @@ struct Naive {
   [[nodiscard]] bool full() const {
     return all.size() - settled >= Outbox::kMostEvents || bytes(settled, all.size()) >= Outbox::kMostBytes;
   }
-  // What is unsent, until the piece or the window is full.
+  // What is unsent, until the piece or the window is full, or a large event comes.
   [[nodiscard]] std::vector<EventRef> unsent() const {
     std::size_t end = sent;
-    while (end < all.size() && bytes(sent, end) < core::kPieceBytes && bytes(settled, end) < core::kWindowBytes) ++end;
+    while (end < all.size() && bytes(sent, end) < core::kPieceBytes && bytes(settled, end) < core::kWindowBytes &&
+           (end == sent || all[end]->payload.size() <= core::kPieceBytes))
+      ++end;
     return {all.begin() + static_cast<std::ptrdiff_t>(sent), all.begin() + static_cast<std::ptrdiff_t>(end)};
   }
 };
@@ -56,6 +58,14 @@ TEST_CASE("the window stops what is not settled, settling opens it") {
   CHECK_FALSE(outbox.resolve(1));  // known
   outbox.rewind();
   CHECK(outbox.unsent().front()->id.number == 2);
+}
+
+TEST_CASE("a large event shares its message with no other") {
+  Outbox outbox{{event_of(1), event_of(2, core::kPieceBytes + 1), event_of(3)}, 3};
+  for (std::uint64_t number = 1; number <= 3; ++number) {
+    CHECK(outbox.numbered(number, 3) == std::vector{outbox.pending()[number - 1]});
+    CHECK(outbox.unsent() == std::vector{outbox.pending()[number - 1]});
+  }
 }
 
 TEST_CASE("an outbox is full by count or by bytes, never silently") {
