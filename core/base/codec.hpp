@@ -149,7 +149,7 @@ class Reader {
     each(values, [&] {
       std::pair<K, V> value{};
       get(value.first), get(value.second);
-      values.insert(value);
+      values.insert(values.end(), std::move(value));
     });
   }
   template <class T>
@@ -157,7 +157,7 @@ class Reader {
     each(values, [&] {
       T value{};
       get(value);
-      values.insert(value);
+      values.insert(values.end(), std::move(value));
     });
   }
   template <class T>

@@ -44,7 +44,7 @@ std::size_t Log::first_new(std::span<const Entry> entries) const {
 void Log::write(std::span<const Entry> entries) {
   check(!entries.empty() && entries.front().seq > base_.seq && entries.front().seq <= size() + 1, "a log has no gaps");
   if (entries.front().seq <= size()) entries_.resize(entries.front().seq - base_.seq - 1);
-  for (const Entry& entry : entries) entries_.push_back(entry);
+  entries_.insert(entries_.end(), entries.begin(), entries.end());
 }
 
 void Log::begin_after(Point base) {
