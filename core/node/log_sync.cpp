@@ -11,11 +11,10 @@ Seq LogSource::send_entries(const Context& c, Member to, Seq after, Seq until) c
   if (after < entries.base().seq) return send_snapshot(c, to, log, epoch, 0), entries.base().seq;
   std::vector<Entry> piece = entries.piece(after, std::min(until, end), kPieceBytes);
   std::vector<Entry> small = entries.piece(after, end, kRepairBytes);
-  const bool large = piece.size() > small.size();
-  if (!large) piece = std::move(small);
+  if (piece.size() <= small.size()) piece = std::move(small);
   const Seq last = after + piece.size();
   c.send(to, Order{epoch, leader, entries.point_at(after), std::move(piece), log.commit()}, wait);
-  return large ? last : 0;
+  return last;
 }
 
 void send_snapshot(const Context& c, Member to, const ReplicatedLog& log, Epoch epoch, std::uint64_t offset) {

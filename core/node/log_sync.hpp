@@ -27,7 +27,7 @@ struct LogSource {
   After wait = After::writes;  // for what ORDER waits
 
   // ORDER with what follows `after`, up to `until`. Small entries that follow these go along. If the log does not reach
-  // back so far, STATE_SYNC. Returns the last entry in it if the message is large, else 0.
+  // back so far, STATE_SYNC. Returns the last entry that the message covers.
   Seq send_entries(const Context& c, Member to, Seq after, Seq until) const;
 };
 // The snapshot from `offset` on, in a message of `epoch`.
@@ -80,7 +80,7 @@ class LogSync {
   void put_off_question(const Context& c);
   void on_snapshot_done(const Context& c, const Log& log, const Route& route);
 
-  // The peer asks once more, or for a part of a large answer, and the answer is still on its way to it.
+  // The peer asks once more, or for a part of the last answer, and the answer is still on its way to it.
   [[nodiscard]] bool is_repeat(const Context& c, Member from, const Nack& m);
 
   static void fields(auto& m, auto&& visit) {
@@ -93,7 +93,7 @@ class LogSync {
   struct Answered {
     Point have;
     Seq until = 0;
-    Seq end = 0;  // the last entry of a large answer
+    Seq end = 0;  // the last entry of the answer
     Instant at;
     static void fields(auto& m, auto&& visit) {
       visit("have", m.have), visit("until", m.until), visit("end", m.end), visit("at", m.at);
