@@ -87,8 +87,11 @@ void LargeMessages::on_ack(const Context& c, Member from, const FragmentAck& m) 
   outgoing.offset = m.received;
   if (restarted) return go_back(c, from, outgoing);
   outgoing.next = std::max(outgoing.next, m.received);
-  if (outgoing.timed > 0 && m.received >= outgoing.timed) on_timed(c, outgoing);
-  outgoing.repeat.restart(c.now, std::max(c.config.timing.heartbeat_interval, outgoing.round_trip * 2));
+  // A wait that has grown stays until a fragment was timed: else one that is too short would never be corrected.
+  const bool timed = outgoing.timed > 0 && m.received >= outgoing.timed;
+  if (timed) on_timed(c, outgoing);
+  const Duration usual = std::max(c.config.timing.heartbeat_interval, outgoing.round_trip * 2);
+  outgoing.repeat.restart(c.now, timed ? usual : std::max(usual, outgoing.repeat.wait));
   if (m.received < total) return fill_window(c, from, outgoing);
   outgoing.messages.pop_front();
   outgoing.took = c.now - outgoing.begun;
@@ -133,6 +136,7 @@ void LargeMessages::on_heartbeat(const Context& c, const FailureDetector& links)
       outgoing.window = std::max<std::uint64_t>(outgoing.window / 2, kLeast);
       outgoing.repeat.again(c.now);
       go_back(c, to, outgoing);
+      outgoing.timed = 0;  // the next answer may be to the first copy
     }
   }
 }
