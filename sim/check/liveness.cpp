@@ -61,10 +61,12 @@ void LivenessChecker::leadership_changed(Instant at) {
 // A slow disk shows only while there is something to write. So a member that is passed over for it may take over at any
 // time, for instance when the load on the disk ends. And one that has led since before the group settled may be
 // relieved when a load begins, but not again and again. A higher member that lacked much of the log takes over when it
-// has caught up. Then nobody leads for a moment.
+// has caught up. Then nobody leads for a moment. A disk that hangs stops its leader only at the next write, however
+// late that comes: then the group has the same time as after a pause of the leader.
 bool LivenessChecker::hands_over(const Tenure& gap, Member next, Instant at) const {
   if (gap.leader != kNobody || gap.before == kNobody || next == kNobody) return false;
   const bool relieved = gap.before_since <= settled_from() && exemptions_->has_slower_disk(gap.before, next);
+  if (relieved && !connectivity_->live(gap.before)) return at - gap.since <= scenario_->expect.settle;
   if (!relieved && !exemptions_->has_slower_disk(next, gap.before) && !has_caught_up(next, gap)) return false;
   const Duration writing = exemptions_->writing_time(next);
   return writing < Duration::forever() && at - gap.since <= scenario_->group.timing.answer_timeout + writing;
