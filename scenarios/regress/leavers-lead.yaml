@@ -4,6 +4,7 @@
 # leader first. Nobody led any more. Now leavers lead while nobody who stays can be heard both ways.
 version: 1
 name: leavers-lead
+seed: 5  # with most others a quorum loses its memory, and nothing is left to judge
 duration: 60s
 nodes: 4
 group: {storage: volatile, snapshot_every: 30, takeover: never}
