@@ -103,6 +103,17 @@ TEST_CASE("a leader with a slow disk may be relieved later, when there is someth
   }
 }
 
+TEST_CASE("after a leader's disk that hangs has stopped it, the others have the time to settle and no more") {
+  const sim::Scenario scenario = with_disk_fault(sim::DiskFault::What::hang);
+  const bool in_time = GENERATE(true, false);
+  HandMadeRun log{scenario};
+  log.start_all().lead(n5, 1);
+  follow(log, {n1, n2, n3, n4, n5}, n5, 1).at_s(1).fault("disk", 0, {}, {n5}).at_s(30);
+  follow(log, {n1, n2, n3, n4}, core::kNobody, 1);
+  log.at(Duration::ms(in_time ? 30'000 : 30'001) + scenario.expect.settle).lead(n4, 2).at_s(90);
+  CHECK(log.broken() == (in_time ? kNone : kBoth));
+}
+
 TEST_CASE("a highest member on slow links may be passed over") {
   sim::Scenario scenario = with_disk_fault(sim::DiskFault::What::hang);
   const std::int64_t latency_ms = GENERATE(50, 200);
