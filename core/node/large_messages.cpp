@@ -14,7 +14,7 @@ constexpr std::uint64_t kMostWindow = 1 << 20, kMostTotal = 64 << 20;
 
 }  // namespace
 
-// Sent whole, and again and again, such an event would fill a thin link, and all heartbeats would wait behind it.
+// Sent whole, and again and again, a large event would fill a thin link, and all heartbeats would wait behind it.
 bool LargeMessages::is_large(const Body& body) {
   if (const auto* order = std::get_if<Order>(&body))
     return !order->entries.empty() && core::is_large(*order->entries.back().event);

@@ -16,7 +16,7 @@ constexpr std::size_t kRepairBytes = 8 << 10;    // a repeat contains at least s
                                                  // where one is lost, its neighbours often are too
 constexpr std::size_t kPieceBytes = 64 << 10;    // at most about so much in one message
 
-// An event that takes longer than any other message. It gets a message of its own, so that no other waits for it.
+// An event that is larger than a message should be. It gets a message of its own, so that no other waits for it.
 [[nodiscard]] inline bool is_large(const Event& event) {
   return event.payload.size() > kPieceBytes;
 }

@@ -19,9 +19,9 @@ core::Epoch epoch_of(const core::Message& message) {
 // Frees what it contains, from the inside. A JSON value's destructor would first move all its parts into a list, in
 // case they nest deeper than the stack allows; that would cost a tenth of the time of a message. REQUIRES: its depth is
 // limited.
-void empty(Json& json) {
+void free_parts(Json& json) {
   if (!json.is_structured()) return;
-  for (Json& part : json) empty(part);
+  for (Json& part : json) free_parts(part);
   json.clear();
 }
 
@@ -36,7 +36,7 @@ std::string to_json(const core::Message& message, const core::Config& config, co
   std::visit([&](const auto& body) { writer.add(json, body); }, message.body);
   // Names are text even then. Those in a damaged recording need not be UTF-8.
   std::string text = json.dump(-1, ' ', false, raw ? Json::error_handler_t::replace : Json::error_handler_t::strict);
-  empty(json);
+  free_parts(json);
   return text;
 }
 
@@ -81,7 +81,7 @@ std::variant<core::Message, std::string> from_json(std::string_view text, const 
   if (json.is_null()) return std::string("is not JSON");
   try {
     core::Message message = message_of(json, config, group);
-    empty(json);
+    free_parts(json);
     return message;
   } catch (const BadValue& bad) {
     return std::string(bad.what());

@@ -63,7 +63,7 @@ void absorb_fields(core::Hasher& hasher, const core::Record& record) {
 
 }  // namespace
 
-// On a copy, with all calls inlined: so its state stays in registers, which saves a third.
+// On a copy, with all calls inlined: so its state stays in registers.
 [[gnu::flatten]] void absorb(core::Hasher& hasher, const core::Record& record) {
   core::Hasher copy = hasher;
   absorb_fields(copy, record);
