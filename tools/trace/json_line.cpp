@@ -43,8 +43,8 @@ void append_escaped(std::string& out, char c) {
 void append_json(std::string& out, std::string_view text) {
   out += '"';
   for (auto at = text.begin(); at != text.end();) {
-    const auto special = std::find_if(at, text.end(), needs_escape);
-    out.append(at, special);
+    const auto special = std::find_if(at, text.end(), [](char c) { return needs_escape(c); });  // inlined
+    out += std::string_view{at, special};
     at = special;
     if (at != text.end()) append_escaped(out, *at++);
   }

@@ -20,7 +20,7 @@ class JsonLine {
   JsonLine& number(std::string_view name, std::integral auto value) {
     key(name);
     std::array<char, 20> digits;
-    out_.append(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr);
+    out_ += std::string_view{digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr};
     return *this;
   }
   JsonLine& text(std::string_view name, std::string_view value) {
@@ -38,9 +38,11 @@ class JsonLine {
 
  private:
   void key(std::string_view name) {
-    out_ += out_.back() == '{' ? std::string_view("\"") : std::string_view(",\"");
+    if (out_.back() != '{') out_ += ',';  // single characters are appended without a call
+    out_ += '"';
     out_ += name;
-    out_ += "\":";
+    out_ += '"';
+    out_ += ':';
   }
 
   std::string& out_;
