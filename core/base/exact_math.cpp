@@ -28,6 +28,27 @@ double polynomial(const std::array<double, 8>& factors, double x) {
   return sum;
 }
 
+// x = k ln 2 + r with |r| <= ln(2)/2, then Taylor's series for e^r, scaled in two steps that cannot overflow early.
+// Each division waits for the one before it, so the processor has time for other values meanwhile.
+template <std::size_t N>
+void exp_of(std::span<double, N> values) {
+  constexpr double kLeast = -745.2, kMost = 709.782712893384;
+  std::array<int, N> k{};
+  std::array<double, N> r{}, sum{};
+  for (std::size_t i = 0; i < N; ++i) {
+    const double x = values[i] >= kLeast && values[i] <= kMost ? values[i] : 0;
+    k[i] = static_cast<int>(x / (kLn2High + kLn2Low) + (x < 0 ? -0.5 : 0.5));
+    r[i] = (x - k[i] * kLn2High) - k[i] * kLn2Low;
+  }
+  for (int n = 14; n >= 2; --n)
+    for (std::size_t i = 0; i < N; ++i) sum[i] = (sum[i] + 1) * r[i] / n;
+  for (std::size_t i = 0; i < N; ++i) {
+    const double x = values[i];
+    const double result = (1 + (r[i] + r[i] * sum[i])) * power_of_two(k[i] / 2) * power_of_two(k[i] - k[i] / 2);
+    values[i] = x != x ? x : x > kMost ? kInfinity : x < kLeast ? 0 : result;
+  }
+}
+
 // AS 241's coefficients: numerator and denominator for the middle, the tails and the far tails.
 struct Ratio {
   std::array<double, 8> above, below;
@@ -67,16 +88,15 @@ double ln(double x) {
   return k * kLn2High + (2 * s + (2 * s * sum + k * kLn2Low));
 }
 
-// x = k ln 2 + r with |r| <= ln(2)/2, then Taylor's series for e^r, scaled in two steps that cannot overflow early.
 double exp(double x) {
-  if (x != x) return x;
-  if (x > 709.782712893384) return kInfinity;
-  if (x < -745.2) return 0;
-  const int k = static_cast<int>(x / (kLn2High + kLn2Low) + (x < 0 ? -0.5 : 0.5));
-  const double r = (x - k * kLn2High) - k * kLn2Low;
-  double sum = 0;
-  for (int n = 14; n >= 2; --n) sum = (sum + 1) * r / n;
-  return (1 + (r + r * sum)) * power_of_two(k / 2) * power_of_two(k - k / 2);
+  exp_of(std::span<double, 1>{&x, 1});
+  return x;
+}
+
+void exp(std::span<double> values) {
+  constexpr std::size_t kTogether = 8;
+  for (; values.size() >= kTogether; values = values.subspan(kTogether)) exp_of(values.first<kTogether>());
+  for (double& value : values) value = exp(value);
 }
 
 double normal_quantile(double p) {

@@ -15,11 +15,13 @@ class LinkModels {
   struct Ready {
     LinkModel model;
     const LatencyTable* latency;
+    std::uint64_t whole_ns_per_byte = 0;  // 0: it is no whole number. With the usual rates, it saves a division
 
     // Time that the sender needs to put so many bytes on the link, rounded up to whole nanoseconds.
     [[nodiscard]] Duration transmission(std::size_t bytes) const {
-      constexpr std::uint64_t bit_ns = 8'000'000'000;
-      return {static_cast<std::int64_t>((bytes * bit_ns + model.bits_per_second - 1) / model.bits_per_second)};
+      if (whole_ns_per_byte != 0) return {static_cast<std::int64_t>(bytes * whole_ns_per_byte)};
+      return {
+          static_cast<std::int64_t>((bytes * kNsPerByteAtOneBit + model.bits_per_second - 1) / model.bits_per_second)};
     }
   };
 
@@ -29,6 +31,8 @@ class LinkModels {
   [[nodiscard]] const Ready& operator[](std::uint32_t number) const { return models_[number]; }
 
  private:
+  static constexpr std::uint64_t kNsPerByteAtOneBit = 8'000'000'000;  // a byte takes so many ns at one bit a second
+
   const LatencyTable& table_of(const Latency& latency);
 
   struct Table {

@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 #include <cmath>
 #include <limits>
+#include <vector>
 
 #include "core/base/digest.hpp"
 #include "core/base/rng.hpp"
@@ -70,6 +71,14 @@ TEST_CASE("exp at its edges") {
   const double least = std::numeric_limits<double>::denorm_min();
   for (const double x : {-720.0, -744.0, -745.1})  // so small that only few bits are left
     CHECK(std::abs(core::exp(x) - std::exp(x)) <= least);
+}
+
+TEST_CASE("exp of many values gives what it gives for each") {
+  std::vector<double> values{710, -746, kInfinity, -kInfinity, 0, -744};
+  for (int i = 0; i < 37; ++i) values.push_back(i * 1.3 - 20);
+  std::vector<double> results = values;
+  core::exp(results);
+  for (std::size_t i = 0; i < values.size(); ++i) CHECK(results[i] == core::exp(values[i]));
 }
 
 TEST_CASE("the normal quantile inverts the distribution function") {
