@@ -59,6 +59,7 @@ bool FailureDetector::on_message(const Config& config, Instant now, Member peer,
     p.arrivals.add(now - p.last_heartbeat, config.timing.phi_window);
   p.last_heartbeat = now;
   // More regular gaps shorten the deadline of the peer, which may now be the first.
+  if (now + std::min(least_beyond_mean_, longest_bound_) >= due_) return back;  // whatever its gaps are
   if (earliest_deadline_of(peer) < due_) due_ = std::min(due_, deadline_of(config, peer));
   return back;
 }

@@ -10,10 +10,14 @@ namespace core {
 
 constexpr std::size_t kPrefetchAhead = 8;  // events
 
-// The event, and the counts of its references, which are just before it.
+// The counts of its references, which are just before the event.
+inline void prefetch_counts(const EventRef& event) {
+  __builtin_prefetch(reinterpret_cast<const char*>(event.get()) - 16, 1);
+}
+
 inline void prefetch(const EventRef& event) {
   const char* const first = reinterpret_cast<const char*>(event.get());
-  __builtin_prefetch(first - 16, 1), __builtin_prefetch(first + 48), __builtin_prefetch(first + 112);
+  prefetch_counts(event), __builtin_prefetch(first + 48), __builtin_prefetch(first + 112);
 }
 
 }  // namespace core

@@ -118,6 +118,7 @@ std::optional<Message> LargeMessages::on_fragment(const Context& c, Member from,
   if (m.number != incoming.number) incoming = {.number = m.number, .bytes = {}};
   const bool next = m.offset == incoming.bytes.size() && !incoming.complete;
   const bool gap = m.offset > incoming.bytes.size() && !incoming.complete;
+  if (next && m.offset == 0) incoming.bytes.reserve(m.total);
   if (next) incoming.bytes += m.bytes;
   const bool last = next && incoming.bytes.size() == m.total;
   // Nothing needs to be on the disk: after a crash the whole message is lost, as any other may be.

@@ -50,10 +50,14 @@ void Log::write(std::span<const Entry> entries) {
 void Log::begin_after(Point base) {
   if (base.seq <= base_.seq) return;
   const auto dropped = static_cast<std::size_t>(has(base) ? base.seq - base_.seq : entries_.size());
-  for (std::size_t i = 0; i + 2 * kPrefetchAhead < dropped; ++i) {
-    prefetch(entries_[i + 2 * kPrefetchAhead].event);
-    const std::string& payload = entries_[i + kPrefetchAhead].event->payload;
-    __builtin_prefetch(payload.data(), 1), __builtin_prefetch(payload.data() + payload.size(), 1);
+  // Only the last owner of an event touches more than its counts.
+  for (std::size_t i = 0; i + 3 * kPrefetchAhead < dropped; ++i) {
+    prefetch_counts(entries_[i + 3 * kPrefetchAhead].event);
+    if (const EventRef& soon = entries_[i + 2 * kPrefetchAhead].event; soon.use_count() == 1) prefetch(soon);
+    if (const EventRef& next = entries_[i + kPrefetchAhead].event; next.use_count() == 1) {
+      __builtin_prefetch(next->payload.data(), 1);
+      __builtin_prefetch(next->payload.data() + next->payload.size(), 1);
+    }
     entries_[i].event.reset();
   }
   entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(dropped));

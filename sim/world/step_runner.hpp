@@ -87,9 +87,10 @@ class StepRunner {
   EffectExecutor executor_;
   const core::Config& group_;
   core::MemberSet liars_;
-  std::vector<Newest> newest_;   // by load
-  EffectBatch batch_;            // of the step in progress; cleared when there is none
-  std::deque<Member> runnable_;  // hosts that may have a backlog to handle
+  std::vector<Newest> newest_;      // by load
+  EffectBatch batch_;               // of the step in progress; cleared when there is none
+  std::vector<EffectBatch> spare_;  // cleared ones, for their memory
+  std::deque<Member> runnable_;     // hosts that may have a backlog to handle
   std::uint64_t timers_fired_ = 0;
 };
 
