@@ -20,6 +20,7 @@ void drawn_runs(benchmark::State& state) {
   state.SetLabel("minute of a group of five");
   const std::vector<std::uint64_t> seeds = seeds_of_five();
   bool failed = false;
+  tools::keep_freed_memory();
   measure(state, [&] {
     core::Duration simulated;
     for (const std::uint64_t seed : seeds) {

@@ -154,6 +154,7 @@ ExitCode fuzz(const FuzzOptions& options, const Invocation& invocation) {
   const Shard shard = checked_shard(choice, options);
   const ResultFolder folder(options.out);
   catch_interrupts();
+  keep_freed_memory();
   CampaignStats stats(plan.keep);
   run_all(plan, shard, options, base, stats);
   shrink_saved(plan, {base, options.out, options.program, options.threads}, stats);

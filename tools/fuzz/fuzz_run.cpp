@@ -1,5 +1,7 @@
 #include "tools/fuzz/fuzz_run.hpp"
 
+#include <malloc.h>
+
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
@@ -77,6 +79,13 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
 sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed) {
   if (base == nullptr) return sim::swarm(seed);
   return base->test && base->file.empty() ? sim::swarm(*base, seed) : sim::vary(*base, seed);
+}
+
+void keep_freed_memory() {
+#ifdef __GLIBC__
+  mallopt(M_MMAP_THRESHOLD, 32 << 20);
+  mallopt(M_TRIM_THRESHOLD, 64 << 20);
+#endif
 }
 
 std::optional<FuzzRun> run_seed(const sim::Scenario* base, std::uint64_t seed, bool first) {
