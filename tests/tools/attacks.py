@@ -159,6 +159,42 @@ def idle_connections(group):
         require(group.leader.descriptors() < 110, "no descriptors are left for disk and members")
 
 
+def begun_handshakes(group):
+    """They never end, and a member has to get in between them."""
+    hello = b"\x16\3\1\2\0\1\0\1\xfc\3\3"
+    with connections(group.leader.port, 200, hello), connections(group.nodes[1].port, 200, hello):
+        group.first.kill()
+        group.start(group.first)
+        group.settle()
+        group.require_unharmed()
+
+
+def costly_json_elsewhere(group):
+    for text in costly_lines():
+        ask(REGISTRY, text, timeout=1)
+        for data in text[:60_000], b'{"type":"SEALED","seal":"","content":' + text[:60_000]:
+            send_datagram(BEACONS, data)
+            send_datagram(("127.0.0.1", group.leader.port), data)
+
+
+def another_key(group):
+    """A real node of a group with the same name, with the highest rank."""
+    folder = group.first.folder.parent
+    subprocess.run([PROGRAM, "keygen", "-o", folder / "other.key"], check=True, capture_output=True)
+    stranger = Member(PROGRAM, folder, 9, ["--wire", "json", "--key", folder / "other.key"])
+    group.start(stranger)
+    time.sleep(1.5)
+    follows = stranger.status().get("leader")
+    stranger.kill()
+    require(not follows, "a node with another key follows the leader")
+
+
+def other_sites(group):
+    """A page of another site whose name leads to this machine."""
+    with connections(group.leader.http, 1, b"GET /status.json HTTP/1.1\r\nHost: evil.example\r\n\r\n") as [page]:
+        require(b" 200 " not in page.recv(100), "another site reads the status")
+
+
 def endless_lines(group):
     with connections(group.leader.port, 20, b"{" + b" " * 7_000_000) as made:
         def is_closed(connection):
@@ -180,6 +216,29 @@ def forged_log_lines(group):
 
 def unread_output(group):
     subprocess.run([PROGRAM, "submit", "--to", "127.0.0.1:7001"], input=b"z\n" * 2000, capture_output=True, check=True)
+
+
+def unread_streams(group):
+    def page(path):
+        return connections(group.leader.http, 3, b"GET %s HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n" % path)
+    with page(b"/events"), page(b"/tail?from=1"), connections(group.leader.port, 3, line({"type": "TAIL", "from": 1})):
+        subprocess.run([PROGRAM, "submit", "--to", "127.0.0.1:7001"], input=(b"z" * 20_000 + b"\n") * 400, capture_output=True, check=True)
+        group.require_unharmed()
+
+
+def unread_log(group):
+    """Its stderr is a pipe that is full from the start."""
+    group.first.kill()
+    out, into = os.pipe2(os.O_NONBLOCK)
+    with open(out, "rb"), open(into, "wb", buffering=0) as pipe:
+        pipe.write(bytes(1 << 20))
+        os.set_blocking(into, True)
+        group.first.start(log=pipe)
+        group.settle()
+        group.require_unharmed()
+        group.first.kill()
+    group.start(group.first)
+    group.settle()
 
 
 def other_users(group):
@@ -209,8 +268,9 @@ def control(group):
         require(answer.get("type", "ERROR") != "ERROR", f"{forged} is not well-formed: {answer}")
 
 
-ATTACKS = [forged_log_lines, forged_messages, invented_members, events_of_the_group, costly_json, idle_connections,
-           endless_lines, flood_of_requests, unread_output, other_users, car_again]
+ATTACKS = [forged_log_lines, forged_messages, invented_members, another_key, events_of_the_group, costly_json,
+           costly_json_elsewhere, idle_connections, begun_handshakes, endless_lines, flood_of_requests, unread_output,
+           unread_streams, unread_log, other_sites, other_users, car_again]
 
 
 def attack(folder, flags, attacks):

@@ -60,10 +60,10 @@ class Member:
                         "--data", self.folder, "--expect", "3", "--discovery", "beacon", "--interval", "200ms", *flags]
         self.process = None
 
-    def start(self, *prefix):
+    def start(self, *prefix, log=None):
         """Nobody reads its stdout."""
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen([*prefix, *self.command], stdout=subprocess.PIPE, stderr=log,
+        with open(self.log, "ab") as own:
+            self.process = subprocess.Popen([*prefix, *self.command], stdout=subprocess.PIPE, stderr=log or own,
                                             preexec_fn=die_with_parent)
 
     def kill(self):
