@@ -64,13 +64,13 @@ void compared(benchmark::State& state, LiveLoad load, const Feature& feature) {
   constexpr std::size_t kTimes = 21;
   load.events /= 4;
   attempt(state, [&] {
+    std::vector loads(2 * kTimes, load);
+    for (std::size_t i = 0; i < kTimes; ++i) loads[2 * i + 1].*feature.on = true;
+    const std::vector<LiveFindings> found = measure(loads);
     std::array<double, kTimes> ratios{}, with{};
     for (std::size_t i = 0; i < kTimes; ++i) {
-      load.*feature.on = false;
-      const double without = feature.cost(measure(load));
-      load.*feature.on = true;
-      with[i] = feature.cost(measure(load));
-      ratios[i] = without / with[i];
+      with[i] = feature.cost(found[2 * i + 1]);
+      ratios[i] = feature.cost(found[2 * i]) / with[i];
     }
     std::sort(ratios.begin(), ratios.end()), std::sort(with.begin(), with.end());
     state.counters[kOfFloor] = ratios[kTimes / 2];
@@ -95,8 +95,7 @@ void one_at_a_time(benchmark::State& state, const LiveLoad& load) {
 void fail_over(benchmark::State& state, Blow blow, const core::Timing& timing) {
   constexpr std::size_t kTimes = 20;
   attempt(state, [&] {
-    std::vector<std::int64_t> gaps;
-    for (std::size_t i = 0; i < kTimes; ++i) gaps.push_back(longest_gap(blow, timing));
+    std::vector<std::int64_t> gaps = longest_gaps(blow, timing, kTimes);
     std::sort(gaps.begin(), gaps.end());
     std::array<char, 80> label{};
     std::snprintf(label.data(), label.size(), "median of %zu longest silences; the longest %.0f ms", kTimes,

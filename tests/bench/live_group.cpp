@@ -2,7 +2,6 @@
 
 #include <sys/mman.h>
 #include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -10,9 +9,11 @@
 #include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <csignal>
+#include <ctime>
 #include <deque>
 #include <filesystem>
 #include <optional>
@@ -35,12 +36,14 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMembers = 3;
 constexpr core::Member kSubmits = 0;
-constexpr std::size_t kMostLatencies = 1'000'000;
+constexpr std::size_t kMostLatencies = 10'000;
 constexpr std::chrono::seconds kPatience{120};
 constexpr std::chrono::microseconds kPace{100};
 
 // What the members tell the one who measures.
 struct Shared {
+  std::atomic<std::size_t> listening{0};  // so many have their ports
+  std::atomic<bool> ready{false};         // the member that submits follows the right leader, and waits for SIGUSR1
   std::atomic<std::int64_t> began{0};
   std::array<std::atomic<std::int64_t>, kMembers> last{};  // when the last event was delivered
   std::array<std::int64_t, kMostLatencies> latencies{};
@@ -78,6 +81,8 @@ class Child final : public core::RecordSink {
 
   [[noreturn]] void run() {
     sockets_.open(*engine_);
+    ++shared_.listening;
+    go_.async_wait([this](boost::system::error_code, int) { begin(); });
     engine_->step(net::Start{});
     io_.run();
     _exit(0);
@@ -86,7 +91,7 @@ class Child final : public core::RecordSink {
   void on(const core::Record& record) override {
     if (record.kind == core::Kind::deliver && !record.id.internal()) delivered(record.id.number);
     if (self_ != kSubmits) return;
-    if (record.kind == core::Kind::leader && record.peer == kMembers - 1 && submitted_ == 0) begin();
+    if (record.kind == core::Kind::leader) shared_.ready = record.peer == kMembers - 1;
     if (record.kind == core::Kind::ack) acknowledged();
   }
 
@@ -136,6 +141,7 @@ class Child final : public core::RecordSink {
   core::Member self_;
   Shared& shared_;
   asio::io_context io_;
+  asio::signal_set go_{io_, SIGUSR1};
   asio::steady_timer pace_{io_};
   net::MessageCodec codec_;
   net::Credentials credentials_;
@@ -177,9 +183,11 @@ bool all_delivered(const Shared& shared) {
 // The three processes and what they share with this one.
 class Group {
  public:
-  Group(const LiveLoad& load, const core::Timing& timing)
+  // `number`: no other group of this process has it.
+  Group(const LiveLoad& load, const core::Timing& timing, std::size_t number)
       : config_{config_of(load.storage, timing)},
-        folder_{fs::temp_directory_path() / ("bellwether_bench" + std::to_string(getpid()))} {
+        folder_{fs::temp_directory_path() /
+                ("bellwether_bench" + std::to_string(getpid()) + '-' + std::to_string(number))} {
     const net::Addresses addresses = free_addresses();
     fs::create_directories(folder_);
     void* memory = mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -195,7 +203,7 @@ class Group {
     }
   }
   ~Group() {
-    end();
+    for (const pid_t child : children_) kill(child, SIGKILL), waitpid(child, nullptr, 0);
     munmap(shared_, sizeof(Shared));
     fs::remove_all(folder_);
   }
@@ -209,17 +217,22 @@ class Group {
     for (; !holds(); std::this_thread::sleep_for(std::chrono::milliseconds(1)))
       if (std::chrono::steady_clock::now() > end) throw std::runtime_error("the group has not done it in time");
   }
-  // Kills them all; the CPU seconds that they took.
-  double end() {
-    double cpu_s = 0;
-    for (const pid_t child : std::exchange(children_, {})) {
-      rusage use{};
-      kill(child, SIGKILL);
-      wait4(child, nullptr, 0, &use);
-      for (const timeval& time : {use.ru_utime, use.ru_stime})
-        cpu_s += static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
+  // The load begins.
+  void begin() {
+    wait_until([&] { return shared_->ready.load(); });
+    strike(kSubmits, SIGUSR1);
+  }
+  // Of all three so far.
+  [[nodiscard]] double cpu_seconds() const {
+    double seconds = 0;
+    for (const pid_t child : children_) {
+      clockid_t clock{};
+      timespec spent{};
+      if (clock_getcpuclockid(child, &clock) != 0 || clock_gettime(clock, &spent) != 0)
+        throw std::runtime_error("the CPU time of a member cannot be read");
+      seconds += static_cast<double>(spent.tv_sec) + 1e-9 * static_cast<double>(spent.tv_nsec);
     }
-    return cpu_s;
+    return seconds;
   }
 
  private:
@@ -229,27 +242,36 @@ class Group {
   std::vector<pid_t> children_;
 };
 
-}  // namespace
+// One for each load, all with their leaders.
+std::deque<Group> ready_groups(const std::vector<LiveLoad>& loads, const core::Timing& timing) {
+  std::deque<Group> groups;
+  for (const LiveLoad& load : loads) {
+    Group& group = groups.emplace_back(load, timing, groups.size());
+    group.wait_until([&] { return group.shared().listening == kMembers; });  // else the next might get the same ports
+  }
+  for (Group& group : groups) group.wait_until([&] { return group.shared().ready.load(); });
+  return groups;
+}
 
-LiveFindings measure(const LiveLoad& load) {
-  Group group(load, {});
-  group.wait_until([&] { return all_delivered(group.shared()); });
-  LiveFindings found;
-  found.cpu_s = group.end();
+LiveFindings findings_of(Group& group, std::size_t events) {
   const Shared& shared = group.shared();
+  const double cpu_before = group.cpu_seconds();
+  group.begin();
+  group.wait_until([&] { return all_delivered(shared) && shared.acknowledged == events; });
+  LiveFindings found;
+  found.cpu_s = group.cpu_seconds() - cpu_before;
   const std::int64_t last = std::max({shared.last[0].load(), shared.last[1].load(), shared.last[2].load()});
   found.seconds = 1e-9 * static_cast<double>(last - shared.began);
-  const std::size_t count = std::min(load.events, kMostLatencies);
+  const std::size_t count = std::min(events, kMostLatencies);
   found.latencies.assign(shared.latencies.begin(), shared.latencies.begin() + static_cast<std::ptrdiff_t>(count));
   std::sort(found.latencies.begin(), found.latencies.end());
   return found;
 }
 
-std::int64_t longest_gap(Blow blow, core::Timing timing) {
+std::int64_t longest_gap(Group& group, Blow blow) {
   constexpr std::uint64_t kBefore = 10'000, kAfter = 1'000;  // an election right after another has to wait
-  const LiveLoad load{.events = SIZE_MAX};
-  Group group(load, timing);
   const Shared& shared = group.shared();
+  group.begin();
   group.wait_until([&] { return shared.acknowledged >= kBefore; });
   group.strike(kMembers - 1, blow == Blow::kill ? SIGKILL : SIGSTOP);
   const std::uint64_t then = shared.acknowledged;
@@ -258,6 +280,27 @@ std::int64_t longest_gap(Blow blow, core::Timing timing) {
   group.wait_until([&] { return shared.newest[0] >= acknowledged && shared.newest[1] >= acknowledged; });
   if (shared.wrong[0] + shared.wrong[1] != 0) throw std::runtime_error("events were lost or delivered twice");
   return shared.longest_gap;
+}
+
+}  // namespace
+
+LiveFindings measure(const LiveLoad& load) {
+  return measure(std::vector{load}).front();
+}
+
+std::vector<LiveFindings> measure(const std::vector<LiveLoad>& loads) {
+  std::vector<LiveFindings> found;
+  for (std::deque<Group> groups = ready_groups(loads, {}); !groups.empty(); groups.pop_front())
+    found.push_back(findings_of(groups.front(), loads[found.size()].events));
+  return found;
+}
+
+std::vector<std::int64_t> longest_gaps(Blow blow, const core::Timing& timing, std::size_t count) {
+  const std::vector loads(count, LiveLoad{.events = SIZE_MAX});
+  std::vector<std::int64_t> gaps;
+  for (std::deque<Group> groups = ready_groups(loads, timing); !groups.empty(); groups.pop_front())
+    gaps.push_back(longest_gap(groups.front(), blow));
+  return gaps;
 }
 
 }  // namespace bench
