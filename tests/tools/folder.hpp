@@ -11,8 +11,8 @@
 
 namespace tests {
 
-// Ctrl-C after a third of a second.
-constexpr const char* kInterrupted = "timeout --preserve-status -s INT 0.3";
+// Ctrl-C after a third of a second of work.
+constexpr const char* kInterrupted = SOURCE_DIR "/tests/tools/interrupted";
 
 struct Folder {
   std::filesystem::path path;
