@@ -88,15 +88,14 @@ std::string_view usual_time_unit(std::string_view word) {
 
 std::string unit_problem(std::string_view text, const Decimal& number, const Family& family) {
   const std::string digits{text.substr(0, text.size() - number.rest.size())};
-  if (number.rest.empty()) {
+  const std::size_t begin = number.rest.find_first_not_of(' ');  // of the unit
+  if (begin == std::string_view::npos) {
     std::string list;
     for (const Unit& unit : family.units) list += " " + std::string{unit.name};
     return quoted(text) + " has no unit; write " + digits + std::string{family.usual} + " (units:" + list + ")";
   }
-  if (number.rest[0] == ' ') {
-    const std::size_t unit = number.rest.find_first_not_of(' ');
-    return quoted(text) + " has a blank before its unit; write " + digits + std::string{number.rest.substr(unit)};
-  }
+  if (begin > 0)
+    return quoted(text) + " has a blank before its unit; write " + digits + std::string{number.rest.substr(begin)};
   const std::string_view near = family.what == kTime.what ? usual_time_unit(number.rest) : "";
   const std::string advice =
       near.empty() ? hint(number.rest, names(family)) : "; did you mean '" + std::string{near} + "'?";

@@ -74,6 +74,7 @@ TEST_CASE("durations carry a unit") {
   wrong("duration: 5min\n", "3:11: duration: unknown unit 'min' in '5min'; did you mean 'm'?");
   wrong("duration: 60S\n", "3:11: duration: unknown unit 'S' in '60S'; did you mean 's'?");
   wrong("duration: 60 s\n", "3:11: duration: '60 s' has a blank before its unit; write 60s");
+  wrong("duration: '5 '\n", "3:11: duration: '5 ' has no unit; write 5s (units: ns us ms s m h)");
   wrong("duration: -1s\n", "3:11: duration: '-1s' is negative; a duration is not");
   wrong("duration: soon\n", "3:11: duration: 'soon' is not a duration; write it as in 60s");
   wrong("duration: 1.s\n", "3:11: duration: '1.s' is not a duration; write it as in 60s");
