@@ -110,7 +110,12 @@ void http(std::string_view bytes) {
   boost::asio::io_context io;
   const net::HttpServer server(io, {ip::address_v4::loopback(), 0}, site);
   ip::tcp::socket client(io);
-  client.connect(server.at());
+  try {
+    client.connect(server.at());
+  } catch (const boost::system::system_error& failure) {
+    if (failure.code() == boost::asio::error::interrupted) return;  // by libFuzzer's timer
+    throw;
+  }
   client.set_option(ip::tcp::socket::linger(true, 0));  // or the ports would be used up
   boost::asio::write(client, boost::asio::buffer(bytes.substr(0, 32 << 10)));
   io.poll();
