@@ -87,8 +87,9 @@ double bare_sequencer(std::size_t messages, std::size_t outstanding, std::size_t
   std::vector<char> buffer(kBuffer);
   const auto began = std::chrono::steady_clock::now();
   for (std::size_t sent = 0, heard = 0; heard < total;) {
-    const std::size_t may = std::min({total - sent, outstanding * bytes - (sent - heard), buffer.size()});
-    if (may >= bytes) send_all(there[0], buffer.data(), may), sent += may;
+    // Whole messages: a last part of one would never be sent.
+    const std::size_t may = std::min({total - sent, outstanding * bytes - (sent - heard), kBuffer}) / bytes * bytes;
+    if (may > 0) send_all(there[0], buffer.data(), may), sent += may;
     if (sent < total && sent - heard < outstanding * bytes / 2) continue;
     const ssize_t got = recv(back[1], buffer.data(), buffer.size(), 0);
     if (got <= 0) throw std::runtime_error("the bare sequencer has stopped");
