@@ -172,9 +172,10 @@ def begun_handshakes(group):
 def costly_json_elsewhere(group):
     for text in costly_lines():
         ask(REGISTRY, text, timeout=1)
-        for data in text[:60_000], b'{"type":"SEALED","seal":"","content":' + text[:60_000]:
-            send_datagram(BEACONS, data)
-            send_datagram(("127.0.0.1", group.leader.port), data)
+    deep = b"[" * 32_000 + b"]" * 32_000  # as deep as a datagram allows
+    for kind in b"SIGHTING", b"HEARTBEAT", b"SEALED":
+        for to in BEACONS, ("127.0.0.1", group.leader.port):
+            send_datagram(to, b'{"content":%s,"type":"%s","seal":"","group":"bellwether"}' % (deep, kind))
 
 
 def another_key(group):
