@@ -41,6 +41,17 @@ TEST_CASE("trust lasts as long as the leader's heartbeat counter grows, whoever 
   CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) == end + Duration::ms(300));
 }
 
+TEST_CASE("the time until the first heartbeat of a new leader does not make a node more patient") {
+  Follower f;
+  const Duration interval = f.part.config.timing.heartbeat_interval;
+  f.part.now = f.part.now + Duration::ms(10);
+  for (std::uint64_t count = 11; count < 20; ++count, f.part.now = f.part.now + interval) {
+    f.report(3, 3, count);
+    CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) <=
+          f.part.now + f.peers.links().regular_bound() + interval);
+  }
+}
+
 TEST_CASE("what a node has heard of its leader is hearsay if no heartbeat follows, until one does") {
   Follower f;
   const Duration few = f.part.config.timing.heartbeat_interval * 3;
