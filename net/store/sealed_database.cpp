@@ -136,7 +136,9 @@ std::uint64_t SealedDatabase::sum_of_rows() {
   return total;
 }
 
-void SealedDatabase::transact(const std::function<void()>& change) {
+void SealedDatabase::transact(const std::function<void()>& change, Sync sync) {
+  if (sync != sync_) database_.run(sync == Sync::now ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
+  sync_ = sync;
   const std::uint64_t total = total_;
   begin_.run();
   try {
@@ -152,7 +154,8 @@ void SealedDatabase::transact(const std::function<void()>& change) {
     }
     throw;
   }
-  marks_.write(++batch_);
+  ++batch_;
+  if (sync == Sync::now) marks_.write(batch_);
 }
 
 void SealedDatabase::damaged(const std::string& what) const {

@@ -19,13 +19,17 @@ namespace net {
 // Whether a store may be used that was copied to where it is now.
 enum class CopiedStore { refuse, use };
 
+// `now`: a batch is on the disk when it is done. `with_next`: it survives the process, but a power failure only once a
+// later batch is synced; and if it is lost, nobody notices.
+enum class Sync { now, with_next };
+
 class SealedDatabase {
  public:
   // Opens the file or creates it. Throws StoreDamaged if data is missing or changed, else StoreError.
   SealedDatabase(const std::filesystem::path& file, const std::string& owner, CopiedStore copied);
 
   // Runs a change as one batch: it is written completely or not at all.
-  void transact(const std::function<void()>& change);
+  void transact(const std::function<void()>& change, Sync sync = Sync::now);
   // It was written by an older version, and update() is still to come.
   [[nodiscard]] bool is_old() const { return is_old_; }
   // The same as transact(); from then on the database is of the newest version.
@@ -67,6 +71,7 @@ class SealedDatabase {
   Statement begin_, commit_, rollback_;
   std::optional<FactStatements> facts_;  // set once the tables exist
   bool is_old_ = false;
+  Sync sync_ = Sync::now;    // as SQLite is set
   std::uint64_t batch_ = 0;  // number of the last one
   std::uint64_t total_ = 0;  // the sum of the checksums of all rows but the one that has this sum
 };

@@ -1,4 +1,4 @@
-// Durable storage: records are on disk when write() returns.
+// Durable storage: records are on disk when write() returns. Only EventsDecided may get there with a later record.
 #pragma once
 
 #include <span>

@@ -152,6 +152,41 @@ TEST_CASE("a batch that was never synced is cut off and counts as no damage") {
   CHECK(state_with(log) == next_content);
 }
 
+TEST_CASE("only the news that own events are decided may be lost unnoticed") {
+  const tests::StoreFolder folder{"store_decided"};
+  const auto accepted = [](std::uint64_t number) -> std::vector<WriteAheadRecord> {
+    core::Event event;
+    event.id = {1, number};
+    return {core::EventAccepted{std::make_shared<const core::Event>(event)}};
+  };
+  Files before, decided, later;
+  {
+    net::Store store = folder.open();
+    store.write(accepted(1)), before = folder.read();
+    store.write(std::vector<WriteAheadRecord>{core::EventsDecided{1}}), decided = folder.read();
+    store.write(accepted(2)), later = folder.read();
+  }
+  const auto pending = [&](Files files, const Files& log_of) {
+    files.at("store.db-wal") = log_of.at("store.db-wal");
+    folder.restore(files);
+    return folder.open().load().pending.size();
+  };
+  CHECK(pending(decided, decided) == 0);  // a killed process keeps it
+  CHECK(pending(decided, before) == 1);
+  CHECK(pending(later, later) == 1);
+  CHECK_THROWS_AS(pending(later, decided), net::StoreDamaged);
+}
+
+TEST_CASE("batches are synced again after one that was not") {
+  const tests::StoreFolder folder{"store_syncs"};
+  net::SealedDatabase database(folder.file(), "n1", net::CopiedStore::refuse);
+  constexpr std::int64_t kNormal = 1, kFull = 2;
+  for (const net::Sync sync : {net::Sync::now, net::Sync::with_next, net::Sync::now})
+    database.transact(
+        [&] { CHECK(database.sqlite().number("PRAGMA synchronous") == (sync == net::Sync::now ? kFull : kNormal)); },
+        sync);
+}
+
 TEST_CASE("a store that is an old copy or was copied is noticed") {
   using net::CopiedStore;
   const tests::StoreFolder folder("store_copy");
