@@ -44,7 +44,8 @@ void LineCall::begin_tls() {
 }
 
 void LineCall::write() {
-  stream_->write(asio::buffer(line_), [self = shared_from_this()](error_code error, std::size_t) {
+  stream_->write(line_);
+  stream_->write_rest([self = shared_from_this()](error_code error) {
     if (error) return self->end({"", error.message()});
     self->read();
   });

@@ -118,10 +118,10 @@ void OutgoingConnection::send(std::string_view frame) {
 
 void OutgoingConnection::flush() {
   if (!connected_ || busy_ || queue_.empty()) return;
+  writing_ = queue_.size();
+  if (stream_->write(queue_)) return;
   busy_ = true;
-  writing_.clear();
-  std::swap(writing_, queue_);
-  stream_->write(asio::buffer(writing_), [self = shared_from_this(), stream = stream_](error_code error, std::size_t) {
+  stream_->write_rest([self = shared_from_this(), stream = stream_](error_code error) {
     if (self->closed_ || self->stream_ != stream || !self->connected_) return;
     self->busy_ = false;
     if (error) return self->on_disconnected();

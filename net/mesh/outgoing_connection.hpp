@@ -38,7 +38,7 @@ class OutgoingConnection : public std::enable_shared_from_this<OutgoingConnectio
 
   [[nodiscard]] bool is_connected() const { return connected_; }
   // Bytes queued or being written.
-  [[nodiscard]] std::size_t queued_bytes() const { return queue_.size() + (busy_ ? writing_.size() : 0); }
+  [[nodiscard]] std::size_t queued_bytes() const { return queue_.size() + (busy_ ? writing_ : 0); }
 
  private:
   void begin_tls();
@@ -52,7 +52,8 @@ class OutgoingConnection : public std::enable_shared_from_this<OutgoingConnectio
   core::Member peer_;
   std::string greeting_;
   const Receivers& receivers_;
-  std::string queue_, writing_;
+  std::string queue_;
+  std::size_t writing_ = 0;  // bytes of the last write
   std::chrono::milliseconds pause_;
   bool connected_ = false, busy_ = false, connecting_ = false, closed_ = false;
   char byte_ = 0;  // the other side should send nothing

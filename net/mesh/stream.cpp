@@ -30,25 +30,17 @@ void Stream::receive_records(auto then) {
   });
 }
 
-void Stream::send_records(auto then) {
-  sending_.clear();
-  std::swap(sending_, tls_->output);
-  asio::async_write(socket_, asio::buffer(sending_), all_at_once,
-                    [self = shared_from_this(), then = std::move(then)](error_code error, std::size_t size) {
-                      then(self->tls_->failed() ? kTlsFailed : error, size);
-                    });
-}
-
-void Stream::begin_tls(Tls& tls, TlsSession::Side side, OnHandshake then) {
+void Stream::begin_tls(Tls& tls, TlsSession::Side side, OnDone then) {
   tls_.emplace(tls, side);
   received_.resize(4 << 10);  // a stranger gets little memory
   shake_hands(std::move(then));
 }
 
 // A side that fails still sends its alert, so that the other one can tell why.
-void Stream::shake_hands(OnHandshake then) {
+void Stream::shake_hands(OnDone then) {
   const bool done = tls_->shake_hands();
-  send_records([this, done, then = std::move(then)](error_code error, std::size_t) {
+  sending_ = std::exchange(tls_->output, {}), sent_ = 0;
+  write_rest([this, done, then = std::move(then)](error_code error) {
     if (error || done) return then(error);
     receive_records([this, then](error_code broken) { broken ? then(broken) : shake_hands(then); });
   });
@@ -66,15 +58,23 @@ void Stream::read_some(asio::mutable_buffer bytes, OnBytes then) {
   receive_records(std::move(decrypt));
 }
 
-void Stream::write(asio::const_buffer bytes, OnBytes then) {
-  if (!tls_) {
-    asio::async_write(
-        socket_, bytes, all_at_once,
-        [self = shared_from_this(), then = std::move(then)](error_code error, std::size_t size) { then(error, size); });
-    return;
-  }
-  tls_->encrypt({static_cast<const char*>(bytes.data()), bytes.size()});
-  send_records(std::move(then));
+bool Stream::write(std::string& bytes) {
+  if (tls_) tls_->encrypt(bytes);
+  sending_.clear();
+  std::swap(sending_, tls_ ? tls_->output : bytes);
+  bytes.clear();
+  error_code ignored;
+  if (!socket_.non_blocking()) socket_.non_blocking(true, ignored);
+  sent_ = socket_.write_some(asio::buffer(sending_), ignored);
+  return sent_ == sending_.size() && !(tls_ && tls_->failed());
+}
+
+void Stream::write_rest(OnDone then) {
+  asio::async_write(socket_, asio::buffer(sending_) + sent_, all_at_once,
+                    [self = shared_from_this(), then = std::move(then)](error_code error, std::size_t) {
+                      std::string().swap(self->sending_);  // with its memory: many clients may be connected
+                      then(self->tls_ && self->tls_->failed() ? kTlsFailed : error);
+                    });
 }
 
 void Stream::close() {

@@ -18,7 +18,7 @@ std::string handshake_problem(boost::system::error_code error);
 
 class Stream : public std::enable_shared_from_this<Stream> {
  public:
-  using OnHandshake = std::function<void(boost::system::error_code)>;
+  using OnDone = std::function<void(boost::system::error_code)>;
   using OnBytes = std::function<void(boost::system::error_code, std::size_t)>;
 
   explicit Stream(asio::ip::tcp::socket socket) : socket_{std::move(socket)} {}
@@ -27,21 +27,24 @@ class Stream : public std::enable_shared_from_this<Stream> {
   [[nodiscard]] asio::ip::tcp::socket& socket() { return socket_; }
 
   // Encrypts the connection from now on. `then` gets an error if the other side has no key.
-  void begin_tls(Tls& tls, TlsSession::Side side, OnHandshake then);
+  void begin_tls(Tls& tls, TlsSession::Side side, OnDone then);
   // One read and one write may be in progress at the same time. REQUIRES: the bytes stay where they are until then.
   void read_some(asio::mutable_buffer bytes, OnBytes then);
-  void write(asio::const_buffer bytes, OnBytes then);
+  // Takes the bytes, and leaves the string empty. True: the socket has them all, as usual; that needs no turn of the
+  // event loop. Otherwise write_rest() must follow, which also tells of errors; it may follow in any case.
+  bool write(std::string& bytes);
+  void write_rest(OnDone then);
   void close();
 
  private:
-  void shake_hands(OnHandshake then);
+  void shake_hands(OnDone then);
   void receive_records(auto then);
-  void send_records(auto then);
 
   asio::ip::tcp::socket socket_;
   std::optional<TlsSession> tls_;
   std::vector<char> received_;  // encrypted
-  std::string sending_;         // encrypted
+  std::string sending_;         // as for the socket
+  std::size_t sent_ = 0;        // of that
 };
 
 }  // namespace net
