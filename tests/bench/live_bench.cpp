@@ -63,6 +63,7 @@ struct Feature {
 void compared(benchmark::State& state, LiveLoad load, const Feature& feature) {
   constexpr std::size_t kTimes = 21;
   load.events /= 4;
+  load.polls = feature.cost != cpu_of;  // else the time that a feature leaves over would count, too
   attempt(state, [&] {
     std::vector loads(2 * kTimes, load);
     for (std::size_t i = 0; i < kTimes; ++i) loads[2 * i + 1].*feature.on = true;

@@ -24,6 +24,7 @@
 #include "core/group/settings.hpp"
 #include "net/record/recording_writer.hpp"
 #include "net/runtime/engine.hpp"
+#include "net/runtime/event_loop.hpp"
 #include "net/runtime/sockets.hpp"
 #include "net/secure/credentials.hpp"
 #include "net/store/store.hpp"
@@ -84,7 +85,7 @@ class Child final : public core::RecordSink {
     ++shared_.listening;
     go_.async_wait([this](boost::system::error_code, int) { begin(); });
     engine_->step(net::Start{});
-    io_.run();
+    load_.polls ? net::run_event_loop(io_) : static_cast<void>(io_.run());
     _exit(0);
   }
 

@@ -17,6 +17,7 @@ struct LiveLoad {
   std::size_t bytes = 100;      // of payload
   bool record = false;          // each node keeps a recording
   bool key = false;             // they use TLS and sealed heartbeats
+  bool polls = true;            // as a node does; see net/runtime/event_loop.hpp
   std::size_t rate = 0;         // events a second; 0: as soon as few enough are outstanding
 };
 

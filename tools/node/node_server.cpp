@@ -7,6 +7,7 @@
 #include <csignal>
 
 #include "net/mesh/endpoint_text.hpp"
+#include "net/runtime/event_loop.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/node/find_nodes.hpp"
 #include "tools/node/node_status.hpp"
@@ -102,7 +103,7 @@ void NodeServer::open_status_server(const HttpOptions& http) {
 ExitCode NodeServer::run() {
   wait_for_signal();
   membership_.start();
-  io_.run();
+  net::run_event_loop(io_);
   return exit_code_;
 }
 
