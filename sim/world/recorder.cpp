@@ -21,8 +21,9 @@ bool fits(const When& when, const core::Record& record) {
 
 }  // namespace
 
-Recorder::Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks)
-    : timeline_{timeline}, sinks_(sinks.begin(), sinks.end()), judge_{scenario} {
+Recorder::Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks,
+                   WithDigest digest)
+    : timeline_{timeline}, sinks_(sinks.begin(), sinks.end()), judge_{scenario}, digest_{digest} {
   std::ranges::copy_if(sinks, std::back_inserter(message_sinks_), &core::RecordSink::needs_messages);
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const auto* when = std::get_if<When>(&scenario.faults[i].trigger);
@@ -40,7 +41,7 @@ void Recorder::on(core::Record& record) {
 }
 
 void Recorder::write(const core::Record& record) {
-  absorb(hasher_, record);
+  if (digest_ == WithDigest::yes) absorb(hasher_, record);
   const auto kind = static_cast<std::size_t>(record.kind);
   ++counts_[kind];
   for (core::RecordSink* sink : core::is_about_message(record.kind) ? message_sinks_ : sinks_) sink->on(record);

@@ -24,7 +24,8 @@ struct TriggeredFault {
 class Recorder final : public core::RecordSink {
  public:
   // REQUIRES: all three outlive the recorder.
-  Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks);
+  Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks,
+           WithDigest digest = WithDigest::yes);
 
   // Sets the record's time. If it reveals violations, their `violation` records follow at once.
   void on(core::Record& record);
@@ -59,6 +60,7 @@ class Recorder final : public core::RecordSink {
   std::vector<core::RecordSink*> sinks_;
   std::vector<core::RecordSink*> message_sinks_;  // those that need records about messages
   Judge judge_;
+  WithDigest digest_;
   core::Hasher hasher_;
   std::array<std::uint64_t, core::kKinds> counts_{};
   std::array<bool, core::kKinds> watched_{};  // kinds for which a `when` fault waits

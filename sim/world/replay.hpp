@@ -15,9 +15,12 @@ namespace sim {
 
 struct DecisionLog;
 
+// The digest takes a twentieth of a run, and those who look for failures seldom need it.
+enum class WithDigest : bool { no, yes };
+
 struct Outcome {
   Judgement judgement;
-  core::Digest digest;                               // of all records, in order
+  core::Digest digest;                               // of all records, in order; of none if WithDigest::no
   std::array<std::uint64_t, core::kKinds> counts{};  // records by kind
   std::uint64_t events = 0;                          // messages sent + messages received + timers fired
   core::Instant end;
@@ -30,6 +33,6 @@ struct Outcome {
 // order. `decisions`: where to log everything that was decided at random; null: nowhere. Replays share nothing but the
 // scenario, so several can run at once in different threads.
 Outcome replay(const Scenario& scenario, std::uint64_t seed, std::span<core::RecordSink* const> sinks = {},
-               DecisionLog* decisions = nullptr);
+               DecisionLog* decisions = nullptr, WithDigest digest = WithDigest::yes);
 
 }  // namespace sim

@@ -27,6 +27,8 @@ struct InterruptSink : core::RecordSink {
   void on(const core::Record&) override {
     if (interrupted()) throw CutShort{};
   }
+  [[nodiscard]] bool needs_messages() const override { return at_messages; }
+  bool at_messages = true;  // false: the run is small, so other records come often enough
 };
 
 }  // namespace tools
