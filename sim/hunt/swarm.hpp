@@ -21,4 +21,24 @@ Scenario swarm(const Scenario& programs, std::uint64_t seed);
 // tolerates may be violated.
 Scenario vary(const Scenario& scenario, std::uint64_t seed);
 
+// One record of a run: the nth of its kind, from 1.
+struct RecordPlace {
+  core::Kind kind{};
+  std::uint64_t nth = 1;
+  core::Instant at;
+};
+
+// The scenario with a few more faults. With its own seed, it runs as before up to that record, which is of a node; the
+// faults strike then or soon after. REQUIRES: it has no `test`.
+Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed);
+
+// Ends a random scenario soon after its faults, which saves most of its time. Only safety is judged then.
+void cut_short(Scenario& scenario);
+
+// When the faults of a random scenario end; of other scenarios, their duration.
+Duration time_of_calm(const Scenario& scenario);
+
+// A rough guess of how many messages are sent and received in a run.
+std::uint64_t expected_events(const Scenario& scenario);
+
 }  // namespace sim

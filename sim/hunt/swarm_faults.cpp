@@ -268,4 +268,18 @@ void draw_faults(Random& random, Scenario& scenario, Duration from, Duration unt
   }
 }
 
+// Crashes and cuts are likelier than in draw_faults(): they are what makes a moment matter.
+void draw_fault_when(Random& random, Scenario& scenario, const When& when) {
+  const FaultChoices choices{.nodes = scenario.group.size(),
+                             .targets = WeightedChoice<kTargets.size()>(random),
+                             .least_kbits = least_kbits(scenario),
+                             .it = true};
+  const std::size_t kinds = scenario.group.storage == core::Storage::durable ? kKinds.size() : kFirstOfDisks;
+  const auto draw = random.one_in(2) ? kKinds[random.below(kinds)]
+                                     : random.pick(std::array{draw_crash, draw_crash, draw_isolate, draw_cut<false>});
+  Fault fault{.trigger = when, .action = draw(random, choices), .lasts = {}};
+  if (can_end(fault.action)) fault.lasts = random.ms(10, std::int64_t{16} << random.below(10));
+  scenario.faults.push_back(std::move(fault));
+}
+
 }  // namespace sim

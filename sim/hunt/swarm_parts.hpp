@@ -13,12 +13,18 @@ namespace sim {
 // force. REQUIRES: the scenario's group, disk_latency and workload are complete.
 void draw_faults(Random& random, Scenario& scenario, Duration from, Duration until);
 
+// Appends one fault with this trigger, which is a record of a node. It ends by itself, if it can.
+void draw_fault_when(Random& random, Scenario& scenario, const When& when);
+
 // Appends fault patterns: several faults that make sense together, close to each other or to what the group is just
 // doing. Independent faults hit such moments once in a hundred thousand runs. Patterns with a time begin at `begin` or
 // later; their link faults and cuts end by `end`. Patterns that need durable storage, a changing group or more than one
 // node are left out where these are missing. REQUIRES: the scenario's group and membership are complete; begin + 2 s <=
 // end.
 void draw_patterns(Random& random, Scenario& scenario, Duration begin, Duration end);
+
+// Appends one pattern that begins with this record of a node. REQUIRES: the group has more than one node.
+void draw_pattern_when(Random& random, Scenario& scenario, const When& when);
 
 // Adds gray failures to some scenarios: slow and hanging disks, thin and slow links, repeated pauses, big events, a
 // member that was away for long when the leader dies. All begin between `begin` and `end`; the calm ends what lasts

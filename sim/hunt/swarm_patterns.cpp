@@ -60,21 +60,23 @@ class PatternBuilder {
   }
 
   [[nodiscard]] Moment at() {
+    if (always) return at_record(*always);
     last_ = last_ != Duration{} && random.one_in(2) ? std::min(end_, last_ + random.ms(0, 4'000))
                                                     : random.span(begin_, end_);
     return {At{last_}, any_target()};
   }
   template <std::size_t n>
   [[nodiscard]] Moment when(const std::array<Kind, n>& kinds) const {
+    if (always) return at_record(*always);
     const std::uint64_t nth = 1 + random.below(std::uint64_t{1} << random.below(7));
-    return {When{random.pick(kinds), nth, {}}, random.one_in(4) ? any_target() : Target{{.who = Who::it}}};
+    return at_record({random.pick(kinds), nth, {}});
   }
   [[nodiscard]] Moment at_change() const { return when(std::array{Kind::role, Kind::role, Kind::leader, Kind::order}); }
   [[nodiscard]] Moment moment() { return random.one_in(2) ? at() : at_change(); }
 
   void add(const TimedFault& fault) const {
     Trigger trigger = fault.moment.trigger;
-    if (auto* when = std::get_if<When>(&trigger)) when->plus = fault.later;
+    if (auto* when = std::get_if<When>(&trigger)) when->plus = when->plus + fault.later;
     if (auto* at = std::get_if<At>(&trigger))
       at->at = std::min(at->at + fault.later, end_ - std::min(fault.lasts.value_or(Duration{}), kEndsInTime));
     scenario.faults.push_back({.trigger = trigger, .action = fault.action, .lasts = fault.lasts});
@@ -82,8 +84,12 @@ class PatternBuilder {
 
   Random& random;
   Scenario& scenario;
+  std::optional<When> always{};  // the moment of all patterns; empty: they are drawn
 
  private:
+  [[nodiscard]] Moment at_record(const When& record) const {
+    return {record, random.one_in(4) ? any_target() : Target{{.who = Who::it}}};
+  }
   [[nodiscard]] Member one_of(std::size_t members) const { return static_cast<Member>(random.below(members)); }
 
   Duration begin_, end_;
@@ -198,6 +204,13 @@ void draw_patterns(Random& random, Scenario& scenario, Duration begin, Duration 
   PatternBuilder builder(random, scenario, begin, end);
   const WeightedChoice<kPatterns.size()> patterns(random);
   for (std::int64_t left = random.between(1, 5); left > 0; --left) kPatterns[patterns.draw(random)](builder);
+}
+
+void draw_pattern_when(Random& random, Scenario& scenario, const When& when) {
+  PatternBuilder builder(random, scenario, {}, {});
+  builder.always = when;
+  random.pick(std::array{delayed_messages, delayed_messages, cut_at_change, crash_in_broadcast, power_cut,
+                         short_crashes, interrupted_return, changing_partition})(builder);
 }
 
 }  // namespace sim

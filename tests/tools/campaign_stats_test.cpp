@@ -15,7 +15,7 @@ tools::FuzzRun run(std::uint64_t seed) {
   out.halted = seed % 9 == 0;
   out.faults = {{seed % 2 == 0 ? "crash" : "pause", seed}};
   out.records = {{"send", 10}};
-  out.features.insert(core::mix64(seed % 40));
+  out.first_hits.push_back({static_cast<std::uint32_t>(seed % 40), {}});
   if (seed % 7 == 0) out.failure = sim::Failure{seed % 2 == 0 ? "bully" : "fifo", {5}, "seed " + std::to_string(seed)};
   return out;
 }

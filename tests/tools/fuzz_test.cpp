@@ -67,6 +67,20 @@ TEST_CASE("the report does not depend on the threads") {
   CHECK(report["faults"]["calm"] > 35);
 }
 
+TEST_CASE("a campaign that learns does not depend on the threads, and its finds are repeated by their files") {
+  const Folder folder;
+  const Call one = folder.call("--learn --runs 450 -j 1 --json");
+  CHECK(one.code == 0);
+  CHECK(one.out == folder.call("--learn --runs 450 -j 3 --json").out);
+  CHECK(json::parse(one.out)["runs"] == 450);
+  std::ofstream(folder.path / "fails.yaml") << kFails;
+  const json first = json::parse(folder.call("fails.yaml --learn --runs 2 --json").out)["failures"][0]["first"][0];
+  const std::string repeat = first["repeat"], file = first["file"];
+  CHECK(repeat.ends_with("/bellwether run " + file));
+  CHECK(WEXITSTATUS(std::system(("cd " + folder.path.string() + " && " + repeat + " >out 2>err").c_str())) == 1);
+  CHECK(folder.call("--learn --program true").code == 2);
+}
+
 TEST_CASE("shards together report what one shard reports, whatever their number and order") {
   const Folder folder;
   CHECK(folder.call("--runs 24 --shard 1/1 --out one").code == 0);

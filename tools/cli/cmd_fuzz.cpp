@@ -13,6 +13,7 @@
 #include "tools/cli/terminal.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
 #include "tools/fuzz/in_order.hpp"
+#include "tools/fuzz/learner.hpp"
 #include "tools/fuzz/saved_failures.hpp"
 #include "tools/fuzz/shard_files.hpp"
 #include "tools/report/status_line.hpp"
@@ -100,25 +101,31 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   const auto tell = [&] { line.show(progress_text(stats, line.seconds())); };
   const auto save = [&](const FuzzRun& run) {
     try {
-      save_drawn(plan, {base, options.out, options.program, options.threads}, run, stats);
+      save_drawn(plan, {options.out, options.program, options.threads}, run, stats);
     } catch (const BadInput& full) {  // the report names the seed
       line.hide();
       std::cerr << full.what() << '\n';
     }
   };
+  std::optional<Learner> learner;
+  if (plan.learn) learner.emplace(base);
+  std::uint64_t done = 0;  // in earlier rounds
   Work<FuzzRun> work;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
-    const std::uint64_t place = place_of(shard, run);
-    return run_seed(base, plan.seed_of(place), place == 0);
+    const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
+    return run_drawn(learner ? learner->draw(seed) : scenario_of(base, seed), seed, place == 0);
   };
-  work.use = [&](const FuzzRun& run) {
+  work.use = [&](FuzzRun run) {
     stats.add(run);
     if (run.failure) save(run);
+    if (learner) learner->note(std::move(run));
     if (line.due()) tell();
     return !plan.test || stats.failed() < plan.keep;  // a wrong program fails again and again, and each run takes long
   };
-  in_order(runs_of(shard, plan.runs.value_or(kNoEnd)), options.threads, work);
+  const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? Learner::kRound : runs;
+  for (; done < runs && in_order(std::min(round, runs - done), options.threads, work); done += round)
+    if (learner) learner->end_round();
   line.hide();
   print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
 }
@@ -148,6 +155,9 @@ ExitCode fuzz(const FuzzOptions& options, const Invocation& invocation) {
   const sim::Scenario* base = files.empty() ? nullptr : &files.front();
   if (base != nullptr && !base->steps.empty())
     throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
+  if (base != nullptr && base->test && options.learn)
+    throw BadInput(
+        "--learn: it learns from the states of this project's nodes, which programs do not tell; leave it out");
   const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
   const Plan plan = plan_of(options, base);
   load_programs(files, options.tested, invocation);
@@ -157,7 +167,7 @@ ExitCode fuzz(const FuzzOptions& options, const Invocation& invocation) {
   keep_freed_memory();
   CampaignStats stats(plan.keep);
   run_all(plan, shard, options, base, stats);
-  shrink_saved(plan, {base, options.out, options.program, options.threads}, stats);
+  shrink_saved(plan, {options.out, options.program, options.threads}, stats);
   const bool complete = !interrupted();
   if (choice.shard && complete) write_shard(options.out, shard, plan, stats);
   print({plan, stats, options.out, options.program, complete}, options.json);
@@ -182,6 +192,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       ->type_name("DIR");
   add_number(command, "--keep", options->keep, {1, max_kept},
              "How many failing runs with the same signature are saved as files; 1 if left out");
+  command.add_flag("--learn", options->learn, "Go back to rare states of the group, and strike with new faults there");
   command.add_flag("--no-shrink", options->as_drawn, "Save failing scenarios without shrinking them");
   command.add_flag("--json", options->json, "Print the report as one JSON document");
   add_threads(command, options->threads);
@@ -194,6 +205,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   command.footer(
       "Examples:\n"
       "  bellwether fuzz --time 60s                       as many runs as a minute allows\n"
+      "  bellwether fuzz --time 60s --learn               smaller runs, and more of them near rare states\n"
       "  bellwether fuzz --seed 4711 --runs 1             one run again\n"
       "  bellwether fuzz scenarios/chain.yaml --runs 500  variations of a scenario\n"
       "  bellwether fuzz --program 'python3 mine.py' -w broadcast --runs 200    tests your program\n"

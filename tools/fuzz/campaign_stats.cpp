@@ -47,12 +47,12 @@ void CampaignStats::add(const FuzzRun& run) {
   simulated = simulated + run.simulated;
   add_counts(faults, run.faults);
   add_counts(records, run.records);
-  features.add(run.features);
+  for (const FirstHit& hit : run.first_hits) features.insert(hit.feature);
   warnings.insert(run.warnings.begin(), run.warnings.end());
   if (!run.failure) return;
   FailureGroup& same = failures[run.failure->signature];
   ++same.count;
-  same.first.emplace(run.seed, FailureGroup::Run{run.failure->at, run.failure->detail, {}});
+  same.first.emplace(run.seed, FailureGroup::Run{run.failure->at, run.failure->detail, {}, run.scenario});
   trim(same);
 }
 

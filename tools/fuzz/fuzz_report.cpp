@@ -12,6 +12,14 @@ std::string path_of(const Campaign& campaign, const SavedFailure& find) {
   return (std::filesystem::path(campaign.folder) / find.file).string();
 }
 
+// What a campaign that learns runs for a seed depends on all runs before it. Its file is the short way there.
+std::string repeat_run(const Campaign& campaign, std::uint64_t seed, const FailureGroup::Run& run) {
+  const Plan& plan = campaign.plan;
+  if (!plan.learn) return repeat_fuzz(campaign.program, plan, seed);
+  return run.saved ? shell_word(campaign.program) + " run " + shell_word(path_of(campaign, *run.saved))
+                   : "the whole campaign, with a folder that can be written";
+}
+
 std::string listed(const Counts& counts) {
   std::string out;
   for (const auto& [name, count] : counts) out += (out.empty() ? "" : ", ") + name + " " + std::to_string(count);
@@ -20,8 +28,8 @@ std::string listed(const Counts& counts) {
 
 std::string head(const Campaign& campaign) {
   const Plan& plan = campaign.plan;
-  const std::string what =
-      "fuzz" + (plan.file.empty() ? "" : " " + plan.file) + (plan.program.empty() ? "" : " " + plan.program);
+  const std::string what = "fuzz" + (plan.file.empty() ? "" : " " + plan.file) +
+                           (plan.program.empty() ? "" : " " + plan.program) + (plan.learn ? " --learn" : "");
   const std::string until = plan.runs ? " to " + std::to_string(plan.seed_of(*plan.runs - 1)) : " on";
   return what + " · seeds " + std::to_string(plan.seed) + until;
 }
@@ -47,7 +55,7 @@ std::string failure_text(const Campaign& campaign, const std::string& signature,
   for (const auto& [seed, run] : failures.first) {
     out += "    seed " + std::to_string(seed) + " at " + sim::in_seconds(run.at) + ": " + run.detail + "\n";
     if (run.saved) out += "      file: " + path_of(campaign, *run.saved) + " (" + run.saved->size + ")\n";
-    out += "      repeat: " + repeat_fuzz(campaign.program, campaign.plan, seed) + "\n";
+    out += "      repeat: " + repeat_run(campaign, seed, run) + "\n";
   }
   return out;
 }
@@ -57,7 +65,7 @@ Json failure_json(const Campaign& campaign, const std::string& signature, const 
   for (const auto& [seed, run] : failures.first) {
     Json item{{"seed", seed}, {"at", run.at.ns}, {"detail", run.detail}};
     if (run.saved) item["file"] = path_of(campaign, *run.saved), item["size"] = run.saved->size;
-    item["repeat"] = repeat_fuzz(campaign.program, campaign.plan, seed);
+    item["repeat"] = repeat_run(campaign, seed, run);
     first.push_back(std::move(item));
   }
   return {{"signature", signature}, {"runs", failures.count}, {"first", std::move(first)}};

@@ -46,7 +46,7 @@ void compare(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&interrupt};
   sim::Outcome again;
-  const std::optional<sim::Failure> failure = sim::try_out(scenario, run.seed, &again, sinks);
+  const std::optional<sim::Failure> failure = sim::try_out(scenario, scenario.seed, &again, sinks);
   const bool printed_the_same = outcome.programs.printed == again.programs.printed;
   if (again.digest == outcome.digest && printed_the_same && failure.has_value() == run.failure.has_value()) return;
   if (scenario.test) {
@@ -62,7 +62,7 @@ void compare(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun
 // If it is only for the faults that no operation succeeds, the run says nothing about the programs.
 bool says_nothing(const sim::Scenario& scenario, const FuzzRun& run) {
   return run.failure && run.failure->signature == "nothing-answered" &&
-         !sim::try_out(sim::without_trouble(scenario), run.seed);
+         !sim::try_out(sim::without_trouble(scenario), scenario.seed);
 }
 
 void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
@@ -78,7 +78,9 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
 
 sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed) {
   if (base == nullptr) return sim::swarm(seed);
-  return base->test && base->file.empty() ? sim::swarm(*base, seed) : sim::vary(*base, seed);
+  sim::Scenario scenario = base->test && base->file.empty() ? sim::swarm(*base, seed) : sim::vary(*base, seed);
+  scenario.seed = seed;
+  return scenario;
 }
 
 void keep_freed_memory() {
@@ -88,19 +90,21 @@ void keep_freed_memory() {
 #endif
 }
 
-std::optional<FuzzRun> run_seed(const sim::Scenario* base, std::uint64_t seed, bool first) {
-  const sim::Scenario scenario = scenario_of(base, seed);
+std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool first) {
+  FuzzRun run;
+  run.seed = seed;
+  run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn));
+  const sim::Scenario& scenario = *run.scenario;
+  run.repeated = scenario.test ? first : is_repeated(seed);
   Coverage coverage(scenario.group.size());
   FaultCounter faults(scenario);
   InterruptSink interrupt;
+  interrupt.at_messages = scenario.test || !scenario.file.empty();
   core::RecordSink* const sinks[] = {&coverage, &faults, &interrupt};
-  FuzzRun run;
-  run.seed = seed;
   sim::Outcome outcome;
   try {
-    run.failure = sim::try_out(scenario, seed, &outcome, sinks);
+    run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, sim::WithDigest{run.repeated});
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
-    run.repeated = scenario.test ? first : is_repeated(seed);
     if (run.repeated) compare(scenario, outcome, run);
     if (says_nothing(scenario, run)) run.failure.reset();
   } catch (const CutShort&) {
@@ -108,7 +112,7 @@ std::optional<FuzzRun> run_seed(const sim::Scenario* base, std::uint64_t seed, b
   }
   add_figures(outcome, run);
   run.faults = std::move(faults.counts);
-  run.features = coverage.take();
+  run.first_hits = coverage.take();
   return run;
 }
 

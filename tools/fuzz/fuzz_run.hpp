@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,7 +17,8 @@ namespace tools {
 using Counts = std::map<std::string, std::uint64_t>;
 
 struct FuzzRun {
-  std::uint64_t seed = 1;
+  std::uint64_t seed = 1;  // in the campaign; a Learner gives the scenario another one
+  std::shared_ptr<const sim::Scenario> scenario;
   std::optional<sim::Failure> failure;
   core::Duration simulated;
   std::uint64_t events = 0;
@@ -25,7 +27,7 @@ struct FuzzRun {
   bool halted = false;    // the group halted by design: too many nodes had lost their memory
   Counts faults;          // injections by kind of fault
   Counts records;         // records by kind
-  Features features;
+  std::vector<FirstHit> first_hits;
   std::set<std::string> warnings;  // what could not be repeated or simulated of programs, each a sentence
 };
 
@@ -40,8 +42,8 @@ sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed);
 // the kernel anew each time, which takes a fifteenth of a campaign.
 void keep_freed_memory();
 
-// Runs the scenario of a seed; 5 % of the seeds twice, of programs only the `first` of the campaign. nullopt:
-// interrupted by Ctrl-C.
-std::optional<FuzzRun> run_seed(const sim::Scenario* base, std::uint64_t seed, bool first = false);
+// Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only the `first` of
+// the campaign. nullopt: interrupted by Ctrl-C.
+std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool first = false);
 
 }  // namespace tools

@@ -18,10 +18,11 @@ std::string program_flags(const FuzzOptions& options) {
 }  // namespace
 
 nlohmann::ordered_json Plan::json() const {
-  return {{"file", file}, {"content", content},
-          {"test", test}, {"program", program},
-          {"seed", seed}, {"runs", runs ? nlohmann::ordered_json(*runs) : nlohmann::ordered_json(nullptr)},
-          {"keep", keep}, {"shrink", shrink}};
+  return {{"file", file},  {"content", content},
+          {"test", test},  {"program", program},
+          {"seed", seed},  {"runs", runs ? nlohmann::ordered_json(*runs) : nlohmann::ordered_json(nullptr)},
+          {"keep", keep},  {"shrink", shrink},
+          {"learn", learn}};
 }
 
 Plan Plan::from_json(const nlohmann::ordered_json& json) {
@@ -34,6 +35,7 @@ Plan Plan::from_json(const nlohmann::ordered_json& json) {
   if (!json.at("runs").is_null()) plan.runs = json.at("runs").get<std::uint64_t>();
   json.at("keep").get_to(plan.keep);
   json.at("shrink").get_to(plan.shrink);
+  json.at("learn").get_to(plan.learn);
   return plan;
 }
 
@@ -45,7 +47,8 @@ Plan plan_of(const FuzzOptions& options, const sim::Scenario* base) {
             .seed = options.seed,
             .runs = options.runs,
             .keep = options.keep,
-            .shrink = !options.as_drawn};
+            .shrink = !options.as_drawn,
+            .learn = options.learn};
   if (!plan.runs && !options.time) plan.runs = plan.test ? kProgramRuns : kRuns;
   if (base == nullptr) return plan;
   core::Hasher hasher;

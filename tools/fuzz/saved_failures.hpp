@@ -9,10 +9,9 @@
 namespace tools {
 
 struct SaveOptions {
-  const sim::Scenario* base = nullptr;  // the scenario that was varied; nullptr: runs are completely random
-  std::string folder;                   // created when there is something to write
-  std::string program;                  // the command as the user typed it
-  unsigned threads = 0;                 // 0: one for each core
+  std::string folder;    // created when there is something to write
+  std::string program;   // the command as the user typed it
+  unsigned threads = 0;  // 0: one for each core
 };
 
 void make_folder(const std::string& folder);  // if it does not exist; throws BadInput

@@ -15,7 +15,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kFormat = "bellwether-shard";
-constexpr int kVersion = 1;
+constexpr int kVersion = 2;  // features were sequences of records in 1
 
 struct ShardFile {
   std::string path;

@@ -1,0 +1,46 @@
+// What a campaign that learns needs: scenarios near a given one, and what a scenario will cost.
+#include <algorithm>
+
+#include "sim/hunt/swarm.hpp"
+#include "sim/hunt/swarm_parts.hpp"
+
+namespace sim {
+
+// New faults come last in the list, since each fault has the random stream of its index.
+Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed) {
+  constexpr std::uint64_t kStrike = 12;  // the stream's key
+  Random random{core::Rng::stream(seed, core::Purpose::fault, {kStrike})};
+  When when{place.kind, place.nth, {}};
+  for (std::int64_t left = random.between(1, 3); left > 0; --left) {
+    if (random.one_in(2)) when.plus = when.plus + random.ms(0, std::int64_t{2} << random.below(11));
+    const bool pattern = scenario.group.size() > 1 && random.one_in(2);
+    pattern ? draw_pattern_when(random, scenario, when) : draw_fault_when(random, scenario, when);
+  }
+  limit_clock_drift(scenario);
+  return scenario;
+}
+
+void cut_short(Scenario& scenario) {
+  scenario.duration = std::min(scenario.duration, time_of_calm(scenario) + Duration::s(4));
+  scenario.expect.completed_all = false;
+  for (SubmitLoad& load : scenario.workload) load.stop = std::min(load.stop, scenario.duration);
+}
+
+Duration time_of_calm(const Scenario& scenario) {
+  for (const Fault& fault : scenario.faults)
+    if (const auto* at = std::get_if<At>(&fault.trigger); at != nullptr && std::holds_alternative<Calm>(fault.action))
+      return at->at;
+  return scenario.duration;
+}
+
+// Each node sends heartbeats to all others. An event is ordered, acknowledged and committed at each node.
+std::uint64_t expected_events(const Scenario& scenario) {
+  const auto nodes = static_cast<std::int64_t>(scenario.group.size());
+  std::int64_t sent = nodes * nodes * (scenario.duration.ns / scenario.group.timing.heartbeat_interval.ns);
+  for (const SubmitLoad& load : scenario.workload)
+    sent += 3 * nodes *
+            std::max<std::int64_t>(0, (std::min(load.stop, scenario.duration) - load.start).ns / load.interval.ns);
+  return static_cast<std::uint64_t>(2 * sent);
+}
+
+}  // namespace sim

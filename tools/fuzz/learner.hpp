@@ -1,0 +1,48 @@
+// Chooses the scenarios of a campaign by what its runs have reached. For each feature it keeps the cheapest run that
+// had it. It goes back to a feature that few runs have had, by replaying that run, and strikes with new faults there
+// (Ecoffet, Huizinga, Lehman, Stanley, Clune: "First return, then explore", Nature 590, 2021). The other runs are new.
+//
+// It learns only between rounds, so what it draws does not depend on the number of threads.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "sim/hunt/random.hpp"
+#include "tools/fuzz/fuzz_run.hpp"
+
+namespace tools {
+
+class Learner {
+ public:
+  static constexpr std::size_t kRound = 200;  // runs
+
+  // `base`: see scenario_of(). REQUIRES: it has no `test`, and outlives the learner.
+  explicit Learner(const sim::Scenario* base) : base_{base} {}
+
+  // It is to be run with its own seed. Several threads may draw at once, also during note().
+  [[nodiscard]] sim::Scenario draw(std::uint64_t seed) const;
+  void note(FuzzRun run) { noted_.push_back(std::move(run)); }
+  // From now on draw() knows the runs that were noted.
+  void end_round();
+
+ private:
+  // How to reach a feature again.
+  struct Way {
+    std::shared_ptr<const sim::Scenario> scenario;  // null: none is known
+    sim::RecordPlace place;
+    std::uint64_t events = 0;  // of the whole run: what it costs
+    std::uint64_t runs = 0;    // that had the feature
+  };
+
+  [[nodiscard]] sim::Scenario draw_new(sim::Random& random) const;
+  [[nodiscard]] const Way& draw_way(sim::Random& random) const;
+  void learn(const FuzzRun& run);
+
+  const sim::Scenario* base_;
+  std::vector<Way> ways_ = std::vector<Way>(Features::kBits);  // by feature
+  std::vector<std::uint32_t> known_;                           // features with a way
+  std::vector<FuzzRun> noted_;
+};
+
+}  // namespace tools
