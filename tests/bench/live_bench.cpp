@@ -118,7 +118,7 @@ using core::Storage, net::Form;
 const LiveLoad kVolatile{.events = 500'000, .outstanding = kOutstanding};
 const LiveLoad kDurable{.storage = Storage::durable, .events = 100'000, .outstanding = kOutstanding};
 const LiveLoad kJson{.form = Form::json, .events = 100'000, .outstanding = kOutstanding};
-const LiveLoad kPaced{.events = 300'000, .rate = 100'000};
+const LiveLoad kPaced{.events = 160'000, .rate = 100'000};
 const LiveLoad kOneVolatile{.events = 10'000};
 const LiveLoad kOneDurable{.storage = Storage::durable, .events = 3'000};
 const Feature kRecorded{&LiveLoad::record, cpu_of, "CPU of all three, recorded; floor: not recorded"};

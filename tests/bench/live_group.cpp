@@ -270,7 +270,7 @@ LiveFindings findings_of(Group& group, std::size_t events) {
 }
 
 std::int64_t longest_gap(Group& group, Blow blow) {
-  constexpr std::uint64_t kBefore = 10'000, kAfter = 1'000;  // an election right after another has to wait
+  constexpr std::uint64_t kBefore = 1'000, kAfter = 1'000;
   const Shared& shared = group.shared();
   group.begin();
   group.wait_until([&] { return shared.acknowledged >= kBefore; });
@@ -299,8 +299,9 @@ std::vector<LiveFindings> measure(const std::vector<LiveLoad>& loads) {
 std::vector<std::int64_t> longest_gaps(Blow blow, const core::Timing& timing, std::size_t count) {
   const std::vector loads(count, LiveLoad{.events = SIZE_MAX});
   std::vector<std::int64_t> gaps;
-  for (std::deque<Group> groups = ready_groups(loads, timing); !groups.empty(); groups.pop_front())
-    gaps.push_back(longest_gap(groups.front(), blow));
+  std::deque<Group> groups = ready_groups(loads, timing);
+  std::this_thread::sleep_for(std::chrono::seconds(2));  // an election right after another has to wait
+  for (; !groups.empty(); groups.pop_front()) gaps.push_back(longest_gap(groups.front(), blow));
   return gaps;
 }
 

@@ -73,7 +73,7 @@ void add_bench(CLI::App& command, Invocation& invocation) {
       "Suites: queue, simulator, fuzz, ordering (up to a million events), detector, causal, log, snapshot,\n"
       "trace, recording, live\n"
       "Examples:\n"
-      "  bellwether bench                                     all; about four minutes\n"
+      "  bellwether bench                                     all; about three minutes\n"
       "  bellwether bench --filter 'queue|simulator/nodes:50' some\n"
       "  bellwether bench --filter ordering --json | jq .     for programs\n"
       "  bellwether bench --compare before.json               what a change has made slower\n"
