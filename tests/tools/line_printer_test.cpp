@@ -55,7 +55,7 @@ TEST_CASE("a line is written before print() returns, if the pipe has space") {
 }
 
 TEST_CASE("a printer that nobody reads ends, and one that cannot print says why") {
-  const auto before = std::signal(SIGPIPE, SIG_IGN);
+  const auto before = std::signal(SIGPIPE, SIG_DFL);
   tests::Pipe pipe;
   {
     tools::LinePrinter printer(pipe.ends[1]);

@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <chrono>
 #include <condition_variable>
+#include <csignal>
 #include <cstring>
 #include <mutex>
 #include <thread>
@@ -35,7 +36,11 @@ struct LinePrinter::Queue {
   int write(std::string_view text);
 };
 
+// A reader that has gone is an error of write(), not a signal: that would come at any time after the printer's end.
 void LinePrinter::Queue::run() {
+  sigset_t broken_pipe;
+  sigemptyset(&broken_pipe), sigaddset(&broken_pipe, SIGPIPE);
+  pthread_sigmask(SIG_BLOCK, &broken_pipe, nullptr);
   std::unique_lock lock(mutex);
   while (error == 0) {
     changed.wait(lock, [&] { return closed || !waiting.empty(); });
