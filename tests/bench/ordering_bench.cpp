@@ -4,6 +4,7 @@
 #include "tests/bench/child.hpp"
 #include "tests/bench/measure.hpp"
 #include "tests/bench/scenarios.hpp"
+#include "tools/cli/freed_memory.hpp"
 
 namespace bench {
 namespace {
@@ -12,6 +13,7 @@ constexpr std::int64_t kPerSecond = 2'000;
 
 // Returns how many events were put in order.
 std::uint64_t order(std::int64_t events) {
+  tools::keep_freed_memory();  // as `run` does
   const std::string stop = std::to_string(5'000 + events * 1'000 / kPerSecond),
                     end = std::to_string(15'000 + events / 2);
   const sim::Outcome outcome =

@@ -8,6 +8,7 @@
 #include "sim/check/names.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/cli/freed_memory.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/terminal.hpp"
@@ -166,6 +167,7 @@ ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOpt
       {"the scenario", files_of(scenarios)}, options.json);
   ResultFiles files(scenarios, options, jobs.size() > 1);
   catch_interrupts();
+  keep_freed_memory();
   const ExitCode code = run_and_print(jobs, options, files.need_times() ? with_times(runner) : runner, files);
   if (code == ExitCode::interrupted) return code;
   files.end();

@@ -1,7 +1,5 @@
 #include "tools/fuzz/fuzz_run.hpp"
 
-#include <malloc.h>
-
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
@@ -81,13 +79,6 @@ sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed) {
   sim::Scenario scenario = base->test && base->file.empty() ? sim::swarm(*base, seed) : sim::vary(*base, seed);
   scenario.seed = seed;
   return scenario;
-}
-
-void keep_freed_memory() {
-#ifdef __GLIBC__
-  mallopt(M_MMAP_THRESHOLD, 32 << 20);
-  mallopt(M_TRIM_THRESHOLD, 64 << 20);
-#endif
 }
 
 std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool first) {

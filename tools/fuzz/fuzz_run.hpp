@@ -38,10 +38,6 @@ constexpr const char* kNotDeterministic = "determinism";
 // from no file; or a random variation of `base`.
 sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed);
 
-// From now on the process keeps up to 64 MB that it has freed. Otherwise runs with large events get their memory from
-// the kernel anew each time, which takes a fifteenth of a campaign.
-void keep_freed_memory();
-
 // Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only the `first` of
 // the campaign. nullopt: interrupted by Ctrl-C.
 std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool first = false);
