@@ -43,6 +43,10 @@ TEST_CASE("trust lasts as long as the leader's heartbeat counter grows, whoever 
 
 TEST_CASE("the time until the first heartbeat of a new leader does not make a node more patient") {
   Follower f;
+  f.part.config.timing = {};  // the defaults, with the phi detector
+  f.peers = tests::peers_at(f.part, {1, 2});
+  f.epochs.follow(f.part.context(), 3, 3, 10);
+  f.epochs.trust();
   const Duration interval = f.part.config.timing.heartbeat_interval;
   f.part.now = f.part.now + Duration::ms(10);
   for (std::uint64_t count = 11; count < 20; ++count, f.part.now = f.part.now + interval) {
