@@ -45,7 +45,7 @@ TEST_CASE("the event loop ends when it is stopped or has no work, and lets excep
 
 TEST_CASE("the event loop sleeps again after a burst") {
   Burst burst;
-  std::clock_t used = 0;
+  std::clock_t used = CLOCKS_PER_SEC;
   burst.last = [&] {
     burst.timer.expires_after(std::chrono::milliseconds(400));
     burst.timer.async_wait([&used, before = std::clock()](auto) { used = std::clock() - before; });

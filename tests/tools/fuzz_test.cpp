@@ -73,6 +73,7 @@ TEST_CASE("a campaign that learns does not depend on the threads, and its finds 
   CHECK(one.code == 0);
   CHECK(one.out == folder.call("--learn --runs 450 -j 3 --json").out);
   CHECK(json::parse(one.out)["runs"] == 450);
+  CHECK(one.out != folder.call("--runs 450 --json").out);
   std::ofstream(folder.path / "fails.yaml") << kFails;
   const json first = json::parse(folder.call("fails.yaml --learn --runs 2 --json").out)["failures"][0]["first"][0];
   const std::string repeat = first["repeat"], file = first["file"];

@@ -19,7 +19,8 @@ tools::Learner taught() {
 
 }  // namespace
 
-TEST_CASE("a run that is struck at a record has all features up to there again") {
+TEST_CASE("a run that is struck at a record has all features up to there again, and then goes another way") {
+  int changed = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     const tools::FuzzRun before = tools::run_drawn(sim::swarm(seed), seed).value();
@@ -28,7 +29,9 @@ TEST_CASE("a run that is struck at a record has all features up to there again")
     const tools::FuzzRun after = tools::run_drawn(struck, seed).value();
     REQUIRE(after.first_hits.size() > middle);
     for (std::size_t i = 0; i <= middle; ++i) CHECK(after.first_hits[i].feature == before.first_hits[i].feature);
+    changed += after.events != before.events ? 1 : 0;
   }
+  CHECK(changed >= 15);
 }
 
 TEST_CASE("a learner goes back to earlier runs, but only after the round") {

@@ -1,5 +1,5 @@
 // The results of many runs, added up. Partial sums can be added in any order, so the shards of a campaign give the same
-// report as the whole campaign in one process.
+// report as the whole campaign in one process, unless it learns.
 #pragma once
 
 #include <nlohmann/json.hpp>
