@@ -29,6 +29,7 @@ class Writer {
     bytes_.resize(std::exchange(size_, 0));
     return std::move(bytes_);
   }
+  [[nodiscard]] std::size_t size() const { return size_; }  // bytes so far
 
   template <class T>
   requires std::integral<T> || std::is_enum_v<T>

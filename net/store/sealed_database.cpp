@@ -9,7 +9,7 @@ namespace {
 constexpr std::int64_t kApplication = 0x62656C6C;  // "bell"
 constexpr std::int64_t kUnsealed = 1;              // the version before rows were sealed
 constexpr std::int64_t kSealed = 2;                // the first one after that; its snapshots were different
-constexpr std::int64_t kVersion = 3;
+constexpr std::int64_t kVersion = 4;               // until 3, a row had one entry or event
 constexpr std::string_view kBatch = "batch";  // the fact with the number of the last batch and the sum of all rows
 
 std::int64_t sum_of(std::string_view key, std::string_view bytes) {
@@ -49,11 +49,12 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   if (*mark > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
   if (found >= kSealed && !marked) damaged("its marks, in " + file_ + "-marks, are missing");
   database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL");
+  database_.run("PRAGMA secure_delete = OFF");  // Debian's SQLite would write each freed page once more, with zeros
   if (!marked) marks_.create(0);
   if (empty) return make_tables(owner);
   facts_.emplace(database_);
   check_facts();
-  is_old_ = found < kVersion;
+  old_version_ = found < kVersion ? found : 0;
   if (found == kUnsealed) return seal_unsealed(owner);
   check_seal(*mark);
   if (!marks_.copied()) return;
@@ -104,7 +105,7 @@ void SealedDatabase::update(const std::function<void()>& change) {
     set_version(kVersion);
     change();
   });
-  is_old_ = false;
+  old_version_ = 0;
 }
 
 void SealedDatabase::check_seal(std::uint64_t mark) {
@@ -182,11 +183,11 @@ std::optional<std::string> SealedDatabase::fact(std::string_view name) {
   return bytes;
 }
 
-Statement& SealedDatabase::bind_row(Statement& into, int place, std::uint64_t number, const std::string& bytes) {
+void SealedDatabase::insert(Statement& insertion, std::uint64_t number, std::string_view bytes) {
   const auto key = static_cast<std::int64_t>(number);
   const std::int64_t sum = sum_of(std::to_string(key), bytes);
   total_ += static_cast<std::uint64_t>(sum);
-  return into.bind(3 * place, key).bind(3 * place + 1, bytes).bind(3 * place + 2, sum);
+  insertion.bind(0, key).bind(1, bytes).bind(2, sum).run();
 }
 
 void SealedDatabase::remove(Statement& removal) {

@@ -30,8 +30,8 @@ class SealedDatabase {
 
   // Runs a change as one batch: it is written completely or not at all.
   void transact(const std::function<void()>& change, Sync sync = Sync::now);
-  // It was written by an older version, and update() is still to come.
-  [[nodiscard]] bool is_old() const { return is_old_; }
+  // The older version that has written it, until update() has come; else 0.
+  [[nodiscard]] std::int64_t old_version() const { return old_version_; }
   // The same as transact(); from then on the database is of the newest version.
   void update(const std::function<void()>& change);
   [[noreturn]] void damaged(const std::string& what) const;
@@ -39,9 +39,8 @@ class SealedDatabase {
   void put_fact(std::string_view name, const std::string& bytes);
   // Nothing: there is no such row.
   [[nodiscard]] std::optional<std::string> fact(std::string_view name);
-  // Binds `number, bytes, sum` of the row that has this place in a statement. REQUIRES: the bytes last until that has
-  // run.
-  Statement& bind_row(Statement& into, int place, std::uint64_t number, const std::string& bytes);
+  // Runs a statement that inserts `number, bytes, sum`.
+  void insert(Statement& insertion, std::uint64_t number, std::string_view bytes);
   // Runs a statement that deletes rows and returns their `sum`.
   void remove(Statement& removal);
   // The bytes of a row: `number, bytes, sum`.
@@ -70,7 +69,7 @@ class SealedDatabase {
   Sqlite database_;
   Statement begin_, commit_, rollback_;
   std::optional<FactStatements> facts_;  // set once the tables exist
-  bool is_old_ = false;
+  std::int64_t old_version_ = 0;
   Sync sync_ = Sync::now;    // as SQLite is set
   std::uint64_t batch_ = 0;  // number of the last one
   std::uint64_t total_ = 0;  // the sum of the checksums of all rows but the one that has this sum

@@ -63,6 +63,8 @@ class Statement {
   void run();
   // Moves to the next row. False: there is none, and the statement can be run again.
   bool next();
+  // Leaves out the rows that are still to come.
+  Statement& reset() { return sqlite3_reset(statement_.get()), *this; }
   [[nodiscard]] std::int64_t number(int column) const { return sqlite3_column_int64(statement_.get(), column); }
   [[nodiscard]] std::string_view bytes(int column) const;  // valid until the next step
 

@@ -22,7 +22,7 @@ namespace net {
 namespace {
 
 constexpr std::uint64_t kMarkMagic = 0x736B72616D6C6562;  // "belmarks"
-constexpr std::uint64_t kMarkVersion = 2;  // raised with each version of the store, so that older programs refuse it
+constexpr std::uint64_t kMarkVersion = 3;  // raised with each version of the store, so that older programs refuse it
 constexpr std::string_view kAttribute = "user.bellwether.mark.";
 
 // A change of attributes makes the next sync take twice as long. Nobody copies a folder in less time than this.

@@ -237,6 +237,22 @@ TEST_CASE("a store of version 1 is taken over") {
   CHECK(folder.open().incarnation() == 1);
 }
 
+TEST_CASE("a store of version 3, with a row for each entry, is taken over") {
+  const tests::StoreFolder folder("store_rows");
+  const std::vector<core::Entry> entries{{1, 1, tests::event(1)}, {2, 1, tests::event(2)}};
+  {
+    net::SealedDatabase database(folder.file(), "n2 of group demo (n1 n2 n3)", net::CopiedStore::refuse);
+    net::Statement insertion(database.sqlite(), "INSERT INTO log VALUES (?, ?, ?)");
+    for (const core::Entry& entry : entries)
+      database.transact([&] { database.insert(insertion, entry.seq, net::bytes_of(entry)); });
+    database.sqlite().run("PRAGMA user_version = 3");
+  }
+  core::Log expected;
+  expected.write(entries);
+  CHECK(folder.open().load().log == expected);
+  CHECK(net::Sqlite(folder.file().string()).number("PRAGMA user_version") == 4);  // older programs cannot read it
+}
+
 TEST_CASE("a store of version 2 is taken over, with the results of clients in its snapshot") {
   const tests::StoreFolder folder("store_snapshot");
   { (void)folder.open(); }

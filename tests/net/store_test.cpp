@@ -96,6 +96,32 @@ TEST_CASE("a batch with many entries and own events is written as its records wo
   check_equal(home.open().load(), expected);
 }
 
+TEST_CASE("entries and own events share rows, and can be removed from any place in them") {
+  constexpr std::uint64_t kCount = 40;  // of 1 kB: two full rows and one more
+  const std::uint64_t place = GENERATE(range(std::uint64_t{1}, std::uint64_t{41}));
+  CAPTURE(place);
+  const Home home;
+  core::PersistentState expected;
+  const auto write = [&](const std::vector<WriteAheadRecord>& records) {
+    for (const WriteAheadRecord& record : records) expected.apply(record);
+    home.open().write(records);
+    check_equal(home.open().load(), expected);
+  };
+  std::vector<WriteAheadRecord> records;
+  for (std::uint64_t number = 1; number <= kCount; ++number) {
+    core::Event own = *event(number);
+    own.payload.assign(1'000, 'x');
+    const auto shared = std::make_shared<const core::Event>(own);
+    records.insert(records.end(), {core::EventAccepted{shared}, core::LogWritten{{{number, 1, shared}}}});
+  }
+  write(records);
+  CHECK(net::Sqlite(home.file()).number("SELECT count(*) FROM log") == 3);
+  CHECK(net::Sqlite(home.file()).number("SELECT count(*) FROM pending") == 3);
+  write({core::EventsDecided{place}, core::LogWritten{{{place, 2, event(99)}}}});
+  const core::Snapshot state{.at = expected.log.last(), .voters = core::MemberSet::all(3), .clients = {}};
+  write({core::SnapshotTaken{core::keep(state), expected.log.point_at((place + 1) / 2)}});
+}
+
 TEST_CASE("a node that has lost its state starts as such") {
   const Home home;
   Writings writings(7);
@@ -153,6 +179,7 @@ TEST_CASE("damage is noticed") {
     store.write(std::vector<WriteAheadRecord>{core::PromiseMade{4, 2},
                                               core::LogWritten{{{1, 1, event(1)}, {2, 1, event(2)}}},
                                               core::EventAccepted{event(1)}});
+    store.write(std::vector<WriteAheadRecord>{core::LogWritten{{{3, 1, event(3)}}}});
   }
   const auto after = [&](const char* damage) {
     net::Sqlite(home.file()).run(damage);
@@ -162,10 +189,10 @@ TEST_CASE("damage is noticed") {
     after("UPDATE facts SET bytes = x'0500' WHERE name = x'70726F6D697365'");
   }
   SECTION("an entry") {
-    after("UPDATE log SET bytes = (SELECT bytes FROM log WHERE number = 2) WHERE number = 1");
+    after("UPDATE log SET bytes = (SELECT bytes FROM log WHERE number = 3) WHERE number = 2");
   }
   SECTION("an entry is gone") {
-    after("DELETE FROM log WHERE number = 1");
+    after("DELETE FROM log WHERE number = 2");
   }
   SECTION("an own event") {
     after("UPDATE pending SET sum = sum + 1");
@@ -177,14 +204,15 @@ TEST_CASE("a batch is written completely or not at all") {
   Store store = home.open();
   (void)store.load();
   store.write(std::vector<WriteAheadRecord>{core::PromiseMade{1, 1}});
-  // Entry 1 twice: the second breaks the first's key.
+  // The last record says that this node has begun again elsewhere.
   CHECK_THROWS_AS(store.write(std::vector<WriteAheadRecord>{core::PromiseMade{2, 1}, core::EventAccepted{event(1)},
-                                                            core::EventAccepted{event(1)}}),
+  core::EventsDecided{0}, core::EventAccepted{event(2)}, core::MemoryLost{1, 9}}),
                   StoreError);
   CHECK(store.load().promised == 1);
   CHECK(store.load().pending.empty());
   store.write(std::vector<WriteAheadRecord>{core::PromiseMade{3, 1}});
   CHECK(store.load().promised == 3);
+  CHECK(store.load().pending.empty());
 }
 
 TEST_CASE("a promise whose name in the store is damaged is not silently forgotten") {
