@@ -31,6 +31,7 @@ Duration longest_bound(const Timing& timing, std::int64_t k) {
 FailureDetector::FailureDetector(const Config& config, Member self, std::int64_t k)
     : self_{self},
       k_{k},
+      shortest_sample_{config.timing.heartbeat_interval - config.timing.heartbeat_interval / 4},
       regular_bound_{bound_of(Arrivals{config.timing.heartbeat_interval}, config.timing, k)},
       least_beyond_mean_{config.timing.phi_acceptable_pause + times(config.timing.phi_min_stddev, k)},
       longest_bound_{longest_bound(config.timing, k)},

@@ -75,8 +75,9 @@ class FailureDetector {
   // The bound for a peer whose heartbeats are regular.
   [[nodiscard]] Duration regular_bound() const { return regular_bound_; }
   // A gap longer than that measures an outage. As a sample it would make the deadlines of a peer with few samples many
-  // times longer.
-  [[nodiscard]] bool is_sample(Duration gap) const { return gap <= regular_bound_; }
+  // times longer. So would a short gap, which tells nothing of how late a heartbeat can be: an extra heartbeat has come
+  // between two regular ones, or several have waited somewhere and come at once.
+  [[nodiscard]] bool is_sample(Duration gap) const { return gap >= shortest_sample_ && gap <= regular_bound_; }
   [[nodiscard]] Instant last_heard(Member peer) const { return peers_[peer].last; }
   [[nodiscard]] const Arrivals& arrivals(Member peer) const { return peers_[peer].arrivals; }
 
@@ -105,7 +106,7 @@ class FailureDetector {
 
   Member self_ = kNobody;
   std::int64_t k_ = 0;
-  Duration regular_bound_;
+  Duration shortest_sample_, regular_bound_;
   Duration least_beyond_mean_, longest_bound_;
   std::vector<Peer> peers_;
   Instant not_before_;

@@ -41,7 +41,8 @@ TEST_CASE("trust lasts as long as the leader's heartbeat counter grows, whoever 
   CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) == end + Duration::ms(300));
 }
 
-TEST_CASE("the time until the first heartbeat of a new leader does not make a node more patient") {
+TEST_CASE("short gaps between the heartbeats of a new leader do not make a node more patient") {
+  const Duration gap = Duration::ms(GENERATE(0, 250, 500));
   Follower f;
   f.part.config.timing = {};  // the defaults, with the phi detector
   f.peers = tests::peers_at(f.part, {1, 2});
@@ -49,7 +50,7 @@ TEST_CASE("the time until the first heartbeat of a new leader does not make a no
   f.epochs.trust();
   const Duration interval = f.part.config.timing.heartbeat_interval;
   f.part.now = f.part.now + Duration::ms(10);
-  for (std::uint64_t count = 11; count < 20; ++count, f.part.now = f.part.now + interval) {
+  for (std::uint64_t count = 11; count < 20; ++count, f.part.now = f.part.now + gap) {
     f.report(3, 3, count);
     CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) <=
           f.part.now + f.peers.links().regular_bound() + interval);

@@ -233,6 +233,15 @@ TEST_CASE("a gap in which the node was asleep itself is not learnt") {
   CHECK(watch.presence.arrivals(kPeer).mean() == Duration::ms(600));  // of 375, 625 and 800
 }
 
+TEST_CASE("heartbeats that come at once, or between the regular ones, do not make a node more patient") {
+  const std::int64_t gap = GENERATE(0, 10, 200, 374, 375);
+  Watch watch{config_of(Duration::ms(500), 8'000, Duration::s(1))};
+  for (std::int64_t i = 0; i < 10; ++i) {
+    watch.beat(500 + i * gap);
+    CHECK(watch.bound() <= watch.presence.regular_bound());
+  }
+}
+
 TEST_CASE("one long gap among few does not make a node much more patient") {
   const core::Timing timing{};
   const std::int64_t k = core::deviations_at(timing.phi_threshold_milli);

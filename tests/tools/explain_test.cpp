@@ -256,7 +256,7 @@ TEST_CASE("explanations are printed with the command that repeats the run") {
   const tools::Job job{&scenario, 1};
   const std::vector<tools::Explanation> all = tools::explain(scenario, 1);
   const std::string text = tools::explanations_text(all, job, "bellwether", {}, 100);
-  CHECK(text.starts_with("· prefix_agreement at 12.553 s (declared by the scenario)\n"));
+  CHECK(text.starts_with("· prefix_agreement at 12.427 s (declared by the scenario)\n"));
   CHECK(text.ends_with("\n\nrepeat: bellwether run 'split brain.yaml' --seed 1\n"));
   CHECK(tools::explanations_text({}, job, "bellwether", {}, 100).starts_with("✓ nothing is violated"));
   const auto json = tools::explanations_json(all, job, "bellwether");

@@ -29,9 +29,9 @@ import time
 from real_nodes import Wrong, die_with_parent
 from strangers import BEACONS, MAX, REGISTRY, Member, connect, costly_lines, line, message, require, send_datagram, wait_for
 
-# Seconds, with the default timing: the detector's bound for regular heartbeats, the interval by which trust in a leader
-# lasts longer, answer_timeout for a leader that is heard but does not hear, one retransmit, and the pause of the clients.
-LONGEST_STALL = 2.07 + 0.5 + 1 + 0.2 + 0.05
+# Seconds, with the default timing: the detector's bound (2.15 for regular heartbeats, at most a quarter more after late ones,
+# as on a busy machine), the interval by which trust in a leader lasts longer, one retransmit, and the pause of the clients.
+LONGEST_STALL = 2.15 * 1.25 + 0.5 + 0.2 + 0.05
 FAULT_SECONDS = 5  # longer than that
 
 
