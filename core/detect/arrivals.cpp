@@ -2,38 +2,50 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace core {
+namespace {
 
-Arrivals::Arrivals(Duration expected) {
-  add(expected - expected / 4, 2);
-  add(expected + expected / 4, 2);
+std::uint32_t microseconds_of(Duration gap) {
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(gap.ns / 1'000, 0, UINT32_MAX));
 }
 
-void Arrivals::add(Duration gap, std::uint32_t window) {
-  const auto us = static_cast<std::uint32_t>(std::clamp<std::int64_t>(gap.ns / 1'000, 0, UINT32_MAX));
-  if (gaps_us_.size() < window) {
-    gaps_us_.push_back(us);
-  } else {
-    std::uint32_t& slot = gaps_us_[oldest_];
-    sum_ -= slot;
-    sum_of_squares_ -= Wide{slot} * slot;
-    slot = us;
-    oldest_ = oldest_ + 1 == window ? 0 : oldest_ + 1;
-  }
-  sum_ += us;
-  sum_of_squares_ += Wide{us} * us;
+}  // namespace
+
+Duration GapStatistics::mean() const {
+  return Duration::us(static_cast<std::int64_t>(sum_ / count_));
 }
 
-Duration Arrivals::mean() const {
-  return Duration::us(static_cast<std::int64_t>(sum_ / gaps_us_.size()));
-}
-
-Duration Arrivals::stddev() const {
-  const Wide n = gaps_us_.size();
+Duration GapStatistics::stddev() const {
+  const Wide n = count_;
   const Wide variance = (n * sum_of_squares_ - Wide{sum_} * sum_) / (n * n);  // exact, so never below zero
   // The square root of a double is correctly rounded on every machine.
   return Duration::us(static_cast<std::int64_t>(std::sqrt(static_cast<double>(variance))));
+}
+
+GapWindows::GapWindows(Duration expected, std::size_t peers)
+    : peers_{peers}, gaps_us_(2 * peers, microseconds_of(expected + expected / 4)) {
+  std::fill_n(gaps_us_.begin(), peers, microseconds_of(expected - expected / 4));
+}
+
+GapStatistics GapWindows::first_statistics() const {
+  GapStatistics statistics;
+  statistics.add(gaps_us_.front()), statistics.add(gaps_us_.back());
+  statistics.count_ = 2;
+  return statistics;
+}
+
+void GapWindows::add(std::size_t peer, GapStatistics& statistics, Duration gap, std::uint32_t window) {
+  const std::uint32_t us = microseconds_of(gap);
+  if (statistics.count_ < window) {
+    if (statistics.count_ * peers_ == gaps_us_.size()) gaps_us_.resize(gaps_us_.size() + peers_);
+    gaps_us_[statistics.count_++ * peers_ + peer] = us;
+  } else {
+    statistics.remove(std::exchange(gaps_us_[statistics.oldest_ * peers_ + peer], us));
+    statistics.oldest_ = statistics.oldest_ + 1 == window ? 0 : statistics.oldest_ + 1;
+  }
+  statistics.add(us);
 }
 
 }  // namespace core

@@ -1,5 +1,5 @@
-// The recent gaps between heartbeats of one peer, and their mean and standard deviation. Integers only:
-// microseconds, with sums wide enough for any window.
+// The recent gaps between heartbeats, and their mean and standard deviation. Integers only: microseconds, with sums
+// wide enough for any window.
 #pragma once
 
 #include <cstdint>
@@ -9,26 +9,60 @@
 
 namespace core {
 
-class Arrivals {
+// Of the gaps of one peer. The gaps themselves are in GapWindows.
+class GapStatistics {
  public:
-  // Starts with two made-up gaps, `expected` minus and plus a quarter, so that mean and deviation exist at once.
-  explicit Arrivals(Duration expected = Duration::ms(500));
-
-  // Adds a gap; beyond `window` samples the oldest is dropped. REQUIRES: window >= 2, the same in every call.
-  void add(Duration gap, std::uint32_t window);
-
   [[nodiscard]] Duration mean() const;
   [[nodiscard]] Duration stddev() const;  // population form
 
-  static void fields(auto& m, auto&& visit) { visit("gaps_us", m.gaps_us_), visit("oldest", m.oldest_); }
+  static void fields(auto& m, auto&& visit) { visit("count", m.count_), visit("oldest", m.oldest_); }
 
  private:
+  friend class GapWindows;
   __extension__ using Wide = unsigned __int128;
 
-  std::vector<std::uint32_t> gaps_us_;
-  std::uint32_t oldest_ = 0;  // index in gaps_us_, once the window is full
-  std::uint64_t sum_ = 0;
+  void add(std::uint32_t us) { sum_ += us, sum_of_squares_ += Wide{us} * us; }
+  void remove(std::uint32_t us) { sum_ -= us, sum_of_squares_ -= Wide{us} * us; }
+
   Wide sum_of_squares_ = 0;
+  std::uint64_t sum_ = 0;
+  std::uint32_t count_ = 0;
+  std::uint32_t oldest_ = 0;  // its place in the window, once that is full
+};
+
+// A window of gaps for each of several peers, all in one array: in a group of a thousand, a million small allocations
+// took half of the memory.
+class GapWindows {
+ public:
+  GapWindows() = default;
+  // Each starts with two made-up gaps, `expected` minus and plus a quarter, so that mean and deviation exist at once.
+  GapWindows(Duration expected, std::size_t peers);
+  // The statistics of these two. REQUIRES: nothing was added yet.
+  [[nodiscard]] GapStatistics first_statistics() const;
+
+  // Adds a gap to the window and the statistics of a peer; beyond `window` samples the oldest is dropped.
+  // REQUIRES: window >= 2, the same in every call.
+  void add(std::size_t peer, GapStatistics& statistics, Duration gap, std::uint32_t window);
+
+  static void fields(auto& m, auto&& visit) { visit("gaps_us", m.gaps_us_); }
+
+ private:
+  std::size_t peers_ = 0;
+  std::vector<std::uint32_t> gaps_us_;  // by place in the window, then by peer; as many places as any peer has used
+};
+
+// Both for a single peer.
+class Arrivals : public GapStatistics {
+ public:
+  explicit Arrivals(Duration expected = Duration::ms(500)) : window_{expected, 1} {
+    static_cast<GapStatistics&>(*this) = window_.first_statistics();
+  }
+  void add(Duration gap, std::uint32_t window) { window_.add(0, *this, gap, window); }
+
+  static void fields(auto& m, auto&& visit) { GapStatistics::fields(m, visit), visit("window", m.window_); }
+
+ private:
+  GapWindows window_;
 };
 
 }  // namespace core

@@ -15,7 +15,7 @@ Duration times(Duration deviation, std::int64_t k) {
 
 // No sample is longer than the bound for regular heartbeats (is_sample), so a limit a quarter above that bound is
 // enough. Without it, one long gap among few samples would make the bound several times longer.
-Duration bound_of(const Arrivals& arrivals, const Timing& timing, std::int64_t k) {
+Duration bound_of(const GapStatistics& arrivals, const Timing& timing, std::int64_t k) {
   if (timing.detector == DetectorKind::fixed) return timing.fixed_timeout;
   const Duration deviation = std::max(arrivals.stddev(), timing.phi_min_stddev);
   const Duration bound = arrivals.mean() + timing.phi_acceptable_pause + times(deviation, k);
@@ -35,7 +35,8 @@ FailureDetector::FailureDetector(const Config& config, Member self, std::int64_t
       regular_bound_{bound_of(Arrivals{config.timing.heartbeat_interval}, config.timing, k)},
       least_beyond_mean_{config.timing.phi_acceptable_pause + times(config.timing.phi_min_stddev, k)},
       longest_bound_{longest_bound(config.timing, k)},
-      peers_(config.size(), {{}, {}, Arrivals{config.timing.heartbeat_interval}}),
+      windows_{config.timing.heartbeat_interval, config.size()},
+      peers_(config.size(), {{}, {}, windows_.first_statistics()}),
       broken_links_{config.size() - 1},
       hears_{config.size()},
       two_way_{config.size()} {}
@@ -57,7 +58,7 @@ bool FailureDetector::on_message(const Config& config, Instant now, Member peer,
   if (back) due_ = std::min(due_, deadline_of(config, peer));
   if (!heartbeat) return back;
   if (p.last_heartbeat != Instant::never() && is_sample(now - p.last_heartbeat))
-    p.arrivals.add(now - p.last_heartbeat, config.timing.phi_window);
+    windows_.add(peer, p.arrivals, now - p.last_heartbeat, config.timing.phi_window);
   p.last_heartbeat = now;
   // More regular gaps shorten the deadline of the peer, which may now be the first.
   if (now + std::min(least_beyond_mean_, longest_bound_) >= due_) return back;  // whatever its gaps are

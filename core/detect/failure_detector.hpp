@@ -15,7 +15,7 @@ namespace core {
 
 // The silence after which a peer with these gaps is suspected: fixed_timeout, or the time at which phi crosses the
 // threshold: mean + acceptable pause + k deviations, k in millionths.
-Duration bound_of(const Arrivals& arrivals, const Timing& timing, std::int64_t k);
+Duration bound_of(const GapStatistics& arrivals, const Timing& timing, std::int64_t k);
 // No gaps give a longer one.
 Duration longest_bound(const Timing& timing, std::int64_t k);
 
@@ -79,17 +79,17 @@ class FailureDetector {
   // between two regular ones, or several have waited somewhere and come at once.
   [[nodiscard]] bool is_sample(Duration gap) const { return gap >= shortest_sample_ && gap <= regular_bound_; }
   [[nodiscard]] Instant last_heard(Member peer) const { return peers_[peer].last; }
-  [[nodiscard]] const Arrivals& arrivals(Member peer) const { return peers_[peer].arrivals; }
+  [[nodiscard]] const GapStatistics& arrivals(Member peer) const { return peers_[peer].arrivals; }
 
   static void fields(auto& m, auto&& visit) {
-    visit("peers", m.peers_), visit("not_before", m.not_before_), visit("due", m.due_);
+    visit("windows", m.windows_), visit("peers", m.peers_), visit("not_before", m.not_before_), visit("due", m.due_);
   }
 
  private:
   struct Peer {
     Instant last;            // when its last message came
     Instant last_heartbeat;  // when that came; never: none since it was suspected
-    Arrivals arrivals;
+    GapStatistics arrivals;
     bool suspected = false, heard = false, hears_me = false;
     static void fields(auto& m, auto&& visit) {
       visit("last", m.last), visit("last_heartbeat", m.last_heartbeat), visit("suspected", m.suspected);
@@ -108,6 +108,7 @@ class FailureDetector {
   std::int64_t k_ = 0;
   Duration shortest_sample_, regular_bound_;
   Duration least_beyond_mean_, longest_bound_;
+  GapWindows windows_;
   std::vector<Peer> peers_;
   Instant not_before_;
   Instant due_ = Instant::never();

@@ -46,6 +46,8 @@ inline void hash(StateHasher& out, core::Instant value) {
 }
 inline void hash(StateHasher&, core::Duration) {}
 inline void hash(StateHasher&, const core::Arrivals&) {}
+inline void hash(StateHasher&, const core::GapStatistics&) {}
+inline void hash(StateHasher&, const core::GapWindows&) {}
 inline void hash(StateHasher&, const core::Rng&) {}
 inline void hash(StateHasher& out, const core::EventRef& value) {
   hash(out, value->id), hash(out, value->rejects);

@@ -91,6 +91,23 @@ TEST_CASE("running sums equal a naive recomputation") {
   }
 }
 
+TEST_CASE("peers that share an array of windows have the statistics of separate ones") {
+  constexpr std::size_t kPeers = 5;
+  constexpr std::uint32_t kWindow = 7;
+  core::GapWindows windows{Duration::ms(500), kPeers};
+  std::vector shared(kPeers, windows.first_statistics());
+  std::vector<core::Arrivals> separate(kPeers);
+  core::Rng rng{1};
+  for (int i = 0; i < 300; ++i) {
+    const std::size_t peer = std::min(rng.below(kPeers), rng.below(kPeers));  // some fill their windows much later
+    const Duration gap = Duration::ms(static_cast<std::int64_t>(rng.below(2'000)));
+    windows.add(peer, shared[peer], gap, kWindow);
+    separate[peer].add(gap, kWindow);
+    REQUIRE(shared[peer].mean() == separate[peer].mean());
+    REQUIRE(shared[peer].stddev() == separate[peer].stddev());
+  }
+}
+
 TEST_CASE("absurd gaps neither overflow nor go below zero") {
   Arrivals gaps;
   for (int i = 0; i < 10; ++i) gaps.add(Duration::forever(), 4);

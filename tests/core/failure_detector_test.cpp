@@ -103,7 +103,7 @@ TEST_CASE("phi at the mean does not depend on which gaps fill the window") {
   Watch watch{config_of(Duration::ms(100), 8'000, Duration{}, 3)};
   std::int64_t now = 0;
   const auto level = [&] {
-    const core::Arrivals& gaps = watch.presence.arrivals(kPeer);
+    const core::GapStatistics& gaps = watch.presence.arrivals(kPeer);
     const auto mean = static_cast<double>(gaps.mean().ns);
     return core::phi(mean, mean, std::max(static_cast<double>(gaps.stddev().ns), 100e6));
   };
