@@ -5,7 +5,7 @@
 
 It fails if
 - an acknowledged event is not at its place in what `bellwether tail` prints, or that has a gap or an event twice;
-- no node acknowledges anything for longer than it takes to replace a silent leader;
+- events wait, and no node acknowledges any, for longer than it takes to replace a silent leader;
 - n2, whose process is never ended, needs more memory, descriptors, log entries or disk in the last third than in the
   middle one. This is judged from five minutes on, when its bounded buffers have filled.
 Only the standard library is used. Exit code: 0 all held, 1 not; then the logs are kept.
@@ -14,6 +14,7 @@ import argparse
 import contextlib
 import itertools
 import json
+import math
 import os
 import pathlib
 import random
@@ -30,8 +31,8 @@ from real_nodes import Wrong, die_with_parent
 from strangers import BEACONS, MAX, REGISTRY, Member, connect, costly_lines, line, message, require, send_datagram, wait_for
 
 # Seconds, with the default timing: the detector's bound (2.15 for regular heartbeats, at most a quarter more after late ones,
-# as on a busy machine), the interval by which trust in a leader lasts longer, one retransmit, and the pause of the clients.
-LONGEST_STALL = 2.15 * 1.25 + 0.5 + 0.2 + 0.05
+# as on a busy machine), the interval by which trust in a leader lasts longer, and one retransmit.
+LONGEST_STALL = 2.15 * 1.25 + 0.5 + 0.2
 FAULT_SECONDS = 5  # longer than that
 
 
@@ -69,6 +70,26 @@ def full_disk(node):
         node.start()
 
 
+class Stalls:
+    """The times in which events waited and none was acknowledged. A client waits until it has all its answers."""
+
+    def __init__(self, clients):
+        self.waits_since = dict.fromkeys(clients, math.inf)
+        self.last_ack, self.seconds, self.longest_gap = None, [], 0
+
+    def on_submit(self, client):
+        self.waits_since[client] = min(self.waits_since[client], time.monotonic())
+
+    def on_answered(self, client):
+        self.waits_since[client] = math.inf
+
+    def on_ack(self):
+        now = time.monotonic()
+        before, self.last_ack = self.last_ack or now, now
+        self.seconds.append(max(now - max(before, min(self.waits_since.values())), 0))
+        self.longest_gap = max(self.longest_gap, now - before)
+
+
 class Soak:
     def __init__(self, options, folder):
         self.options, self.folder = options, folder
@@ -77,20 +98,24 @@ class Soak:
         flags = ["--config", folder / "node.yaml", "--key", folder / "key"]
         self.nodes = [Member(options.program, folder, i, flags) for i in (1, 2, 3)]
         self.survivor = self.nodes[1]
-        self.acknowledged, self.ack_times, self.samples = {}, [], []
+        self.acknowledged, self.stalls, self.samples = {}, Stalls(self.nodes), []
         self.ending = threading.Event()
 
     def submit(self, node):
         names = (f"{node.name}-{number:0100}" for number in itertools.count())
         while not self.ending.wait(0.05):
+            self.stalls.on_submit(node)
             with contextlib.suppress(OSError, ValueError), connect(node.port, 2) as connection, connection.makefile("rb") as answers:
                 while not self.ending.wait(0.05):
                     batch = [{"type": "SUBMIT_EVENT", "request": name, "event": {"payload": name}} for name in itertools.islice(names, 5)]
+                    self.stalls.on_submit(node)
                     connection.sendall(b"".join(map(line, batch)))
                     for _ in batch:
                         if (answer := json.loads(answers.readline()))["type"] == "ACK":
                             self.acknowledged[answer["request"]] = answer["seq"]
-                            self.ack_times.append(time.monotonic())
+                            self.stalls.on_ack()
+                    if answer["type"] == "ACK":
+                        self.stalls.on_answered(node)
 
     def make_noise(self):
         chance, costly, idle = random.Random(self.options.seed), list(costly_lines()), []
@@ -116,11 +141,11 @@ class Soak:
         while True:
             for fault in chance.sample([kill, pause, cut, full_disk], 4):
                 node = chance.choice([one for one in self.nodes if one is not self.survivor or fault in (pause, cut)])
-                before = max(len(self.ack_times) - 1, 0)
+                before = len(self.stalls.seconds)
                 fault(node)
                 self.settle()
                 self.sample()
-                print(f"{time.monotonic() - begun:5.0f} s: {fault.__name__} {node.name}, stall {longest_gap(self.ack_times[before:]):.2f} s; "
+                print(f"{time.monotonic() - begun:5.0f} s: {fault.__name__} {node.name}, stall {max(self.stalls.seconds[before:], default=0):.2f} s; "
                       + ", ".join(f"{value:.0f} {name}" for name, value in self.samples[-1].items()), flush=True)
                 if time.monotonic() - begun > self.options.seconds:
                     return
@@ -138,10 +163,10 @@ class Soak:
         threads = [threading.Thread(target=self.submit, args=[node]) for node in self.nodes] + [threading.Thread(target=self.make_noise)]
         for thread in threads:
             thread.start()
-        wait_for("the load has begun", lambda: self.ack_times)
+        wait_for("the load has begun", lambda: self.stalls.seconds)
         self.strike()
         self.ending.set()
-        self.ack_times.append(time.monotonic())
+        self.stalls.on_ack()  # a stall that has not ended counts, too
         for thread in threads:
             thread.join()
         last = self.nodes[2].status()["commit"]
@@ -155,9 +180,9 @@ class Soak:
                 require(event["payload"] not in self.acknowledged or places.setdefault(event["payload"], seq) == seq, f"{event} is there twice")
         for name, seq in self.acknowledged.items():
             require(name in places and seq in (None, places[name]), f"{name}, acknowledged at {seq}, is at {places.get(name)}")
-        stall = longest_gap(self.ack_times)
-        print(f"{len(self.samples)} faults, {len(self.acknowledged)} events acknowledged, none lost; longest stall {stall:.2f} s; "
-              f"n2 has written {self.survivor.log.stat().st_size // 1000} kB to stderr")
+        stall = max(self.stalls.seconds)
+        print(f"{len(self.samples)} faults, {len(self.acknowledged)} events acknowledged, none lost; longest stall {stall:.2f} s "
+              f"({self.stalls.longest_gap:.2f} s between two acknowledgements); n2 has written {self.survivor.log.stat().st_size // 1000} kB to stderr")
         if self.options.seconds >= 300:
             self.judge_growth()
         require(stall <= LONGEST_STALL, f"nothing was acknowledged for {stall:.2f} s")
@@ -174,10 +199,6 @@ class Soak:
         for node in self.nodes:
             node.kill()
             subprocess.run(["umount", node.folder])
-
-
-def longest_gap(times):
-    return max((later - earlier for earlier, later in itertools.pairwise(sorted(times))), default=0)
 
 
 def main():
