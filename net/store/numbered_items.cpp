@@ -29,6 +29,7 @@ NumberedItems<Item>::NumberedItems(SealedDatabase& database, const std::string& 
     : database_{database},
       item_{item},
       insert_{database.sqlite(), ("INSERT OR ROLLBACK INTO " + table + " VALUES (?, ?, ?)").c_str()},
+      select_all_{database.sqlite(), ("SELECT number, bytes, sum FROM " + table + " ORDER BY number").c_str()},
       select_from_{database.sqlite(),
                    ("SELECT number, bytes, sum FROM " + table + " WHERE number >= ? ORDER BY number").c_str()},
       erase_{database.sqlite(), ("DELETE FROM " + table + " WHERE number BETWEEN ? AND ? RETURNING sum").c_str()} {}
@@ -60,11 +61,11 @@ std::optional<Item> NumberedItems<Item>::find(std::uint64_t number) {
   return std::nullopt;
 }
 
+// Without a condition: that would pass over rows whose numbers are damaged.
 template <class Item>
 std::vector<Item> NumberedItems<Item>::all() {
   std::vector<Item> items;
-  for (select_from_.reset().bind(0, INT64_MIN); select_from_.next();)
-    std::ranges::move(items_of(select_from_), std::back_inserter(items));
+  for (select_all_.reset(); select_all_.next();) std::ranges::move(items_of(select_all_), std::back_inserter(items));
   return items;
 }
 

@@ -38,7 +38,7 @@ class NumberedItems {
 
   SealedDatabase& database_;
   const char* item_;
-  Statement insert_, select_from_, erase_;
+  Statement insert_, select_all_, select_from_, erase_;
 };
 
 }  // namespace net
