@@ -82,6 +82,14 @@ TEST_CASE("a campaign that learns does not depend on the threads, and its finds 
   CHECK(folder.call("--learn --program true").code == 2);
 }
 
+TEST_CASE("a shard that learns does not depend on the threads") {
+  const Folder folder;
+  const Call one = folder.call("--learn --runs 500 --shard 2/2 -j 1 --out one --json");  // more than a round
+  CHECK(json::parse(one.out)["runs"] == 250);
+  CHECK(one.out == folder.call("--learn --runs 500 --shard 2/2 -j 3 --out three --json").out);
+  CHECK(one.out != folder.call("--learn --runs 500 --shard 1/2 --out other --json").out);
+}
+
 TEST_CASE("shards together report what one shard reports, whatever their number and order") {
   const Folder folder;
   CHECK(folder.call("--runs 24 --shard 1/1 --out one").code == 0);
