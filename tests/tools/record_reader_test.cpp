@@ -95,6 +95,13 @@ TEST_CASE("what is no record is said with its line and what it lacks") {
         "2: `intersection` counts from 1");
 }
 
+TEST_CASE("a header whose `config` is no map is refused") {
+  const Folder folder("record_reader");
+  const std::string config = GENERATE("\"majority\"", "7", "null", "[]");
+  folder.write("t", R"({"kind":"header","format":"bellwether-trace","version":1,"config":)" + config + "}\n");
+  CHECK_THROWS_WITH(tools::RecordReader(folder.path / "t"), Catch::Contains(":1: its `config` is no scenario"));
+}
+
 TEST_CASE("a trace that breaks off is read as far as it goes") {
   const Folder folder("record_reader");
   folder.write("t", kHeader + std::string(R"({"kind":"pause","at":1,"node":"n2"})") + "\n" + R"({"kind":"resu)");

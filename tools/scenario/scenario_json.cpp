@@ -128,7 +128,8 @@ Json scenario_json(const sim::Scenario& scenario) {
 }
 
 std::variant<sim::Scenario, std::vector<sim::Problem>> scenario_of_json(Json json, const std::string& file) {
-  if (json.value("description", Json()) == "") json.erase("description");  // a file says nothing rather than this
+  // A file says nothing rather than this.
+  if (json.is_object() && json.value("description", Json()) == "") json.erase("description");
   return sim::decode(json_text(json), file);
 }
 
