@@ -114,12 +114,12 @@ function addPoint(one: PeerHistory, gaps: Gaps, at: number): void {
   one.stddev.push(gaps.stddev);
 }
 
-/** Any message is a sign of life. Only gaps between heartbeats are sampled, without those of outages. */
+/** Any message is a sign of life. Only gaps between heartbeats are sampled, without short ones and those of outages. */
 function addMessage(one: PeerHistory, gaps: Gaps, timing: Timing, at: number, heartbeat: boolean): void {
   if (heartbeat) {
     const gap = at - gaps.last;
-    if (gap < timing.interval + timing.pause + 6 * Math.max(timing.minStddev, timing.interval / 4))
-      gaps.add(gap, timing.window);
+    const outage = timing.interval + timing.pause + 6 * Math.max(timing.minStddev, timing.interval / 4);
+    if (gap >= timing.interval * 0.75 && gap < outage) gaps.add(gap, timing.window);
     gaps.last = at;
   }
   addPoint(one, gaps, at);
