@@ -31,7 +31,7 @@ class GapStatistics {
 };
 
 // A window of gaps for each of several peers, all in one array: in a group of a thousand, a million small allocations
-// took half of the memory.
+// took a sixth of the memory and of the time.
 class GapWindows {
  public:
   GapWindows() = default;
