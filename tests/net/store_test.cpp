@@ -210,7 +210,8 @@ TEST_CASE("a batch is written completely or not at all") {
   store.write(std::vector<WriteAheadRecord>{core::PromiseMade{1, 1}});
   // The last record says that this node has begun again elsewhere.
   CHECK_THROWS_AS(store.write(std::vector<WriteAheadRecord>{core::PromiseMade{2, 1}, core::EventAccepted{event(1)},
-  core::EventsDecided{0}, core::EventAccepted{event(2)}, core::MemoryLost{1, 9}}),
+                                                            core::EventsDecided{0}, core::EventAccepted{event(2)},
+                                                            core::MemoryLost{1, 9}}),
                   StoreError);
   CHECK(store.load().promised == 1);
   CHECK(store.load().pending.empty());
