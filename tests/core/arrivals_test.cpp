@@ -106,6 +106,8 @@ TEST_CASE("peers that share an array of windows have the statistics of separate 
     REQUIRE(shared[peer].mean() == separate[peer].mean());
     REQUIRE(shared[peer].stddev() == separate[peer].stddev());
   }
+  for (std::uint32_t i = 0; i < kWindow; ++i) windows.add(3, shared[3], Duration::ms(123), kWindow);
+  CHECK(shared[3].mean() == Duration::ms(123));
 }
 
 TEST_CASE("absurd gaps neither overflow nor go below zero") {

@@ -186,6 +186,8 @@ class Soak:
         if self.options.seconds >= 300:
             self.judge_growth()
         require(stall <= LONGEST_STALL, f"nothing was acknowledged for {stall:.2f} s")
+        gap = self.stalls.longest_gap  # also with the clients' own pause
+        require(gap <= LONGEST_STALL + 0.05, f"{gap:.2f} s have passed between two acknowledgements")
 
     def judge_growth(self):
         third = len(self.samples) // 3
