@@ -1,5 +1,8 @@
 #include "net/store/sealed_database.hpp"
 
+#include <utility>
+
+#include "core/base/check.hpp"
 #include "core/order/snapshot.hpp"
 #include "net/store/sync_path.hpp"
 
@@ -26,7 +29,7 @@ SealedDatabase::FactStatements::FactStatements(Sqlite& database)
 
 SealedDatabase::SealedDatabase(const std::filesystem::path& file, const std::string& owner, CopiedStore copied)
     : file_{file.string()},
-      marks_{file_ + "-marks"},
+      marks_{file_},
       database_{file_},
       begin_{database_, "BEGIN IMMEDIATE"},
       commit_{database_, "COMMIT"},
@@ -43,14 +46,14 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   database_.run("PRAGMA locking_mode = EXCLUSIVE");
   const bool empty = database_.number("SELECT count(*) FROM sqlite_master") == 0;
   const bool marked = marks_.exist();
-  const std::optional<std::uint64_t> mark = marked ? marks_.newest() : 0;
+  const std::optional<Mark> mark = marked ? marks_.newest() : Mark{};
   if (!mark) damaged("its marks, in " + file_ + "-marks, are wrong");
   const std::int64_t found = empty ? 0 : version(marked);
-  if (*mark > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
+  if (mark->number > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
   if (found >= kSealed && !marked) damaged("its marks, in " + file_ + "-marks, are missing");
   database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL");
   database_.run("PRAGMA secure_delete = OFF");  // Debian's SQLite would write each freed page once more, with zeros
-  if (!marked) marks_.create(0);
+  if (!marked) marks_.create({});
   if (empty) return make_tables(owner);
   facts_.emplace(database_);
   check_facts();
@@ -59,7 +62,7 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   check_seal(*mark);
   if (!marks_.copied()) return;
   if (copied == CopiedStore::refuse) throw StoreCopied(file_ + ": is a copy, and may be an old one");
-  marks_.create(batch_);
+  marks_.create(to_redo_.empty() ? Mark{batch_} : *mark);
 }
 
 std::int64_t SealedDatabase::version(bool marked) {
@@ -108,7 +111,7 @@ void SealedDatabase::update(const std::function<void()>& change) {
   old_version_ = 0;
 }
 
-void SealedDatabase::check_seal(std::uint64_t mark) {
+void SealedDatabase::check_seal(const Mark& mark) {
   sync_path(file_ + "-wal");
   total_ = sum_of_rows();
   std::uint64_t total = 0;
@@ -116,9 +119,10 @@ void SealedDatabase::check_seal(std::uint64_t mark) {
     core::Reader in(*bytes);
     in.get(batch_), in.get(total);
   }
-  if (mark > batch_)
-    damaged("of " + std::to_string(mark) + " batches that were written, the last " + std::to_string(mark - batch_) +
-            " are missing in it and in " + file_ + "-wal");
+  if (mark.number == batch_ + 1) to_redo_ = mark.redo;
+  if (mark.number > batch_ && to_redo_.empty())
+    damaged("of " + std::to_string(mark.number) + " batches that were written, the last " +
+            std::to_string(mark.number - batch_) + " are missing in it and in " + file_ + "-wal");
   if (total != total_) damaged("rows are missing or old");
 }
 
@@ -137,16 +141,25 @@ std::uint64_t SealedDatabase::sum_of_rows() {
   return total;
 }
 
-void SealedDatabase::transact(const std::function<void()>& change, Sync sync) {
-  if (sync != sync_) database_.run(sync == Sync::now ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
-  sync_ = sync;
-  const std::uint64_t total = total_;
+void SealedDatabase::redo_last_batch(const std::function<void(std::string_view)>& change) {
+  if (const std::string redo = std::exchange(to_redo_, {}); !redo.empty()) transact([&] { change(redo); });
+}
+
+void SealedDatabase::transact(const std::function<void()>& change, Sync sync, std::string redo) {
+  core::check(to_redo_.empty(), "the last batch is redone before the next one is written");
+  const bool marked = sync == Sync::now, mark_after = marked && redo.empty();
+  if (mark_after != syncs_) database_.run(mark_after ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
+  syncs_ = mark_after;
+  const std::uint64_t total = total_, number = marked ? batch_ + 1 : batch_;
   begin_.run();
   try {
     change();
-    const std::string batch = bytes_of(batch_ + 1, total_);
+    const std::string batch = bytes_of(number, total_);
     facts_->put.bind(0, kBatch).bind(1, batch).bind(2, sum_of(kBatch, batch)).run();
-    commit_.run();
+    if (marked && !mark_after)
+      marks_.write_with_batch({number, std::move(redo)}, [&] { commit_.run(); });
+    else
+      commit_.run();
   } catch (...) {
     total_ = total;
     try {
@@ -155,8 +168,8 @@ void SealedDatabase::transact(const std::function<void()>& change, Sync sync) {
     }
     throw;
   }
-  ++batch_;
-  if (sync == Sync::now) marks_.write(batch_);
+  batch_ = number;
+  if (mark_after) marks_.write(number);
 }
 
 void SealedDatabase::damaged(const std::string& what) const {

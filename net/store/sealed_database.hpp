@@ -28,8 +28,12 @@ class SealedDatabase {
   // Opens the file or creates it. Throws StoreDamaged if data is missing or changed, else StoreError.
   SealedDatabase(const std::filesystem::path& file, const std::string& owner, CopiedStore copied);
 
-  // Runs a change as one batch: it is written completely or not at all.
-  void transact(const std::function<void()>& change, Sync sync = Sync::now);
+  // If the last batch is only there as the redo record in its mark, has `change` write it again from that. REQUIRES: it
+  // is called before any other change.
+  void redo_last_batch(const std::function<void(std::string_view redo)>& change);
+  // Runs a change as one batch: it is written completely or not at all. With a redo record of at most
+  // SyncMarks::kRedoBytes, Sync::now takes one sync instead of two.
+  void transact(const std::function<void()>& change, Sync sync = Sync::now, std::string redo = {});
   // The older version that has written it, until update() has come; else 0.
   [[nodiscard]] std::int64_t old_version() const { return old_version_; }
   // The same as transact(); from then on the database is of the newest version.
@@ -61,7 +65,7 @@ class SealedDatabase {
   void make_tables(const std::string& owner);
   void seal_unsealed(const std::string& owner);
   void check_facts();
-  void check_seal(std::uint64_t mark);
+  void check_seal(const Mark& mark);
   [[nodiscard]] std::uint64_t sum_of_rows();
 
   std::string file_;
@@ -70,8 +74,9 @@ class SealedDatabase {
   Statement begin_, commit_, rollback_;
   std::optional<FactStatements> facts_;  // set once the tables exist
   std::int64_t old_version_ = 0;
-  Sync sync_ = Sync::now;    // as SQLite is set
-  std::uint64_t batch_ = 0;  // number of the last one
+  std::string to_redo_;      // the redo record of the batch after the last one
+  bool syncs_ = true;        // SQLite syncs each commit
+  std::uint64_t batch_ = 0;  // number of the last one; those with Sync::with_next do not count
   std::uint64_t total_ = 0;  // the sum of the checksums of all rows but the one that has this sum
 };
 

@@ -1,10 +1,13 @@
 #include "net/store/sync_marks.hpp"
 
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 #include <charconv>
 #include <chrono>
@@ -14,6 +17,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/check.hpp"
 #include "core/order/snapshot.hpp"
 #include "net/store/sqlite.hpp"
 #include "net/store/sync_path.hpp"
@@ -22,7 +26,9 @@ namespace net {
 namespace {
 
 constexpr std::uint64_t kMarkMagic = 0x736B72616D6C6562;  // "belmarks"
-constexpr std::uint64_t kMarkVersion = 3;  // raised with each version of the store, so that older programs refuse it
+constexpr std::uint64_t kMarkVersion = 4;  // raised with each change of the files, so that older programs refuse them
+constexpr std::uint64_t kFirstWithRedo = 4;
+constexpr off_t kSlotBytes = 4096;  // a sector or more: a torn write does not reach the other slot
 constexpr std::string_view kAttribute = "user.bellwether.mark.";
 
 // A change of attributes makes the next sync take twice as long. Nobody copies a folder in less time than this.
@@ -32,9 +38,48 @@ std::string attribute_of(std::uint64_t number) {
   return std::string(kAttribute) + std::to_string(number);
 }
 
+[[noreturn]] void fail_on(const std::filesystem::path& file, const char* what) {
+  throw StoreError(file.string() + ": cannot be " + what + ": " + std::strerror(errno));
+}
+
+// ext4 overwrites blocks in place, and each of its syncs flushes the cache of the whole device. Others promise neither.
+bool is_on_ext4(int descriptor) {
+  struct statfs system {};
+  return fstatfs(descriptor, &system) == 0 && system.f_type == EXT4_SUPER_MAGIC;
+}
+
+// Hands the changed pages to the device, and does not wait. If that fails, the sync that follows does it.
+void begin_writeback(int descriptor) {
+  sync_file_range(descriptor, 0, 0, SYNC_FILE_RANGE_WRITE);
+}
+
+// True: the device has all changed pages, at least in its cache.
+bool finish_writeback(int descriptor) {
+  return sync_file_range(descriptor, 0, 0,
+                         SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER) == 0;
+}
+
 }  // namespace
 
-SyncMarks::SyncMarks(std::filesystem::path file) : file_{std::move(file)} {
+// As it is in the file. `sum` is as it was in all versions, so that each program can tell a newer one from damage.
+struct SyncMarks::Slot {
+  std::uint64_t magic = kMarkMagic, version = kMarkVersion, number = 0, born_ns = 0, sum = 0;
+  std::uint64_t redo_size = 0, redo_sum = 0;
+  std::array<char, kSlotBytes - 7 * sizeof(std::uint64_t)> redo{};
+
+  [[nodiscard]] std::uint64_t sum_of_header() const {
+    const std::array counted{magic, version, number, born_ns};
+    return core::checksum({reinterpret_cast<const char*>(counted.data()), sizeof counted});
+  }
+  [[nodiscard]] std::uint64_t sum_of_redo() const { return sum + core::checksum({redo.data(), redo_size}); }
+  [[nodiscard]] bool has_header() const { return magic == kMarkMagic && sum == sum_of_header(); }
+  // A mark whose redo record is torn is no mark: its batch may never have been synced.
+  [[nodiscard]] bool is_whole() const {
+    return version < kFirstWithRedo ? redo_size == 0 : redo_size <= kRedoBytes && redo_sum == sum_of_redo();
+  }
+};
+
+SyncMarks::SyncMarks(const std::string& database) : file_{database + "-marks"}, log_{database + "-wal"} {
   open();
 }
 
@@ -44,17 +89,13 @@ SyncMarks::~SyncMarks() {
 
 void SyncMarks::open() {
   descriptor_ = ::open(file_.c_str(), O_RDWR | O_CLOEXEC);
-  if (descriptor_ < 0 && errno != ENOENT) fail("opened");
-  if (descriptor_ >= 0) born_ns_ = birth();
+  if (descriptor_ < 0 && errno != ENOENT) fail_on(file_, "opened");
+  if (descriptor_ >= 0) born_ns_ = birth(), shares_flush_ = is_on_ext4(descriptor_);
 }
 
 void SyncMarks::close() {
-  if (descriptor_ >= 0) ::close(descriptor_);
-  descriptor_ = -1;
-}
-
-void SyncMarks::fail(const char* what) const {
-  throw StoreError(file_.string() + ": cannot be " + what + ": " + std::strerror(errno));
+  for (int* const descriptor : {&descriptor_, &log_descriptor_})
+    if (*descriptor >= 0) ::close(std::exchange(*descriptor, -1));
 }
 
 std::uint64_t SyncMarks::birth() const {
@@ -64,60 +105,54 @@ std::uint64_t SyncMarks::birth() const {
   return static_cast<std::uint64_t>(status.stx_btime.tv_sec) * 1'000'000'000 + status.stx_btime.tv_nsec;
 }
 
-std::uint64_t SyncMarks::sum_of(const Slot& slot) {
-  const std::array<std::uint64_t, 4> counted{slot.magic, slot.version, slot.number, slot.born_ns};
-  return core::checksum({reinterpret_cast<const char*>(counted.data()), sizeof counted});
-}
-
-SyncMarks::Slot SyncMarks::slot_of(std::uint64_t number) const {
-  Slot slot{kMarkMagic, kMarkVersion, number, born_ns_, 0};
-  slot.sum = sum_of(slot);
-  return slot;
-}
-
-void SyncMarks::write_slot(std::size_t index, const Slot& slot) {
-  std::array<char, kSlotBytes> block{};
-  std::memcpy(block.data(), &slot, sizeof slot);
-  if (pwrite(descriptor_, block.data(), block.size(), static_cast<off_t>(index) * kSlotBytes) != kSlotBytes)
-    fail("written");
+void SyncMarks::write_slot(std::size_t index, const Mark& mark) {
+  static_assert(sizeof(Slot) == kSlotBytes && kRedoBytes <= sizeof Slot::redo);
+  core::check(mark.redo.size() <= kRedoBytes, "a redo record fits into its slot");
+  Slot slot{.number = mark.number, .born_ns = born_ns_};
+  slot.redo_size = mark.redo.copy(slot.redo.data(), kRedoBytes);
+  slot.sum = slot.sum_of_header();
+  slot.redo_sum = slot.sum_of_redo();
+  if (pwrite(descriptor_, &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != kSlotBytes)
+    fail_on(file_, "written");
 }
 
 // The file gets its name when it is complete.
-void SyncMarks::create(std::uint64_t number) {
+void SyncMarks::create(const Mark& mark) {
   close();
   const std::filesystem::path name = std::exchange(file_, file_.string() + ".new");
   ::unlink(file_.c_str());  // what a killed process has left
   if (const int made = ::open(file_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644); made < 0)
-    fail("made");
+    fail_on(file_, "made");
   else
     ::close(made);
   open();
-  for (const std::size_t index : {0U, 1U}) write_slot(index, slot_of(number));
-  if (fsync(descriptor_) != 0) fail("written");
-  if (std::rename(file_.c_str(), name.c_str()) != 0) fail("renamed");
+  for (const std::size_t index : {0U, 1U}) write_slot(index, mark);
+  if (fsync(descriptor_) != 0) fail_on(file_, "written");
+  if (std::rename(file_.c_str(), name.c_str()) != 0) fail_on(file_, "renamed");
   file_ = name;
   sync_path(file_.parent_path());
   made_ns_ = born_ns_;
-  write_attribute(number);
+  write_attribute(mark.number);
 }
 
-std::optional<std::uint64_t> SyncMarks::newest() {
-  if (fdatasync(descriptor_) != 0)
-    fail("written");  // a killed process may have left a mark that is not on the disk yet
+std::optional<Mark> SyncMarks::newest() {
+  if (fdatasync(descriptor_) != 0) fail_on(file_, "written");  // a killed process may have left a mark in memory only
   struct stat status {};
-  if (fstat(descriptor_, &status) != 0) fail("read");
+  if (fstat(descriptor_, &status) != 0) fail_on(file_, "read");
   if (status.st_size != 2 * kSlotBytes) return std::nullopt;
-  std::optional<std::uint64_t> newest;
+  std::optional<Mark> newest;
   for (const std::size_t index : {0U, 1U}) {
     Slot slot;
-    if (pread(descriptor_, &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != sizeof slot) fail("read");
-    if (slot.magic != kMarkMagic || slot.sum != sum_of(slot) || (newest && slot.number < *newest)) continue;
+    if (pread(descriptor_, &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != sizeof slot)
+      fail_on(file_, "read");
+    if (!slot.has_header() || (newest && slot.number < newest->number)) continue;
     if (slot.version > kMarkVersion) throw StoreError(file_.string() + ": was written by a newer bellwether");
-    newest = slot.number;
+    if (!slot.is_whole()) continue;
+    newest = Mark{slot.number, {slot.redo.data(), slot.redo_size}};
     made_ns_ = slot.born_ns;
     next_ = 1 - index;
   }
-  if (newest) newest = std::max(*newest, read_attributes());
+  if (newest && read_attributes() > newest->number) return Mark{attribute_};
   return newest;
 }
 
@@ -126,8 +161,30 @@ bool SyncMarks::copied() const {
 }
 
 void SyncMarks::write(std::uint64_t number) {
-  write_slot(std::exchange(next_, 1 - next_), slot_of(number));
-  if (fdatasync(descriptor_) != 0) fail("written");
+  write_slot(next_, {number});
+  if (fdatasync(descriptor_) != 0) fail_on(file_, "written");
+  on_synced(number);
+}
+
+void SyncMarks::write_with_batch(const Mark& mark, const std::function<void()>& commit) {
+  write_slot(next_, mark);
+  begin_writeback(descriptor_);
+  try {
+    commit();
+  } catch (const StoreError&) {  // as on a full disk: the next start need not redo what has failed
+    write_slot(next_, {mark.number - 1});
+    throw;
+  }
+  if (log_descriptor_ < 0) log_descriptor_ = ::open(log_.c_str(), O_RDWR | O_CLOEXEC);
+  if (log_descriptor_ < 0) fail_on(log_, "opened");
+  begin_writeback(log_descriptor_);
+  if (shares_flush_ ? !finish_writeback(descriptor_) : fdatasync(descriptor_) != 0) fail_on(file_, "written");
+  if (fdatasync(log_descriptor_) != 0) fail_on(log_, "written");
+  on_synced(mark.number);
+}
+
+void SyncMarks::on_synced(std::uint64_t number) {
+  next_ = 1 - next_;
   const auto now = std::chrono::steady_clock::now();
   if (now - attribute_written_ < kAttributeInterval) return;
   attribute_written_ = now;

@@ -3,57 +3,69 @@
 // each commit: a database with fewer batches than the newest mark has lost some, and one with more was only
 // interrupted.
 //
+// That takes two syncs, one after the other. A small batch needs only one: its mark contains a *redo record*, from which
+// the batch can be written again, and both go to the disk together. If the database lacks just that batch at the next
+// start, it need not be known whether a crash or damage was the cause: the batch is redone.
+//
 // The marks are in a file with two slots, which are written in turn. Two more things show that the file, and so
 // probably the whole folder, is an old copy. Its time of birth, which is in each mark, differs if it was copied to
 // another place. A copy over it keeps that time, but leaves an extended attribute whose name has the number of a new
 // mark. File systems that have no such times or attributes show less, but never raise a false alarm.
 #pragma once
 
-#include <array>
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
+#include <string>
 
 namespace net {
 
+struct Mark {
+  std::uint64_t number = 0;  // of the batch
+  std::string redo{};        // empty: the batch was on the disk before its mark
+};
+
 class SyncMarks {
  public:
-  // Opens the file if it exists. The functions throw StoreError if the disk fails.
-  explicit SyncMarks(std::filesystem::path file);
+  static constexpr std::size_t kRedoBytes = 4000;  // at most
+
+  // Opens the file of this database's marks if it exists. The functions throw StoreError if the disk fails.
+  explicit SyncMarks(const std::string& database);
   ~SyncMarks();
   SyncMarks(const SyncMarks&) = delete;
   SyncMarks& operator=(const SyncMarks&) = delete;
 
   [[nodiscard]] bool exist() const { return descriptor_ >= 0; }
-  // Replaces the file by a new one with this number as its only mark.
-  void create(std::uint64_t number);
+  // Replaces the file by a new one with this as its only mark.
+  void create(const Mark& mark);
   // The newest mark that is on the disk. Nothing: the file is damaged. Throws StoreError, too, if a
   // newer version has written it. REQUIRES: exist().
-  [[nodiscard]] std::optional<std::uint64_t> newest();
+  [[nodiscard]] std::optional<Mark> newest();
   // The file was not made where it is now. REQUIRES: newest() has returned a mark.
   [[nodiscard]] bool copied() const;
-  // The mark is on the disk when it returns. REQUIRES: create() or newest() was called.
+  // The mark is on the disk when it returns. REQUIRES: its batch is; create() or newest() was called.
   void write(std::uint64_t number);
+  // `commit` writes the batch to the database's log and does not sync it. Both the batch and the mark are on the disk
+  // when this returns. REQUIRES: the mark has a redo record; create() or newest() was called.
+  void write_with_batch(const Mark& mark, const std::function<void()>& commit);
 
  private:
-  struct Slot {
-    std::uint64_t magic = 0, version = 0, number = 0, born_ns = 0, sum = 0;
-  };
-  static constexpr std::int64_t kSlotBytes = 4096;  // a sector or more: a torn write does not reach the other slot
+  struct Slot;
 
   void open();
   void close();
-  [[nodiscard]] Slot slot_of(std::uint64_t number) const;
-  static std::uint64_t sum_of(const Slot& slot);
-  void write_slot(std::size_t index, const Slot& slot);
+  void write_slot(std::size_t index, const Mark& mark);
+  void on_synced(std::uint64_t number);
   void write_attribute(std::uint64_t number);
   [[nodiscard]] std::uint64_t read_attributes();
   [[nodiscard]] std::uint64_t birth() const;  // 0: unknown
-  [[noreturn]] void fail(const char* what) const;
 
-  std::filesystem::path file_;
+  std::filesystem::path file_, log_;
   int descriptor_ = -1;
+  int log_descriptor_ = -1;      // from its first use on
+  bool shares_flush_ = false;    // the sync of the log also makes a mark durable that has reached the device
   std::uint64_t born_ns_ = 0;    // as the file system tells
   std::uint64_t made_ns_ = 0;    // as the newest mark tells
   std::uint64_t attribute_ = 0;  // its number; 0: there is none

@@ -20,7 +20,8 @@ constexpr std::size_t kPage = 4096;
 class Damages {
  public:
   // Writes a store in batches; some are in the database file already, others only in the write-ahead log.
-  explicit Damages(int batches) {
+  // The last batch has a redo record if `redo` says so.
+  explicit Damages(int batches, bool redo = false) {
     tests::Writings writings(3);
     const auto write = [&](int count) {
       net::Store store = folder_.open();
@@ -29,6 +30,7 @@ class Damages {
         store.write(std::vector<WriteAheadRecord>{writings.next(), writings.next()});
         if (batch == count / 2) older_ = folder_.read();
       }
+      store.write(std::vector{redo ? writings.next_event() : writings.next_promise()});
       newest_ = folder_.read();
     };
     write(batches), write(batches);
@@ -75,7 +77,7 @@ class Damages {
 }  // namespace
 
 TEST_CASE("a flipped bit anywhere in a store is harmless or noticed") {
-  Damages damages(12);
+  Damages damages(12, GENERATE(false, true));
   for (const auto& [name, bytes] : damages.newest())
     for (std::size_t at = 0; at < bytes.size(); at += at % kPage < 100 ? 1 : 61)
       damages.check(name, "bit " + std::to_string(at % 8) + " of byte " + std::to_string(at),
@@ -84,7 +86,7 @@ TEST_CASE("a flipped bit anywhere in a store is harmless or noticed") {
 }
 
 TEST_CASE("files of a store that are cut, overwritten, missing or old are harmless or noticed") {
-  Damages damages(12);
+  Damages damages(12, GENERATE(false, true));
   for (const auto& [name, bytes] : damages.newest()) {
     for (std::size_t at = 0; at < bytes.size(); at += kPage / 4) {
       damages.check(name, "cut at " + std::to_string(at), [&](std::string& file) { file.resize(at); });
@@ -154,17 +156,18 @@ TEST_CASE("a batch that was never synced is cut off and counts as no damage") {
 
 TEST_CASE("only the news that own events are decided may be lost unnoticed") {
   const tests::StoreFolder folder{"store_decided"};
-  const auto accepted = [](std::uint64_t number) -> std::vector<WriteAheadRecord> {
+  const auto accepted = [](std::uint64_t number, std::size_t bytes = 0) -> std::vector<WriteAheadRecord> {
     core::Event event;
-    event.id = {1, number};
+    event.id = {1, number}, event.payload.resize(bytes);
     return {core::EventAccepted{std::make_shared<const core::Event>(event)}};
   };
-  Files before, decided, later;
+  Files before, decided, later, large;
   {
     net::Store store = folder.open();
     store.write(accepted(1)), before = folder.read();
     store.write(std::vector<WriteAheadRecord>{core::EventsDecided{1}}), decided = folder.read();
     store.write(accepted(2)), later = folder.read();
+    store.write(accepted(3, 5'000)), large = folder.read();
   }
   const auto pending = [&](Files files, const Files& log_of) {
     files.at("store.db-wal") = log_of.at("store.db-wal");
@@ -174,7 +177,9 @@ TEST_CASE("only the news that own events are decided may be lost unnoticed") {
   CHECK(pending(decided, decided) == 0);  // a killed process keeps it
   CHECK(pending(decided, before) == 1);
   CHECK(pending(later, later) == 1);
-  CHECK_THROWS_AS(pending(later, decided), net::StoreDamaged);
+  CHECK(pending(later, decided) == 1);  // the second event, from its mark
+  CHECK(pending(later, before) == 2);
+  CHECK_THROWS_AS(pending(large, later), net::StoreDamaged);
 }
 
 TEST_CASE("batches are synced again after one that was not") {

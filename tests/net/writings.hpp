@@ -18,14 +18,16 @@ class Writings {
  public:
   explicit Writings(std::uint64_t seed) : rng_{seed} {}
 
-  core::WriteAheadRecord next() {
-    const core::WriteAheadRecord record = draw();
-    expected_.apply(record);
-    return record;
-  }
+  core::WriteAheadRecord next() { return applied(draw()); }
+  core::WriteAheadRecord next_event() { return applied(core::EventAccepted{event(expected_.last_number + 1)}); }
+  core::WriteAheadRecord next_promise() { return applied(core::PromiseMade{++epoch_, 0}); }
   [[nodiscard]] const core::PersistentState& expected() const { return expected_; }
 
  private:
+  core::WriteAheadRecord applied(core::WriteAheadRecord record) {
+    expected_.apply(record);
+    return record;
+  }
   core::WriteAheadRecord draw() {
     const core::Log& log = expected_.log;
     switch (rng_.below(10)) {
