@@ -41,6 +41,20 @@ TEST_CASE("trust lasts as long as the leader's heartbeat counter grows, whoever 
   CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) == end + Duration::ms(300));
 }
 
+TEST_CASE("a node that knows no counter of its leader takes only the leader's own as a sign of life") {
+  const bool direct = GENERATE(false, true);
+  Follower f;
+  f.epochs.follow(f.part.context(), 3, 3, 0);
+  f.epochs.trust();
+  const core::Instant end = f.epochs.trust_ends(f.part.context(), f.peers.links());
+  f.part.now = f.part.now + Duration::ms(300);
+  f.report(3, 3, 11, direct);
+  CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) == end + Duration::ms(direct ? 300 : 0));
+  f.part.now = f.part.now + Duration::ms(10);
+  f.report(3, 3, 12);
+  CHECK(f.epochs.trust_ends(f.part.context(), f.peers.links()) == end + Duration::ms(310));
+}
+
 TEST_CASE("short gaps between the heartbeats of a new leader do not make a node more patient") {
   const Duration gap = Duration::ms(GENERATE(0, 250, 500));
   Follower f;
