@@ -7,6 +7,19 @@
 #include "core/order/outbox.hpp"
 
 namespace core {
+namespace {
+
+// Only the last owner of an event touches more than its counts. REQUIRES: more than 3 * kPrefetchAhead entries.
+void prefetch_for_release(std::span<const Entry> next) {
+  prefetch_counts(next[3 * kPrefetchAhead].event);
+  if (const EventRef& event = next[2 * kPrefetchAhead].event; event.use_count() == 1) prefetch(event);
+  if (const EventRef& event = next[kPrefetchAhead].event; event.use_count() == 1) {
+    __builtin_prefetch(event->payload.data(), 1);
+    __builtin_prefetch(event->payload.data() + event->payload.size(), 1);
+  }
+}
+
+}  // namespace
 
 Point Log::conflict_hint(Point point) const {
   const auto newer = std::upper_bound(entries_.begin(), entries_.end(), point.epoch,
@@ -44,23 +57,22 @@ std::size_t Log::first_new(std::span<const Entry> entries) const {
 void Log::write(std::span<const Entry> entries) {
   check(!entries.empty() && entries.front().seq > base_.seq && entries.front().seq <= size() + 1, "a log has no gaps");
   if (entries.front().seq <= size()) entries_.resize(entries.front().seq - base_.seq - 1);
+  // In larger steps than a vector's own: each moves all entries, to memory that is not in the cache.
+  if (const std::size_t needed = entries_.size() + entries.size(); needed > entries_.capacity())
+    entries_.reserve(4 * needed);
   entries_.insert(entries_.end(), entries.begin(), entries.end());
 }
 
 void Log::begin_after(Point base) {
   if (base.seq <= base_.seq) return;
   const auto dropped = static_cast<std::size_t>(has(base) ? base.seq - base_.seq : entries_.size());
-  // Only the last owner of an event touches more than its counts.
-  for (std::size_t i = 0; i + 3 * kPrefetchAhead < dropped; ++i) {
-    prefetch_counts(entries_[i + 3 * kPrefetchAhead].event);
-    if (const EventRef& soon = entries_[i + 2 * kPrefetchAhead].event; soon.use_count() == 1) prefetch(soon);
-    if (const EventRef& next = entries_[i + kPrefetchAhead].event; next.use_count() == 1) {
-      __builtin_prefetch(next->payload.data(), 1);
-      __builtin_prefetch(next->payload.data() + next->payload.size(), 1);
-    }
-    entries_[i].event.reset();
+  const std::span<Entry> all = entries_;
+  const std::size_t kept = all.size() - dropped;
+  for (std::size_t i = 0; i < std::max(kept, dropped); ++i) {
+    if (i + 3 * kPrefetchAhead < dropped) prefetch_for_release(all.subspan(i));
+    all[i] = i < kept ? std::move(all[dropped + i]) : Entry{};
   }
-  entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(dropped));
+  entries_.resize(kept);
   base_ = base;
 }
 
