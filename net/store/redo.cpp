@@ -9,7 +9,8 @@ namespace {
 
 enum class RedoItem : std::uint8_t { entry = 1, accepted = 2, decided = 3 };
 
-// False: the record cannot be part of a redo record of `most` bytes. A large event is not encoded only to find that out.
+// False: the record cannot be part of a redo record of `most` bytes. A large event is not encoded only to find that
+// out.
 bool add_to_redo(core::Writer& out, const core::WriteAheadRecord& record, std::size_t most) {
   const auto add = [&](RedoItem kind, const auto& item, std::size_t about) {
     if (out.size() + about > most) return false;

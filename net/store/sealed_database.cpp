@@ -13,7 +13,7 @@ constexpr std::int64_t kApplication = 0x62656C6C;  // "bell"
 constexpr std::int64_t kUnsealed = 1;              // the version before rows were sealed
 constexpr std::int64_t kSealed = 2;                // the first one after that; its snapshots were different
 constexpr std::int64_t kVersion = 4;               // until 3, a row had one entry or event
-constexpr std::string_view kBatch = "batch";  // the fact with the number of the last batch and the sum of all rows
+constexpr std::string_view kBatch = "batch";       // the fact with the number of the last batch and the sum of all rows
 
 std::int64_t sum_of(std::string_view key, std::string_view bytes) {
   std::string row;

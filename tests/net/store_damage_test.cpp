@@ -192,6 +192,12 @@ TEST_CASE("batches are synced again after one that was not") {
         sync);
 }
 
+TEST_CASE("pages that a store frees are not written once more") {
+  const tests::StoreFolder folder{"store_freed"};
+  net::SealedDatabase database(folder.file(), "n1", net::CopiedStore::refuse);
+  CHECK(database.sqlite().number("PRAGMA secure_delete") == 0);
+}
+
 TEST_CASE("a store that is an old copy or was copied is noticed") {
   using net::CopiedStore;
   const tests::StoreFolder folder("store_copy");
@@ -276,9 +282,11 @@ TEST_CASE("a store of version 2 is taken over, with the results of clients in it
     });
     database.sqlite().run("PRAGMA user_version = 2");
   }
-  const auto call_old = [&] { net::Sqlite(folder.file().string()).run("PRAGMA user_version = 2"); };
-  for (int start = 0; start < 3; ++start) {
-    if (start == 2) call_old();  // the snapshot is as it is written now: so programs of version 2 did in the end
+  const auto call_version = [&](int version) {
+    net::Sqlite(folder.file().string()).run(("PRAGMA user_version = " + std::to_string(version)).c_str());
+  };
+  for (int start = 0; start < 4; ++start) {
+    if (start >= 2) call_version(start);  // with a snapshot of today, as version 2 wrote it in the end, and version 3
     const core::PersistentState state = folder.open().load();
     REQUIRE(state.snapshot != nullptr);
     const core::Snapshot& taken_over = state.snapshot->state;

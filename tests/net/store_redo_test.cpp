@@ -3,7 +3,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <array>
 #include <catch2/catch.hpp>
+#include <cstring>
 
 #include "net/store/redo.hpp"
 #include "tests/net/store_files.hpp"
@@ -119,6 +121,24 @@ TEST_CASE("a start that ends before the last batch is redone leaves it to the ne
   batches.leave(batches.log(2), batches.marks(3));  // as a copy: so the start replaces the marks
   { const net::SealedDatabase opened(batches.folder.file(), "n2 of group demo (n1 n2 n3)", net::CopiedStore::use); }
   CHECK(batches.start() == batches.contents[3]);
+}
+
+TEST_CASE("marks without a redo record are read as version 3 wrote them, and those of a later version are refused") {
+  const std::uint64_t version = GENERATE(3U, 5U);
+  const FourBatches batches(5'000);
+  std::string marks = batches.marks(3);
+  for (std::size_t at = 0; at < marks.size(); at += marks.size() / 2) {
+    std::array<std::uint64_t, 7> words{};  // magic, version, number, birth, sum; and two that were zero
+    std::memcpy(words.data(), &marks[at], 4 * sizeof version);
+    words[1] = version;
+    words[4] = core::checksum({reinterpret_cast<const char*>(words.data()), 4 * sizeof version});
+    std::memcpy(&marks[at], words.data(), sizeof words);
+  }
+  batches.leave(batches.log(3), marks);
+  if (version == 3) CHECK(batches.start() == batches.contents[3]);
+  if (version == 5) CHECK_THROWS_WITH(batches.start(), Catch::Contains("written by a newer bellwether"));
+  batches.leave(batches.log(2), marks);
+  if (version == 3) CHECK_THROWS_WITH(batches.start(), Catch::Contains("the last 1 are missing"));
 }
 
 TEST_CASE("a redo record has the effect of its batch, and never more bytes than it may") {

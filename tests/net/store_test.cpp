@@ -195,8 +195,9 @@ TEST_CASE("damage is noticed") {
     after("DELETE FROM log WHERE number = 2");
   }
   SECTION("the declaration of the key, so that rows have no numbers") {
-    after("PRAGMA writable_schema = ON; "
-          "UPDATE sqlite_master SET sql = replace(sql, 'INTEGER PRIMARY', 'INTEGER PdIMARY') WHERE name = 'log'");
+    after(
+        "PRAGMA writable_schema = ON; "
+        "UPDATE sqlite_master SET sql = replace(sql, 'INTEGER PRIMARY', 'INTEGER PdIMARY') WHERE name = 'log'");
   }
   SECTION("an own event") {
     after("UPDATE pending SET sum = sum + 1");
