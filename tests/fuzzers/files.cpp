@@ -47,6 +47,16 @@ void damaged_store(std::string_view changes, const core::Config& group) {
   }
 }
 
+// The store lacks its last batch, and this is the redo record of that.
+void redo_record(std::string_view bytes, const core::Config& group) try {
+  const std::array<core::WriteAheadRecord, 1> records{core::LogWritten{tests::entries({1, 1, 2})}};
+  net::Store("data/store.db", group, 0, "demo").write(records);
+  net::SyncMarks marks("data/store.db");
+  marks.create({marks.newest()->number + 1, std::string(bytes)});
+  net::recover_store("data/store.db", {group, 0, "demo"}, net::CopiedStore::use, 1, 5);
+} catch (const net::StoreError&) {
+}
+
 void snapshot(std::string_view bytes, core::Config group) {
   group.apps.key_value = group.apps.city.dispatch.on = true;
   group.apps.city.lights.intersections = 1;
@@ -71,6 +81,7 @@ void history(std::string_view bytes) {
 void stores(std::string_view bytes) {
   fs::remove_all("data"), fs::create_directory("data");
   if (bytes.starts_with('d')) damaged_store(bytes.substr(1, 60), tests::group_of(3));
+  if (bytes.starts_with('r')) redo_record(bytes.substr(1, net::SyncMarks::kRedoBytes), tests::group_of(3));
   if (bytes.starts_with('s')) snapshot(bytes.substr(1), tests::group_of(3));
   if (bytes.starts_with('g')) group_file(bytes.substr(1));
   if (bytes.starts_with('h')) history(bytes.substr(1));
