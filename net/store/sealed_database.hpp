@@ -1,7 +1,7 @@
 // An SQLite database of a node whose rows are written in batches. Each row has a checksum, the database has the sum of
 // all of them and the number of its last batch, and SyncMarks has that number, too. So it is noticed at the next start
-// if anything that was on the disk is changed, missing or old. With a write-ahead log and synchronous=FULL, a batch
-// survives a power failure.
+// if anything that was on the disk is changed, missing or old. A batch survives a power failure once the write-ahead
+// log is synced: by SQLite, or by SyncMarks if the batch has a redo record.
 #pragma once
 
 #include <filesystem>
@@ -32,7 +32,7 @@ class SealedDatabase {
   // is called before any other change.
   void redo_last_batch(const std::function<void(std::string_view redo)>& change);
   // Runs a change as one batch: it is written completely or not at all. With a redo record of at most
-  // SyncMarks::kRedoBytes, Sync::now takes one sync instead of two.
+  // SyncMarks::kRedoBytes, the batch and its mark go to the disk together.
   void transact(const std::function<void()>& change, Sync sync = Sync::now, std::string redo = {});
   // The older version that has written it, until update() has come; else 0.
   [[nodiscard]] std::int64_t old_version() const { return old_version_; }

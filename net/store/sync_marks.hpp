@@ -3,9 +3,9 @@
 // each commit: a database with fewer batches than the newest mark has lost some, and one with more was only
 // interrupted.
 //
-// That takes two syncs, one after the other. A small batch needs only one: its mark contains a *redo record*, from
-// which the batch can be written again, and both go to the disk together. If the database lacks just that batch at the
-// next start, it need not be known whether a crash or damage was the cause: the batch is redone.
+// That takes two syncs, one after the other. The mark of a small batch contains a *redo record*, from which the batch
+// can be written again. So both go to the disk together, on ext4 with one sync. If the database lacks just that batch
+// at the next start, it need not be known whether a crash or damage was the cause: the batch is redone.
 //
 // The marks are in a file with two slots, which are written in turn. Two more things show that the file, and so
 // probably the whole folder, is an old copy. Its time of birth, which is in each mark, differs if it was copied to
