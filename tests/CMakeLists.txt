@@ -1,4 +1,5 @@
 find_package(Catch2 REQUIRED)  # version 2 or 3
+find_package(OpenSSL REQUIRED)  # the other side of TLS connections: not the library that the program uses
 
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)  # what the tests of a folder share is compiled as one
 
@@ -72,7 +73,7 @@ endfunction()
 
 folder_tests(core core)  # first: the others use its precompiled header
 folder_tests(sim fuzz)
-folder_tests(net service)
+folder_tests(net service OpenSSL::SSL)
 folder_tests(tools other_commands)
 folder_tests(house)
 # Under a sanitizer, these take minutes.

@@ -9,8 +9,8 @@ compiler=${CXX:-g++}
 
 # Programs and headers. Two names of a header with | between them: either is enough.
 needed_to_run=("$compiler" cmake ninja yaml-cpp/yaml.h nlohmann/json.hpp CLI/CLI.hpp zlib.h)
-needed_by_all=("${needed_to_run[@]}" sqlite3.h openssl/ssl.h boost/asio.hpp benchmark/benchmark.h
-  'catch2/catch.hpp|catch2/catch_all.hpp' python3)
+needed_by_all=("${needed_to_run[@]}" sqlite3.h gnutls/gnutls.h boost/asio.hpp benchmark/benchmark.h
+  'catch2/catch.hpp|catch2/catch_all.hpp' openssl/ssl.h python3)
 
 say() { printf '%s\n' "$*" >&2; }
 
@@ -32,6 +32,7 @@ package_of() {
     CLI/*) echo libcli11-dev ;;
     zlib.h) echo zlib1g-dev ;;
     sqlite3.h) echo libsqlite3-dev ;;
+    gnutls/*) echo libgnutls28-dev ;;
     openssl/*) echo libssl-dev ;;
     boost/*) echo libboost-dev ;;
     benchmark/*) echo libbenchmark-dev ;;

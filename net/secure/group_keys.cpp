@@ -1,7 +1,7 @@
 #include "net/secure/group_keys.hpp"
 
 #include <fcntl.h>
-#include <openssl/rand.h>
+#include <gnutls/crypto.h>
 #include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -101,7 +101,7 @@ const GroupKey* GroupKeys::find(std::string_view id) const {
 
 std::string random_secret() {
   std::string secret(kSecretBytes, '\0');
-  if (RAND_bytes(reinterpret_cast<unsigned char*>(secret.data()), static_cast<int>(secret.size())) != 1)
+  if (gnutls_rnd(GNUTLS_RND_KEY, secret.data(), secret.size()) < 0)
     throw KeyError("no key can be made: the system gives no random numbers");
   return secret;
 }

@@ -1,62 +1,70 @@
 #include "net/secure/tls.hpp"
 
-#include <openssl/ssl.h>
+#include <gnutls/gnutls.h>
 
-#include <algorithm>
 #include <cstring>
 
 namespace net {
 namespace {
 
-namespace ssl = boost::asio::ssl;
+// ECDHE-PSK, and not PSK: the keys of a session do not follow from the group's key alone.
+constexpr const char* kAlgorithms = "NONE:+VERS-TLS1.3:+AES-128-GCM:+AEAD:+ECDHE-PSK:+GROUP-X25519:+SIGN-ALL";
 
-// Where a context keeps the group's keys: a callback of OpenSSL gets nothing else.
-int keys_index() {
-  static const int index = SSL_CTX_get_ex_new_index(0, nullptr, nullptr, nullptr, nullptr);
-  return index;
+void require(int result) {
+  if (result < 0) throw std::runtime_error(std::string("GnuTLS cannot set up TLS 1.3: ") + gnutls_strerror(result));
 }
 
-const GroupKeys& keys_of(const SSL* connection) {
-  return *static_cast<const GroupKeys*>(SSL_CTX_get_ex_data(SSL_get_SSL_CTX(connection), keys_index()));
+template <class T>
+Tls::Owned<T> made(auto make, void (*release)(T*)) {
+  T* thing = nullptr;
+  require(make(&thing));
+  return {thing, release};
 }
 
-unsigned int copy_secret(const GroupKey& key, unsigned char* secret, unsigned int most) {
-  if (key.tls.size() > most) return 0;
-  std::memcpy(secret, key.tls.data(), key.tls.size());
-  return static_cast<unsigned int>(key.tls.size());
+const GroupKeys& keys_of(gnutls_session_t session) {
+  return *static_cast<const GroupKeys*>(gnutls_session_get_ptr(session));
 }
 
-unsigned int use_key(SSL* connection, const char*, char* identity, unsigned int longest, unsigned char* secret,
-                     unsigned int most) {
-  const GroupKey& key = keys_of(connection).used();
-  if (key.id.size() >= longest) return 0;
-  std::memcpy(identity, key.id.c_str(), key.id.size() + 1);
-  return copy_secret(key, secret, most);
+// GnuTLS frees the copy.
+bool copy(std::string_view bytes, gnutls_datum_t* to) {
+  *to = {static_cast<unsigned char*>(gnutls_malloc(bytes.size())), static_cast<unsigned>(bytes.size())};
+  if (to->data != nullptr) std::memcpy(to->data, bytes.data(), bytes.size());
+  return to->data != nullptr;
 }
 
-unsigned int find_key(SSL* connection, const char* identity, unsigned char* secret, unsigned int most) {
-  const GroupKey* const key = keys_of(connection).find(identity);
-  return key == nullptr ? 0 : copy_secret(*key, secret, most);
+int use_key(gnutls_session_t session, gnutls_datum_t* identity, gnutls_datum_t* secret) {
+  const GroupKey& key = keys_of(session).used();
+  return copy(key.id, identity) && copy(key.tls, secret) ? 0 : -1;
 }
 
-void set_up(ssl::context& context, const GroupKeys& keys) {
-  SSL_CTX* const native = context.native_handle();
-  SSL_CTX_set_ex_data(native, keys_index(), const_cast<GroupKeys*>(&keys));  // it is only read
-  SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION);
-  SSL_CTX_set_ciphersuites(native, "TLS_AES_128_GCM_SHA256");  // with another hash, the callbacks would not be asked
-  SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
-  SSL_CTX_set_num_tickets(native, 0);
+int find_key(gnutls_session_t session, const gnutls_datum_t* identity, gnutls_datum_t* secret) {
+  const GroupKey* const key = keys_of(session).find({reinterpret_cast<const char*>(identity->data), identity->size});
+  return key != nullptr && copy(key->tls, secret) ? 0 : -1;
 }
 
 }  // namespace
 
-Tls::Tls(const GroupKeys& keys) : client_{ssl::context::tls_client}, server_{ssl::context::tls_server} {
-  set_up(client_, keys);
-  set_up(server_, keys);
-  // No authority is known that could vouch for a certificate: a server that offers one in place of the key is refused.
-  client_.set_verify_mode(ssl::verify_peer);
-  SSL_CTX_set_psk_client_callback(client_.native_handle(), use_key);
-  SSL_CTX_set_psk_server_callback(server_.native_handle(), find_key);
+Tls::Tls(const GroupKeys& keys)
+    : keys_{keys},
+      algorithms_{
+          made([](auto* to) { return gnutls_priority_init(to, kAlgorithms, nullptr); }, gnutls_priority_deinit)},
+      client_{made(gnutls_psk_allocate_client_credentials, gnutls_psk_free_client_credentials)},
+      server_{made(gnutls_psk_allocate_server_credentials, gnutls_psk_free_server_credentials)} {
+  gnutls_psk_set_client_credentials_function2(client_.get(), use_key);
+  gnutls_psk_set_server_credentials_function2(server_.get(), find_key);
+}
+
+// It gets no credentials for certificates: a server that offers one in place of the key is refused.
+Tls::Session Tls::begin(Side side) const {
+  const bool client = side == Side::client;
+  const unsigned flags = (client ? GNUTLS_CLIENT : GNUTLS_SERVER) | GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS;
+  Session session = made([&](auto* to) { return gnutls_init(to, flags); }, gnutls_deinit);
+  gnutls_session_set_ptr(session.get(), const_cast<GroupKeys*>(&keys_));  // they are only read
+  gnutls_handshake_set_timeout(session.get(), 0);                         // who has the socket has a timer
+  require(gnutls_priority_set(session.get(), algorithms_.get()));
+  require(client ? gnutls_credentials_set(session.get(), GNUTLS_CRD_PSK, client_.get())
+                 : gnutls_credentials_set(session.get(), GNUTLS_CRD_PSK, server_.get()));
+  return session;
 }
 
 }  // namespace net

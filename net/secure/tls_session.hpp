@@ -2,22 +2,19 @@
 // and a system call for each record of 16 kB; with this, a whole batch is encrypted and then written at once.
 #pragma once
 
-#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
 
-struct ssl_st;
+#include "net/secure/tls.hpp"
 
 namespace net {
 
-class Tls;
-
 class TlsSession {
  public:
-  enum class Side { client, server };
+  using Side = Tls::Side;
   // REQUIRES: `tls` outlives the session.
-  TlsSession(Tls& tls, Side side);
+  TlsSession(const Tls& tls, Side side);
   TlsSession(const TlsSession&) = delete;
   TlsSession& operator=(const TlsSession&) = delete;
 
@@ -35,9 +32,9 @@ class TlsSession {
   [[nodiscard]] bool failed() const { return failed_; }
 
  private:
-  bool succeeded(int result);
+  void on_error(std::ptrdiff_t error);
 
-  std::unique_ptr<ssl_st, void (*)(ssl_st*)> ssl_;
+  Tls::Session session_;
   bool failed_ = false;
 };
 

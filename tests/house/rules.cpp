@@ -129,7 +129,7 @@ Complaints include_direction(const SourceFile& file) {
     if (!ours && folder == "sim")
       allowed = allowed || (target == "yaml-cpp" && file.in("sim/scenario") && !file.is_header());
     if (!ours && folder == "net")
-      allowed = allowed || target == "boost" || target == "nlohmann" || target == "sqlite3.h" || target == "openssl" ||
+      allowed = allowed || target == "boost" || target == "nlohmann" || target == "sqlite3.h" || target == "gnutls" ||
                 target == "fcntl.h" || target == "pwd.h" || name == "sys/mman.h" || name == "sys/resource.h" ||
                 name == "sys/stat.h" || name == "sys/statfs.h" || name == "linux/magic.h" || name == "sys/xattr.h" ||
                 target == "unistd.h";
