@@ -6,7 +6,7 @@
 #include <chrono>
 
 #include <boost/asio/post.hpp>
-#include "net/runtime/clock.hpp"
+#include "net/runtime/client_turn.hpp"
 
 namespace net {
 
@@ -21,7 +21,7 @@ std::size_t most_side_connections() {
 }
 
 IncomingConnections::IncomingConnections(const asio::any_io_executor& io, Receivers receivers)
-    : receivers_{std::move(receivers)}, timer_{io} {
+    : receivers_{std::move(receivers)}, timer_{io}, rest_timer_{io} {
   end_slow_ones();
 }
 
@@ -47,21 +47,30 @@ void IncomingConnections::make_room() {
 }
 
 void IncomingConnections::await_turn(std::shared_ptr<IncomingConnection> client) {
-  if (waiting_.empty()) asio::post(timer_.get_executor(), lifetime_.guard([this] { serve_clients(); }));
   waiting_.push_back(std::move(client));
+  if (!std::exchange(turn_comes_, true)) serve_clients_after({});
 }
 
 // Clients are served in turn, and all together for a short time only. Then members, timers and /health have their turn,
 // however many clients there are, and whatever they ask.
 void IncomingConnections::serve_clients() {
-  const core::Instant deadline = machine_time() + core::Duration::ms(2);
-  do {
+  const ClientTurn turn;
+  while (!waiting_.empty()) {
     const auto client = waiting_.front();
-    if (client->serve(deadline)) waiting_.push_back(client);
+    if (client->serve(turn.deadline())) waiting_.push_back(client);
     waiting_.pop_front();
-  } while (!waiting_.empty() && machine_time() < deadline);
+    if (machine_time() >= turn.deadline()) break;
+  }
   limit_buffers();
-  if (!waiting_.empty()) asio::post(timer_.get_executor(), lifetime_.guard([this] { serve_clients(); }));
+  const std::chrono::nanoseconds rest = turn.rest();
+  turn_comes_ = !waiting_.empty() || rest.count() > 0;
+  if (turn_comes_) serve_clients_after(rest);
+}
+
+void IncomingConnections::serve_clients_after(std::chrono::nanoseconds rest) {
+  if (rest.count() == 0) return asio::post(timer_.get_executor(), lifetime_.guard([this] { serve_clients(); }));
+  rest_timer_.expires_after(rest);
+  rest_timer_.async_wait(lifetime_.guard([this](boost::system::error_code) { serve_clients(); }));
 }
 
 // Disconnects the clients with the most bytes, until the rest fits.
@@ -92,6 +101,7 @@ void IncomingConnections::end_slow_ones() {
 
 void IncomingConnections::close() {
   timer_.cancel();
+  rest_timer_.cancel();
   for (const auto& one : all_)
     if (const auto open = one.lock()) open->close();
 }

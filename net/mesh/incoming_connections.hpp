@@ -37,13 +37,15 @@ class IncomingConnections {
   void end_slow_ones();
   void await_turn(std::shared_ptr<IncomingConnection> client);
   void serve_clients();
+  void serve_clients_after(std::chrono::nanoseconds rest);
   void limit_buffers();
 
   const Receivers receivers_;
   std::vector<std::weak_ptr<IncomingConnection>> all_;
   std::deque<std::shared_ptr<IncomingConnection>> waiting_;  // for their turn
+  bool turn_comes_ = false;                                  // serve_clients() runs, or will
   core::Instant buffers_checked_;
-  asio::steady_timer timer_;
+  asio::steady_timer timer_, rest_timer_;
   LifetimeToken lifetime_;
 };
 

@@ -7,6 +7,7 @@ A group without --key is attacked, then one with it. After each attack the same 
 same members, and each node must acknowledge an event. A group with --insecure is the control: it shows that the
 forgeries are well-formed, and that those which cannot be true are refused even there.
 """
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -209,6 +210,32 @@ def flood_of_requests(group):
             require(group.leader.get("/health").status == 200, "/health fails")
 
 
+def costly_requests(group):
+    """Each takes the leader about a fifth of a second, or as long as one can. They come at both ports, without a pause."""
+    def submit(size):
+        return ask(group.leader.port, {"type": "SUBMIT_EVENT", "event": {"payload": [255] * size}})["seq"]
+
+    def fetch(port, request):
+        with contextlib.suppress(OSError), connections(port, 1, request) as [made], made.makefile("rb") as answer:
+            any(b"payload" in one for one in answer)
+
+    def repeat(port, request):
+        while time.monotonic() < end:
+            fetch(port, request)
+
+    def seconds_for(seq):
+        begun = time.monotonic()
+        fetch(group.leader.port, line({"type": "TAIL", "from": seq}))
+        return time.monotonic() - begun
+
+    large = submit(min(int(20_000 * 0.2 / min(map(seconds_for, [submit(20_000)] * 5))), 1 << 20))
+    requests = [(group.leader.port, line({"type": "TAIL", "from": large})),
+                (group.leader.http, b"GET /tail?from=%d HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n" % large)]
+    end = time.monotonic() + 10  # only a node that has been steady for five seconds would take the lead
+    with concurrent.futures.ThreadPoolExecutor(8) as threads:
+        list(threads.map(repeat, *zip(*requests * 4)))
+
+
 def forged_log_lines(group):
     ask(group.first.port, {"client_id": "c", "client_type": "\n\x1b[2Jforged", "status": "register"}, {"type": "STATUS"})
     wait_for("the line is logged", lambda: b"[2Jforged" in group.first.log.read_bytes(), 5)
@@ -271,7 +298,7 @@ def control(group):
 
 ATTACKS = [forged_log_lines, forged_messages, invented_members, another_key, events_of_the_group, costly_json,
            costly_json_elsewhere, idle_connections, begun_handshakes, endless_lines, flood_of_requests, unread_output,
-           unread_streams, unread_log, other_sites, other_users, car_again]
+           unread_streams, unread_log, other_sites, other_users, car_again, costly_requests]
 
 
 def attack(folder, flags, attacks):
