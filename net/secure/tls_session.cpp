@@ -4,6 +4,8 @@
 
 #include <cerrno>
 
+#include "net/wire/limits.hpp"
+
 namespace net {
 namespace {
 
@@ -36,11 +38,14 @@ void TlsSession::on_error(std::ptrdiff_t error) {
   gnutls_alert_send_appropriate(session_.get(), static_cast<int>(error));
 }
 
+// GnuTLS by itself would collect 16 MB for one message of a stranger.
 bool TlsSession::shake_hands() {
   while (!failed_) {
+    const std::size_t before = input.size();
     const int result = gnutls_handshake(session_.get());
     if (result == GNUTLS_E_SUCCESS) return true;
-    on_error(result);
+    handshake_bytes_ += before - input.size();
+    on_error(handshake_bytes_ > kMaxHandshake ? GNUTLS_E_HANDSHAKE_TOO_LARGE : result);
     if (input.empty()) break;
   }
   return false;

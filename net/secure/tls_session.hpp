@@ -35,6 +35,7 @@ class TlsSession {
   void on_error(std::ptrdiff_t error);
 
   Tls::Session session_;
+  std::size_t handshake_bytes_ = 0;  // taken from the input
   bool failed_ = false;
 };
 

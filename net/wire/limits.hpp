@@ -11,6 +11,7 @@ constexpr std::size_t kMaxMessageBytes = 32 << 20;   // of a member
 constexpr std::size_t kMaxPayload = 1 << 20;         // of an event
 constexpr std::size_t kMaxClientLine = 8 << 20;      // the largest event fits, however it is written
 constexpr std::size_t kMaxDispatchLine = 4 << 10;    // of a car, an ambulance or a hospital
+constexpr std::size_t kMaxHandshake = 16 << 10;      // of TLS; that of a member has 400
 constexpr std::size_t kMaxRequestId = 1 << 10;       // the `request` that a node keeps until it answers
 constexpr std::size_t kMaxClientBuffers = 64 << 20;  // incomplete lines and unread answers of all clients together
 constexpr std::size_t kMaxHeldBytes = 32 << 20;      // events of all clients that wait for their causes

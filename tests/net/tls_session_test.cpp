@@ -30,3 +30,17 @@ TEST_CASE("a TLS session takes its bytes in parts of any size, and notices a cha
   CHECK(server.failed() == changed);
   CHECK(received == (changed ? "" : sent));
 }
+
+TEST_CASE("a TLS session does not collect an endless greeting") {
+  const net::GroupKeys keys({std::string(32, 'k')}, "demo");
+  const net::Tls tls(keys);
+  net::TlsSession server(tls, net::TlsSession::Side::server);
+  // Records of 4096 bytes. The first one begins a ClientHello of 16 MB.
+  const std::string record = std::string("\x16\3\3\x10\0\1\xff\xff\xff", 9) + std::string(4092, 'a');
+  for (int count = 1; count <= 4; ++count) {
+    REQUIRE_FALSE(server.failed());
+    server.input = record;
+    REQUIRE_FALSE(server.shake_hands());
+  }
+  CHECK(server.failed());
+}

@@ -170,6 +170,13 @@ def begun_handshakes(group):
         group.require_unharmed()
 
 
+def endless_handshakes(group):
+    """Each announces a greeting of 16 MB, and sends half of it."""
+    before = group.leader.memory_mb()
+    with connections(group.leader.port, 20, (b"\x16\3\3\x10\0" + b"\1\xff\xff\xff" * 1024) * 2000):
+        require(group.leader.memory_mb() < before + 50, "the greetings are kept")
+
+
 def costly_json_elsewhere(group):
     for text in costly_lines():
         ask(REGISTRY, text, timeout=1)
@@ -297,8 +304,8 @@ def control(group):
 
 
 ATTACKS = [forged_log_lines, forged_messages, invented_members, another_key, events_of_the_group, costly_json,
-           costly_json_elsewhere, idle_connections, begun_handshakes, endless_lines, flood_of_requests, unread_output,
-           unread_streams, unread_log, other_sites, other_users, car_again, costly_requests]
+           costly_json_elsewhere, idle_connections, begun_handshakes, endless_handshakes, endless_lines, flood_of_requests,
+           unread_output, unread_streams, unread_log, other_sites, other_users, car_again, costly_requests]
 
 
 def attack(folder, flags, attacks):
