@@ -253,11 +253,23 @@ def unread_output(group):
     subprocess.run([PROGRAM, "submit", "--to", "127.0.0.1:7001"], input=b"z\n" * 2000, capture_output=True, check=True)
 
 
+def submit_in_bursts(node, payload, count):
+    """As large as the group orders in a tenth of a second. Under a sanitizer, a leader that gets all at once is so slow
+    that it is rightly relieved."""
+    burst = 1
+    with connect(node.port) as connection, connection.makefile("rb") as answers:
+        while count > 0:
+            begun, count = time.monotonic(), count - burst
+            connection.sendall(line({"type": "SUBMIT_EVENT", "event": {"payload": payload}}) * burst)
+            require(all(json.loads(answers.readline())["type"] == "ACK" for _ in range(burst)), "an event is not acknowledged")
+            burst *= 2 if time.monotonic() - begun < 0.05 else 1
+
+
 def unread_streams(group):
     def page(path):
         return connections(group.leader.http, 3, b"GET %s HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n" % path)
     with page(b"/events"), page(b"/tail?from=1"), connections(group.leader.port, 3, line({"type": "TAIL", "from": 1})):
-        subprocess.run([PROGRAM, "submit", "--to", "127.0.0.1:7001"], input=(b"z" * 20_000 + b"\n") * 400, capture_output=True, check=True)
+        submit_in_bursts(group.first, "z" * 20_000, 400)
         group.require_unharmed()
 
 
