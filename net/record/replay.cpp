@@ -72,7 +72,7 @@ class Runner {
     --due_;
     ++result_.inputs;
     effects_.clear();
-    next_ = 0;
+    next_ = numbered_ = 0;
     written_of_ = UINT32_MAX;
     const core::EventId accepted = apply(node_, input_.now, input_.input, effects_);
     if (observer_ != nullptr && !is_own(input_.input)) observer_->on_input(input_, accepted);
@@ -91,10 +91,8 @@ class Runner {
     if (effect.kind == core::Effect::Kind::command)
       return checksums_.lamp_command(*core::value_in<core::LampCommand>(effects_.commands()[effect.index].bytes));
     core::Message& message = effects_.messages()[effect.index];
-    if (std::exchange(written_of_, effect.index) != effect.index) {
-      message.number = number_++;
-      written_ = codec_.encode(message, form_);
-    }
+    if (effect.index >= numbered_) message.number = number_++, numbered_ = effect.index + 1;
+    if (std::exchange(written_of_, effect.index) != effect.index) written_ = codec_.encode(message, form_);
     return checksums_.send(effect.to, message, written_);
   }
 
@@ -129,6 +127,7 @@ class Runner {
   RecordedInput input_;      // the input that caused `effects_`
   core::Effects effects_;
   std::size_t next_ = 0;                   // index in `effects_` of the next output to compare
+  std::uint32_t numbered_ = 0;             // the messages of `effects_` before this index have their numbers
   std::uint32_t written_of_ = UINT32_MAX;  // index of the message in `written_`
   std::string written_;
   OutputChecksums checksums_;

@@ -64,15 +64,16 @@ void Engine::execute() {
   if (!stopped_) set_timer();
 }
 
-// Hands over what need not wait for the disk. All messages get their numbers here, in the order of the effects.
+// Hands over what need not wait for the disk. Each message gets its number here, at its first send.
 void Engine::send_early() {
   bool any = false;
-  std::uint32_t last = UINT32_MAX;
   for (; next_.early < next_.effects.list().size(); ++next_.early) {
     const core::Effect effect = next_.effects.list()[next_.early];  // a record's receiver may submit an event
     const bool sends = effect.kind == core::Effect::Kind::send;
-    if (sends && std::exchange(last, effect.index) != effect.index)
+    if (sends && effect.index >= next_.numbered) {
       next_.effects.messages()[effect.index].number = number_++;
+      next_.numbered = effect.index + 1;
+    }
     if (effect.after != core::After::nothing) continue;
     any = true;
     if (sends)
@@ -86,7 +87,7 @@ void Engine::send_early() {
 void Engine::begin_batch() {
   executing_.effects.clear();
   executing_.written.clear();
-  executing_.early = 0;
+  executing_.early = executing_.numbered = 0;
   std::swap(executing_, next_);
   if (dependencies_.observer != nullptr) dependencies_.observer->begin_outputs();
   if (!disk_ || executing_.effects.persists().empty()) return finish_batch();

@@ -78,6 +78,7 @@ class Engine final : public MessageHandler {
   struct Batch {
     core::Effects effects;
     std::size_t early = 0;             // of the effects before this index, those that need not wait have left
+    std::uint32_t numbered = 0;        // the messages before this index have their numbers
     std::vector<std::string> written;  // by message: encoded; empty: not yet
   };
 

@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 #include <csignal>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "net/record/format.hpp"
@@ -88,7 +89,49 @@ Small record_small(const fs::path& folder, const std::string& heard = "hello", s
   return made;
 }
 
+// Takes all that a node sends and records.
+struct ProbeCounter final : net::Transport, core::RecordSink {
+  std::multiset<std::uint64_t> numbers;  // of its probes
+  void send(core::Member, const core::Message& message, std::string_view) override {
+    if (message.type() == core::MessageType::probe) numbers.insert(message.number);
+  }
+  void flush() override {}
+  void close() override {}
+  void on(const core::Record&) override {}
+};
+
 }  // namespace
+
+// n3 hears that the links of its leader n4 are thin. It sends two probes to n1, then the same two to n2.
+TEST_CASE("a replay shows no difference where messages to several members alternate") {
+  const Folder folder;
+  net::InitialState state{.group = "demo", .config = tests::quick_group(Storage::durable), .self = 2};
+  state.config.members.push_back({.name = "n4", .id = {0, 4}});
+  state.config.takeover = core::Takeover::eager;  // so it needs no entries first
+  core::seal(state.config);
+  boost::asio::io_context io;
+  const net::Clock clock;
+  ProbeCounter probes;
+  std::optional<net::RecordingWriter> recording(std::in_place, folder.path, state, clock);
+  const std::string file = recording->path().string();
+  net::Engine engine(io, {state.config, state.self, state.group, state.form, state.rng}, {},
+                     {.transport = probes, .records = probes, .clock = clock, .observer = &*recording});
+  engine.step(net::Start{});
+  core::Heartbeat beat = engine.node().heartbeat();
+  beat.leader = 3, beat.epoch = beat.promised = 1, beat.heartbeat_count = 1'000, beat.rate = 1'000;
+  beat.hears.insert(state.self);
+  tests::until(io, [&] {
+    ++beat.heartbeat_count;
+    for (const core::Member from : {core::Member{0}, core::Member{1}, core::Member{3}})
+      engine.step(core::Message{from, beat, clock.now()});
+    io.poll();  // after that, until() waits for a timer of the node
+    return probes.numbers.size() >= 4;
+  });
+  engine.stop();
+  recording.reset();
+  CHECK(probes.numbers.count(*probes.numbers.begin()) == 2);
+  CHECK_FALSE(replay_file(file).difference);
+}
 
 TEST_CASE("a replay of recorded nodes shows no difference") {
   const Storage storage = GENERATE(Storage::durable, Storage::memory);
