@@ -1,8 +1,8 @@
 // TLS 1.3 with the group's key in place of certificates (RFC 8446, 2.2: an external pre-shared key). Each side learns
 // that the other one has a key of the group; nobody else can read or change what they say, nor read it later with the
 // key.
-// The library is GnuTLS. An event crosses seven records, and OpenSSL 3.0 takes more than twice as long for a small one:
-// with it, a key made the median latency 25 % longer, not 10 % (`bellwether bench --filter live/key/one`).
+// The library is GnuTLS. An event takes seven small records, and OpenSSL 3.0 is slow with these: with it, a key made
+// the median latency 25 % longer, not 12 % (`bellwether bench --filter live/key/one`).
 #pragma once
 
 #include <memory>
