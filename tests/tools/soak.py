@@ -164,6 +164,7 @@ class Soak:
         for thread in threads:
             thread.start()
         wait_for("the load has begun", lambda: self.stalls.seconds)
+        wait_for("`tail` has begun", lambda: (self.folder / "events").stat().st_size)  # without a first answer, it gives up
         self.strike()
         self.ending.set()
         self.stalls.on_ack()  # a stall that has not ended counts, too
