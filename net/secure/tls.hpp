@@ -2,7 +2,7 @@
 // that the other one has a key of the group; nobody else can read or change what they say, nor read it later with the
 // key.
 // The library is GnuTLS. An event takes seven small records, and OpenSSL 3.0 is slow with these: with it, a key made
-// the median latency 25 % longer, not 12 % (`bellwether bench --filter live/key/one`).
+// the median latency 25 % longer, not 15 % (`bellwether bench --filter live/key/one`).
 #pragma once
 
 #include <memory>
