@@ -224,11 +224,13 @@ def costly_requests(group):
 
     def fetch(port, request):
         with contextlib.suppress(OSError), connections(port, 1, request) as [made], made.makefile("rb") as answer:
-            any(b"payload" in one for one in answer)
+            return any(b"payload" in one for one in answer)
 
     def repeat(port, request):
+        answered = False
         while time.monotonic() < end:
-            fetch(port, request)
+            answered = fetch(port, request) or answered
+        return answered
 
     def seconds_for(seq):
         begun = time.monotonic()
@@ -240,7 +242,8 @@ def costly_requests(group):
                 (group.leader.http, b"GET /tail?from=%d HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n" % large)]
     end = time.monotonic() + 10  # only a node that has been steady for five seconds would take the lead
     with concurrent.futures.ThreadPoolExecutor(8) as threads:
-        list(threads.map(repeat, *zip(*requests * 4)))
+        answered = list(threads.map(repeat, *zip(*requests * 4)))
+    require(any(answered[0::2]) and any(answered[1::2]), "one of the ports has not sent the event at all")
 
 
 def forged_log_lines(group):
