@@ -5,6 +5,9 @@
 
 #include "net/http/server.hpp"
 #include "net/mesh/incoming_connections.hpp"
+#include "net/mesh/mesh.hpp"
+#include "net/secure/credentials.hpp"
+#include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/until.hpp"
 
@@ -21,7 +24,7 @@ const tcp::endpoint kAnyPort{asio::ip::address_v4::loopback(), 0};
 struct Served final : net::LineHandler, net::MessageHandler {
   std::vector<Steady::time_point> ends;
   void work() {
-    if (ends.empty()) std::this_thread::sleep_for(100ms);
+    if (ends.empty()) std::this_thread::sleep_for(100ms);  // the cost itself; it waits for nothing
     ends.push_back(Steady::now());
   }
   bool on_line(std::string_view, const std::shared_ptr<net::ClientConnection>&) override { return work(), true; }
@@ -58,6 +61,29 @@ TEST_CASE("after a costly line, a member is heard at once, and another client la
   tests::until(io, [&] { return clients.ends.size() == 2 && members.ends.size() == 3; });
   CHECK(clients.ends[1] - clients.ends[0] >= 350ms);
   CHECK(members.ends[2] < clients.ends[1]);
+}
+
+TEST_CASE("the first message on a member's connection does not wait with the clients") {
+  asio::io_context io;
+  const core::Config config = tests::group_of(2);
+  const net::MessageCodec codec(config, "demo");
+  net::Credentials key(net::GroupKeys({std::string(32, 'k')}, "demo"), {});
+  const std::vector<tcp::endpoint> addresses = tests::free_addresses(io, 2);
+  Served clients, members;
+  members.ends.emplace_back();  // no message is costly
+  const net::Receivers receivers{codec, members, &clients, &key, [](const std::string&) {}};
+  net::Mesh attacked(tcp::acceptor(io, addresses[0]), receivers, 0, addresses, net::Form::binary);
+  tcp::socket stranger(io);
+  stranger.connect(addresses[0]);
+  asio::write(stranger, asio::buffer(std::string("{}\n{}\n")));
+  tests::until(io, [&] { return clients.ends.size() == 1; });
+
+  net::Mesh member(tcp::acceptor(io, addresses[1]), receivers, 1, addresses, net::Form::binary);
+  tests::until(io, [&] { return member.is_connected(0); });
+  member.send(0, codec.encode({1, core::Claim{3}, {}}, net::Form::binary));
+  member.flush();
+  tests::until(io, [&] { return clients.ends.size() == 2 && members.ends.size() == 2; });
+  CHECK(members.ends[1] < clients.ends[1]);
 }
 
 TEST_CASE("after a costly part of a feed, the next one comes later") {
