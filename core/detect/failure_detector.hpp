@@ -92,7 +92,7 @@ class FailureDetector {
     GapStatistics arrivals;
     bool suspected = false, heard = false, hears_me = false;
     static void fields(auto& m, auto&& visit) {
-      visit("last", m.last), visit("last_heartbeat", m.last_heartbeat), visit("suspected", m.suspected);
+      visit("last_heard", m.last), visit("last_heartbeat", m.last_heartbeat), visit("suspected", m.suspected);
       visit("heard", m.heard), visit("hears_me", m.hears_me), visit("arrivals", m.arrivals);
     }
   };

@@ -1,6 +1,7 @@
 #include "sim/explore/enabled_steps.hpp"
 
 #include <algorithm>
+#include <bit>
 
 namespace sim {
 namespace {
@@ -20,10 +21,12 @@ std::uint8_t rank_of(const Step& step) {
       return rank(1);
     case Step::Kind::submit:
       return rank(2);
-    case Step::Kind::crash:
+    case Step::Kind::leave:
       return rank(3);
-    case Step::Kind::restart:
+    case Step::Kind::crash:
       return rank(4);
+    case Step::Kind::restart:
+      return rank(5);
     default:
       return 0;
   }
@@ -34,36 +37,34 @@ void add_external(const State& state, std::vector<Step>& out) {
   const auto add = [&](const Step& step) {
     if (state.left.anytime || rank_of(step) >= state.least_rank) out.push_back(step);
   };
-  for (Member node = 0; node < state.size(); ++node) {
+  for (Member node = 0; node < state.size; ++node) {
     if (!state.up(node)) {
       add({.kind = Kind::restart, .node = node});
       continue;
     }
-    for (Member peer = 0; peer < state.size(); ++peer)
-      if (peer != node && state.left.allow(&Bounds::suspicions) &&
-          !state.node(node).parts().peers.links().suspects(peer))
+    for (Member peer = 0; peer < state.size; ++peer)
+      if (peer != node && state.left.allow(&Bounds::suspicions) && (state.processes[node]->suspected >> peer & 1) == 0)
         add({.kind = Kind::suspect, .node = node, .peer = peer});
     if (state.left.allow(&Bounds::hangs) && !state.processes[node]->disk_hangs) add({.kind = Kind::hang, .node = node});
     if (state.left.allow(&Bounds::submits)) add({.kind = Kind::submit, .node = node});
+    if (state.left.allow(&Bounds::leaves)) add({.kind = Kind::leave, .node = node});
     if (state.left.allow(&Bounds::crashes)) add({.kind = Kind::crash, .node = node});
   }
 }
 
 // Every timeout is longer than any message takes. So a timer runs out only when no message is in flight, unless it was
 // set to run out at once. One that waits longer than a heartbeat interval runs out only when all nodes are informed.
-bool can_fire(const Process& process, core::Timer timer, bool quiet, bool informed) {
-  if (!has_effect(*process.node, timer)) return false;
-  const bool slow = (process.slow_timers >> static_cast<unsigned>(timer) & 1) != 0;
-  return process.is_immediate(timer) || (quiet && (informed || !slow));
+TimerSet timers_that_can_fire(const Outline& process, bool quiet, bool informed) {
+  if (informed) return process.timers;
+  return static_cast<TimerSet>(process.immediate_timers | (quiet ? process.timers & ~process.slow_timers : 0));
 }
 
 // If messages arrive in the order of sending, heartbeats that carry news are sent one after the other, by member.
 void add_timers(const State& state, bool quiet, bool informed, std::vector<Step>& out) {
   bool heartbeat = false;
-  for (Member node = 0; node < state.size(); ++node) {
-    if (!state.up(node) || (!quiet && state.processes[node]->immediate_timers == 0)) continue;
-    for (const core::Timer timer : kFired) {
-      if (!can_fire(*state.processes[node], timer, quiet, informed)) continue;
+  for (Member node = 0; node < state.size; ++node) {
+    for (unsigned left = timers_that_can_fire(*state.processes[node], quiet, informed); left != 0; left &= left - 1) {
+      const auto timer = static_cast<core::Timer>(std::countr_zero(left));
       if (timer == core::Timer::heartbeat && !informed && state.left.late != Bounds::kAny) {
         if (heartbeat || !state.has_news(node)) continue;
         heartbeat = true;
@@ -73,46 +74,39 @@ void add_timers(const State& state, bool quiet, bool informed, std::vector<Step>
   }
 }
 
-// What can happen to the oldest message from `peer` to `node`.
-void add_arrivals(const State& state, Member node, Member peer, std::vector<Step>& out) {
+// What can happen to the oldest message of a link.
+void add_arrivals(const State& state, const InFlightMessage& oldest, std::vector<Step>& out) {
   using Kind = Step::Kind;
   const Bounds& left = state.left;
-  const auto add = [&](Kind kind) { out.push_back({.kind = kind, .node = node, .peer = peer}); };
+  const auto add = [&](Kind kind) { out.push_back({.kind = kind, .node = oldest.link.to, .peer = oldest.link.from}); };
   add(Kind::deliver);
   if (left.allow(&Bounds::late) && left.late != Bounds::kAny) add(Kind::delay);
-  if (state.channel(peer, node).in_flight.front().message == nullptr) return;
+  if (oldest.message == nullptr) return;
   if (left.allow(&Bounds::losses)) add(Kind::lose);
   if (left.allow(&Bounds::duplicates)) add(Kind::duplicate);
 }
 
-}  // namespace
-
-bool has_effect(const core::Node& node, core::Timer timer) {
-  if (node.due(timer) == core::Instant::never()) return false;
-  if (timer == core::Timer::progress) return node.commit() < node.log().size();
-  if (timer == core::Timer::submit) return !node.parts().events.outbox().empty();
-  return true;
+void add_all_arrivals(const State& state, std::vector<Step>& out) {
+  for (Member node = 0; node < state.size; ++node)
+    for (Member peer = 0; peer < state.size; ++peer)
+      if (const InFlightMessage* oldest = state.oldest({peer, node})) add_arrivals(state, *oldest, out);
 }
 
+}  // namespace
+
 void enabled_steps(const State& state, std::vector<Step>& out) {
-  const bool in_order = state.left.late != Bounds::kAny;
-  const bool quiet = state.quiet(), informed = quiet && state.all_informed();
-  const std::uint64_t oldest = in_order ? state.oldest_message() : UINT64_MAX;
+  const bool in_order = state.left.late != Bounds::kAny, quiet = state.quiet();
   if (state.least_rank != State::kNoExternal) add_external(state, out);
   const std::size_t before = out.size();
   if (in_order) add_timers(state, false, false, out);  // immediate timers come before messages
   if (out.size() > before) return;
-  for (Member node = 0; node < state.size(); ++node)
-    for (Member peer = 0; peer < state.size() && state.up(node); ++peer) {
-      const auto& in_flight = state.channel(peer, node).in_flight;
-      if (!in_flight.empty() && (!in_order || in_flight.front().number == oldest)) add_arrivals(state, node, peer, out);
-    }
-  if (in_order && !quiet) return;
+  if (in_order && !quiet) return add_arrivals(state, state.in_flight.front(), out);
+  if (!quiet) add_all_arrivals(state, out);
   const std::size_t arrivals = out.size();
-  for (Member node = 0; node < state.size(); ++node)
+  for (Member node = 0; node < state.size; ++node)
     if (state.processes[node]->disk_hangs) out.push_back({.kind = Step::Kind::sync, .node = node});
   if (in_order && out.size() > arrivals) return;  // timeouts are longer than a hang, too
-  add_timers(state, quiet, informed, out);
+  add_timers(state, quiet, quiet && state.all_informed(), out);
 }
 
 bool is_enabled(const State& state, const Step& step) {

@@ -17,9 +17,6 @@ void enabled_steps(const State& state, std::vector<Step>& out);
 // The new value of State::least_rank in `next`, the state that `step` has led to. It still has the old value.
 [[nodiscard]] std::uint8_t least_rank_after(const Step& step, const State& next);
 
-// The timer is set, and the node will have something to do when it runs out.
-[[nodiscard]] bool has_effect(const core::Node& node, core::Timer timer);
-
 // Two arrivals at different nodes, or immediate timers of different nodes, commute, unless one of them takes a message
 // from a link on which the other one sends. Other timers wait until no message is in flight, which any step may change;
 // and external events use up the bounds. So these commute with nothing.

@@ -1,22 +1,19 @@
 // Ghost state: what was observed on the way to a state, and the invariants that must hold for it. It is part of the
 // state: equal nodes with a different past are different states.
 //
-// It checks some of the invariants that sim/check checks too. It cannot use that code, since it is copied and hashed
-// with every state and therefore has to be very small.
+// It checks some of the invariants that sim/check checks too. It cannot use that code, since it is part of every
+// state and therefore has to be very small.
 #pragma once
 
-#include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "core/node/node.hpp"
-#include "sim/explore/state_hasher.hpp"
+#include "sim/explore/process.hpp"
 
 namespace sim {
-
-struct Process;
 
 struct InvariantViolation {
   std::string invariant, detail;
@@ -24,27 +21,27 @@ struct InvariantViolation {
 
 class Ghost {
  public:
-  Ghost() = default;
-  explicit Ghost(std::size_t members) : next_(members, 1) {}
+  explicit Ghost(std::size_t members) : next_(members, 1) { set_fingerprints(); }
 
   // The first violation, if any.
   [[nodiscard]] const std::optional<InvariantViolation>& violation() const { return violation_; }
-  void violated(std::string invariant, std::string detail);
-
-  // A fact that a node's step has recorded. `node`: after the step.
-  void on(const core::Record& fact, const core::Node& node);
-  // Returns false if the event is known already.
-  bool on_submitted(core::EventId id);
-  void restarted(core::Member member, core::Seq applied) { next_[member] = applied + 1; }
+  // Judges the facts of a step.
+  void observe(const Reaction& reaction);
+  // For a violation that was noticed elsewhere.
+  void observe(InvariantViolation violation);
   // Every delivered event must stay on the disks of a quorum.
-  void check_durability(const std::vector<std::shared_ptr<const Process>>& processes, std::size_t quorum);
+  [[nodiscard]] std::optional<InvariantViolation> check_durability(std::span<const Outline* const> processes,
+                                                                   std::size_t quorum) const;
 
   // In the order of submission.
   [[nodiscard]] const std::vector<core::EventId>& submitted() const { return submitted_; }
+  [[nodiscard]] bool was_submitted(core::EventId id) const;
+  // The number of events that some node has delivered.
+  [[nodiscard]] std::size_t delivered() const { return chosen_.size(); }
 
-  static void fields(auto& m, auto&& visit) {
-    visit("leaders", m.leaders_), visit("chosen", m.chosen_), visit("submitted", m.submitted_), visit("next", m.next_);
-  }
+  // As for a process: see Outline.
+  [[nodiscard]] const core::Digest& fingerprint() const { return fingerprint_; }
+  [[nodiscard]] const core::Digest& key() const { return key_; }
 
  private:
   // The event that was first delivered at some number.
@@ -55,10 +52,14 @@ class Ghost {
   };
 
   [[nodiscard]] bool is_chosen(core::EventId id) const;
-  void on_leader(const core::Record& fact, const core::Node& node);
+  void violated(std::string invariant, std::string detail);
+  void set_fingerprints();
+  void on(const core::Record& fact, const core::Log& log);
+  void on_leader(const core::Record& fact, const core::Log& log);
   void on_deliver(const core::Record& fact);
   void on_first_delivery(const core::Record& fact);
 
+  core::Digest fingerprint_, key_;
   std::vector<std::pair<core::Epoch, core::Member>> leaders_;
   std::vector<Chosen> chosen_;  // chosen_[number - 1]
   std::vector<core::EventId> submitted_;

@@ -27,7 +27,7 @@ class StepReplay {
  public:
   StepReplay(const Scenario& scenario, std::uint64_t seed, std::span<core::RecordSink* const> sinks)
       : scenario_{scenario},
-        model_{scenario.group, unlimited(), seed},
+        model_{scenario.group, unlimited(), seed, Remember::no},
         sinks_{joined(sinks, &violation_seen_)},
         recorder_{scenario, timeline_, sinks_} {}
   StepReplay(const StepReplay&) = delete;
@@ -38,8 +38,8 @@ class StepReplay {
     for (const PlannedStep& planned : scenario_.steps) {
       pass_time();
       take(planned.step);
-      if (state_.ghost.violation()) {
-        report(*state_.ghost.violation(), planned.step.node);
+      if (state_.ghost->violation()) {
+        report(*state_.ghost->violation(), planned.step.node);
         break;
       }
     }
@@ -66,23 +66,22 @@ class StepReplay {
     const State before = state_;
     state_ = model_.apply(before, step, &recorder_);
     record_drops(before, step);
+    model_.forget_all_but({&state_, 1});
   }
 
   // Messages that the step loses, and those in flight to a node that it crashes.
   void record_drops(const State& before, const Step& step) {
     const bool crashed = before.up(step.node) && !state_.up(step.node);
-    for (Member from = 0; from < before.size(); ++from) {
-      const std::vector<InFlightMessage>& in_flight = before.channel(from, step.node).in_flight;
-      const bool received = step.kind == Kind::deliver && from == step.peer;
-      if (crashed)
-        for (std::size_t i = received ? 1 : 0; i < in_flight.size(); ++i)
-          record_drop(in_flight[i], from, step.node, down_);
-      else if (step.kind == Kind::lose && from == step.peer)
-        record_drop(in_flight.front(), from, step.node, lost_);
-    }
+    const InFlightMessage* oldest = concerns_message(step.kind) ? before.oldest({step.peer, step.node}) : nullptr;
+    if (step.kind == Kind::lose) record_drop(*oldest, lost_);
+    for (Member from = 0; crashed && from < before.size; ++from)
+      for (const InFlightMessage& sent : before.in_flight)
+        if (sent.link == core::Link{from, step.node} && !(step.kind == Kind::deliver && &sent == oldest))
+          record_drop(sent, down_);
   }
 
-  void record_drop(const InFlightMessage& sent, Member from, Member to, const core::Details& reason) {
+  void record_drop(const InFlightMessage& sent, const core::Details& reason) {
+    const auto [from, to] = sent.link;
     if (sent.message == nullptr) return;
     core::Record drop{
         .kind = core::Kind::drop, .type = sent.message->type(), .node = to, .peer = from, .number = sent.number};

@@ -1,23 +1,19 @@
 #include "sim/explore/search.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
+
+#include "core/base/check.hpp"
 
 namespace sim {
 
-// One after the other: a run can be longer than the stack is deep.
-Search::Choice::~Choice() {
-  while (before.use_count() == 1) before = std::exchange(before->before, nullptr);
-}
-
 Search::Search(const core::Config& config, const Bounds& bounds, std::uint64_t seed, const SearchLimits& limits,
                Workers& workers)
-    : model_{config, bounds, seed}, limits_{limits}, workers_{workers} {
-  while (expanders_.size() < workers.size())
-    expanders_.push_back(std::make_unique<Expander>(config, bounds, seed, limits));
+    : model_{config, bounds, seed, Remember::no}, limits_{limits}, workers_{workers} {
+  while (expanders_.size() < kExpanders)
+    expanders_.push_back(std::make_unique<Expander>(config, bounds, seed, limits, index_));
   visited_ = Visited{expanders_.front()->uses_sleep_sets()};
-  enter(expanders_.front()->initial(), nullptr);
+  enter(expanders_.front()->initial());
 }
 
 bool Search::goes_on() const {
@@ -31,31 +27,32 @@ bool Search::run(std::uint64_t steps) {
 }
 
 void Search::run_round() {
-  constexpr std::size_t kRound = 256;  // states; many more would not fit into the caches
-  const auto first = open_.end() - static_cast<std::ptrdiff_t>(std::min(open_.size(), kRound));
-  round_.assign(std::make_move_iterator(first), std::make_move_iterator(open_.end()));
-  open_.erase(first, open_.end());
-  figures_.frontier -= round_.size();
-  expansions_.resize(std::max(expansions_.size(), round_.size()));
-  workers_.run(round_.size(), *this);
-  for (std::size_t i = 0; i < round_.size(); ++i) {
-    figures_.steps += std::exchange(expansions_[i].steps, 0);
-    figures_.beyond += std::exchange(expansions_[i].beyond, 0);
-    for (Reached& reached : expansions_[i].reached)
-      if (!counterexample_) enter(std::move(reached), round_[i].last);
-  }
+  const std::span round = std::span{open_}.last(std::min(open_.size(), kExpanders * kShare));
+  const std::span expanders = std::span{expanders_}.first((round.size() + kShare - 1) / kShare);
+  workers_.run(expanders.size(), [&](std::size_t index) {
+    const std::span share = round.subspan(index * kShare, std::min(kShare, round.size() - index * kShare));
+    expanders[index]->expand(share, visited_);
+    for (Reached& reached : share) reached.state.in_flight = std::vector<InFlightMessage>{};  // the workers free them
+  });
+  figures_.frontier -= round.size();
+  open_.resize(open_.size() - round.size());
+  workers_.run(2, [&](std::size_t index) {
+    for (const auto& expander : expanders) index == 0 ? enter(expander->expansion()) : expander->model().tell(index_);
+  });
+  forget_if_full();
+  if (choices_.size() > 2 * choices_kept_ + limits_.processes) drop_old_choices();
 }
 
-void Search::work(std::size_t worker, std::size_t index) {
-  const Reached from = std::move(round_[index].reached);  // so the workers free it, too
-  expansions_[index].reached.clear();
-  expanders_[worker]->expand(from, visited_, expansions_[index]);
+void Search::enter(Expansion& expansion) {
+  figures_.steps += expansion.steps, figures_.beyond += expansion.beyond;
+  for (const Reached& reached : expansion.reached) visited_.prefetch(reached.key);
+  for (Reached& reached : expansion.reached)
+    if (!counterexample_) enter(std::move(reached));
 }
 
-void Search::enter(Reached&& reached, const std::shared_ptr<Choice>& before) {
-  const auto choice = [&] { return std::shared_ptr<Choice>(new Choice{reached.chosen, reached.depth, before}); };
-  if (const auto& violation = reached.state.ghost.violation()) {
-    counterexample_ = {*violation, path_of(choice().get())};
+void Search::enter(Reached&& reached) {
+  if (reached.violates) {
+    counterexample_ = {*reached.state.ghost->violation(), path_of(reached.last)};
     return;
   }
   if (figures_.states == limits_.states) {
@@ -64,24 +61,54 @@ void Search::enter(Reached&& reached, const std::shared_ptr<Choice>& before) {
   }
   const auto [fresh, woken] = visited_.visit(reached.key, reached.asleep);
   if (!fresh && woken == 0) return;
-  if (fresh) ++figures_.states, figures_.at_rest += reached.state.at_rest() ? 1U : 0U;
-  figures_.deepest = std::max(figures_.deepest, reached.depth);
+  if (fresh) ++figures_.states, figures_.at_rest += reached.at_rest ? 1U : 0U;
+  figures_.deepest = std::max(figures_.deepest, reached.last.depth);
   ++figures_.frontier;
-  if (reached.depth >= limits_.depth) return;
-  reached.woken = woken;
-  std::shared_ptr<Choice> last = choice();
-  open_.push_back({std::move(reached), std::move(last)});
+  if (reached.last.depth >= limits_.depth) return;
+  reached.woken = woken, reached.number = choices_.size();
+  choices_.push_back(reached.last);
+  open_.push_back(std::move(reached));
+}
+
+// The open states of a very wide search may have most of the processes. Then it waits until it has twice as many.
+void Search::forget_if_full() {
+  std::size_t processes = 0;
+  for (const auto& expander : expanders_) processes += expander->model().processes();
+  if (processes < std::max(limits_.processes, model_.processes())) return;
+  std::vector<State> states;
+  for (Reached& reached : open_) states.push_back(std::move(reached.state));
+  model_.forget_all_but(states);
+  for (std::size_t i = 0; i < states.size(); ++i) open_[i].state = std::move(states[i]);
+  index_.clear();
+  for (const auto& expander : expanders_) expander->model().forget_all_but({});
+}
+
+// Keeps those that lead to open states, and numbers them anew. Each comes after the one before it.
+void Search::drop_old_choices() {
+  std::vector<std::size_t> numbers(choices_.size(), Choice::kNone);
+  for (const Reached& reached : open_)
+    for (std::size_t at = reached.number; at != Choice::kNone && numbers[at] != 0; at = choices_[at].before)
+      numbers[at] = 0;
+  choices_kept_ = 0;
+  for (std::size_t at = 0; at < choices_.size(); ++at) {
+    if (numbers[at] == Choice::kNone) continue;
+    Choice& kept = choices_[numbers[at] = choices_kept_++] = choices_[at];
+    if (kept.before != Choice::kNone) kept.before = numbers[kept.before];
+  }
+  choices_.resize(choices_kept_);
+  for (Reached& reached : open_) reached.number = numbers[reached.number];
 }
 
 // Takes the steps again, to learn the forced ones.
-std::vector<Step> Search::path_of(const Choice* last) {
-  std::vector<const Choice*> choices;
-  for (; last != nullptr && last->depth > 0; last = last->before.get()) choices.push_back(last);
+std::vector<Step> Search::path_of(Choice last) {
+  std::vector<Choice> choices;
+  for (; last.before != Choice::kNone; last = choices_[last.before]) choices.push_back(last);
   std::reverse(choices.begin(), choices.end());
   std::vector<Step> path;
   State state = model_.initial_state();
-  for (const Choice* choice : choices) {
-    for (std::vector<Step> next{choice->chosen}; path.size() < choice->depth; enabled_steps(state, next)) {
+  for (const Choice& choice : choices) {
+    for (std::vector<Step> next{choice.step}; path.size() < choice.depth; enabled_steps(state, next)) {
+      core::check(!next.empty() && is_enabled(state, next.front()), "a step does what it was remembered to do");
       path.push_back(next.front());
       state = model_.apply_checked(state, path.back());
       next.clear();

@@ -1,8 +1,9 @@
 // Visits all states of a small group that the bounds allow, each once.
 //
 // It works in rounds. A round takes the newest open states, so the search is nearly depth first and few states are
-// open. The workers expand them at the same time, and only read the table of visited states. Then the results are
-// entered in a fixed order. So figures and counterexample are the same for any number of workers.
+// open. They are dealt to a fixed number of expanders. The workers run these at the same time, and only read what the
+// search knows. Then the results are entered in a fixed order. So figures and counterexample are the same for any
+// number of workers.
 #pragma once
 
 #include <cstdint>
@@ -30,8 +31,10 @@ struct SearchFigures {
   friend bool operator==(const SearchFigures&, const SearchFigures&) = default;
 };
 
-class Search final : private Workers::Job {
+class Search {
  public:
+  static constexpr std::size_t kExpanders = 8;  // more workers have nothing to do
+
   // REQUIRES: config and workers outlive the search; see also Model.
   Search(const core::Config& config, const Bounds& bounds, std::uint64_t seed, const SearchLimits& limits,
          Workers& workers);
@@ -45,31 +48,25 @@ class Search final : private Workers::Job {
   [[nodiscard]] bool exhausted() const { return figures_.frontier == 0 && !counterexample_; }
 
  private:
-  // A choice in a run, and those before it. Forced steps follow it up to `depth`.
-  struct Choice {
-    Step chosen;
-    std::uint32_t depth;
-    std::shared_ptr<Choice> before;
-    ~Choice();
-  };
-  struct Open {
-    Reached reached;
-    std::shared_ptr<Choice> last;
-  };
+  static constexpr std::size_t kShare = 64;  // states for an expander in a round; more would not fit into the caches
 
   [[nodiscard]] bool goes_on() const;
   void run_round();
-  void work(std::size_t worker, std::size_t index) override;
-  void enter(Reached&& reached, const std::shared_ptr<Choice>& before);
-  [[nodiscard]] std::vector<Step> path_of(const Choice* last);
+  void enter(Expansion& expansion);
+  void enter(Reached&& reached);
+  void forget_if_full();
+  void drop_old_choices();
+  [[nodiscard]] std::vector<Step> path_of(Choice last);
 
-  Model model_;
+  Model model_;  // computes each step, and owns the parts of open states when the expanders forget theirs
   SearchLimits limits_;
   Workers& workers_;
-  std::vector<std::unique_ptr<Expander>> expanders_;  // by worker
+  Index index_;
+  std::vector<std::unique_ptr<Expander>> expanders_;
   Visited visited_;
-  std::vector<Open> open_, round_;
-  std::vector<Expansion> expansions_;  // of round_
+  std::vector<Choice> choices_;   // that lead to open states, and some more
+  std::size_t choices_kept_ = 0;  // by the last drop_old_choices()
+  std::vector<Reached> open_;
   SearchFigures figures_;
   std::optional<Counterexample> counterexample_;
 };

@@ -12,7 +12,7 @@ namespace {
 class PathShrinker {
  public:
   PathShrinker(const core::Config& config, std::uint64_t seed, Counterexample example)
-      : model_{config, unlimited(), seed}, best_{std::move(example)} {
+      : model_{config, unlimited(), seed, Remember::no}, best_{std::move(example)} {
     std::erase_if(best_.path, [](const Step& step) { return step.kind == Step::Kind::delay; });
     states_.push_back(model_.initial_state());
     core::check(try_from(0, best_.path), "the path violates the invariant when it is taken again");
@@ -41,13 +41,14 @@ class PathShrinker {
   // Takes the first `begin` steps of the best path and then `rest`. If that violates the same invariant, it becomes the
   // best path.
   bool try_from(std::size_t begin, const std::vector<Step>& rest) {
+    if (model_.processes() > 10 * states_.size()) model_.forget_all_but(states_);
     std::vector<Step> taken;
     std::vector<State> states{states_[begin]};
     for (const Step& step : rest) {
       if (!is_enabled(states.back(), step)) continue;
       taken.push_back(step);
       states.push_back(model_.apply_checked(states.back(), step));
-      const std::optional<InvariantViolation>& violation = states.back().ghost.violation();
+      const std::optional<InvariantViolation>& violation = states.back().ghost->violation();
       if (!violation) continue;
       if (violation->invariant != best_.violation.invariant) return false;
       best_.violation = *violation;
@@ -76,13 +77,13 @@ Counterexample shrink_path(const core::Config& config, std::uint64_t seed, Count
 }
 
 std::vector<PlannedStep> as_planned(const core::Config& config, std::uint64_t seed, const std::vector<Step>& path) {
-  Model model(config, unlimited(), seed);
+  Model model(config, unlimited(), seed, Remember::no);
   State state = model.initial_state();
   std::vector<PlannedStep> planned;
   for (const Step& step : path) {
     if (!is_enabled(state, step)) continue;
     const bool carried = concerns_message(step.kind);
-    planned.push_back({step, carried ? type_of(state.channel(step.peer, step.node).in_flight.front()) : ""});
+    planned.push_back({step, carried ? type_of(*state.oldest({step.peer, step.node})) : ""});
     state = model.apply_checked(state, step);
   }
   return planned;

@@ -20,8 +20,8 @@ SleepSets::SleepSets(std::size_t members) {
 
 StepSet SleepSets::set_of(const State& state, const Step& step) const {
   if (steps_.empty() || step.cut != 0) return 0;
-  const bool may_commute = step.kind == Step::Kind::deliver ||
-                           (step.kind == Step::Kind::fire && state.processes[step.node]->is_immediate(step.timer));
+  const bool immediate = (state.processes[step.node]->immediate_timers & sim::set_of(step.timer)) != 0;
+  const bool may_commute = step.kind == Step::Kind::deliver || (step.kind == Step::Kind::fire && immediate);
   return may_commute ? StepSet{1} << (std::ranges::find(steps_, step) - steps_.begin()) : 0;
 }
 

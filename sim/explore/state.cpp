@@ -13,64 +13,70 @@ Bounds unlimited() {
           .suspicions = Bounds::kAny,
           .submits = Bounds::kAny,
           .hangs = Bounds::kAny,
+          .leaves = Bounds::kAny,
           .late = Bounds::kAny,
           .anytime = true,
           .epochs = UINT64_MAX};
 }
 
-bool State::quiet() const {
-  return std::all_of(channels.begin(), channels.end(),
-                     [](const Channel& channel) { return channel.in_flight.empty(); });
+const InFlightMessage* State::oldest(core::Link link) const {
+  const auto found = std::ranges::find(in_flight, link, &InFlightMessage::link);
+  return found == in_flight.end() ? nullptr : &*found;
 }
 
 bool State::has_news(Member from) const {
-  if (processes[from]->disk_hangs) return false;  // it would not leave the node
-  const std::uint64_t heartbeat = processes[from]->heartbeat_fingerprint;
-  for (Member to = 0; to < size(); ++to)
-    if (from != to && up(from) && up(to) && channel(from, to).last_heartbeat != heartbeat) return true;
+  const Outline& sender = *processes[from];
+  if (!sender.up || sender.disk_hangs) return false;  // it would not leave the node
+  for (Member to = 0; to < size; ++to)
+    if (last_heartbeat[from][to] != sender.heartbeat && from != to && up(to)) return true;
   return false;
 }
 
 bool State::all_informed() const {
-  for (Member from = 0; from < size(); ++from)
+  for (Member from = 0; from < size; ++from)
     if (has_news(from)) return false;
   return true;
 }
 
 core::Digest State::fingerprint() const {
-  StateHasher hasher;
-  for (const auto& process : processes) hasher.word(process->fingerprint.high), hasher.word(process->fingerprint.low);
-  for (const Channel& channel : channels) {
-    hasher.word(channel.in_flight.size());
-    for (const InFlightMessage& sent : channel.in_flight) hasher.word(sent.fingerprint);
+  core::Hasher hasher;
+  const auto add = [&](const core::Digest& digest) { hasher.word(digest.high), hasher.word(digest.low); };
+  const auto add_two = [&](std::uint64_t a, std::uint64_t b) { hasher.word(a << 32 | b); };
+  std::uint64_t informed = 0;
+  for (Member from = 0; from < size; ++from) {
+    add(processes[from]->fingerprint);
+    for (Member to = 0; to < size; ++to)
+      informed = informed * 2 + (up(from) && last_heartbeat[from][to] == processes[from]->heartbeat ? 1 : 0);
   }
-  for (Member from = 0; from < size(); ++from)
-    for (Member to = 0; to < size(); ++to)
-      hasher.word(up(from) && channel(from, to).last_heartbeat == processes[from]->heartbeat_fingerprint ? 1 : 0);
-  hasher.word(least_rank);
-  if (left.late != Bounds::kAny) hash_arrival_order(hasher);
+  add(ghost->fingerprint());
+  add_two(informed << 8 | least_rank, in_flight.size());
   // `together` follows from these.
-  for (const unsigned count :
-       {left.crashes, left.losses, left.duplicates, left.suspicions, left.submits, left.late, left.hangs})
-    hasher.word(count);
-  hash(hasher, ghost);
+  add_two(left.crashes, left.losses), add_two(left.duplicates, left.suspicions), add_two(left.submits, left.late);
+  add_two(left.hangs, left.leaves);
+  if (left.late != Bounds::kAny) {
+    for (const InFlightMessage& sent : in_flight) hasher.word(sent.fingerprint), add_two(sent.link.from, sent.link.to);
+    return hasher.digest();
+  }
+  std::array<core::Hasher, kMostExplored * kMostExplored> links;  // the order between them does not matter
+  for (const InFlightMessage& sent : in_flight)
+    links[std::size_t{size} * sent.link.from + sent.link.to].word(sent.fingerprint);
+  for (std::size_t i = 0; i < std::size_t{size} * size; ++i) hasher.word(links[i].digest().high);
   return hasher.digest();
 }
 
-// The order in which the messages in flight would arrive.
-void State::hash_arrival_order(StateHasher& hasher) const {
-  std::vector<std::pair<std::uint64_t, std::size_t>> order;
-  for (std::size_t i = 0; i < channels.size(); ++i)
-    for (const InFlightMessage& sent : channels[i].in_flight) order.emplace_back(sent.number, i);
-  std::sort(order.begin(), order.end());
-  for (const auto& [number, channel] : order) hasher.word(channel);
-}
-
-std::uint64_t State::oldest_message() const {
-  std::uint64_t oldest = UINT64_MAX;
-  for (const Channel& channel : channels)
-    if (!channel.in_flight.empty()) oldest = std::min(oldest, channel.in_flight.front().number);
-  return oldest;
+void State::move_to(Store& store, DigestMap<const Outline*>& copies) {
+  for (Member member = 0; member < size; ++member) {
+    const core::Digest key = processes[member]->key;
+    if (copies.find(key) == nullptr) {
+      Outline& copy = store.outlines.add(*processes[member]);
+      copy.process = &store.processes.add(*copy.process);
+      copies.add(key, &copy);
+    }
+    processes[member] = *copies.find(key);
+  }
+  ghost = &store.ghosts.add(*ghost);
+  for (InFlightMessage& sent : in_flight)
+    if (sent.message != nullptr) sent.message = &store.messages.add(*sent.message);
 }
 
 }  // namespace sim

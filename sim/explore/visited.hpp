@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/digest.hpp"
+#include "core/base/prefetch.hpp"
 
 namespace sim {
 
@@ -18,6 +19,10 @@ class Visited {
 
   [[nodiscard]] std::size_t bytes() const {
     return fingerprints_.size() * sizeof(core::Digest) + asleep_.size() * sizeof(std::uint64_t);
+  }
+
+  void prefetch(const core::Digest& fingerprint) const {
+    core::prefetch_line(&fingerprints_[fingerprint.low & (fingerprints_.size() - 1)]);
   }
 
   // visit() would find nothing to do. Several threads may ask at the same time.

@@ -28,6 +28,7 @@ struct Step {
     restart,    // `node` restarts with what is on its disk
     hang,       // writes of `node` are not synced from now on
     sync,       // ... and now they are
+    leave,      // `node` begins to leave the group; then it stops, and joins anew if it restarts
   } kind{};
   core::Member node = 0;
   core::Member peer = core::kNobody;
@@ -46,15 +47,16 @@ inline constexpr std::array kFired{core::Timer::heartbeat,    core::Timer::candi
 
 // The kind's key in a file.
 constexpr std::string_view name_of(Step::Kind kind) {
-  constexpr std::array<std::string_view, 11> names{"deliver", "fire",  "submit",  "lose", "duplicate", "suspect",
-                                                   "delay",   "crash", "restart", "hang", "sync"};
+  constexpr std::array<std::string_view, 12> names{"deliver", "fire",  "submit",  "lose", "duplicate", "suspect",
+                                                   "delay",   "crash", "restart", "hang", "sync",      "leave"};
   return names[static_cast<std::size_t>(kind)];
 }
 
 // The kinds that a file can have. `delay` is only for the search: in a file, the order of the steps says it.
-inline constexpr std::array kPlannedKinds{
-    Step::Kind::deliver, Step::Kind::fire,  Step::Kind::submit,  Step::Kind::lose, Step::Kind::duplicate,
-    Step::Kind::suspect, Step::Kind::crash, Step::Kind::restart, Step::Kind::hang, Step::Kind::sync};
+inline constexpr std::array kPlannedKinds{Step::Kind::deliver, Step::Kind::fire,      Step::Kind::submit,
+                                          Step::Kind::lose,    Step::Kind::duplicate, Step::Kind::suspect,
+                                          Step::Kind::crash,   Step::Kind::restart,   Step::Kind::hang,
+                                          Step::Kind::sync,    Step::Kind::leave};
 
 constexpr bool concerns_message(Step::Kind kind) {
   return kind == Step::Kind::deliver || kind == Step::Kind::lose || kind == Step::Kind::duplicate;

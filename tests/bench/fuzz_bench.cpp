@@ -2,7 +2,7 @@
 // virtual time, so that the figure does not depend on what else the seeds draw.
 #include "sim/hunt/swarm.hpp"
 #include "tests/bench/measure.hpp"
-#include "tools/cli/freed_memory.hpp"
+#include "tools/cli/heap.hpp"
 #include "tools/fuzz/fuzz_run.hpp"
 
 namespace bench {

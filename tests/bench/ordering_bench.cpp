@@ -4,7 +4,7 @@
 #include "tests/bench/child.hpp"
 #include "tests/bench/measure.hpp"
 #include "tests/bench/scenarios.hpp"
-#include "tools/cli/freed_memory.hpp"
+#include "tools/cli/heap.hpp"
 
 namespace bench {
 namespace {

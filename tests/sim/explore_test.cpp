@@ -1,6 +1,7 @@
 // The exhaustive search: it visits every state once, reports what it has not visited, and finds violations.
 #include <catch2/catch.hpp>
 
+#include <algorithm>
 #include <map>
 
 #include "sim/explore/search.hpp"
@@ -28,7 +29,7 @@ Bounds nothing_wrong() {
           .epochs = 2};
 }
 
-constexpr sim::SearchLimits kUnreduced{.sleep_sets = false, .merge_steps = false};
+constexpr sim::SearchLimits kUnreduced{.sleep_sets = false, .merge_steps = false, .remember_steps = false};
 
 struct Report : sim::SearchFigures {
   bool exhausted = false;
@@ -43,6 +44,32 @@ Report explore(const core::Config& config, const Bounds& bounds, const sim::Sear
   return {search.figures(), search.exhausted(), search.counterexample()};
 }
 
+core::Config random_group(core::Rng& rng, std::size_t members) {
+  core::Config config = group_of(members, rng.below(2) == 0 ? core::Quorum::none : core::Quorum::majority);
+  config.takeover = static_cast<core::Takeover>(rng.below(3));
+  config.members.front().rank = static_cast<std::int64_t>(rng.below(2));
+  return config;
+}
+
+// Both models take the same random steps. Returns the first after which they differ; empty: there is none.
+std::string walk(sim::Model& one, sim::Model& other, sim::State a, sim::State b, core::Rng& rng) {
+  for (int i = 0; i < 150 && !a.ghost->violation() && one.within_bounds(a); ++i) {
+    std::vector<sim::Step> steps;
+    sim::enabled_steps(a, steps);
+    sim::Step step = steps[rng.below(steps.size())];
+    (void)one.apply_checked(a, step);
+    if (const auto cuts = one.crash_points(); !cuts.empty() && a.left.allow(&Bounds::crashes) && rng.below(8) == 0)
+      step.cut = cuts[rng.below(cuts.size())];
+    if (!sim::is_enabled(a, step)) continue;
+    a = one.apply_checked(a, step), b = other.apply_checked(b, step);
+    const bool same = a.fingerprint() == b.fingerprint() && a.ghost->key() == b.ghost->key() &&
+                      a.processes[step.node]->key == b.processes[step.node]->key &&
+                      std::ranges::equal(one.crash_points(), other.crash_points());
+    if (!same) return std::string{name_of(step.kind)} + " " + std::string{name_of(step.timer)};
+  }
+  return "";
+}
+
 Bounds random_bounds(core::Rng& rng, std::size_t members) {
   const auto up_to = [&](unsigned most) { return static_cast<unsigned>(rng.below(most + 1)); };
   Bounds bounds{.crashes = up_to(1),
@@ -51,6 +78,7 @@ Bounds random_bounds(core::Rng& rng, std::size_t members) {
                 .suspicions = up_to(2),
                 .submits = 1 + up_to(1),
                 .hangs = up_to(1),
+                .leaves = up_to(1),
                 .late = up_to(1),
                 .together = members == 2 ? 3U : 2U};
   if (up_to(3) == 0) bounds.late = Bounds::kAny, bounds.anytime = true, bounds.epochs = 2, --bounds.together;
@@ -71,24 +99,22 @@ TEST_CASE("sleep sets leave out no state, and merged steps none at rest") {
     CHECK(merged.exhausted);
     CHECK(merged.at_rest == all.at_rest);
     CHECK(merged.states < all.states);
-    // Of states that differ only in their counters of heartbeats the first one is followed: see state_hasher.hpp. That
-    // shows in one of these cases, as a few states more.
-    CHECK(some.states == all.states + (bounds.duplicates == 1 ? 17 : 0));
+    CHECK(some.states == all.states);
     CHECK(some.steps <= all.steps);
     if (config.size() > 2) CHECK(some.steps < all.steps);  // of two, each takes what the other puts
     CHECK(all.states > 200);
   };
   Bounds bounds = nothing_wrong();
-  bounds.submits = 1;
+  bounds.submits = 2;
   compare(three, bounds);
-  bounds.losses = 1;
+  bounds.submits = 1, bounds.losses = 1;
   compare(three, bounds);
   bounds.duplicates = 1;
   compare(three, bounds);
   bounds = nothing_wrong();
-  bounds.suspicions = 1;
+  bounds.suspicions = 1, bounds.losses = 1;
   compare(three, bounds);
-  bounds.crashes = 1;
+  bounds.losses = 0, bounds.crashes = 1;
   compare(two, bounds);
 }
 
@@ -96,12 +122,11 @@ TEST_CASE("with and without reductions, 200 random configurations have the same 
   core::Rng rng{22};
   int violated = 0;
   for (int i = 0; i < 200;) {
-    core::Config config =
-        group_of(rng.below(4) == 0 ? 3 : 2, rng.below(2) == 0 ? core::Quorum::none : core::Quorum::majority);
-    config.takeover = static_cast<core::Takeover>(rng.below(3));
-    config.members.front().rank = static_cast<std::int64_t>(rng.below(2));
+    const core::Config config = random_group(rng, rng.below(4) == 0 ? 3 : 2);
     const Bounds bounds = random_bounds(rng, config.size());
-    const Report all = explore(config, bounds, {.states = 4'000, .sleep_sets = false, .merge_steps = false});
+    sim::SearchLimits small = kUnreduced;
+    small.states = 4'000;
+    const Report all = explore(config, bounds, small);
     if (!all.exhausted && !all.found) continue;  // not small
     const Report some = explore(config, bounds);
     ++i;
@@ -112,6 +137,44 @@ TEST_CASE("with and without reductions, 200 random configurations have the same 
   }
   CHECK(violated >= 20);
   CHECK(violated <= 180);
+}
+
+// If this fails after a change of the core, a field that decides something is missing from fields() or is skipped.
+TEST_CASE("a step that is remembered does what the real node does") {
+  core::Rng rng{7};
+  for (int i = 0; i < 24; ++i) {
+    core::Config config = random_group(rng, 2 + rng.below(3));
+    if (i % 3 == 0) config.timing.election_timeout = core::Duration::s(1);
+    if (i % 4 == 0) config.snapshot_every = 2;
+    Bounds bounds = random_bounds(rng, config.size());
+    bounds.together = Bounds::kAny, bounds.epochs = 4;
+    sim::Model remembers(config, bounds, 1, sim::Remember::yes), computes(config, bounds, 1, sim::Remember::no);
+    const sim::State first = remembers.initial_state();
+    std::size_t computed = 0;
+    for (int run = 0; run < 100; ++run) {
+      CAPTURE(i, run);
+      REQUIRE(walk(remembers, computes, first, computes.initial_state(), rng) == "");
+      computed += computes.processes();
+      computes.forget_all_but({});
+    }
+    CHECK(remembers.processes() < computed / 2);
+  }
+}
+
+TEST_CASE("a search that forgets its steps again and again finds the same") {
+  const Bounds bounds{.crashes = 1, .losses = 1, .suspicions = 2, .submits = 2, .together = 2};
+  const Report all = explore(group_of(3), bounds), forgetful = explore(group_of(3), bounds, {.processes = 1});
+  CHECK(all.states > 1'000);
+  CHECK(static_cast<const sim::SearchFigures&>(all) == forgetful);
+  const core::Config splits = group_of(3, core::Quorum::none);
+  const Report found = explore(splits, {}), found_again = explore(splits, {}, {.processes = 1});
+  CHECK(found.states > 200);
+  CHECK(found.found.value().path == found_again.found.value().path);
+}
+
+TEST_CASE("an exception in a worker thread reaches the caller") {
+  tools::WorkerThreads workers{3};
+  CHECK_THROWS_AS(workers.run(100, [](std::size_t) { throw std::range_error("a job"); }), std::range_error);
 }
 
 TEST_CASE("figures and counterexample do not depend on the number of threads") {
@@ -151,7 +214,7 @@ TEST_CASE("the number of reachable states of a small group is pinned") {
   const Report first = explore(config, bounds, kUnreduced), again = explore(config, bounds, kUnreduced);
   CHECK(first.exhausted);
   CHECK(first.states == again.states);
-  CHECK(first.states == 4'381);
+  CHECK(first.states == 2'265);
   bounds.late = 1;
   CHECK(explore(config, bounds, kUnreduced).states > 2 * first.states);
 }
@@ -195,8 +258,9 @@ TEST_CASE("a search that was cut off says so", "[long]") {
 
 TEST_CASE("steps of all kinds occur") {
   const core::Config config = group_of(3);
-  const Bounds bounds{.crashes = 1, .losses = 1, .duplicates = 1, .suspicions = 1, .submits = 1, .hangs = 1, .late = 1};
-  sim::Model model(config, bounds, 1);
+  const Bounds bounds{
+      .crashes = 1, .losses = 1, .duplicates = 1, .suspicions = 1, .submits = 1, .hangs = 1, .leaves = 1, .late = 1};
+  sim::Model model(config, bounds, 1, sim::Remember::no);
   std::map<sim::Step::Kind, int> seen;
   sim::State state = model.initial_state();
   for (int i = 0; i < 4'000; ++i) {
@@ -206,7 +270,28 @@ TEST_CASE("steps of all kinds occur") {
     state = i % 40 == 39 || steps.empty() ? model.initial_state()
                                           : model.apply(state, steps[static_cast<std::size_t>(i * 7) % steps.size()]);
   }
-  CHECK(seen.size() == 11);  // all there are
+  CHECK(seen.size() == 12);  // all there are
+}
+
+TEST_CASE("a node that leaves loses its vote and stops, and has one again after a restart") {
+  const core::Config config = group_of(3);
+  sim::Model model(config, {.crashes = 0, .losses = 0, .suspicions = 0, .submits = 0, .leaves = 1}, 1,
+                   sim::Remember::yes);
+  sim::State state = model.apply(model.initial_state(), {.kind = sim::Step::Kind::leave, .node = 0});
+  const auto go_on_until = [&](auto&& holds) {
+    std::vector<sim::Step> steps;
+    for (std::size_t i = 0; i < 1'000 && !holds(); ++i, steps.clear()) {
+      sim::enabled_steps(state, steps);
+      state = model.apply(state, steps[i % steps.size()]);
+    }
+    return holds();
+  };
+  REQUIRE(go_on_until([&] { return !state.up(0); }));
+  CHECK(state.node(2).voters().count() == 2);
+  CHECK(go_on_until([&] {
+    return state.up(0) && state.node(0).role() == core::Role::follower && state.node(2).voters().count() == 3;
+  }));
+  CHECK_FALSE(state.ghost->violation());
 }
 
 TEST_CASE("the search finds a violation in a group without a quorum") {
@@ -218,13 +303,13 @@ TEST_CASE("the search finds a violation in a group without a quorum") {
   CHECK_FALSE(report.exhausted);
 
   // The path leads there again.
-  sim::Model model(config, bounds, 1);
+  sim::Model model(config, bounds, 1, sim::Remember::no);
   sim::State state = model.initial_state();
   for (const sim::Step& step : report.found->path) {
-    REQUIRE_FALSE(state.ghost.violation().has_value());
+    REQUIRE_FALSE(state.ghost->violation().has_value());
     REQUIRE(sim::is_enabled(state, step));
     state = model.apply(state, step);
   }
-  REQUIRE(state.ghost.violation().has_value());
-  CHECK(state.ghost.violation()->invariant == report.found->violation.invariant);
+  REQUIRE(state.ghost->violation().has_value());
+  CHECK(state.ghost->violation()->invariant == report.found->violation.invariant);
 }

@@ -47,11 +47,11 @@ sim::Counterexample split_brain(const sim::Scenario& scenario) {
 
 // Which rule the path breaks; "": none.
 std::string broken_by(const sim::Scenario& scenario, const std::vector<sim::Step>& path) {
-  sim::Model model(scenario.group, sim::unlimited(), scenario.seed);
+  sim::Model model(scenario.group, sim::unlimited(), scenario.seed, sim::Remember::no);
   sim::State state = model.initial_state();
   for (const sim::Step& step : path) {
     if (sim::is_enabled(state, step)) state = model.apply(state, step);
-    if (state.ghost.violation()) return state.ghost.violation()->invariant;
+    if (state.ghost->violation()) return state.ghost->violation()->invariant;
   }
   return "";
 }
@@ -90,6 +90,28 @@ TEST_CASE("steps that are not possible are skipped and counted in a note") {
         "3 of 4 steps could not be taken");
   CHECK(notes("  - {crash: n1}\n").empty());
   CHECK(notes("  - {hang: n2}\n  - {sync: n2}\n").empty());
+}
+
+TEST_CASE("the judge accepts steps in which nodes leave and join again") {
+  core::Rng rng{5};
+  std::size_t left = 0;
+  for (int run = 0; run < 30; ++run) {
+    sim::Scenario scenario = three("");
+    sim::Model model(scenario.group, {.leaves = 2}, scenario.seed, sim::Remember::no);
+    sim::State state = model.initial_state();
+    std::vector<sim::Step> path, steps;
+    for (; path.size() < 300; steps.clear()) {
+      sim::enabled_steps(state, steps);
+      state = model.apply(state, path.emplace_back(steps[rng.below(steps.size())]));
+    }
+    scenario.steps = sim::as_planned(scenario.group, scenario.seed, path);
+    scenario.duration = sim::time_of(path.size());
+    Kept kept;
+    CAPTURE(run);
+    CHECK(replayed(scenario, &kept).judgement.violation_count == 0);
+    left += static_cast<std::size_t>(std::ranges::count(kept.records, true, &core::Record::left));
+  }
+  CHECK(left >= 10);
 }
 
 TEST_CASE("a crash can cut a step short") {

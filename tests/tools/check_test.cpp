@@ -43,6 +43,10 @@ TEST_CASE("what a bound allows is explored, and the verdict says so") {
   REQUIRE(folder.call("check " + kNothing + "--shard 2/3") == 0);
   CHECK(has(folder.read("out"), "this is shard 2 of 3; the others explore the rest"));
   CHECK(folder.call("check --shard 4/3") == 2);
+  REQUIRE(folder.call("check " + kNothing + "--submits 0 --leaves 1 --json") == 0);
+  CHECK(folder.json()["verdict"] == "exhausted");
+  CHECK(folder.json()["within"]["leaves"] == 1);
+  CHECK(folder.json()["states"] > 20);  // without it there is one
 }
 
 TEST_CASE("a search that a bound ends is not called exhausted") {

@@ -11,6 +11,7 @@
 #include "sim/scenario/decode.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/cli/heap.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/terminal.hpp"
@@ -30,7 +31,7 @@ namespace fs = std::filesystem;
 struct CheckOptions {
   std::string file;  // "": a group of three nodes
   sim::Bounds bounds;
-  sim::SearchLimits limits{.states = 100'000'000};  // they take 2 GB; a few more would take 4
+  sim::SearchLimits limits{.states = 100'000'000};  // they take 2 GB beside what it remembers; a few more, 4
   std::optional<core::Duration> time;               // real time
   std::string out;                                  // the file for a counterexample; "": check-INVARIANT.yaml
   std::string shard;                                // as in FuzzOptions
@@ -41,7 +42,7 @@ struct CheckOptions {
 using Clock = std::chrono::steady_clock;
 using Ended = CheckReport::Ended;
 
-constexpr std::uint64_t kSlice = 50'000;  // steps until the clock is read again; about 0.1 s
+constexpr std::uint64_t kSlice = 200'000;  // steps until the clock is read again; about 0.1 s
 
 // A scenario with the members and settings of this one, and nothing else.
 sim::Scenario group_of(const sim::Scenario& scenario) {
@@ -52,7 +53,8 @@ sim::Scenario group_of(const sim::Scenario& scenario) {
   if (group.storage == core::Storage::memory)
     throw BadInput(scenario.file + ": check explores only groups with durable storage");
   if (!scenario.membership.empty())
-    throw BadInput(scenario.file + ": check explores no groups that nodes join or leave");
+    throw BadInput(scenario.file +
+                   ": check takes no `membership`; leave it out, and let nodes leave and join again by --leaves");
   if (!scenario.workload.empty() || scenario.dispatch || scenario.lights || !scenario.events.empty() ||
       !scenario.faults.empty() || !scenario.messages.empty() || !scenario.steps.empty() ||
       !scenario.own_settings.empty())
@@ -119,15 +121,17 @@ sim::SearchLimits limits_of(const CheckOptions& options) {
 }
 
 // Explores all runs with one fault or event, then all with two, and so on: most defects need few of them, and each one
-// more makes about ten times as many states.
+// more makes about ten times as many states. The last one adds fewer, so the search before it would be mostly in vain.
 CheckReport explore(const sim::Scenario& group, const CheckOptions& options) {
   const Clock::time_point end =
       options.time ? Clock::now() + std::chrono::nanoseconds(options.time->ns) : Clock::time_point::max();
   const sim::Bounds& bounds = options.bounds;
   CheckReport report{.group = &group, .bounds = bounds, .limits = limits_of(options)};
-  WorkerThreads workers(options.threads);
+  const unsigned threads = options.threads != 0 ? options.threads : std::thread::hardware_concurrency();
+  WorkerThreads workers(std::clamp<unsigned>(threads, 1, sim::Search::kExpanders));
   sim::Bounds now = bounds;
   for (now.together = std::min(1U, bounds.total());; ++now.together) {
+    if (now.together > 3 && now.together + 1 == bounds.total()) continue;
     sim::Search search(group.group, now, group.seed, report.limits, workers);
     report.note(search, explore(search, now.together, options.limits, end), now.together);
     if (search.counterexample()) report.result = shrunk(group, *search.counterexample());
@@ -157,6 +161,7 @@ ExitCode check_group_of(const CheckOptions& options) {
   inputs.paths.push_back(options.file);
   prepare_outputs({{"-o", place_for(options, "result")}}, inputs, options.json);
   catch_interrupts();
+  use_huge_pages();
   CheckReport report = explore(group, options);
   if (report.result) {
     report.out = place_for(options, report.result->after.signature);
@@ -178,6 +183,8 @@ void add_bound_flags(CLI::App& command, sim::Bounds& bounds) {
   add_number(command, "--suspicions", bounds.suspicions, limits, "How often a live node may be suspected (2)");
   add_number(command, "--hangs", bounds.hangs, limits,
              "How many disks may stop syncing; a crash then loses what they have written (0)");
+  add_number(command, "--leaves", bounds.leaves, limits,
+             "How often a node may leave the group, and then join again (0)");
   add_number(command, "--submits", bounds.submits, limits, "How many events are submitted (2)");
   add_number(command, "--epochs", bounds.epochs, {1}, "The highest epoch that is explored (3)");
   add_flag_with(command, "--late", "N|any",
@@ -202,7 +209,8 @@ void add_check(CLI::App& command, Invocation& invocation) {
   add_duration(command, "--time", options->time, "Stop after this real time");
   command.add_option("--shard", options->shard, "Do only part I of N, from 1; */N: I from the environment")
       ->type_name("I/N");
-  add_number(command, "-j", options->threads, {1, kMaxThreads}, "Threads; if left out, one for each core");
+  add_number(command, "-j", options->threads, {1, kMaxThreads},
+             "Threads, of which 8 can be used; if left out, one for each core");
   command.add_option("-o,--out", options->out, "The file for a counterexample")->type_name("OUT");
   command.add_flag("--json", options->json, "Print the result as one JSON document");
   command.footer(
@@ -211,6 +219,7 @@ void add_check(CLI::App& command, Invocation& invocation) {
       "  bellwether check --losses 0 --submits 1         everything within these bounds, in some seconds\n"
       "  bellwether check                                all of 1 crash, 1 loss, 2 wrong suspicions, 2 events\n"
       "  bellwether check --hangs 1 --losses 0           crashes that lose writes, with inputs taken meanwhile\n"
+      "  bellwether check --leaves 1 --suspicions 0      a node leaves the group, and joins again\n"
       "  bellwether check group.yaml --time 60s          another group\n"
       "  bellwether check --submits 3 --shard 3/8        the third of eight parts, each on its machine\n"
       "Shards overlap: each of eight does about a third of the work. The search is exhausted when all of them are.\n"

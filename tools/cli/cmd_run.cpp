@@ -8,7 +8,7 @@
 #include "sim/check/names.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/cli/freed_memory.hpp"
+#include "tools/cli/heap.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/terminal.hpp"

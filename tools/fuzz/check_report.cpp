@@ -22,7 +22,8 @@ std::string bounds_in_words(const sim::Bounds& bounds) {
                                                : counted(bounds.late, "link") + " overtaken by the others";
   return crashes + ", " + counted(bounds.losses, "lost message") + ", " +
          counted(bounds.duplicates, "duplicated message") + ", " + counted(bounds.suspicions, "wrong suspicion") +
-         (bounds.hangs == 0 ? "" : ", " + counted(bounds.hangs, "hanging disk")) + " and " +
+         (bounds.hangs == 0 ? "" : ", " + counted(bounds.hangs, "hanging disk")) +
+         (bounds.leaves == 0 ? "" : ", " + counted(bounds.leaves, "leaving node")) + " and " +
          counted(bounds.submits, "submission") + ", all " +
          (bounds.anytime ? "at any time" : "but losses only while the group is at rest") + ", " + order +
          ", epochs up to " + with_commas(bounds.epochs);
@@ -83,13 +84,11 @@ Json violation_json(const CheckReport& report) {
 }
 
 Json bounds_json(const sim::Bounds& bounds) {
-  return {{"crashes", bounds.crashes},
-          {"losses", bounds.losses},
-          {"duplicates", bounds.duplicates},
-          {"suspicions", bounds.suspicions},
-          {"hangs", bounds.hangs},
-          {"submits", bounds.submits},
-          {"late", bounds.late == sim::Bounds::kAny ? Json("any") : Json(bounds.late)},
+  const Json late = bounds.late == sim::Bounds::kAny ? Json("any") : Json(bounds.late);
+  return {{"crashes", bounds.crashes},       {"losses", bounds.losses},
+          {"duplicates", bounds.duplicates}, {"suspicions", bounds.suspicions},
+          {"hangs", bounds.hangs},           {"leaves", bounds.leaves},
+          {"submits", bounds.submits},       {"late", late},
           {"epochs", bounds.epochs}};
 }
 

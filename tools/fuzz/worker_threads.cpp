@@ -1,42 +1,47 @@
 #include "tools/fuzz/worker_threads.hpp"
 
-#include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace tools {
 
 WorkerThreads::WorkerThreads(unsigned threads)
-    : errors_(threads != 0 ? threads : std::max(1U, std::thread::hardware_concurrency())),
-      barrier_{static_cast<std::ptrdiff_t>(errors_.size())} {
+    : errors_(threads), barrier_{static_cast<std::ptrdiff_t>(errors_.size())} {
   for (std::size_t worker = 1; worker < errors_.size(); ++worker)
     threads_.emplace_back([this, worker] {
-      for (barrier_.arrive_and_wait(); job_ != nullptr; barrier_.arrive_and_wait()) do_jobs(worker);
+      for (meet(); job_ != nullptr; meet()) do_jobs(worker);
     });
 }
 
 WorkerThreads::~WorkerThreads() {
   job_ = nullptr;
-  barrier_.arrive_and_wait();
+  meet();
 }
 
-void WorkerThreads::run(std::size_t count, Job& job) {
+void WorkerThreads::run_job(std::size_t count, const Job& job) {
   job_ = &job, count_ = count, next_ = 0;
-  barrier_.arrive_and_wait();
+  meet();
   do_jobs(0);
   for (std::exception_ptr& error : errors_)
     if (error) std::rethrow_exception(std::exchange(error, nullptr));
 }
 
-// A few neighbours at a time: they share much of their memory.
 void WorkerThreads::do_jobs(std::size_t worker) {
-  constexpr std::size_t kTogether = 4;
   try {
-    for (std::size_t first = 0; (first = next_.fetch_add(kTogether)) < count_;)
-      for (std::size_t index = first; index < std::min(first + kTogether, count_); ++index) job_->work(worker, index);
+    for (std::size_t index = 0; (index = next_++) < count_;) job_->work(index);
   } catch (...) {
     errors_[worker] = std::current_exception();
   }
-  barrier_.arrive_and_wait();
+  meet();
+}
+
+// The others mostly come within a fraction of a millisecond. To fall asleep and be woken would take as long again.
+void WorkerThreads::meet() {
+  const std::size_t all = (arrivals_++ / errors_.size() + 1) * errors_.size();
+  auto arrival = barrier_.arrive();
+  const auto until = std::chrono::steady_clock::now() + std::chrono::microseconds(500);
+  while (arrivals_ < all && std::chrono::steady_clock::now() < until) std::this_thread::yield();
+  barrier_.wait(std::move(arrival));
 }
 
 }  // namespace tools
