@@ -6,6 +6,7 @@
 
 #include "core/base/bits.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/prefetch.hpp"
 
 namespace core {
 
@@ -47,6 +48,10 @@ class MemberSet {
   }
   [[nodiscard]] bool empty() const { return count() == 0; }
   [[nodiscard]] std::size_t bytes() const { return 8 * (1 + more_.size()); }
+
+  void prefetch(Member member) const {
+    if (member >= 64) prefetch_line(more_.data() + (member / 64 - 1));
+  }
 
   // Calls `use(word)` for each 64 bits, lowest members first.
   void words(auto&& use) const {

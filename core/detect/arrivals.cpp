@@ -38,6 +38,7 @@ GapStatistics GapWindows::first_statistics() const {
 
 void GapWindows::add(std::size_t peer, GapStatistics& statistics, Duration gap, std::uint32_t window) {
   const std::uint32_t us = microseconds_of(gap);
+  newest_ = statistics.count_ < window ? statistics.count_ : statistics.oldest_;
   if (statistics.count_ < window) {
     if (statistics.count_ * peers_ == gaps_us_.size()) gaps_us_.resize(gaps_us_.size() + peers_);
     gaps_us_[statistics.count_++ * peers_ + peer] = us;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/base/prefetch.hpp"
 #include "core/base/time.hpp"
 
 namespace core {
@@ -44,10 +45,14 @@ class GapWindows {
   // REQUIRES: window >= 2, the same in every call.
   void add(std::size_t peer, GapStatistics& statistics, Duration gap, std::uint32_t window);
 
+  // Fetches the memory that the next gap of the peer will probably need: most peers have as many gaps as any.
+  void prefetch(std::size_t peer) const { prefetch_line(&gaps_us_[newest_ * peers_ + peer]); }
+
   static void fields(auto& m, auto&& visit) { visit("gaps_us", m.gaps_us_); }
 
  private:
   std::size_t peers_ = 0;
+  std::size_t newest_ = 0;              // the place in the window that was written last
   std::vector<std::uint32_t> gaps_us_;  // by place in the window, then by peer; as many places as any peer has used
 };
 

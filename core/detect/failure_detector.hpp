@@ -56,8 +56,9 @@ class FailureDetector {
 
   // A message from `peer` comes next: prefetches the memory that it will need.
   void prefetch(Member peer) const {
-    __builtin_prefetch(&peers_[peer].last, 1);
-    __builtin_prefetch(&peers_[peer].suspected, 1);
+    prefetch_all_of(peers_[peer]);
+    windows_.prefetch(peer);
+    hears_.prefetch(peer), two_way_.prefetch(peer);
   }
 
   [[nodiscard]] Instant due() const { return due_; }

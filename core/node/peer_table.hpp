@@ -50,7 +50,7 @@ class PeerTable {
   // This node was asleep itself: it suspects nobody before `until`.
   void suppress_until(Instant until) { links_.suppress_until(until); }
 
-  void prefetch(Member peer) const { links_.prefetch(peer), __builtin_prefetch(&views_[peer].rate, 1); }
+  void prefetch(Member peer) const { links_.prefetch(peer), prefetch_all_of(views_[peer]); }
   [[nodiscard]] const FailureDetector& links() const { return links_; }
   [[nodiscard]] const PeerView& view(Member peer) const { return views_[peer]; }
   // Voters that hear this node and are heard by it make a quorum. Without that it neither claims nor goes on leading.

@@ -30,7 +30,7 @@ class Actor {
   virtual void remove(core::Instant, core::Member, core::Effects&) {}
   virtual void set_wall_clock(core::Duration /*ahead*/) {}  // how wrong the time of day is; first before start()
 
-  // A message from `from` comes next. Changes nothing: only the memory that it will need is fetched.
+  virtual void prefetch() const {}  // see core::Node
   virtual void prefetch(core::Member /*from*/) const {}
   [[nodiscard]] virtual core::Epoch epoch() const { return 0; }
   // As it shows them to its clients. Null: it has no such application, or knows no leader.
@@ -61,6 +61,7 @@ class NodeActor final : public Actor {
   }
   void leave(core::Instant now, core::Effects& out) override { node_.leave(now, out); }
   void remove(core::Instant now, core::Member member, core::Effects& out) override { node_.remove(now, member, out); }
+  void prefetch() const override { node_.prefetch(); }
   void prefetch(core::Member from) const override { node_.prefetch(from); }
   [[nodiscard]] core::Epoch epoch() const override { return node_.epoch(); }
   [[nodiscard]] const core::CityState* city() const override {

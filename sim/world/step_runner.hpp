@@ -26,8 +26,8 @@ class StepRunner {
   // Handles a message, a broken connection, a timer, a finished disk sync or the report of a device.
   // REQUIRES: run_next() has nothing left to do.
   void on_event(const Due& due);
-  // Fetches the memory that this event will probably need, while the event before it is still handled. Changes nothing.
-  void prefetch(const Due& due) const;
+  // Fetches the memory that these events will probably need. Changes nothing.
+  void prefetch(std::span<const Due> events) const;
   // Submits an event of a load, now or as soon as the host accepts input. REQUIRES: the process is up.
   void submit(Member member, std::uint32_t load, const core::Submission& submission);
   // Id of the load's newest submission; null while that waits, or when the node has refused it.

@@ -19,8 +19,8 @@ class Timeline {
     return queue_.push(due);
   }
 
-  // The next event, unless an earlier one is pushed; null: none.
-  [[nodiscard]] const Due* upcoming() const { return queue_.empty() ? nullptr : &queue_.top(); }
+  // See EventQueue.
+  std::span<const Due> look_ahead() { return queue_.look_ahead(); }
 
   // Uses up an insertion number, for something that happens at once and needs no event.
   std::uint64_t next_insertion_number() { return queue_.next_insertion_number(); }
