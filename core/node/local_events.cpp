@@ -22,8 +22,17 @@ EventId LocalEvents::accept(const Context& c, const Submission& submission, std:
 
 void LocalEvents::forward(const Context& c, Member next_hop) {
   next_hop_ = next_hop;
-  for (std::vector<EventRef> events = outbox_.unsent(); !events.empty(); events = outbox_.unsent())
-    c.send(next_hop, Submit{0, std::move(events)});
+  const auto send_up_to = [&](std::uint64_t last, After after) {
+    for (std::vector<EventRef> events = outbox_.unsent(last); !events.empty(); events = outbox_.unsent(last))
+      c.send(next_hop, Submit{0, std::move(events)}, after);
+  };
+  send_up_to(synced_, After::nothing);
+  if (syncing_ == 0) {
+    const std::uint64_t newest = outbox_.next_number() - 1;
+    send_up_to(newest, After::writes);
+    if (outbox_.any_unsent() && newest > synced_ && c.config.storage == Storage::durable)
+      syncing_ = newest, c.send_back(Submit{});
+  }
   outbox_.repeat.arm(c.now, c.config.timing.retransmit);
   c.timers.set(Timer::submit, outbox_.repeat.due);
 }

@@ -2,6 +2,7 @@
 // acknowledged.
 #pragma once
 
+#include <utility>
 #include <vector>
 
 #include "core/node/context.hpp"
@@ -21,8 +22,11 @@ class LocalEvents {
   // REQUIRES: the outbox is not full.
   EventId accept(const Context& c, const Submission& submission, std::uint64_t origin);
 
-  // Sends all that the window allows and that was not sent yet.
+  // Sends all that the window allows and that was not sent yet. Events that have waited for the window are on the disk
+  // by then, and need not wait for later writes. To know that, the node sends an empty SUBMIT to itself.
   void forward(const Context& c, Member next_hop);
+  // That message is back. Call forward() next.
+  void on_synced() { synced_ = std::exchange(syncing_, 0); }
   // The same for a node that leads. Nothing is lost on this way, so nothing is repeated.
   void forward_to_self(const Context& c);
   // There is another leader: all events count as not sent yet, and are repeated as soon as new ones.
@@ -48,12 +52,16 @@ class LocalEvents {
 
   static void fields(auto& m, auto&& visit) {
     visit("outbox", m.outbox_), visit("longest_waits", m.longest_waits_), visit("next_hop", m.next_hop_);
+    visit("synced", m.synced_), visit("syncing", m.syncing_);
   }
 
  private:
   Outbox outbox_;                    // durable
   std::uint32_t longest_waits_ = 0;  // that have passed since one of its events was decided
   Member next_hop_ = kNobody;        // to the leader, when last used
+  // Numbers of events. Those up to `synced_` are on the disk, and no SUBMIT waits that they could overtake. The same
+  // will hold for `syncing_` when the empty SUBMIT is back; 0: none is under way.
+  std::uint64_t synced_ = 0, syncing_ = 0;
 };
 
 }  // namespace core

@@ -36,7 +36,9 @@ class Outbox {
   void push(EventRef event);  // REQUIRES: its number is next_number()
 
   // The next events that were not sent to this leader, for one message; none if the window is full.
-  std::vector<EventRef> unsent();
+  // `last`: the highest number that may be among them.
+  std::vector<EventRef> unsent(std::uint64_t last = UINT64_MAX);
+  [[nodiscard]] bool any_unsent() const { return sent_ < pending_.size(); }
   // The oldest events, sent or not: at least one, and about kRepairBytes. A larger one only by itself.
   [[nodiscard]] std::vector<EventRef> oldest() const;
   // The last event that was sent to this leader. REQUIRES: one was.

@@ -47,6 +47,32 @@ TEST_CASE("an event is on the disk before it is logged, and is sent once to each
   CHECK(tests::sent<Submit>(e.part.out).size() == 1);
 }
 
+TEST_CASE("events that have waited for the window leave at once if they are known to be on the disk") {
+  using Sent = std::vector<std::pair<std::uint64_t, core::After>>;  // the last number of each SUBMIT; 0: the empty one
+  constexpr core::After kWaits = core::After::writes, kLeaves = core::After::nothing;
+  Events e;
+  const auto accept = [&] {
+    e.events.accept(e.part.next(), {{}, "test", std::string(core::kWindowBytes / 4, '.')}, kOrigin);
+  };
+  const auto forward = [&] {
+    e.events.forward(e.part.next(), 2);
+    Sent sent;
+    for (const core::Effect& effect : e.part.out.list()) {
+      const auto& events = std::get<Submit>(e.part.out.messages()[effect.index].body).events;
+      CHECK(effect.to == (events.empty() ? 0 : 2));
+      sent.emplace_back(events.empty() ? 0 : events.back()->id.number, effect.after);
+    }
+    return sent;
+  };
+  for (int i = 0; i < 6; ++i) accept();
+  CHECK(forward() == Sent{{1, kWaits}, {2, kWaits}, {3, kWaits}, {4, kWaits}, {0, kWaits}});
+  accept();  // the seventh is written behind the empty SUBMIT
+  e.deliver(EventId::of(0, 4));
+  CHECK(forward().empty());  // if 5 waited now, 6 could overtake it later
+  e.events.on_synced();
+  CHECK(forward() == Sent{{5, kLeaves}, {6, kLeaves}, {7, kWaits}});
+}
+
 TEST_CASE("a leader sends its events to itself, behind the write that keeps them") {
   Events e;
   e.accept();
@@ -118,6 +144,7 @@ TEST_CASE("when nothing moves for long, all events are repeated, but ever more r
   Events e;
   for (int i = 0; i < 200; ++i) e.events.accept(e.part.next(), {{}, "test", std::string(10'000, 'x')}, kOrigin);
   e.events.forward(e.part.next(), 2);
+  e.events.on_synced();
   int all = 0, some = 0;
   for (int i = 0; i < 40; ++i) {
     e.part.now = e.part.now + core::Backoff::kMost;
