@@ -113,6 +113,7 @@ void Expander::end(Run& run, const Visited& visited) {
   if (!run.counts) return;
   reached.at_rest = reached.state.at_rest();
   reached.key = key_of(reached);
+  // Back where it began, as after a heartbeat without news. With sleep sets, that may still wake steps.
   if (reached.key == run.from->key && !reached.violates && !uses_sleep_sets()) run.counts = false;
   if (run.counts) visited.prefetch(reached.key);
 }

@@ -1,6 +1,6 @@
 // Takes all steps of some states. Where only one step is possible, as while a message arrives that nothing can happen
-// to, it goes on at once: only states with a choice are hashed and stored (statement merging; Holzmann: "The SPIN Model
-// Checker", 2003, chapter 9). The invariants are still checked after every step.
+// to, it goes on at once: only quiet states and those with a choice are stored (statement merging; Holzmann: "The SPIN
+// Model Checker", 2003, chapter 9). The invariants are still checked after every step.
 #pragma once
 
 #include <span>

@@ -30,7 +30,8 @@ class StateHasher : public core::Hasher {
   // - counters of heartbeats: see count_anew() in process.cpp
   // - answers that were sent: an answer is either in flight, or no node waits for it
   // - what counts only under more load than a search has
-  // - what only the failure detector reads, for which a search has the step `suspect`
+  // - what the failure detector reads, for which a search has the step `suspect`; other rules read it only when a
+  //   timer has run out, and then it is always long ago
   static constexpr std::string_view kSkipped[] = {"beat",
                                                   "heartbeat_count",
                                                   "reached",
