@@ -95,6 +95,23 @@ void LivenessChecker::end(Instant at) {
   set_leaderless(false, at);
 }
 
+bool LivenessChecker::at_rest() const {
+  const std::vector<Component>& components = connectivity_->components();
+  for (std::size_t i = 0; i < components.size(); ++i)
+    if (components[i].majority && !is_at_rest(components[i], tenures_[i])) return false;
+  return !held_up_->any();
+}
+
+bool LivenessChecker::is_at_rest(const Component& component, const Tenure& tenure) const {
+  const bool any_will_do = scenario_->group.takeover == core::Takeover::never && tenure.leader != kNobody;
+  if (tenure.leader != component.highest && !any_will_do) return false;
+  const BitSet due = history_->accepted(Instant::never() - Duration{1}, component.members);
+  bool decided = true;
+  component.members.each(
+      [&](std::size_t member) { decided = decided && history_->undecided(static_cast<Member>(member), due).empty(); });
+  return decided;
+}
+
 void LivenessChecker::set_leaderless(bool leaderless, Instant at) {
   if (leaderless == leaderless_) return;
   leaderless_ = leaderless;

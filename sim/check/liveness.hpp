@@ -45,6 +45,8 @@ class LivenessChecker {
   [[nodiscard]] bool settled(core::Instant at) const {
     return at > settled_from() && connectivity_->clean() && !held_up_->any();
   }
+  // Nothing is missing that a settled period would demand.
+  [[nodiscard]] bool at_rest() const;
   [[nodiscard]] core::Instant settled_from() const { return disturbed_ + scenario_->expect.settle; }
   [[nodiscard]] bool any_settled() const { return any_settled_; }
   [[nodiscard]] bool ended_settled() const { return ended_settled_; }  // REQUIRES: end() was called
@@ -63,6 +65,7 @@ class LivenessChecker {
     core::Instant before_since{};         // since when that one had led
   };
 
+  [[nodiscard]] bool is_at_rest(const Component& component, const Tenure& tenure) const;
   void check_bully(const Component& component, const Tenure& tenure, core::Instant until);
   void check_leader(const Component& component, const Tenure& tenure, core::Instant until);
   [[nodiscard]] bool hands_over(const Tenure& gap, core::Member next, core::Instant at) const;

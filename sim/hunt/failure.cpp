@@ -37,9 +37,10 @@ Scenario without_trouble(Scenario scenario) {
 }
 
 std::optional<Failure> try_out(const Scenario& scenario, std::uint64_t seed, Outcome* outcome,
-                               std::span<core::RecordSink* const> sinks, WithDigest digest) {
+                               std::span<core::RecordSink* const> sinks, Shortcuts shortcuts) {
+  if (outcome == nullptr) shortcuts.digest = WithDigest::no;
   try {
-    Outcome result = replay(scenario, seed, sinks, nullptr, outcome != nullptr ? digest : WithDigest::no);
+    Outcome result = replay(scenario, seed, sinks, nullptr, shortcuts);
     std::optional<Failure> failure = failure_of(scenario, result);
     if (outcome != nullptr) *outcome = std::move(result);
     return failure;

@@ -28,7 +28,7 @@ std::optional<Failure> failure_of(const Scenario& scenario, const Outcome& outco
 // Replays the scenario. A failed check in the program becomes a failure too. `outcome`: gets the outcome, unless a
 // check failed. `sinks`: get every record.
 std::optional<Failure> try_out(const Scenario& scenario, std::uint64_t seed, Outcome* outcome = nullptr,
-                               std::span<core::RecordSink* const> sinks = {}, WithDigest digest = WithDigest::yes);
+                               std::span<core::RecordSink* const> sinks = {}, Shortcuts shortcuts = {});
 
 // The same scenario without faults, on a perfect network. If the given one fails because of its trouble, this one does
 // not fail by the same invariant or expectation. A run that is too short to elect a leader does.

@@ -1,6 +1,4 @@
-// What a campaign that learns needs: scenarios near a given one, and what a scenario will cost.
-#include <algorithm>
-
+// What a campaign that learns needs: scenarios near a given one.
 #include "sim/hunt/swarm.hpp"
 #include "sim/hunt/swarm_parts.hpp"
 
@@ -20,27 +18,11 @@ Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t se
   return scenario;
 }
 
-void cut_short(Scenario& scenario) {
-  scenario.duration = std::min(scenario.duration, time_of_calm(scenario) + Duration::s(4));
-  scenario.expect.completed_all = false;
-  for (SubmitLoad& load : scenario.workload) load.stop = std::min(load.stop, scenario.duration);
-}
-
 Duration time_of_calm(const Scenario& scenario) {
   for (const Fault& fault : scenario.faults)
     if (const auto* at = std::get_if<At>(&fault.trigger); at != nullptr && std::holds_alternative<Calm>(fault.action))
       return at->at;
   return scenario.duration;
-}
-
-// Each node sends heartbeats to all others. An event is ordered, acknowledged and committed at each node.
-std::uint64_t expected_events(const Scenario& scenario) {
-  const auto nodes = static_cast<std::int64_t>(scenario.group.size());
-  std::int64_t sent = nodes * nodes * (scenario.duration.ns / scenario.group.timing.heartbeat_interval.ns);
-  for (const SubmitLoad& load : scenario.workload)
-    sent += 3 * nodes *
-            std::max<std::int64_t>(0, (std::min(load.stop, scenario.duration) - load.start).ns / load.interval.ns);
-  return static_cast<std::uint64_t>(2 * sent);
 }
 
 }  // namespace sim

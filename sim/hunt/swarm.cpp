@@ -14,6 +14,10 @@ namespace {
 // rare, networks lose a greater share than this (in ppm) only if a quorum has members to spare.
 constexpr std::uint32_t kLossWithoutSpare = 30'000;
 
+// The figures of small scenarios were chosen by the time to find the mutants.
+constexpr Scale kUsual{{3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7, 9}, 6'000, 25'000, 100, 1, 1, 4, 8};
+constexpr Scale kSmall{{3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5}, 3'500, 6'000, 300, 3, 3, 7, 2};
+
 Target every_node() {
   return {{.who = Atom::Who::all}};
 }
@@ -24,14 +28,9 @@ Target named(const std::vector<Member>& members) {
   return out;
 }
 
-std::size_t draw_size(Random& random) {
-  constexpr std::array<std::size_t, 12> sizes{3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7, 9};
-  return random.one_in(25) ? 1 + random.below(2) : random.pick(sizes);
-}
-
 // Half of the groups have their ids in random order, a third have ranks.
-void draw_members(Random& random, core::Config& group) {
-  std::vector<std::uint64_t> ids(draw_size(random));
+void draw_members(Random& random, core::Config& group, const Scale& scale) {
+  std::vector<std::uint64_t> ids(random.one_in(25) ? 1 + random.below(2) : random.pick(scale.sizes));
   for (std::size_t i = 0; i < ids.size(); ++i) ids[i] = i + 1;
   if (random.one_in(2))
     for (std::size_t i = ids.size(); i > 1; --i) std::swap(ids[i - 1], ids[random.below(i)]);
@@ -42,12 +41,12 @@ void draw_members(Random& random, core::Config& group) {
                              .rank = ranks && random.one_in(3) ? random.between(-1, 2) : 0});
 }
 
-void draw_group(Random& random, core::Config& group) {
+void draw_group(Random& random, core::Config& group, const Scale& scale) {
   using core::Takeover;
-  draw_members(random, group);
+  draw_members(random, group, scale);
   group.takeover = random.pick(std::array{Takeover::caught_up, Takeover::caught_up, Takeover::eager, Takeover::never});
   if (random.one_in(4)) group.storage = core::Storage::memory;
-  if (random.one_in(2)) group.snapshot_every = static_cast<std::uint64_t>(random.between(3, 40));
+  if (random.one_in(2)) group.snapshot_every = static_cast<std::uint64_t>(random.between(3, 40 / scale.haste));
 }
 
 void draw_network(Random& random, Scenario& out, Duration slowest) {
@@ -75,10 +74,10 @@ void draw_network(Random& random, Scenario& out, Duration slowest) {
 // Timeouts that fit each other and the network, where messages rarely take longer than `slowest`: a node is suspected
 // only when six or more heartbeats are missing, an ANSWER arrives in time, a whole election fits into its timeout, and
 // a lost message is sent again several times before a leader steps down.
-void draw_timing(Random& random, core::Timing& timing, Duration slowest) {
+void draw_timing(Random& random, core::Timing& timing, Duration slowest, const Scale& scale) {
   if (random.one_in(2)) timing.detector = core::DetectorKind::fixed;
   if (random.one_in(4)) return;
-  const Duration beat = random.ms(100, 400);
+  const Duration beat = random.ms(scale.least_heartbeat_ms, 400);
   const auto beats = [&](std::int64_t least, std::int64_t most) {
     return random.span(beat * least / 4, beat * most / 4);
   };
@@ -127,17 +126,17 @@ void draw_bulk(Random& random, Scenario& out, Duration calm) {
 }
 
 // Two thirds of the loads continue for a while after the faults have ended.
-void draw_loads(Random& random, Scenario& out, Duration calm) {
+void draw_loads(Random& random, Scenario& out, Duration calm, std::int64_t haste) {
   for (std::int64_t left = random.between(1, 3); left > 0; --left) {
     SubmitLoad load{.interval = random.ms(100, random.one_in(2) ? 300 : 2'000),
                     .from = draw_senders(random, out.group.size()),
-                    .start = random.ms(0, 3'000),
+                    .start = random.ms(0, 3'000 / haste),
                     .stop = random.one_in(3) ? calm : calm + out.expect.settle,
                     .size = random.ppm(random.one_in(4) ? 2'000 : 200),
                     .chain = random.one_in(3) ? 1 : static_cast<std::uint32_t>(random.between(2, 10))};
     if (random.one_in(6)) {  // a burst
       load.start = random.span(Duration::s(1), calm);
-      load.stop = load.start + random.ms(100, 1'000);
+      load.stop = load.start + random.ms(100 / haste, 1'000 / haste / haste);
       load.interval = random.ms(2, 10);
     }
     out.workload.push_back(std::move(load));
@@ -164,16 +163,16 @@ void draw_events(Random& random, Scenario& out, Duration calm) {
 
 // In some scenarios nothing is submitted any more once the faults begin, so that only heartbeats show which nodes lack
 // entries. Returns when the faults begin.
-Duration draw_silence(Random& random, Scenario& out) {
+Duration draw_silence(Random& random, Scenario& out, std::int64_t haste) {
   if (!random.one_in(12)) return Duration::ms(500);
-  const Duration end = random.ms(1'500, 3'000);
+  const Duration end = random.ms(1'500 / haste, 3'000 / haste);
   for (SubmitLoad& load : out.workload) {
     const Duration length = load.stop - load.start;  // keeps the number of large events
-    load.start = random.ms(0, 1'000);
+    load.start = random.ms(0, 1'000 / haste);
     load.stop = std::min(end, load.start + length);
   }
   out.events.clear();
-  return end + random.ms(0, 1'000);
+  return end + random.ms(0, 1'000 / haste);
 }
 
 using Flags = std::vector<bool>;  // by member
@@ -261,10 +260,10 @@ void draw_key_value(std::uint64_t seed, Scenario& out) {
 }
 
 // Some nodes lie for a while. The others must not be disturbed by it.
-void draw_liar(std::uint64_t seed, Scenario& out, Duration begin, Duration calm) {
+void draw_liar(std::uint64_t seed, Scenario& out, Duration begin, Duration calm, const Scale& scale) {
   constexpr std::uint64_t kLiar = 11;  // the stream's key
   Random random{core::Rng::stream(seed, core::Purpose::fault, {kLiar})};
-  if (!random.one_in(8)) return;
+  if (!random.one_in(scale.liar_one_in)) return;
   const Atom::Who who = random.pick(std::array{Atom::Who::leader, Atom::Who::random, Atom::Who::all});
   const Fault liar{
       .trigger = At{random.span(begin, calm)}, .action = Liar{{{.who = who}}}, .lasts = random.ms(500, 20'000)};
@@ -281,37 +280,63 @@ Duration backlog(const Scenario& scenario, Duration until) {
   return Duration::us(static_cast<std::int64_t>(bits * 1'000 / (scenario.network.bits_per_second / 1'000)));
 }
 
-}  // namespace
+// The table of a curved distribution takes as long to make as a tenth of a small run.
+void make_latencies_uniform(Scenario& out) {
+  const auto change = [](Latency& latency) {
+    if (latency.shape == Latency::Shape::fixed) return;
+    latency = {Latency::Shape::uniform, std::min(latency.a, latency.b), std::max(latency.a, latency.b)};
+  };
+  change(out.network.latency);
+  for (LinkOverride& link : out.links) change(*link.patch.latency);
+  for (Fault& fault : out.faults) {
+    if (auto* link = std::get_if<LinkFault>(&fault.action); link && link->patch.latency) change(*link->patch.latency);
+    if (auto* disk = std::get_if<DiskFault>(&fault.action); disk && disk->what == DiskFault::What::slow)
+      change(disk->latency);
+  }
+}
 
-Scenario swarm(std::uint64_t seed) {
+Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   Random random{core::Rng::stream(seed, core::Purpose::fault, {})};
   Scenario out;
   out.name = "swarm-" + std::to_string(seed);
   out.seed = seed;
   const Duration slowest = random.ms(2, random.one_in(2) ? 10 : 80);
-  draw_group(random, out.group);
+  draw_group(random, out.group, scale);
   draw_network(random, out, slowest);
   const bool bulk = random.one_in(12);
   const Duration full_message = bulk ? thin_links(random, out.network) : Duration{};
-  draw_timing(random, out.group.timing, slowest + full_message);
+  draw_timing(random, out.group.timing, slowest + full_message, scale);
   const core::Timing& timing = out.group.timing;
   out.expect.settle = timing.election_timeout * 3;
-  const Duration calm = random.ms(6'000, 25'000);
+  const Duration calm = random.ms(scale.first_calm_ms, scale.last_calm_ms);
   out.duration = calm + out.expect.settle + timing.election_timeout + timing.hold_timeout + random.ms(1'000, 5'000);
-  bulk ? draw_bulk(random, out, calm) : draw_loads(random, out, calm);
+  bulk ? draw_bulk(random, out, calm) : draw_loads(random, out, calm, scale.haste);
   draw_events(random, out, calm);
-  const Duration begin = draw_silence(random, out);
+  const Duration begin = draw_silence(random, out, scale.haste);
   const Flags stays = draw_moves(random, out, calm);
-  draw_all_faults(random, out, begin, calm);
+  for (int i = 0; i < scale.draws_of_faults; ++i) draw_all_faults(random, out, begin, calm);
   draw_gray_failures(seed, out, begin, calm);
-  draw_liar(seed, out, begin, calm);
+  draw_liar(seed, out, begin, calm, scale);
   const Duration waits = backlog(out, calm);
   out.expect.settle = out.expect.settle + waits, out.duration = out.duration + waits;
   const bool clean = draw_calm(random, out, stays, calm);
-  draw_dispatch(seed, out, calm, clean);
-  draw_lights(seed, out);
+  draw_dispatch(seed, out, calm, clean, scale);
+  draw_lights(seed, out, scale);
   draw_key_value(seed, out);
   core::seal(out.group);
+  return out;
+}
+
+}  // namespace
+
+Scenario swarm(std::uint64_t seed) {
+  return draw_scenario(seed, kUsual);
+}
+
+Scenario small_swarm(std::uint64_t seed) {
+  Scenario out = draw_scenario(seed, kSmall);
+  out.name = "small-" + out.name;
+  make_latencies_uniform(out);
   return out;
 }
 

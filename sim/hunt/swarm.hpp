@@ -12,6 +12,10 @@ namespace sim {
 // elect a leader and deliver everything.
 Scenario swarm(std::uint64_t seed);
 
+// Likewise, but most have three nodes, and more faults come in a third of the time. Most errors need no more than that
+// (Yuan and others: "Simple Testing Can Prevent Most Critical Failures", OSDI 2014).
+Scenario small_swarm(std::uint64_t seed);
+
 // A random test of programs. `programs` names them and what the clients do; its group, network and faults are replaced.
 // Nodes crash only if they do so in `programs`. REQUIRES: it has a `test`.
 Scenario swarm(const Scenario& programs, std::uint64_t seed);
@@ -32,13 +36,7 @@ struct RecordPlace {
 // faults strike then or soon after. REQUIRES: it has no `test`.
 Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed);
 
-// Ends a random scenario soon after its faults, which saves most of its time. Only safety is judged then.
-void cut_short(Scenario& scenario);
-
 // When the faults of a random scenario end; of other scenarios, their duration.
 Duration time_of_calm(const Scenario& scenario);
-
-// A rough guess of how many messages are sent and received in a run.
-std::uint64_t expected_events(const Scenario& scenario);
 
 }  // namespace sim

@@ -1,12 +1,24 @@
 // The parts from which swarm() composes a random scenario.
 #pragma once
 
+#include <array>
 #include <cstdint>
 
 #include "sim/hunt/random.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
+
+// What sets small scenarios apart from the others.
+struct Scale {
+  std::array<std::size_t, 12> sizes;  // of groups; a few have one or two nodes instead
+  std::int64_t first_calm_ms, last_calm_ms;
+  std::int64_t least_heartbeat_ms;
+  std::int64_t haste;  // loads and clients wait so many times shorter, and snapshots come sooner
+  int draws_of_faults;
+  std::uint64_t dispatch_one_in;  // its clients make a run three times as long
+  std::uint64_t liar_one_in;
+};
 
 // Appends independent faults, with a random selection of kinds, triggers and targets. Those with a time begin between
 // `from` and `until`. Link faults with a time also end by `until`, because liveness is not judged while one is in
@@ -44,10 +56,10 @@ Latency draw_latency(Random& random, Duration slowest);
 // Adds emergency dispatch to some scenarios. `calm`: when the faults end; `clean`: a fully connected majority is left
 // then. Makes the run long enough to complete all crashes reported until then. Uses a random stream of its own, so the
 // rest of the scenario is the same with and without dispatch.
-void draw_dispatch(std::uint64_t seed, Scenario& out, Duration calm, bool clean);
+void draw_dispatch(std::uint64_t seed, Scenario& out, Duration calm, bool clean, const Scale& scale);
 
 // Adds traffic lights to some scenarios, and time for two more cycles at the end. Uses a random stream of its own.
-void draw_lights(std::uint64_t seed, Scenario& out);
+void draw_lights(std::uint64_t seed, Scenario& out, const Scale& scale);
 
 // Leases of lights are safe only if clocks drift no more than the group assumes. So if the scenario has lights, limits
 // the drift of its clock faults to that.

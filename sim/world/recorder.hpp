@@ -42,6 +42,8 @@ class Recorder final : public core::RecordSink {
   [[nodiscard]] bool has_triggered() const { return !triggered_.empty(); }
   TriggeredFault take_triggered();
 
+  [[nodiscard]] bool at_rest() const { return judge_.at_rest(); }
+
   // Ends the run. `events`: see Outcome; `fault_problems`, `planned`: see Judge::judgement.
   Outcome end(std::uint64_t events, const std::vector<std::string>& fault_problems,
               const std::vector<core::EventId>& planned = {});

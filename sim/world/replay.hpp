@@ -15,8 +15,15 @@ namespace sim {
 
 struct DecisionLog;
 
-// The digest takes a twentieth of a run, and those who look for failures seldom need it.
 enum class WithDigest : bool { no, yes };
+
+// How those who look for failures save time.
+struct Shortcuts {
+  WithDigest digest = WithDigest::yes;  // it takes a twentieth of a run
+  // From this time on, the run ends as soon as the group is at rest (Judge::at_rest) or has violated an invariant. Up
+  // to its end it is the same run.
+  Duration ends_at_rest_from = Duration::forever();
+};
 
 struct Outcome {
   Judgement judgement;
@@ -33,6 +40,6 @@ struct Outcome {
 // order. `decisions`: where to log everything that was decided at random; null: nowhere. Replays share nothing but the
 // scenario, so several can run at once in different threads.
 Outcome replay(const Scenario& scenario, std::uint64_t seed, std::span<core::RecordSink* const> sinks = {},
-               DecisionLog* decisions = nullptr, WithDigest digest = WithDigest::yes);
+               DecisionLog* decisions = nullptr, const Shortcuts& shortcuts = {});
 
 }  // namespace sim

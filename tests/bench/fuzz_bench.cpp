@@ -25,7 +25,7 @@ void drawn_runs(benchmark::State& state) {
   measure(state, [&] {
     core::Duration simulated;
     for (const std::uint64_t seed : seeds) {
-      const auto trial = tools::run_drawn(sim::swarm(seed), seed);
+      const auto trial = tools::run_drawn({sim::swarm(seed)}, seed);
       failed = failed || !trial || trial->failure;
       if (trial) simulated = simulated + trial->simulated;
     }

@@ -190,6 +190,21 @@ TEST_CASE("random schedules break no invariant, and most are judged after calm")
   }
 }
 
+TEST_CASE("small schedules have more faults in a fraction of the events, and break no invariant") {
+  std::uint64_t events[2] = {}, faults[2] = {};
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    for (const std::size_t small : {0U, 1U}) {
+      CAPTURE(seed, small);
+      const sim::Scenario scenario = small == 1 ? sim::small_swarm(seed) : sim::swarm(seed);
+      sim::Outcome outcome;
+      REQUIRE_FALSE(sim::try_out(scenario, seed, &outcome, {}, {.ends_at_rest_from = sim::time_of_calm(scenario)}));
+      events[small] += outcome.events, faults[small] += outcome.count(core::Kind::fault);
+    }
+  }
+  CHECK(events[1] * 4 < events[0]);
+  CHECK(faults[1] > faults[0]);
+}
+
 TEST_CASE("without a quorum the same schedules break the order") {
   std::uint64_t broken = 0;
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {

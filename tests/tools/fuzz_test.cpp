@@ -82,6 +82,20 @@ TEST_CASE("a campaign that learns does not depend on the threads, and its finds 
   CHECK(folder.call("--learn --program true").code == 2);
 }
 
+TEST_CASE("--first ends a campaign with the first run that fails, also within a round") {
+  const Folder folder;
+  std::ofstream(folder.path / "fails.yaml") << kFails;
+  for (const std::string flags :
+       {"--runs 500 --first --no-shrink --json", "--runs 500 --first --no-shrink --json --learn"}) {
+    const Call first = folder.call("fails.yaml -j 3 " + flags);
+    CHECK(first.code == 1);
+    CHECK(json::parse(first.out)["failed"] == 1);
+    CHECK(json::parse(first.out)["runs"] < 5);
+    CHECK(json::parse(folder.call("fails.yaml --keep 3 " + flags).out)["failed"] == 3);
+  }
+  CHECK(json::parse(folder.call("--runs 12 --first --json").out)["runs"] == 12);
+}
+
 TEST_CASE("a shard that learns does not depend on the threads") {
   const Folder folder;
   const Call one = folder.call("--learn --runs 500 --shard 2/2 -j 1 --out one --json");  // more than a round

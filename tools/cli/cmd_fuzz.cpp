@@ -108,6 +108,8 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
       std::cerr << full.what() << '\n';
     }
   };
+  // A wrong program fails again and again, and each run takes long.
+  const auto has_enough = [&] { return (plan.test || options.first) && stats.failed() >= plan.keep; };
   std::optional<Learner> learner;
   if (plan.learn) learner.emplace(base);
   std::uint64_t done = 0;  // in earlier rounds
@@ -115,17 +117,17 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
-    return run_drawn(learner ? learner->draw(seed) : scenario_of(base, seed), seed, place == 0);
+    return run_drawn(learner ? learner->draw(seed) : Drawn{scenario_of(base, seed)}, seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
     stats.add(run);
     if (run.failure) save(run);
     if (learner) learner->note(std::move(run));
     if (line.due()) tell();
-    return !plan.test || stats.failed() < plan.keep;  // a wrong program fails again and again, and each run takes long
+    return !has_enough();
   };
   const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? Learner::kRound : runs;
-  for (; done < runs && in_order(std::min(round, runs - done), options.threads, work); done += round)
+  for (; done < runs && !has_enough() && in_order(std::min(round, runs - done), options.threads, work); done += round)
     if (learner) learner->end_round();
   line.hide();
   print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
@@ -194,6 +196,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   add_number(command, "--keep", options->keep, {1, max_kept},
              "How many failing runs with the same signature are saved as files; 1 if left out");
   command.add_flag("--learn", options->learn, "Go back to rare states of the group, and strike with new faults there");
+  command.add_flag("--first", options->first, "Stop at the first run that fails; with --keep N at the Nth");
   command.add_flag("--no-shrink", options->as_drawn, "Save failing scenarios without shrinking them");
   command.add_flag("--json", options->json, "Print the report as one JSON document");
   add_threads(command, options->threads);
@@ -207,6 +210,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "Examples:\n"
       "  bellwether fuzz --time 60s                       as many runs as a minute allows\n"
       "  bellwether fuzz --time 60s --learn               smaller runs, and more of them near rare states\n"
+      "  bellwether fuzz --time 60s --learn --first       ... until one fails\n"
       "  bellwether fuzz --seed 4711 --runs 1             one run again\n"
       "  bellwether fuzz scenarios/chain.yaml --runs 500  variations of a scenario\n"
       "  bellwether fuzz --program 'python3 mine.py' -w broadcast --runs 200    tests your program\n"
@@ -214,7 +218,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "  bellwether fuzz --merge results                  one report for all parts\n"
       "Programs must survive lost, late and overtaken messages, partitions, pauses and wrong clocks. They crash with\n"
       "--crashes, or if FILE has a crash. All faults end before the test does.\n"
-      "The first run that fails ends the search; --keep N: the Nth.\n"
+      "With programs, the first run that fails ends the search; --keep N: the Nth.\n"
       "Without --shard, a task of a Slurm array, an Open MPI rank and the like does its part; --shard 1/1 does all.\n"
       "Exit codes: 0 no run failed, 1 one did, 2 bad usage or missing shards, 130 interrupted.");
   command.callback([options, &invocation] { invocation.exit_code = fuzz(*options, invocation); });

@@ -19,6 +19,7 @@ struct FuzzOptions {
   std::string merge;                   // a folder with the results of shards: they are merged, nothing is run; "": no
   std::uint64_t keep = 1;              // failing runs of each signature that become files
   bool json = false;
+  bool first = false;     // the first run that fails ends the campaign
   bool learn = false;     // see learner.hpp
   bool as_drawn = false;  // failing scenarios are not shrunk
   unsigned threads = 0;   // 0: one for each core

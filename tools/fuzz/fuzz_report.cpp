@@ -35,17 +35,18 @@ std::string head(const Campaign& campaign) {
 }
 
 // Whether leaders and deliveries were judged; programs have neither.
-std::string liveness(const CampaignStats& stats) {
+std::string liveness(const CampaignStats& stats, const Plan& plan) {
   const std::uint64_t unsettled = stats.runs - stats.settled - stats.halted;
   return "liveness judged at the end of " + sim::counted(stats.settled, "run") + "; " + std::to_string(stats.halted) +
-         " halted by design, " + std::to_string(unsettled) + " not settled\n";
+         " halted by design, " + std::to_string(unsettled) +
+         (plan.learn ? " ended early or not settled\n" : " not settled\n");
 }
 
-std::string figures(const CampaignStats& stats, bool programs) {
+std::string figures(const CampaignStats& stats, const Plan& plan) {
   return sim::counted(stats.runs, "run") + ": " + sim::in_seconds(stats.simulated) + " of virtual time, " +
          sim::counted(stats.events, "event") + ", " + sim::counted(stats.features.count(), "distinct feature") + "; " +
          sim::counted(stats.repeated, "run") + " repeated to compare the digests\n" +
-         (programs ? "" : liveness(stats)) + "faults: " + listed(stats.faults) + "\n" +
+         (plan.test ? "" : liveness(stats, plan)) + "faults: " + listed(stats.faults) + "\n" +
          "records: " + listed(stats.records) + "\n";
 }
 
@@ -80,7 +81,7 @@ std::string repeat_fuzz(const std::string& program, const Plan& plan, std::uint6
 
 std::string fuzz_text(const Campaign& campaign, const Style& style) {
   const CampaignStats& stats = campaign.stats;
-  std::string out = style.bold(head(campaign)) + "\n" + figures(stats, campaign.plan.test);
+  std::string out = style.bold(head(campaign)) + "\n" + figures(stats, campaign.plan);
   for (const auto& [signature, failures] : stats.failures) out += failure_text(campaign, signature, failures, style);
   for (const std::string& warning : stats.warnings) out += style.yellow(warning) + "\n";
   if (!campaign.complete) out += "interrupted; what was done until then is above\n";

@@ -1,5 +1,7 @@
 #include "tools/fuzz/fuzz_run.hpp"
 
+#include <utility>
+
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
@@ -40,11 +42,12 @@ bool is_repeated(std::uint64_t seed) {
 
 // Runs the scenario once more and compares the digests. Programs may have reasons to do something else, so for them a
 // difference is no failure.
-void compare(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun& run) {
+void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, const sim::Outcome& outcome,
+             FuzzRun& run) {
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&interrupt};
   sim::Outcome again;
-  const std::optional<sim::Failure> failure = sim::try_out(scenario, scenario.seed, &again, sinks);
+  const std::optional<sim::Failure> failure = sim::try_out(scenario, scenario.seed, &again, sinks, shortcuts);
   const bool printed_the_same = outcome.programs.printed == again.programs.printed;
   if (again.digest == outcome.digest && printed_the_same && failure.has_value() == run.failure.has_value()) return;
   if (scenario.test) {
@@ -81,10 +84,10 @@ sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed) {
   return scenario;
 }
 
-std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool first) {
+std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   FuzzRun run;
   run.seed = seed;
-  run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn));
+  run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn.scenario));
   const sim::Scenario& scenario = *run.scenario;
   run.repeated = scenario.test ? first : is_repeated(seed);
   Coverage coverage(scenario.group.size());
@@ -92,11 +95,17 @@ std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool f
   InterruptSink interrupt;
   interrupt.at_messages = scenario.test || !scenario.file.empty();
   core::RecordSink* const sinks[] = {&coverage, &faults, &interrupt};
+  core::RecordSink* const interrupt_only[] = {&interrupt};
+  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated}, drawn.ends_at_rest_from};
   sim::Outcome outcome;
   try {
-    run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, sim::WithDigest{run.repeated});
+    run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, shortcuts);
+    if (run.failure && run.failure->at == outcome.end && outcome.end < core::Instant{} + scenario.duration) {
+      shortcuts.ends_at_rest_from = core::Duration::forever();  // what is judged at the end counts at the real end only
+      run.failure = sim::try_out(scenario, scenario.seed, &outcome, interrupt_only, shortcuts);
+    }
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
-    if (run.repeated) compare(scenario, outcome, run);
+    if (run.repeated) compare(scenario, shortcuts, outcome, run);
     if (says_nothing(scenario, run)) run.failure.reset();
   } catch (const CutShort&) {
     return std::nullopt;

@@ -16,6 +16,12 @@ namespace tools {
 
 using Counts = std::map<std::string, std::uint64_t>;
 
+// What a campaign is to run.
+struct Drawn {
+  sim::Scenario scenario;
+  core::Duration ends_at_rest_from = core::Duration::forever();  // see sim::Shortcuts
+};
+
 struct FuzzRun {
   std::uint64_t seed = 1;  // in the campaign; a Learner gives the scenario another one
   std::shared_ptr<const sim::Scenario> scenario;
@@ -40,6 +46,6 @@ sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed);
 
 // Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only the `first` of
 // the campaign. nullopt: interrupted by Ctrl-C.
-std::optional<FuzzRun> run_drawn(sim::Scenario drawn, std::uint64_t seed, bool first = false);
+std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first = false);
 
 }  // namespace tools
