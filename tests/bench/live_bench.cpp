@@ -41,6 +41,11 @@ void saturated(benchmark::State& state, const LiveLoad& load) {
   });
 }
 
+// REQUIRES: they ascend.
+double seconds_at(const std::vector<std::int64_t>& latencies, std::size_t percent) {
+  return 1e-9 * static_cast<double>(latencies[latencies.size() * percent / 100]);
+}
+
 double cpu_of(const LiveFindings& found) {
   return found.cpu_s;
 }
@@ -48,7 +53,7 @@ double time_of(const LiveFindings& found) {
   return found.seconds;
 }
 double median_latency_of(const LiveFindings& found) {
-  return 1e-9 * static_cast<double>(found.latencies[found.latencies.size() / 2]);
+  return seconds_at(found.latencies, 50);
 }
 
 // What a feature costs.
@@ -82,15 +87,19 @@ void compared(benchmark::State& state, LiveLoad load, const Feature& feature) {
 
 void one_at_a_time(benchmark::State& state, const LiveLoad& load) {
   attempt(state, [&] {
-    const std::vector<std::int64_t> latencies = measure(load).latencies;
-    const double p50 = 1e-9 * static_cast<double>(latencies[latencies.size() / 2]);
-    const double p99 = 1e-9 * static_cast<double>(latencies[latencies.size() * 99 / 100]);
-    const auto events = static_cast<double>(load.events);
-    state.counters[kOfFloor] = bare_sequencer(load.events, 1, load.bytes + kHeader) / events / p50;
-    std::array<char, 80> label{};
-    std::snprintf(label.data(), label.size(), "median time to the acknowledgement; p99 %.0f µs", p99 * 1e6);
-    report(state, p50, label.data());
+    const std::vector<std::int64_t> ours = measure(load).latencies;
+    const std::vector<std::int64_t> bare = bare_udp_latencies(load.events, load.bytes + kHeader);
+    state.counters[kOfFloor] = seconds_at(bare, 50) / seconds_at(ours, 50);
+    std::array<char, 100> label{};
+    std::snprintf(label.data(), label.size(), "median time to the acknowledgement; p99 %.0f µs (floor: %.0f)",
+                  seconds_at(ours, 99) * 1e6, seconds_at(bare, 99) * 1e6);
+    report(state, seconds_at(ours, 50), label.data());
   });
+}
+
+void beside_other_work(benchmark::State& state, const LiveLoad& load) {
+  const BusyCore other_work;
+  one_at_a_time(state, load);
 }
 
 void fail_over(benchmark::State& state, Blow blow, const core::Timing& timing) {
@@ -138,6 +147,7 @@ BENCHMARK_CAPTURE(compared, key_volatile, kVolatile, kWithKey)->Name("live/key/v
 BENCHMARK_CAPTURE(compared, key_durable, kDurable, kWithKey)->Name("live/key/durable")->Iterations(1);
 BENCHMARK_CAPTURE(compared, key_one, kOneVolatile, kOneWithKey)->Name("live/key/one")->Iterations(1);
 BENCHMARK_CAPTURE(one_at_a_time, volatile, kOneVolatile)->Name("live/one/volatile")->Iterations(1);
+BENCHMARK_CAPTURE(beside_other_work, busy, kOneVolatile)->Name("live/one/busy")->Iterations(1);
 BENCHMARK_CAPTURE(one_at_a_time, durable, kOneDurable)->Name("live/one/durable")->Iterations(1);
 BENCHMARK_CAPTURE(fail_over, kill, Blow::kill, core::Timing{})->Name("live/fail-over/killed")->Iterations(1);
 BENCHMARK_CAPTURE(fail_over, stop, Blow::stop, quick())->Name("live/fail-over/stopped")->Iterations(1);

@@ -1,5 +1,6 @@
 #include "tests/bench/live_floor.hpp"
 
+#include <benchmark/benchmark.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/prctl.h>
@@ -19,17 +20,28 @@ namespace {
 
 constexpr std::size_t kBuffer = 256 << 10;
 
-// Two ends of a connection over the loopback.
-std::array<int, 2> connected() {
-  const int listener = socket(AF_INET, SOCK_STREAM, 0), dialled = socket(AF_INET, SOCK_STREAM, 0);
+sockaddr_in bind_anywhere(int socket) {
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   socklen_t size = sizeof address;
-  auto* to = reinterpret_cast<sockaddr*>(&address);
-  if (bind(listener, to, size) != 0 || listen(listener, 1) != 0 || getsockname(listener, to, &size) != 0 ||
-      connect(dialled, to, size) != 0)
+  auto* own = reinterpret_cast<sockaddr*>(&address);
+  if (bind(socket, own, size) != 0 || getsockname(socket, own, &size) != 0)
+    throw std::runtime_error("no port on the loopback");
+  return address;
+}
+
+void connect_to(int socket, const sockaddr_in& address) {
+  if (connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
     throw std::runtime_error("no connection over the loopback");
+}
+
+// Two ends of a connection over the loopback.
+std::array<int, 2> connected() {
+  const int listener = socket(AF_INET, SOCK_STREAM, 0), dialled = socket(AF_INET, SOCK_STREAM, 0);
+  const sockaddr_in address = bind_anywhere(listener);
+  listen(listener, 1);
+  connect_to(dialled, address);
   const int accepted = accept(listener, nullptr, nullptr), yes = 1;
   close(listener);
   for (const int end : {dialled, accepted}) setsockopt(end, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
@@ -66,6 +78,18 @@ void send_all(int to, const char* bytes, std::size_t size) {
   _exit(0);
 }
 
+// Two ends that send datagrams to each other over the loopback. Neither waits for more than five seconds.
+std::array<int, 2> datagram_pair() {
+  const std::array ends{socket(AF_INET, SOCK_DGRAM, 0), socket(AF_INET, SOCK_DGRAM, 0)};
+  const std::array addresses{bind_anywhere(ends[0]), bind_anywhere(ends[1])};
+  const timeval patience{5, 0};
+  for (const std::size_t i : {0U, 1U}) {
+    connect_to(ends[i], addresses[1 - i]);
+    setsockopt(ends[i], SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+  }
+  return ends;
+}
+
 pid_t process(auto&& work) {
   const pid_t child = fork();
   if (child != 0) return child;
@@ -74,7 +98,40 @@ pid_t process(auto&& work) {
   _exit(0);
 }
 
+void end_process(pid_t child) {
+  kill(child, SIGKILL), waitpid(child, nullptr, 0);
+}
+
 }  // namespace
+
+BusyCore::BusyCore()
+    : child_{process([] {
+        for (;;) benchmark::ClobberMemory();
+      })} {}
+
+BusyCore::~BusyCore() {
+  end_process(child_);
+}
+
+std::vector<std::int64_t> bare_udp_latencies(std::size_t messages, std::size_t bytes) {
+  const auto there = datagram_pair(), other = datagram_pair();
+  std::vector<char> buffer(bytes);
+  const std::array children{process([&] { pass_on(there[1], there[1], other[0]); }), process([&] {
+                              while (recv(other[1], buffer.data(), bytes, 0) > 0) {
+                              }
+                            })};
+  std::vector<std::int64_t> latencies;
+  while (latencies.size() < messages) {
+    const auto began = std::chrono::steady_clock::now();
+    if (send(there[0], buffer.data(), bytes, 0) <= 0 || recv(there[0], buffer.data(), bytes, 0) <= 0) break;
+    latencies.push_back(std::chrono::nanoseconds{std::chrono::steady_clock::now() - began}.count());
+  }
+  for (const pid_t child : children) end_process(child);
+  for (const auto& ends : {there, other}) close(ends[0]), close(ends[1]);
+  if (latencies.size() < messages) throw std::runtime_error("the bare sequencer has stopped");
+  std::ranges::sort(latencies);
+  return latencies;
+}
 
 double bare_sequencer(std::size_t messages, std::size_t outstanding, std::size_t bytes) {
   const auto there = connected(), back = connected(), other = connected(), done = connected();
@@ -98,7 +155,7 @@ double bare_sequencer(std::size_t messages, std::size_t outstanding, std::size_t
   char all_there = 0;
   if (recv(done[1], &all_there, 1, 0) != 1) throw std::runtime_error("the bare sequencer has stopped");
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
-  for (const pid_t child : children) kill(child, SIGKILL), waitpid(child, nullptr, 0);
+  for (const pid_t child : children) end_process(child);
   for (const auto& ends : {there, back, other, done}) close(ends[0]), close(ends[1]);
   return took.count();
 }
