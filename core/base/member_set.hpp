@@ -1,6 +1,7 @@
 // A set of members as bits. Groups of up to 64 need no allocation.
 #pragma once
 
+#include <bit>
 #include <cstdint>
 #include <vector>
 
@@ -46,7 +47,16 @@ class MemberSet {
     for (std::size_t i = 0; i < more_.size(); ++i) total += count_ones(more_[i] & other.more_[i]);
     return total;
   }
-  [[nodiscard]] bool empty() const { return count() == 0; }
+  // Asks for the lowest member first.
+  [[nodiscard]] bool any_of(auto&& holds) const {
+    for (std::size_t i = 0; i <= more_.size(); ++i)
+      for (std::uint64_t left = i == 0 ? first_ : more_[i - 1]; left != 0; left &= left - 1)
+        if (holds(static_cast<Member>(64 * i + static_cast<std::size_t>(std::countr_zero(left))))) return true;
+    return false;
+  }
+  [[nodiscard]] bool empty() const {
+    return !any_of([](Member) { return true; });
+  }
   [[nodiscard]] std::size_t bytes() const { return 8 * (1 + more_.size()); }
 
   void prefetch(Member member) const {

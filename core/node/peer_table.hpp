@@ -55,6 +55,7 @@ class PeerTable {
   [[nodiscard]] const PeerView& view(Member peer) const { return views_[peer]; }
   // Voters that hear this node and are heard by it make a quorum. Without that it neither claims nor goes on leading.
   [[nodiscard]] bool sees_quorum(const Voters& voters, std::size_t quorum) const {
+    if (views_.size() < quorum + links_.broken_links()) return false;  // so the sets are seldom needed
     return voters.count() >= quorum + links_.broken_links() || links_.two_way_count(voters.now()) >= quorum;
   }
   // One of these voters, other than this node, could win an election. `willing`: reserved ones do not count.

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/check.hpp"
+#include "core/base/prefetch.hpp"
 #include "core/message/message.hpp"
 
 namespace sim {
@@ -40,6 +41,8 @@ class MessagePool {
     slots_[slot].message.body.emplace<core::Election>();
     free_.push_back(slot);
   }
+
+  void prefetch(Slot slot) const { core::prefetch_all_of(slots_[slot]); }
 
   // Valid until the next put().
   [[nodiscard]] const core::Message& at(Slot slot) const { return slots_[slot].message; }

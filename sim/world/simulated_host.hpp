@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/base/prefetch.hpp"
 #include "sim/world/actor.hpp"
 #include "sim/world/clock.hpp"
 #include "sim/world/disk.hpp"
@@ -38,17 +39,18 @@ struct Backlog {
   }
 };
 
-struct SimulatedHost {
+// What a heartbeat needs of it comes first, in one cache line.
+struct alignas(core::kCacheLine) SimulatedHost {
   NodeStatus status;
-  std::uint64_t incarnation = 0;  // number of the latest process, from 1; 0: it never started
-  std::unique_ptr<Actor> node;    // null while the process is down
+  std::unique_ptr<Actor> node;  // null while the process is down
   Clock clock;
-  core::Duration wall_clock_ahead;  // how wrong its time of day is
-  Disk disk;
-  bool left = false;                                   // the node stops because it has left the group
-  core::EventId last_submitted;                        // from its newest `submit` record
   core::Instant next_wakeup = core::Instant::never();  // earliest wake-up in the timeline that counts, in true time
-  std::uint64_t awaited_sync = 0;                      // insertion number of the disk sync in progress; 0: none
+  std::uint64_t incarnation = 0;                       // number of the latest process, from 1; 0: it never started
+  core::Duration wall_clock_ahead;                     // how wrong its time of day is
+  Disk disk;
+  bool left = false;                // the node stops because it has left the group
+  core::EventId last_submitted;     // from its newest `submit` record
+  std::uint64_t awaited_sync = 0;   // insertion number of the disk sync in progress; 0: none
   std::deque<EffectBatch> waiting;  // steps with effects that wait for syncs or a pause, oldest first
   std::size_t all_written = 0;      // so many of them, from the front, have written all they can
   Backlog backlog;
