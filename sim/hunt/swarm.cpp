@@ -16,7 +16,7 @@ constexpr std::uint32_t kLossWithoutSpare = 30'000;
 
 // The figures of small scenarios were chosen by the time to find the mutants.
 constexpr Scale kUsual{{3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7, 9}, 6'000, 25'000, 100, 1, 1, 4, 8};
-constexpr Scale kSmall{{3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5}, 3'500, 6'000, 300, 3, 3, 7, 2};
+constexpr Scale kSmall{{3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5}, 3'500, 6'000, 300, 3, 4, 7, 2};
 
 Target every_node() {
   return {{.who = Atom::Who::all}};
@@ -295,6 +295,13 @@ void make_latencies_uniform(Scenario& out) {
   }
 }
 
+// To copy large events would take a tenth of the time. These are still large enough to be sent in parts.
+void make_events_smaller(Scenario& out) {
+  constexpr std::uint32_t kMostOfOne = 100'000, kMostOfLoad = 10'000;  // bytes
+  for (PlannedEvent& event : out.events) event.size = std::min(event.size, kMostOfOne);
+  for (SubmitLoad& load : out.workload) load.size = std::min(load.size, kMostOfLoad);
+}
+
 Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   Random random{core::Rng::stream(seed, core::Purpose::fault, {})};
   Scenario out;
@@ -337,6 +344,7 @@ Scenario small_swarm(std::uint64_t seed) {
   Scenario out = draw_scenario(seed, kSmall);
   out.name = "small-" + out.name;
   make_latencies_uniform(out);
+  make_events_smaller(out);
   return out;
 }
 

@@ -1,4 +1,5 @@
 // `fuzz`: runs random scenarios and saves those that fail.
+#include <atomic>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -108,26 +109,27 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
       std::cerr << full.what() << '\n';
     }
   };
-  // A wrong program fails again and again, and each run takes long.
-  const auto has_enough = [&] { return (plan.test || options.first) && stats.failed() >= plan.keep; };
+  std::atomic<bool> enough = false;
   std::optional<Learner> learner;
   if (plan.learn) learner.emplace(base);
   std::uint64_t done = 0;  // in earlier rounds
   Work<FuzzRun> work;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
-    if (interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
+    if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
     return run_drawn(learner ? learner->draw(seed) : Drawn{scenario_of(base, seed)}, seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
     stats.add(run);
+    // A wrong program fails again and again, and each run takes long.
+    enough = (plan.test || options.first) && stats.failed() >= plan.keep;
     if (run.failure) save(run);
     if (learner) learner->note(std::move(run));
     if (line.due()) tell();
-    return !has_enough();
+    return !enough;
   };
   const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? Learner::kRound : runs;
-  for (; done < runs && !has_enough() && in_order(std::min(round, runs - done), options.threads, work); done += round)
+  for (; done < runs && !enough && in_order(std::min(round, runs - done), options.threads, work); done += round)
     if (learner) learner->end_round();
   line.hide();
   print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
