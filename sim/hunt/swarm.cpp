@@ -14,10 +14,6 @@ namespace {
 // rare, networks lose a greater share than this (in ppm) only if a quorum has members to spare.
 constexpr std::uint32_t kLossWithoutSpare = 30'000;
 
-// The figures of small scenarios were chosen by the time to find the mutants.
-constexpr Scale kUsual{{3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7, 9}, 6'000, 25'000, 100, 1, 1, 4, 8};
-constexpr Scale kSmall{{3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5}, 3'500, 6'000, 300, 3, 4, 7, 2};
-
 Target every_node() {
   return {{.who = Atom::Who::all}};
 }
@@ -45,8 +41,9 @@ void draw_group(Random& random, core::Config& group, const Scale& scale) {
   using core::Takeover;
   draw_members(random, group, scale);
   group.takeover = random.pick(std::array{Takeover::caught_up, Takeover::caught_up, Takeover::eager, Takeover::never});
-  if (random.one_in(4)) group.storage = core::Storage::memory;
-  if (random.one_in(2)) group.snapshot_every = static_cast<std::uint64_t>(random.between(3, 40 / scale.haste));
+  if (random.one_in(scale.volatile_one_in)) group.storage = core::Storage::memory;
+  if (random.one_in(2))
+    group.snapshot_every = static_cast<std::uint64_t>(random.between(3, scale.most_between_snapshots));
 }
 
 void draw_network(Random& random, Scenario& out, Duration slowest) {
@@ -280,27 +277,7 @@ Duration backlog(const Scenario& scenario, Duration until) {
   return Duration::us(static_cast<std::int64_t>(bits * 1'000 / (scenario.network.bits_per_second / 1'000)));
 }
 
-// The table of a curved distribution takes as long to make as a tenth of a small run.
-void make_latencies_uniform(Scenario& out) {
-  const auto change = [](Latency& latency) {
-    if (latency.shape == Latency::Shape::fixed) return;
-    latency = {Latency::Shape::uniform, std::min(latency.a, latency.b), std::max(latency.a, latency.b)};
-  };
-  change(out.network.latency);
-  for (LinkOverride& link : out.links) change(*link.patch.latency);
-  for (Fault& fault : out.faults) {
-    if (auto* link = std::get_if<LinkFault>(&fault.action); link && link->patch.latency) change(*link->patch.latency);
-    if (auto* disk = std::get_if<DiskFault>(&fault.action); disk && disk->what == DiskFault::What::slow)
-      change(disk->latency);
-  }
-}
-
-// To copy large events would take a tenth of the time. These are still large enough to be sent in parts.
-void make_events_smaller(Scenario& out) {
-  constexpr std::uint32_t kMostOfOne = 100'000, kMostOfLoad = 10'000;  // bytes
-  for (PlannedEvent& event : out.events) event.size = std::min(event.size, kMostOfOne);
-  for (SubmitLoad& load : out.workload) load.size = std::min(load.size, kMostOfLoad);
-}
+}  // namespace
 
 Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   Random random{core::Rng::stream(seed, core::Purpose::fault, {})};
@@ -331,20 +308,6 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   draw_lights(seed, out, scale);
   draw_key_value(seed, out);
   core::seal(out.group);
-  return out;
-}
-
-}  // namespace
-
-Scenario swarm(std::uint64_t seed) {
-  return draw_scenario(seed, kUsual);
-}
-
-Scenario small_swarm(std::uint64_t seed) {
-  Scenario out = draw_scenario(seed, kSmall);
-  out.name = "small-" + out.name;
-  make_latencies_uniform(out);
-  make_events_smaller(out);
   return out;
 }
 

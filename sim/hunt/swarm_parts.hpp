@@ -14,11 +14,14 @@ struct Scale {
   std::array<std::size_t, 12> sizes;  // of groups; a few have one or two nodes instead
   std::int64_t first_calm_ms, last_calm_ms;
   std::int64_t least_heartbeat_ms;
-  std::int64_t haste;  // loads and clients wait so many times shorter, and snapshots come sooner
+  std::int64_t most_between_snapshots;  // entries, where there are snapshots
+  std::int64_t haste;                   // loads, clients and lamps wait up to so many times shorter
   int draws_of_faults;
-  std::uint64_t dispatch_one_in;  // its clients make a run three times as long
-  std::uint64_t liar_one_in;
+  std::uint64_t volatile_one_in, dispatch_one_in, liar_one_in;  // of the scenarios
 };
+
+// See swarm().
+Scenario draw_scenario(std::uint64_t seed, const Scale& scale);
 
 // Appends independent faults, with a random selection of kinds, triggers and targets. Those with a time begin between
 // `from` and `until`. Link faults with a time also end by `until`, because liveness is not judged while one is in

@@ -5,6 +5,16 @@
 #include "sim/hunt/swarm.hpp"
 
 namespace tools {
+namespace {
+
+// The nodes have heard of the calm, and a lamp that was green then has had to turn red.
+core::Duration earliest_end(const sim::Scenario& scenario) {
+  const core::LightsPlan& lights = scenario.group.apps.city.lights;
+  const core::Duration lease = scenario.lights ? lights.green + lights.yellow : core::Duration{};
+  return sim::time_of_calm(scenario) + scenario.group.timing.heartbeat_interval + lease;
+}
+
+}  // namespace
 
 // Most of a whole run passes after the group has recovered. Few errors show only then: a lamp that starves, for one.
 Drawn Learner::draw(std::uint64_t seed) const {
@@ -13,9 +23,7 @@ Drawn Learner::draw(std::uint64_t seed) const {
   sim::Random random{core::Rng::stream(seed, core::Purpose::fault, {kLearner})};
   const Way* way = ways_.empty() || random.one_in(2) ? nullptr : &draw_way(random);
   Drawn drawn{way != nullptr ? sim::strike_at(*way->scenario, way->place, seed) : draw_new(random)};
-  const core::Duration heartbeat = drawn.scenario.group.timing.heartbeat_interval;
-  if (first_round_ || !random.one_in(kWholeOneIn))
-    drawn.ends_at_rest_from = sim::time_of_calm(drawn.scenario) + heartbeat;
+  if (first_round_ || !random.one_in(kWholeOneIn)) drawn.ends_at_rest_from = earliest_end(drawn.scenario);
   return drawn;
 }
 

@@ -1,0 +1,76 @@
+// Random scenarios of the usual size, and small ones.
+#include <algorithm>
+
+#include "sim/hunt/swarm.hpp"
+#include "sim/hunt/swarm_parts.hpp"
+
+namespace sim {
+namespace {
+
+// The figures of small scenarios were chosen by the time to find the mutants.
+constexpr Scale kUsual{.sizes = {3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7, 9},
+                       .first_calm_ms = 6'000,
+                       .last_calm_ms = 25'000,
+                       .least_heartbeat_ms = 100,
+                       .most_between_snapshots = 40,
+                       .haste = 1,
+                       .draws_of_faults = 1,
+                       .volatile_one_in = 4,
+                       .dispatch_one_in = 4,
+                       .liar_one_in = 8};
+constexpr Scale kSmall{.sizes = {3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5},
+                       .first_calm_ms = 4'000,
+                       .last_calm_ms = 6'500,
+                       .least_heartbeat_ms = 300,
+                       .most_between_snapshots = 6,
+                       .haste = 3,
+                       .draws_of_faults = 3,
+                       .volatile_one_in = 8,
+                       .dispatch_one_in = 7,
+                       .liar_one_in = 2};
+
+// The table of a curved distribution takes as long to make as a tenth of a small run.
+void make_latencies_uniform(Scenario& out) {
+  const auto change = [](Latency& latency) {
+    if (latency.shape == Latency::Shape::fixed) return;
+    latency = {Latency::Shape::uniform, std::min(latency.a, latency.b), std::max(latency.a, latency.b)};
+  };
+  change(out.network.latency);
+  for (LinkOverride& link : out.links) change(*link.patch.latency);
+  for (Fault& fault : out.faults) {
+    if (auto* link = std::get_if<LinkFault>(&fault.action); link && link->patch.latency) change(*link->patch.latency);
+    if (auto* disk = std::get_if<DiskFault>(&fault.action); disk && disk->what == DiskFault::What::slow)
+      change(disk->latency);
+  }
+}
+
+// To copy large events would take a tenth of the time. These are still large enough to be sent in parts.
+void make_events_smaller(Scenario& out) {
+  constexpr std::uint32_t kMostOfOne = 100'000, kMostOfLoad = 10'000;  // bytes
+  for (PlannedEvent& event : out.events) event.size = std::min(event.size, kMostOfOne);
+  for (SubmitLoad& load : out.workload) load.size = std::min(load.size, kMostOfLoad);
+}
+
+// Else most would last until the calm, and few nodes would come back while others still fail.
+void make_faults_shorter(Scenario& out) {
+  for (Fault& fault : out.faults)
+    if (fault.lasts && (*fault.lasts > Duration::s(2) || std::holds_alternative<Crash>(fault.action)))
+      fault.lasts = *fault.lasts / 2;
+}
+
+}  // namespace
+
+Scenario swarm(std::uint64_t seed) {
+  return draw_scenario(seed, kUsual);
+}
+
+Scenario small_swarm(std::uint64_t seed) {
+  Scenario out = draw_scenario(seed, kSmall);
+  out.name = "small-" + out.name;
+  make_latencies_uniform(out);
+  make_events_smaller(out);
+  make_faults_shorter(out);
+  return out;
+}
+
+}  // namespace sim
