@@ -45,12 +45,20 @@ bool Electorate::on(const Record& record) {
 }
 
 bool Electorate::propose_voters(const Record& order) {
-  const bool changes = order.event != nullptr && core::changes_voters(*order.event);
-  const std::size_t replaced = std::erase_if(
-      proposed_, [&](const Proposed& other) { return order.epoch > other.epoch && order.seq <= other.seq; });
-  if (!changes && replaced == 0) return false;
-  if (changes) proposed_.push_back({order.seq, order.epoch, voters_of(order)});
+  for (Proposed& other : proposed_)
+    if (order.epoch > other.epoch && order.seq <= other.seq) other.replaced_at = std::min(other.replaced_at, order.seq);
+  if (order.event == nullptr || !core::changes_voters(*order.event)) return false;
+  proposed_.push_back({order.seq, order.epoch, voters_of(order)});
   update(order.at);
+  return true;
+}
+
+bool Electorate::drop_replaced(const Record& commit) {
+  const auto is_gone = [&](const Proposed& other) {
+    return commit.epoch > other.epoch && commit.seq >= other.replaced_at;
+  };
+  if (std::erase_if(proposed_, is_gone) == 0) return false;
+  update(commit.at);
   return true;
 }
 

@@ -24,10 +24,11 @@ class Electorate {
   // memory has recovered it.
   bool on(const core::Record& record);
   // An entry was ordered. If it changes the voters, it counts as soon as it is in a log. So until it is delivered, or
-  // replaced by an entry of a later epoch, a quorum must be one of the old voters and one of the new. Two leaders may
-  // have proposed something at the same time, one of which does not know yet that it is deposed. Returns true if the
-  // meaning of a quorum has changed.
+  // an entry of a later epoch is committed in its place, a quorum must be one of the old voters and one of the new. Two
+  // leaders may have proposed something at the same time, one of which does not know yet that it is deposed. Both
+  // return true if the meaning of a quorum has changed.
   bool propose_voters(const core::Record& order);
+  bool drop_replaced(const core::Record& commit);
   void change_voters(const core::Record& delivery);
 
   // The node starts with this record and has lost its memory.
@@ -53,6 +54,7 @@ class Electorate {
     core::Seq seq = 0;
     core::Epoch epoch = 0;
     BitSet voters;
+    core::Seq replaced_at = UINT64_MAX;  // where the log of a later leader parts from its own
   };
 
   void forget(const core::Record& record);

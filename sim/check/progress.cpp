@@ -188,6 +188,7 @@ void ProgressChecker::on_disturbance(const Record& record) {
   for (const Pending& pending : nodes_[record.node].pending) {
     pending_bytes_ -= pending.bytes;
     lost_.insert(pending.event);  // or it comes much later
+    if (!pending.causes.empty()) nodes_[record.node].unfinished_effect = pending.event;
   }
   if (!nodes_[record.node].pending.empty())
     nodes_[record.node].unfinished = std::exchange(nodes_[record.node].pending, {}).back().event;
@@ -313,7 +314,7 @@ void ProgressChecker::on_causes_lost(Instant at) {
   std::vector<Waiting> all;
   for (const Node& node : nodes_)
     for (std::size_t i = 0; i < node.pending.size(); ++i)
-      all.push_back({&node.pending[i], i == 0 ? 0 : node.pending[i - 1].event});
+      all.push_back({&node.pending[i], i == 0 ? node.unfinished_effect : node.pending[i - 1].event});
   // Causes come before their effects.
   std::sort(all.begin(), all.end(),
             [](const Waiting& a, const Waiting& b) { return a.pending->event < b.pending->event; });

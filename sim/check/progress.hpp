@@ -75,7 +75,8 @@ class ProgressChecker {
     core::Seq must_have = 0;     // it lags until it has delivered up to here
     RecentFailures failures;
     EventIndex unfinished = 0;  // the last one that was not decided when the node crashed: later ones wait for it
-    bool reachable = false;     // from the quorum
+    EventIndex unfinished_effect = 0;  // the last of those that waited for a cause: each new leader holds it back anew
+    bool reachable = false;            // from the quorum
     core::Instant reachable_until;
     bool stands = false;        // leads or wants to
     bool claimed = false;       // since it was last in the quorum
