@@ -44,11 +44,22 @@ bool Electorate::on(const Record& record) {
   }
 }
 
+bool Electorate::is_quorum(const BitSet& nodes) const {
+  return makes_quorum(nodes, voters_) && std::ranges::all_of(proposed_, [&](const Proposed& change) {
+           return makes_quorum(nodes, change.voters) || nodes.minus(forgetful_).count_common(change.replaced_by) > 0;
+         });
+}
+
 bool Electorate::propose_voters(const Record& order) {
-  for (Proposed& other : proposed_)
-    if (order.epoch > other.epoch && order.seq <= other.seq) other.replaced_at = std::min(other.replaced_at, order.seq);
-  if (order.event == nullptr || !core::changes_voters(*order.event)) return false;
-  proposed_.push_back({order.seq, order.epoch, voters_of(order)});
+  bool replaces = false;
+  for (Proposed& other : proposed_) {
+    if (order.epoch <= other.epoch || order.seq > other.seq || other.replaced_by.has(order.node)) continue;
+    other.replaced_by.insert(order.node), other.replaced_at = std::min(other.replaced_at, order.seq);
+    replaces = true;
+  }
+  const bool changes = order.event != nullptr && core::changes_voters(*order.event);
+  if (!changes && !replaces) return false;
+  if (changes) proposed_.push_back({order.seq, order.epoch, voters_of(order)});
   update(order.at);
   return true;
 }
@@ -88,7 +99,7 @@ void Electorate::update(core::Instant at) {
   remembering_ = voters_.minus(forgetful_);
   if (group_->quorum == core::Quorum::none || halted_) return;
   const bool halts_soon = std::any_of(proposed_.begin(), proposed_.end(), [&](const Proposed& change) {
-    return !makes_quorum(change.voters, change.voters);
+    return change.replaced_by.count() == 0 && !makes_quorum(change.voters, change.voters);
   });
   if (halts_soon || !makes_quorum(voters_, voters_)) halted_ = at;
 }

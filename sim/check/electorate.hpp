@@ -24,9 +24,10 @@ class Electorate {
   // memory has recovered it.
   bool on(const core::Record& record);
   // An entry was ordered. If it changes the voters, it counts as soon as it is in a log. So until it is delivered, or
-  // an entry of a later epoch is committed in its place, a quorum must be one of the old voters and one of the new. Two
-  // leaders may have proposed something at the same time, one of which does not know yet that it is deposed. Both
-  // return true if the meaning of a quorum has changed.
+  // replaced by an entry of a later epoch, a quorum must be one of the old voters and one of the new. Until that other
+  // entry is committed, only nodes that include its leader can rely on it. Two leaders may have proposed something at
+  // the same time, one of which does not know yet that it is deposed. Both return true if the meaning of a quorum has
+  // changed.
   bool propose_voters(const core::Record& order);
   bool drop_replaced(const core::Record& commit);
   void change_voters(const core::Record& delivery);
@@ -37,11 +38,7 @@ class Electorate {
   // The voters whose votes count: those that have their memory.
   [[nodiscard]] const BitSet& remembering() const { return remembering_; }
   // These nodes form a quorum by themselves.
-  [[nodiscard]] bool is_quorum(const BitSet& nodes) const {
-    return makes_quorum(nodes, voters_) && std::all_of(proposed_.begin(), proposed_.end(), [&](const Proposed& change) {
-             return makes_quorum(nodes, change.voters);
-           });
-  }
+  [[nodiscard]] bool is_quorum(const BitSet& nodes) const;
   // A voter that is not about to leave.
   [[nodiscard]] bool may_lead(core::Member node) const { return voters_.has(node) && !leaving_.has(node); }
 
@@ -49,12 +46,13 @@ class Electorate {
   [[nodiscard]] std::optional<core::Instant> halted() const { return halted_; }
 
  private:
-  // A change of the voters that was ordered, and neither delivered nor replaced yet.
+  // A change of the voters that was ordered, and neither delivered nor replaced for good yet.
   struct Proposed {
     core::Seq seq = 0;
     core::Epoch epoch = 0;
     BitSet voters;
-    core::Seq replaced_at = UINT64_MAX;  // where the log of a later leader parts from its own
+    BitSet replaced_by{};                // later leaders that have another entry in its place
+    core::Seq replaced_at = UINT64_MAX;  // or even before it: from here on
   };
 
   void forget(const core::Record& record);

@@ -63,8 +63,8 @@ void draw_dispatch(std::uint64_t seed, Scenario& out, Duration calm, bool clean,
                     .stay = random.ms(100, 3'000 / haste),
                     .patience = random.ms(500, 4'000 / haste),
                     .away = {}};
-  load.crash_every =
-      std::max(random.ms(200, 3'000 / haste), Duration::ms((load.stop - load.start).ns / 1'000'000 * haste / kMostCrashes));
+  load.crash_every = std::max(random.ms(200, 3'000 / haste),
+                              Duration::ms((load.stop - load.start).ns / 1'000'000 * haste / kMostCrashes));
   draw_away(random, load, calm, haste);
   out.group.apps.city.dispatch = {.on = true, .give_back = random.ms(500, 8'000 / haste)};
   const Duration back =

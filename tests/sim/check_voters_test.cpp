@@ -100,6 +100,14 @@ TEST_CASE("who votes: from the ordering of the entry on, a quorum must be one of
     log.order(n1, 1, own2, 2).at_s(2).crash(n3).crash(n4).at_s(30);
     CHECK(log.broken() == Names{"bully", "liveness"});
   }
+  SECTION("if the leader that has put it there is among them") {
+    log.order(n4, 1, own2, 2).at_s(2).crash(n3).crash(n4).at_s(30);
+    CHECK(log.broken().empty());
+  }
+  SECTION("or has committed it") {
+    log.order(n4, 1, own2, 2).put(core::Kind::commit, n4, {.epoch = 2, .seq = 1}).at_s(2).crash(n3).crash(n4).at_s(30);
+    CHECK(log.broken() == Names{"bully", "liveness"});
+  }
   SECTION("an entry of its own epoch does not take it away") {
     log.order(n3, 1, own2).at_s(2).crash(n3).crash(n4).at_s(30);
     CHECK(log.broken().empty());
