@@ -1,7 +1,6 @@
 // A hash table from digests to small values, with open addressing. It doubles when it is half full.
 #pragma once
 
-#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -23,23 +22,23 @@ class DigestMap {
 
   // If the key is here, its value stays. REQUIRES: the key is not 0, which marks a free entry.
   void add(const core::Digest& key, const Value& value) {
-    if (size_ * 2 >= entries_.size()) grow();
-    Entry& entry = entries_[place_of(key)];
-    if (entry.key != key) entry = {key, value}, ++size_;
+    if (used_.size() * 2 >= entries_.size()) grow();
+    const std::size_t at = place_of(key);
+    if (entries_[at].key != key) entries_[at] = {key, value}, used_.push_back(at);
   }
 
   // Adds the entries of `other`, and leaves it empty.
   void take_from(DigestMap& other) {
-    if (other.size_ == 0) return;
-    for (const Entry& entry : other.entries_)
-      if (entry.key != core::Digest{}) prefetch(entry.key);
-    add_all(other.entries_);
+    for (const std::size_t at : other.used_) core::prefetch_line(&other.entries_[at]);
+    for (const std::size_t at : other.used_) prefetch(other.entries_[at].key);
+    for (const std::size_t at : other.used_) add(other.entries_[at].key, other.entries_[at].value);
     other.clear();
   }
 
   // Keeps the memory.
   void clear() {
-    if (std::exchange(size_, 0) != 0) std::ranges::fill(entries_, Entry{});
+    for (const std::size_t at : used_) entries_[at] = {};
+    used_.clear();
   }
 
  private:
@@ -56,18 +55,14 @@ class DigestMap {
     return at;
   }
 
-  void add_all(const std::vector<Entry>& entries) {
-    for (const Entry& entry : entries)
+  void grow() {
+    used_.clear();
+    for (const Entry& entry : std::exchange(entries_, std::vector<Entry>(entries_.size() * 2)))
       if (entry.key != core::Digest{}) add(entry.key, entry.value);
   }
 
-  void grow() {
-    size_ = 0;
-    add_all(std::exchange(entries_, std::vector<Entry>(entries_.size() * 2)));
-  }
-
   std::vector<Entry> entries_ = std::vector<Entry>(64);
-  std::size_t size_ = 0;
+  std::vector<std::size_t> used_;  // places of the entries: a map that is often emptied has far more free ones
 };
 
 }  // namespace sim
