@@ -1,6 +1,7 @@
 // The state of a small group at one moment: real nodes, the messages between them, and what may still go wrong.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <vector>
 
@@ -31,6 +32,7 @@ struct Bounds {
   [[nodiscard]] unsigned total() const {
     return crashes + losses + duplicates + suspicions + submits + hangs + leaves + (late == kAny ? 0 : late);
   }
+  [[nodiscard]] unsigned most_together() const { return std::min(total(), together); }
 };
 
 // No limits: for paths whose steps alone say what happens.

@@ -11,6 +11,7 @@
 
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
+#include "tools/fuzz/check_plan.hpp"
 #include "tools/fuzz/check_report.hpp"
 
 using tests::has;
@@ -47,6 +48,79 @@ TEST_CASE("what a bound allows is explored, and the verdict says so") {
   CHECK(folder.json()["verdict"] == "exhausted");
   CHECK(folder.json()["within"]["leaves"] == 1);
   CHECK(folder.json()["states"] > 20);  // without it there is one
+}
+
+TEST_CASE("stages go from few events to many, through all scopes") {
+  using Stages = std::vector<tools::Stage>;
+  CHECK(tools::stages_of(tools::default_scopes()) ==
+        Stages{{0, 1}, {1, 1}, {2, 1}, {0, 2}, {1, 2}, {2, 2}, {0, 3}, {1, 3}, {2, 3}, {0, 4}, {0, 6}});
+  const auto alone = [](const sim::Bounds& bounds) { return tools::stages_of({{tools::Scope{{}, bounds}}}); };
+  CHECK(alone({.together = 5}) == Stages{{0, 1}, {0, 2}, {0, 3}, {0, 4}, {0, 5}});
+  CHECK(alone({.together = 0}) == Stages{{0, 0}});
+  CHECK(alone({.crashes = 0, .losses = 0, .suspicions = 0, .submits = 1, .together = 9}) == Stages{{0, 1}});
+}
+
+TEST_CASE("without bounds, check also has four nodes and every kind of fault") {
+  const Folder folder;
+  REQUIRE(folder.call("check --max-states 2000 --json") == 0);
+  const nlohmann::json others = folder.json()["other_searches"];
+  REQUIRE(others.size() == 2);
+  for (const nlohmann::json& other : others) {
+    CHECK(other["verdict"] == "exhausted");
+    CHECK(other["within"]["together"] == 1);  // it claims no more than it has searched
+    for (const char* kind : {"duplicates", "hangs", "leaves", "late"}) CHECK(other["within"][kind] == 1);
+  }
+  CHECK(others[0]["nodes"] == 3);
+  CHECK(others[1]["nodes"] == 4);
+  REQUIRE(folder.call("check --nodes 4 --duplicates 1 --hangs 1 --leaves 1 --late 1 --together 1 --json") == 0);
+  CHECK(folder.json()["other_searches"].empty());
+  CHECK(folder.json()["states"] == others[1]["states"]);
+  REQUIRE(folder.call("check --together 2") == 0);
+  CHECK(has(folder.read("out"), "2 submissions, at most 2 of these in a run, "));
+  folder.write("two.yaml", "version: 1\nnodes: 2\n");
+  CHECK(folder.call("check two.yaml --nodes 3") == 2);
+  CHECK(folder.call("check --nodes 5") == 2);
+}
+
+TEST_CASE("a search is exhausted only if each of its shards is") {
+  const Folder folder;
+  const auto shard = [&](const std::string& file, const std::string& command) {
+    const int code = folder.call(command + " --json");
+    folder.write(file, folder.read("out"));
+    return code;
+  };
+  REQUIRE(shard("1.json", "check --together 2 --shard 1/2") == 0);
+  REQUIRE(shard("2.json", "check --together 2 --shard 2/2 -j 1") == 0);
+  REQUIRE(folder.call("check --merge 2.json 1.json") == 0);
+  CHECK(folder.read("out") == "exhausted: 2 of 2 shards have explored their part without a violation\n");
+
+  const auto refusal = [&](const std::string& words) {
+    return folder.call("check --merge " + words) == 2 ? folder.read("err") : "";
+  };
+  CHECK(has(refusal("2.json"), "shard 1/2 is missing"));
+  CHECK(has(refusal("1.json 1.json"), "is the same shard as 1.json"));
+  CHECK(has(refusal("1.json 3.json"), "3.json: cannot be read"));
+  CHECK(has(refusal("1.json 2.json --losses 0"), "takes no other flag"));
+  folder.write("killed.json", "");
+  CHECK(has(refusal("1.json killed.json"), "killed.json: is not what `check --json` prints"));
+  folder.write("alone.yaml", "version: 1\nnodes: 3\ngroup: {quorum: none}\n");
+  for (const std::string other :
+       {"--together 1 --shard 2/2", "--together 2 --shard 2/3", "--together 2 --anytime --max-states 9 --shard 2/2",
+        "alone.yaml --together 2 --shard 2/2"}) {
+    shard("other.json", "check " + other);
+    CHECK(has(refusal("1.json other.json"), "other.json: is of another search than 1.json"));
+  }
+
+  REQUIRE(shard("2.json", "check --together 2 --shard 2/2 --max-states 100") == 0);
+  REQUIRE(folder.call("check --merge 1.json 2.json") == 0);
+  CHECK(folder.read("out").starts_with("not exhausted: 1 of 2 shards "));
+  CHECK(has(folder.read("out"), "shard 2 was stopped: states"));
+
+  REQUIRE(shard("1.json", kSplits + "--shard 1/2 -o split.yaml") == 1);
+  REQUIRE(shard("2.json", kSplits + "--shard 2/2 --max-states 1") == 0);
+  REQUIRE(folder.call("check --merge 1.json 2.json --json") == 1);
+  CHECK(folder.json()["verdict"] == "violated");
+  CHECK(folder.json()["shards"][0]["violation"]["file"] == "split.yaml");
 }
 
 TEST_CASE("a search that a bound ends is not called exhausted") {

@@ -8,7 +8,6 @@
 
 #include "core/base/check.hpp"
 #include "sim/explore/shrink_path.hpp"
-#include "sim/scenario/decode.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/cli/heap.hpp"
@@ -16,6 +15,7 @@
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/terminal.hpp"
 #include "tools/fuzz/check_report.hpp"
+#include "tools/fuzz/check_shards.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/fuzz/shard.hpp"
 #include "tools/fuzz/worker_threads.hpp"
@@ -29,74 +29,60 @@ namespace {
 namespace fs = std::filesystem;
 
 struct CheckOptions {
-  std::string file;  // "": a group of three nodes
+  std::string file;  // "": a group of `nodes`
+  std::size_t nodes = 3;
   sim::Bounds bounds;
+  bool has_own_scope = false;                       // one of these was given
   sim::SearchLimits limits{.states = 100'000'000};  // they take 2 GB beside what it remembers; a few more, 4
   std::optional<core::Duration> time;               // real time
   std::string out;                                  // the file for a counterexample; "": check-INVARIANT.yaml
   std::string shard;                                // as in FuzzOptions
   unsigned threads = 0;                             // 0: one for each core
   bool json = false;
-  std::string program;  // as it was called
+  std::vector<std::string> merge;  // results of shards
+  std::string program;             // as it was called
 };
 using Clock = std::chrono::steady_clock;
 using Ended = CheckReport::Ended;
 
 constexpr std::uint64_t kSlice = 200'000;  // steps until the clock is read again; about 0.1 s
 
-// A scenario with the members and settings of this one, and nothing else.
-sim::Scenario group_of(const sim::Scenario& scenario) {
-  const core::Config& group = scenario.group;
-  if (group.size() > sim::Model::kMost)
-    throw BadInput(scenario.file + ": has " + std::to_string(group.size()) +
-                   " nodes; check explores groups of at most " + std::to_string(sim::Model::kMost));
-  if (group.storage == core::Storage::memory)
-    throw BadInput(scenario.file + ": check explores only groups with durable storage");
-  if (!scenario.membership.empty())
-    throw BadInput(scenario.file +
-                   ": check takes no `membership`; leave it out, and let nodes leave and join again by --leaves");
-  if (!scenario.workload.empty() || scenario.dispatch || scenario.lights || !scenario.events.empty() ||
-      !scenario.faults.empty() || !scenario.messages.empty() || !scenario.steps.empty() ||
-      !scenario.own_settings.empty())
-    std::cerr << "bellwether: of " << scenario.file << " only the group counts; the rest is what check explores\n";
-  sim::Scenario only;
-  only.included = scenario.included;
-  only.seed = scenario.seed;
-  only.group = group;
-  only.group.apps = {};
-  only.expect.settle = group.timing.election_timeout * 3;
-  return only;
+bool has_more_than_a_group(const sim::Scenario& scenario) {
+  return !scenario.workload.empty() || scenario.dispatch || scenario.lights || !scenario.events.empty() ||
+         !scenario.faults.empty() || !scenario.messages.empty() || !scenario.steps.empty() ||
+         !scenario.own_settings.empty();
 }
 
-sim::Scenario group_of(const CheckOptions& options) {
-  if (!options.file.empty()) {
-    const std::vector<sim::Scenario> scenarios{load_scenario(options.file)};
-    refuse_tests(scenarios, "check");
-    return group_of(scenarios.front());
-  }
-  const auto three = sim::decode("version: 1\nnodes: 3\n", "");
-  return group_of(std::get<sim::Scenario>(three));
+std::vector<Scope> scopes_of(const CheckOptions& options) {
+  if (!options.has_own_scope) return default_scopes();
+  if (options.file.empty()) return {{group_of_size(options.nodes), options.bounds}};
+  const std::vector<sim::Scenario> scenarios{load_scenario(options.file)};
+  refuse_tests(scenarios, "check");
+  const Scope scope{group_of(scenarios.front()), options.bounds};
+  if (has_more_than_a_group(scenarios.front()))
+    std::cerr << "bellwether: of " << options.file << " only the group counts; the rest is what check explores\n";
+  return {scope};
 }
 
-std::string progress_text(const sim::Search& search, unsigned external, double seconds) {
+std::string progress_text(const sim::Search& search, const std::string& stage, double seconds) {
   const sim::SearchFigures& figures = search.figures();
-  return "up to " + std::to_string(external) + (external == 1 ? " external event: " : " external events: ") +
-         with_commas(figures.states) + " states, " +
+  return stage + ": " + with_commas(figures.states) + " states, " +
          with_commas(static_cast<std::uint64_t>(static_cast<double>(figures.states) / seconds)) + "/s, deepest " +
          with_commas(figures.deepest) + ", frontier " + with_commas(figures.frontier) + ", " +
          with_commas(search.bytes() >> 20) + " MB of states";
 }
 
-Ended explore(sim::Search& search, unsigned external, const sim::SearchLimits& limits, Clock::time_point end) {
+Ended explore(sim::Search& search, const CheckReport& report, Clock::time_point end) {
+  const std::string stage = stage_in_words(report);
   StatusLine line(std::chrono::seconds(10));
   bool more = true;
   while (more && !interrupted() && Clock::now() < end) {
     more = search.run(kSlice);
-    if (line.due()) line.show(progress_text(search, external, line.seconds()));
+    if (line.due()) line.show(progress_text(search, stage, line.seconds()));
   }
   line.hide();
-  std::cerr << progress_text(search, external, line.seconds()) << '\n';
-  if (!more) return end_of(search, limits);
+  std::cerr << progress_text(search, stage, line.seconds()) << '\n';
+  if (!more) return end_of(search, report.limits);
   return interrupted() ? Ended::interrupted : Ended::time;
 }
 
@@ -111,33 +97,35 @@ ShrinkResult shrunk(sim::Scenario scenario, const sim::Counterexample& found) {
 }
 
 // The later the shards part, the less often their runs meet again; but all of them explore what comes before.
-sim::SearchLimits limits_of(const CheckOptions& options) {
+sim::SearchLimits limits_of(const CheckOptions& options, const sim::Bounds& bounds) {
   const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
   const Shard shard = choice.shard.value_or(Shard{});
   sim::SearchLimits limits = options.limits;
   limits.shard = shard.index - 1, limits.shards = shard.count;
-  limits.split_at = std::max(options.bounds.total(), 2U) - 1;
+  limits.split_at = std::max(bounds.most_together(), 2U) - 1;
   return limits;
 }
 
-// Explores all runs with one fault or event, then all with two, and so on: most defects need few of them, and each one
-// more makes about ten times as many states. The last one adds fewer, so the search before it would be mostly in vain.
-CheckReport explore(const sim::Scenario& group, const CheckOptions& options) {
+// A report for each scope that was begun. The one that was searched last comes first.
+std::vector<CheckReport> explore(std::span<const Scope> scopes, const CheckOptions& options) {
   const Clock::time_point end =
       options.time ? Clock::now() + std::chrono::nanoseconds(options.time->ns) : Clock::time_point::max();
-  const sim::Bounds& bounds = options.bounds;
-  CheckReport report{.group = &group, .bounds = bounds, .limits = limits_of(options)};
   const unsigned threads = options.threads != 0 ? options.threads : std::thread::hardware_concurrency();
   WorkerThreads workers(std::clamp<unsigned>(threads, 1, sim::Search::kExpanders));
-  sim::Bounds now = bounds;
-  for (now.together = std::min(1U, bounds.total());; ++now.together) {
-    if (now.together > 3 && now.together + 1 == bounds.total()) continue;
-    sim::Search search(group.group, now, group.seed, report.limits, workers);
-    report.note(search, explore(search, now.together, options.limits, end), now.together);
+  std::vector<CheckReport> reports;
+  std::size_t last = 0;
+  for (const Stage& stage : stages_of(scopes)) {
+    const auto& [group, bounds] = scopes[last = stage.scope];
+    if (last == reports.size()) reports.push_back({&group, bounds, limits_of(options, bounds)});
+    CheckReport& report = reports[last];
+    report.searched = stage.together;
+    sim::Search search(group.group, report.bounds_of_search(), group.seed, report.limits, workers);
+    report.note(search, explore(search, report, end));
     if (search.counterexample()) report.result = shrunk(group, *search.counterexample());
-    if ((report.ended != Ended::exhausted && report.ended != Ended::depth) || now.together == bounds.total())
-      return report;
+    if (report.ended != Ended::exhausted && report.ended != Ended::depth) break;
   }
+  std::swap(reports.front(), reports[last]);
+  return reports;
 }
 
 // Only a file that the user has named is replaced.
@@ -155,23 +143,37 @@ ExitCode exit_code(Ended ended) {
   return ended == Ended::found ? ExitCode::failed : ExitCode::held;
 }
 
-ExitCode check_group_of(const CheckOptions& options) {
-  const sim::Scenario group = group_of(options);
-  Inputs inputs{"the scenario", group.included};
+ExitCode check_groups(const CheckOptions& options) {
+  const std::vector<Scope> scopes = scopes_of(options);
+  Inputs inputs{"the scenario", scopes.front().group.included};
   inputs.paths.push_back(options.file);
   prepare_outputs({{"-o", place_for(options, "result")}}, inputs, options.json);
   catch_interrupts();
   use_huge_pages();
-  CheckReport report = explore(group, options);
-  if (report.result) {
-    report.out = place_for(options, report.result->after.signature);
-    write_regress_file(*report.result, options.program, report.out);
+  std::vector<CheckReport> reports = explore(scopes, options);
+  CheckReport& last = reports.front();
+  if (last.result) {
+    last.out = place_for(options, last.result->after.signature);
+    write_regress_file(*last.result, options.program, last.out);
   }
   if (options.json)
-    std::cout << json_text(check_json(report), 2) << '\n';
+    std::cout << json_text(check_json(reports, search_id(scopes)), 2) << '\n';
   else
-    print_text(std::cout, check_text(report, options.program, Style::of_stdout()));
-  return exit_code(report.ended);
+    print_text(std::cout, check_text(reports, options.program, Style::of_stdout()));
+  return exit_code(last.ended);
+}
+
+ExitCode check_shards(const CheckOptions& options) {
+  const Json merged = merge_check_shards(options.merge);
+  if (options.json)
+    std::cout << json_text(merged, 2) << '\n';
+  else
+    print_text(std::cout, merged_text(merged));
+  return merged["verdict"] == "violated" ? ExitCode::failed : ExitCode::held;
+}
+
+bool is_given(const CLI::Option* option) {
+  return option->count() > 0;
 }
 
 void add_bound_flags(CLI::App& command, sim::Bounds& bounds) {
@@ -186,6 +188,7 @@ void add_bound_flags(CLI::App& command, sim::Bounds& bounds) {
   add_number(command, "--leaves", bounds.leaves, limits,
              "How often a node may leave the group, and then join again (0)");
   add_number(command, "--submits", bounds.submits, limits, "How many events are submitted (2)");
+  add_number(command, "--together", bounds.together, limits, "How many of all these there may be in one run (all)");
   add_number(command, "--epochs", bounds.epochs, {1}, "The highest epoch that is explored (3)");
   add_flag_with(command, "--late", "N|any",
                 "How many links may deliver later than others (0); `any`: messages arrive in any order",
@@ -202,31 +205,43 @@ void add_check(CLI::App& command, Invocation& invocation) {
   constexpr std::uint64_t max_depth = 1'000'000'000;
   const auto options = std::make_shared<CheckOptions>();
   options->program = invocation.program;
-  command.add_option("FILE", options->file, "Take the group from this scenario; three nodes if left out");
+  CLI::Option* file = command.add_option("FILE", options->file, "Take the group from this scenario");
+  add_number(command, "--nodes", options->nodes, {1, sim::kMostExplored}, "The size of the group (3)")->excludes(file);
+  add_bound_flags(command, options->bounds);
+  const auto of_scope = command.get_options();
   add_number(command, "--depth", options->limits.depth, {1, max_depth}, "The most steps in one run");
   add_number(command, "--max-states", options->limits.states, {1}, "The most states that are stored (100,000,000)");
-  add_bound_flags(command, options->bounds);
   add_duration(command, "--time", options->time, "Stop after this real time");
   command.add_option("--shard", options->shard, "Do only part I of N, from 1; */N: I from the environment")
       ->type_name("I/N");
   add_number(command, "-j", options->threads, {1, kMaxThreads},
              "Threads, of which 8 can be used; if left out, one for each core");
   command.add_option("-o,--out", options->out, "The file for a counterexample")->type_name("OUT");
+  const auto of_search = command.get_options();
+  command.add_option("--merge", options->merge, "Judge what all shards have printed with --json")->type_name("FILE");
   command.add_flag("--json", options->json, "Print the result as one JSON document");
   command.footer(
+      "Without a file or bounds, three searches: the bounds above; and three and four nodes with --together 3, where\n"
+      "a message may also arrive twice or late, a disk hang, and a node leave.\n"
       "Examples:\n"
-      "  bellwether check --time 60s                     three nodes; as much as a minute allows\n"
+      "  bellwether check --time 60s                     as much of these as a minute allows\n"
       "  bellwether check --losses 0 --submits 1         everything within these bounds, in some seconds\n"
-      "  bellwether check                                all of 1 crash, 1 loss, 2 wrong suspicions, 2 events\n"
       "  bellwether check --hangs 1 --losses 0           crashes that lose writes, with inputs taken meanwhile\n"
       "  bellwether check --leaves 1 --suspicions 0      a node leaves the group, and joins again\n"
-      "  bellwether check group.yaml --time 60s          another group\n"
-      "  bellwether check --submits 3 --shard 3/8        the third of eight parts, each on its machine\n"
-      "Shards overlap: each of eight does about a third of the work. The search is exhausted when all of them are.\n"
+      "  bellwether check --nodes 4 --together 4         any four of the six faults and events\n"
+      "  bellwether check group.yaml --time 60s          a group with other settings\n"
+      "  bellwether check --submits 3 --shard 3/8 --json > 3.json    the third of eight parts, on its own machine\n"
+      "  bellwether check --merge ?.json                 have all eight explored their part?\n"
+      "Shards overlap: each of eight does about a third of the work.\n"
       "A counterexample is shrunk and written as a scenario file with `steps` for `run` and `explain`;\n"
       "check-INVARIANT.yaml if -o is left out.\n"
       "Exit codes: 0 nothing found, exhausted or not; 1 a counterexample, 2 bad usage or input, 130 interrupted.");
-  command.callback([options, &invocation] { invocation.exit_code = check_group_of(*options); });
+  command.callback([options, of_scope, of_search, &invocation] {
+    options->has_own_scope = std::ranges::any_of(of_scope, is_given);
+    if (!options->merge.empty() && std::ranges::any_of(of_search, is_given))
+      throw BadInput("--merge: searches nothing, so it takes no other flag than --json");
+    invocation.exit_code = options->merge.empty() ? check_groups(*options) : check_shards(*options);
+  });
 }
 
 }  // namespace tools

@@ -24,8 +24,9 @@ std::string bounds_in_words(const sim::Bounds& bounds) {
          counted(bounds.duplicates, "duplicated message") + ", " + counted(bounds.suspicions, "wrong suspicion") +
          (bounds.hangs == 0 ? "" : ", " + counted(bounds.hangs, "hanging disk")) +
          (bounds.leaves == 0 ? "" : ", " + counted(bounds.leaves, "leaving node")) + " and " +
-         counted(bounds.submits, "submission") + ", all " +
-         (bounds.anytime ? "at any time" : "but losses only while the group is at rest") + ", " + order +
+         counted(bounds.submits, "submission") +
+         (bounds.together < bounds.total() ? ", at most " + with_commas(bounds.together) + " of these in a run" : "") +
+         ", all " + (bounds.anytime ? "at any time" : "but losses only while the group is at rest") + ", " + order +
          ", epochs up to " + with_commas(bounds.epochs);
 }
 
@@ -83,31 +84,13 @@ Json violation_json(const CheckReport& report) {
           {"file", report.out}};
 }
 
-Json bounds_json(const sim::Bounds& bounds) {
-  const Json late = bounds.late == sim::Bounds::kAny ? Json("any") : Json(bounds.late);
-  return {{"crashes", bounds.crashes},       {"losses", bounds.losses},
-          {"duplicates", bounds.duplicates}, {"suspicions", bounds.suspicions},
-          {"hangs", bounds.hangs},           {"leaves", bounds.leaves},
-          {"submits", bounds.submits},       {"late", late},
-          {"epochs", bounds.epochs}};
+// What is said of another scope than the last is only about its last search.
+CheckReport narrowed(CheckReport report) {
+  report.bounds = report.bounds_of_search();
+  return report;
 }
 
-}  // namespace
-
-void CheckReport::note(const sim::Search& search, Ended how, unsigned external) {
-  ended = how;
-  if (how == Ended::exhausted) explored = external;
-  figures = search.figures();
-}
-
-Ended end_of(const sim::Search& search, const sim::SearchLimits& limits) {
-  if (search.counterexample()) return Ended::found;
-  if (search.exhausted()) return Ended::exhausted;
-  return search.figures().states >= limits.states ? Ended::states : Ended::depth;
-}
-
-std::string check_text(const CheckReport& report, const std::string& program, const Style& style) {
-  if (report.result) return found_text(report, program, style);
+std::string verdict_text(const CheckReport& report, const Style& style) {
   std::string text;
   if (report.ended == Ended::exhausted)
     text = style.bold("exhausted") + ": " + figures_text(report) + ": no violation within ";
@@ -115,9 +98,6 @@ std::string check_text(const CheckReport& report, const std::string& program, co
     text = style.bold("not exhausted") + ": " + reason_in_words(report) + ", frontier " +
            with_commas(report.figures.frontier) + "; " + figures_text(report) + ": no violation so far within ";
   text += bounds_text(report) + "\n";
-  if (report.limits.shards > 1)
-    text += "this is shard " + std::to_string(report.limits.shard + 1) + " of " + std::to_string(report.limits.shards) +
-            "; the others explore the rest\n";
   if (report.ended != Ended::exhausted && report.explored > 0)
     text += "all runs with up to " + counted(report.explored, "external event") +
             " (crash, loss, submission ...) were explored\n";
@@ -127,21 +107,85 @@ std::string check_text(const CheckReport& report, const std::string& program, co
   return text;
 }
 
-Json check_json(const CheckReport& report) {
+Json report_json(const CheckReport& report) {
   const bool exhausted = report.ended == Ended::exhausted;
   Json json{{"verdict", report.result ? "violated" : exhausted ? "exhausted" : "not exhausted"}};
   json["bound"] = report.result || exhausted ? Json() : Json(name_of(report.ended));
   json["nodes"] = report.group->group.size();
   json["within"] = bounds_json(report.bounds);
-  json["shard"] = {{"index", report.limits.shard + 1}, {"count", report.limits.shards}};
   json["explored_together"] = report.explored;
   json["states"] = report.figures.states;
   json["steps"] = report.figures.steps;
   json["deepest"] = report.figures.deepest;
   json["frontier"] = report.figures.frontier;
   json["beyond"] = report.figures.beyond;
-  json["violation"] = report.result ? violation_json(report) : Json();
   return json;
+}
+
+// The command has explored everything only if it has in each scope. If one has not, that one is named first.
+std::vector<CheckReport> in_order_of_telling(std::span<const CheckReport> reports) {
+  std::vector<CheckReport> told{reports.front()};
+  for (const CheckReport& other : reports.subspan(1)) told.push_back(narrowed(other));
+  std::ranges::stable_sort(told, {}, [](const CheckReport& report) { return report.ended == Ended::exhausted; });
+  return told;
+}
+
+}  // namespace
+
+sim::Bounds CheckReport::bounds_of_search() const {
+  sim::Bounds limited = bounds;
+  limited.together = searched;
+  return limited;
+}
+
+void CheckReport::note(const sim::Search& search, Ended how) {
+  ended = how;
+  if (how == Ended::exhausted) explored = searched;
+  figures = search.figures();
+}
+
+Ended end_of(const sim::Search& search, const sim::SearchLimits& limits) {
+  if (search.counterexample()) return Ended::found;
+  if (search.exhausted()) return Ended::exhausted;
+  return search.figures().states >= limits.states ? Ended::states : Ended::depth;
+}
+
+std::string stage_in_words(const CheckReport& report) {
+  return counted(report.group->group.size(), "node") + ", " + with_commas(report.searched) + " of " +
+         counted(report.bounds.total(), "event");
+}
+
+std::string check_text(std::span<const CheckReport> reports, const std::string& program, const Style& style) {
+  const CheckReport& last = reports.front();
+  if (last.result) return found_text(last, program, style);
+  std::string text;
+  for (const CheckReport& report : in_order_of_telling(reports))
+    text += (text.empty() ? "" : "\n") + verdict_text(report, style);
+  if (last.limits.shards > 1)
+    text += "this is shard " + std::to_string(last.limits.shard + 1) + " of " + std::to_string(last.limits.shards) +
+            "; the others explore the rest\n";
+  return text;
+}
+
+Json check_json(std::span<const CheckReport> reports, const std::string& search) {
+  const std::vector<CheckReport> told = in_order_of_telling(reports);
+  const CheckReport& first = told.front();
+  Json json = report_json(first);
+  json["shard"] = {{"index", first.limits.shard + 1}, {"count", first.limits.shards}, {"search", search}};
+  json["violation"] = first.result ? violation_json(first) : Json();
+  json["other_searches"] = Json::array();
+  for (const CheckReport& other : std::span{told}.subspan(1)) json["other_searches"].push_back(report_json(other));
+  return json;
+}
+
+Json bounds_json(const sim::Bounds& bounds) {
+  const Json late = bounds.late == sim::Bounds::kAny ? Json("any") : Json(bounds.late);
+  return {{"crashes", bounds.crashes},       {"losses", bounds.losses},
+          {"duplicates", bounds.duplicates}, {"suspicions", bounds.suspicions},
+          {"hangs", bounds.hangs},           {"leaves", bounds.leaves},
+          {"submits", bounds.submits},       {"late", late},
+          {"epochs", bounds.epochs},         {"together", bounds.most_together()},
+          {"anytime", bounds.anytime}};
 }
 
 std::string with_commas(std::uint64_t number) {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "sim/explore/search.hpp"
@@ -18,6 +19,7 @@ struct CheckReport {
   const sim::Scenario* group = nullptr;
   sim::Bounds bounds;
   sim::SearchLimits limits;
+  unsigned searched = 0;  // the most external events in a run of the last search
   Ended ended{};
   unsigned explored = 0;         // all runs with up to so many external events were explored
   sim::SearchFigures figures{};  // of the last search
@@ -25,15 +27,20 @@ struct CheckReport {
   std::optional<ShrinkResult> result{};
   std::string out{};
 
-  // Notes how a search with at most so many external events in a run has ended.
-  void note(const sim::Search& search, Ended how, unsigned external);
+  [[nodiscard]] sim::Bounds bounds_of_search() const;
+  void note(const sim::Search& search, Ended how);
 };
 
 // Why a search ended by itself: it found a violation, everything was explored, or a bound was reached.
 CheckReport::Ended end_of(const sim::Search& search, const sim::SearchLimits& limits);
 
-std::string check_text(const CheckReport& report, const std::string& program, const Style& style);
-nlohmann::ordered_json check_json(const CheckReport& report);
+// "4 nodes, 3 of 10 events": of the last search
+std::string stage_in_words(const CheckReport& report);
+
+// `reports`: first the one whose search ended the command, then those of other scopes. `search`: see search_id().
+std::string check_text(std::span<const CheckReport> reports, const std::string& program, const Style& style);
+nlohmann::ordered_json check_json(std::span<const CheckReport> reports, const std::string& search);
+nlohmann::ordered_json bounds_json(const sim::Bounds& bounds);
 
 std::string with_commas(std::uint64_t number);  // "12,345,678"
 
