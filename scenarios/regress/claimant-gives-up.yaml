@@ -4,7 +4,7 @@
 # lead to others: n4 does not wait any longer.
 version: 1
 name: claimant-gives-up
-seed: 9300026915
+seed: 325
 duration: 51366135us
 
 nodes: [{name: n1, id: 3}, {name: n2, id: 2}, {name: n3, id: 1}, {name: n4, id: 4}]

@@ -47,6 +47,19 @@ std::string digest(const sim::Scenario& scenario, std::uint64_t seed) {
   return sim::replay(scenario, seed).digest.hex();
 }
 
+// Larger than any shipped one: only from 101 nodes on does the simulator look ahead in its queue.
+sim::Scenario large_group() {
+  return std::get<sim::Scenario>(sim::decode(R"(
+version: 1
+nodes: 110
+duration: 3s
+timing: {heartbeat_interval: 500ms}
+workload: [{submit: 5/s, from: [n1], start: 1500ms, stop: 2500ms}]
+faults: [{at: 2s, crash: leader}]
+)",
+                                             "large.yaml"));
+}
+
 // Looks at every record and keeps none.
 struct Counter : core::RecordSink {
   std::uint64_t seen = 0;
@@ -64,6 +77,7 @@ TEST_CASE("shipped scenarios run as they did before", "[long]") {
       now += fs::relative(path, kScenarios).string() + " " + std::to_string(seed) + " " + digest(scenario, seed) + "\n";
   }
   REQUIRE(now.size() > 40);
+  now += "(110 nodes) 1 " + digest(large_group(), 1) + "\n";
   const std::string before = text_of(kGolden);
   if (std::getenv("REWRITE") != nullptr) std::ofstream{kGolden, std::ios::binary} << now;
   CHECK(now == before);  // rewritten or not: who rewrites sees what has changed, and runs the test again
