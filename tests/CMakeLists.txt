@@ -88,6 +88,8 @@ if(TARGET house_tests)
 endif()
 if(TARGET tools_tests)
   add_dependencies(tools_tests bellwether)  # they run it
+  target_sources(tools_tests PRIVATE bench/live_group.cpp)
+  set_source_files_properties(bench/live_group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
 # The program itself, as a user has it; under sanitizers too.

@@ -67,7 +67,7 @@ struct Feature {
 // disturbed less by other work than a few long ones.
 void compared(benchmark::State& state, LiveLoad load, const Feature& feature) {
   constexpr std::size_t kTimes = 21;
-  load.events /= 4;
+  load.events /= 5;
   load.polls = feature.cost != cpu_of;  // else the time that a feature leaves over would count, too
   attempt(state, [&] {
     std::vector loads(2 * kTimes, load);
@@ -127,7 +127,7 @@ using core::Storage, net::Form;
 const LiveLoad kVolatile{.events = 500'000, .outstanding = kOutstanding};
 const LiveLoad kDurable{.storage = Storage::durable, .events = 100'000, .outstanding = kOutstanding};
 const LiveLoad kJson{.form = Form::json, .events = 100'000, .outstanding = kOutstanding};
-const LiveLoad kPaced{.events = 160'000, .rate = 100'000};
+const LiveLoad kPaced{.events = 160'000, .outstanding = kOutstanding, .rate = 100'000};
 const LiveLoad kOneVolatile{.events = 10'000};
 const LiveLoad kOneDurable{.storage = Storage::durable, .events = 3'000};
 const Feature kRecorded{&LiveLoad::record, cpu_of, "CPU of all three, recorded; floor: not recorded"};

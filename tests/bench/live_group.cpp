@@ -115,12 +115,12 @@ class Child final : public core::RecordSink {
     when_.pop_front();
     if (load_.rate == 0) later();
   }
-  // A few at each turn of the pace, however the group does.
+  // A few at each turn of the pace. After a stall, not all that are due: a node refuses events when its outbox is full.
   void in_time() {
     pace_.expires_after(kPace);
     pace_.async_wait([this](boost::system::error_code) {
       const auto passed = static_cast<double>(net::machine_time().ns - shared_.began) * 1e-9;
-      submit_until([&] { return static_cast<double>(submitted_) >= passed * static_cast<double>(load_.rate); });
+      submit_up_to(static_cast<std::size_t>(passed * static_cast<double>(load_.rate)));
       if (submitted_ < load_.events) in_time();
     });
   }
@@ -128,11 +128,11 @@ class Child final : public core::RecordSink {
     if (std::exchange(due_, true)) return;
     asio::post(io_, [this] {
       due_ = false;
-      submit_until([this] { return submitted_ - acknowledged_ >= load_.outstanding; });
+      submit_up_to(load_.events);
     });
   }
-  void submit_until(auto&& enough) {
-    for (; submitted_ < load_.events && !enough(); ++submitted_) {
+  void submit_up_to(std::size_t due) {
+    for (; submitted_ < std::min(due, load_.events) && submitted_ - acknowledged_ < load_.outstanding; ++submitted_) {
       when_.push_back(net::machine_time().ns);
       engine_->step(core::Submission{{}, "load", std::string(load_.bytes, '.')});
     }

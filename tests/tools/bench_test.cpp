@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "tests/bench/live_group.hpp"
 #include "tests/tools/folder.hpp"
 #include "tools/cli/bench_compare.hpp"
 
@@ -13,7 +14,7 @@ struct Call {
   std::string out;
 };
 
-Call bench(const std::string& arguments) {
+Call call_bench(const std::string& arguments) {
   Call call;
   FILE* pipe = popen((BINARY_DIR "/bellwether bench " + arguments).c_str(), "r");
   REQUIRE(pipe != nullptr);
@@ -26,7 +27,7 @@ Call bench(const std::string& arguments) {
 }  // namespace
 
 TEST_CASE("the event queue is measured against its lower bound") {
-  const Call call = bench("--filter queue --min-time 0.01 --json");
+  const Call call = call_bench("--filter queue --min-time 0.01 --json");
   REQUIRE(call.status == 0);
   const nlohmann::json document = nlohmann::json::parse(call.out);
   CHECK(document["format"] == "bellwether-bench");
@@ -76,13 +77,18 @@ TEST_CASE("--compare measures again what seems slower, and refuses other files")
 }
 
 TEST_CASE("the table has a row for each benchmark and says what an item is") {
-  const std::string table = bench("--filter pending/10/ --min-time 0.01").out;
+  const std::string table = call_bench("--filter pending/10/ --min-time 0.01").out;
   CHECK(table.starts_with("benchmark"));
   CHECK(table.find("\nqueue/pending/10 ") != std::string::npos);
   CHECK(table.find("pop and push\n") != std::string::npos);
 }
 
 TEST_CASE("a filter that fits nothing and a time that is none are bad usage") {
-  CHECK(WEXITSTATUS(bench("--filter nothing_of_the_kind 2>/dev/null").status) == 2);
-  CHECK(WEXITSTATUS(bench("--min-time soon 2>/dev/null").status) == 2);
+  CHECK(WEXITSTATUS(call_bench("--filter nothing_of_the_kind 2>/dev/null").status) == 2);
+  CHECK(WEXITSTATUS(call_bench("--min-time soon 2>/dev/null").status) == 2);
+}
+
+TEST_CASE("a paced load that is far behind loses no event to a full outbox", "[live]") {
+  // All are due at once, as after a stall of the machine. An outbox takes 10,000.
+  CHECK_NOTHROW(bench::measure({.events = 12'000, .outstanding = 1'000, .rate = 1'000'000'000}));
 }
