@@ -29,7 +29,7 @@ constexpr Scale kSmall{.sizes = {3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5},
                        .dispatch_one_in = 7,
                        .liar_one_in = 2};
 
-// The table of a curved distribution takes as long to make as a tenth of a small run.
+// The table of a curved distribution would take a twentieth of a small run to make.
 void make_latencies_uniform(Scenario& out) {
   const auto change = [](Latency& latency) {
     if (latency.shape == Latency::Shape::fixed) return;
@@ -44,7 +44,7 @@ void make_latencies_uniform(Scenario& out) {
   }
 }
 
-// To copy large events would take a tenth of the time. These are still large enough to be sent in parts.
+// To copy large events would take a twentieth of the time. These are still large enough to be sent in parts.
 void make_events_smaller(Scenario& out) {
   constexpr std::uint32_t kMostOfOne = 100'000, kMostOfLoad = 10'000;  // bytes
   for (PlannedEvent& event : out.events) event.size = std::min(event.size, kMostOfOne);
