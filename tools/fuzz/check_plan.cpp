@@ -1,6 +1,7 @@
 #include "tools/fuzz/check_plan.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/explore/model.hpp"
 #include "sim/scenario/decode.hpp"
@@ -50,7 +51,7 @@ std::vector<Stage> stages_of(std::span<const Scope> scopes) {
   for (std::size_t scope = 0; scope < scopes.size(); ++scope)
     for (unsigned together = 0; together <= scopes[scope].bounds.most_together(); ++together)
       if (is_worth_a_search(scopes[scope].bounds, together)) stages.push_back({scope, together});
-  std::ranges::stable_sort(stages, {}, &Stage::together);
+  std::ranges::sort(stages, {}, [](const Stage& stage) { return std::pair{stage.together, stage.scope}; });
   return stages;
 }
 

@@ -126,7 +126,8 @@ Json report_json(const CheckReport& report) {
 std::vector<CheckReport> in_order_of_telling(std::span<const CheckReport> reports) {
   std::vector<CheckReport> told{reports.front()};
   for (const CheckReport& other : reports.subspan(1)) told.push_back(narrowed(other));
-  std::ranges::stable_sort(told, {}, [](const CheckReport& report) { return report.ended == Ended::exhausted; });
+  const auto open = std::ranges::find_if(told, [](const CheckReport& one) { return one.ended != Ended::exhausted; });
+  if (open != told.end()) std::rotate(told.begin(), open, open + 1);
   return told;
 }
 
