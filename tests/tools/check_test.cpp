@@ -77,9 +77,22 @@ TEST_CASE("without bounds, check also has four nodes and every kind of fault") {
   CHECK(folder.json()["states"] == others[1]["states"]);
   REQUIRE(folder.call("check --together 2") == 0);
   CHECK(has(folder.read("out"), "2 submissions, at most 2 of these in a run, "));
+  CHECK(has(folder.read("err"), "2 of 6 events"));
+  CHECK_FALSE(has(folder.read("err"), "3 of 6 events"));
   folder.write("two.yaml", "version: 1\nnodes: 2\n");
   CHECK(folder.call("check two.yaml --nodes 3") == 2);
   CHECK(folder.call("check --nodes 5") == 2);
+}
+
+TEST_CASE("the verdict is not `exhausted` if an earlier search was cut off by the depth") {
+  using Ended = tools::CheckReport::Ended;
+  const sim::Scenario three = tools::group_of_size(3), four = tools::group_of_size(4);
+  const std::vector<tools::CheckReport> reports{{&three, {}, {}, 6, Ended::exhausted},
+                                                {&four, {}, {}, 3, Ended::depth}};
+  const auto json = tools::check_json(reports, "");
+  CHECK(json["verdict"] == "not exhausted");
+  CHECK(json["nodes"] == 4);
+  CHECK(json["other_searches"].at(0)["verdict"] == "exhausted");
 }
 
 TEST_CASE("a search is exhausted only if each of its shards is") {
