@@ -116,6 +116,10 @@ TEST_CASE("a search is exhausted only if each of its shards is") {
   CHECK(has(refusal("1.json 2.json --losses 0"), "takes no other flag"));
   folder.write("killed.json", "");
   CHECK(has(refusal("1.json killed.json"), "killed.json: is not what `check --json` prints"));
+  nlohmann::json none = nlohmann::json::parse(folder.read("1.json"));
+  none["shard"]["count"] = 0;
+  folder.write("none.json", none.dump());
+  CHECK(has(refusal("none.json"), "none.json: is not what `check --json` prints"));
   folder.write("alone.yaml", "version: 1\nnodes: 3\ngroup: {quorum: none}\n");
   for (const std::string other :
        {"--together 1 --shard 2/2", "--together 2 --shard 2/3", "--together 2 --anytime --max-states 9 --shard 2/2",

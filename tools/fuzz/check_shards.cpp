@@ -2,6 +2,7 @@
 
 #include <fstream>
 #include <map>
+#include <stdexcept>
 
 #include "core/base/digest.hpp"
 #include "tools/cli/commit.hpp"
@@ -25,6 +26,7 @@ ShardResult read_result(const std::string& file) {
   try {
     const Json json = Json::parse(in), &shard = json.at("shard");
     ShardResult result{file, shard.at("search"), shard.at("index"), shard.at("count"), json.at("verdict"), {}, {}, {}};
+    if (result.index < 1 || result.index > result.count) throw std::out_of_range("shard");
     if (result.verdict == "violated")
       result.invariant = json.at("violation").at("invariant"), result.path = json.at("violation").at("file");
     else if (result.verdict != "exhausted")
