@@ -188,14 +188,14 @@ void add_bound_flags(CLI::App& command, sim::Bounds& bounds) {
   add_number(command, "--leaves", bounds.leaves, limits,
              "How often a node may leave the group, and then join again (0)");
   add_number(command, "--submits", bounds.submits, limits, "How many events are submitted (2)");
-  add_number(command, "--together", bounds.together, limits, "How many of all these there may be in one run (all)");
-  add_number(command, "--epochs", bounds.epochs, {1}, "The highest epoch that is explored (3)");
   add_flag_with(command, "--late", "N|any",
                 "How many links may deliver later than others (0); `any`: messages arrive in any order",
                 [&bounds](const std::string& flag, const std::string& text) {
                   bounds.late =
                       text == "any" ? sim::Bounds::kAny : static_cast<unsigned>(whole_number(flag, text, 0, most));
                 });
+  add_number(command, "--together", bounds.together, limits, "How many of all these there may be in one run (all)");
+  add_number(command, "--epochs", bounds.epochs, {1}, "The highest epoch that is explored (3)");
   command.add_flag("--anytime", bounds.anytime, "Faults may come at any time, not only while the group is at rest");
 }
 
