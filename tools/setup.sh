@@ -26,6 +26,7 @@ package_of() {
     mpirun) echo openmpi-bin ;;
     sbatch) echo slurm-wlm ;;
     munged) echo munge ;;
+    promtool) echo prometheus ;;
     clang++-*) echo "clang-${1#clang++-} libclang-rt-${1#clang++-}-dev" ;;
     yaml-cpp/*) echo libyaml-cpp-dev ;;
     nlohmann/*) echo nlohmann-json3-dev ;;
