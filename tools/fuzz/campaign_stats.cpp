@@ -96,7 +96,7 @@ CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
   json.at("simulated_ns").get_to(out.simulated.ns);
   json.at("faults").get_to(out.faults);
   json.at("records").get_to(out.records);
-  json.at("warnings").get_to(out.warnings);
+  if (json.contains("warnings")) json.at("warnings").get_to(out.warnings);  // not in shards of version 1
   for (const auto& [signature, same] : json.at("failures").items()) out.failures.emplace(signature, failures_of(same));
   out.features = Features::from_hex(json.at("features").get<std::string>());
   return out;

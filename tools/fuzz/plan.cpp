@@ -29,13 +29,13 @@ Plan Plan::from_json(const nlohmann::ordered_json& json) {
   Plan plan;
   json.at("file").get_to(plan.file);
   json.at("content").get_to(plan.content);
-  json.at("test").get_to(plan.test);
-  json.at("program").get_to(plan.program);
+  plan.test = json.value("test", false);  // shards of version 1 lack this, `program` and `learn`
+  plan.program = json.value("program", "");
   json.at("seed").get_to(plan.seed);
   if (!json.at("runs").is_null()) plan.runs = json.at("runs").get<std::uint64_t>();
   json.at("keep").get_to(plan.keep);
   json.at("shrink").get_to(plan.shrink);
-  json.at("learn").get_to(plan.learn);
+  plan.learn = json.value("learn", false);
   return plan;
 }
 

@@ -22,17 +22,22 @@ struct ShardFile {
   Shard shard;
   Plan plan;
   CampaignStats stats;
+  std::string writer;  // versions of the format and of the program
 };
 
 ShardFile read_shard(const std::string& path) {
   try {
     std::ifstream file(path);
     const Json json = Json::parse(file);
-    if (json.at("format") != kFormat || json.at("version") != kVersion || json.at("program") != BELLWETHER_VERSION)
-      throw BadInput(path + ": is the result of another version of this program; run the shard again with this one");
+    if (json.at("format") != kFormat || json.at("version").get<int>() > kVersion)
+      throw BadInput(path + ": is the result of another program, or of a newer bellwether; merge it with that one");
     Plan plan = Plan::from_json(json.at("plan"));
     CampaignStats stats = CampaignStats::from_json(json.at("tally"), plan.keep);
-    return {path, {json.at("shard").get<std::uint32_t>(), json.at("of").get<std::uint32_t>()}, plan, std::move(stats)};
+    return {path,
+            {json.at("shard").get<std::uint32_t>(), json.at("of").get<std::uint32_t>()},
+            plan,
+            std::move(stats),
+            json.at("version").dump() + json.at("program").dump()};
   } catch (const BadInput&) {
     throw;
   } catch (const std::exception& error) {
@@ -57,6 +62,9 @@ std::map<std::uint32_t, ShardFile> read_all(const std::string& folder) {
       throw BadInput(path + ": has the result of another shard; was it renamed?");
     if (!shards.empty() && file.shard.count != shards.begin()->second.shard.count)
       throw BadInput(path + ": is of another division than " + shards.begin()->second.path + "; keep one in a folder");
+    if (!shards.empty() && file.writer != shards.begin()->second.writer)
+      throw BadInput(path + ": is the result of another version than " + shards.begin()->second.path +
+                     "; run all shards with one");
     if (!shards.empty() && !(file.plan == shards.begin()->second.plan))
       throw BadInput(path + ": is of another campaign than " + shards.begin()->second.path +
                      " (their files, seeds, runs or flags differ)");
