@@ -45,6 +45,9 @@ class Voters {
   // The voters by the entries up to `seq`. REQUIRES: not before the snapshot.
   [[nodiscard]] const MemberSet& at(Seq seq) const;
 
+  // The member has a vote by the entries up to `seq`, and no later entry takes it away.
+  [[nodiscard]] bool has_since(Member member, Seq seq) const;
+
   // The log has such an entry now. REQUIRES: later than those before.
   void change(Seq seq, MemberSet voters) {
     changes_.emplace_back(seq, std::move(voters));

@@ -38,6 +38,7 @@ std::optional<Participation::Source> Participation::on_recovery(const Context& c
   if (count < c.config.quorum_of(newest.voters.count())) return std::nullopt;
   amnesia_->epoch = newest.epoch;
   amnesia_->wanted = newest.last.seq;
+  if (newest.voters.has(c.self)) log_end_ = newest.last.seq;  // if that log removes this node, it admits it again
   c.timers.stop(Timer::recover);
   c.timers.set(Timer::heartbeat, c.now);
   return Source{leader->first, newest.epoch, newest.heartbeat_count};
@@ -58,11 +59,11 @@ std::vector<Member> Participation::removals(Instant now, const MemberSet& voters
 }
 
 void Participation::on_voters_delivered(const Context& c, Seq seq, const Voters& voters) {
-  if (seq > log_end_ && voters.at(seq - 1).has(c.self) && !voters.at(seq).has(c.self)) on_removed(c);
+  if (voters.at(seq - 1).has(c.self) && !voters.at(seq).has(c.self)) on_removed(c, seq);
 }
 
-void Participation::on_removed(const Context& c) {
-  if (leaving_) return;
+void Participation::on_removed(const Context& c, Seq seq) {
+  if (leaving_ || seq <= log_end_) return;
   leaving_ = retiring_ = true;
   c.out.fact(Record{.kind = Kind::leave, .node = c.self});
 }

@@ -63,7 +63,7 @@ class Participation {
   // An entry that changes the voters was delivered. If it takes away the vote of this node, which has not asked for it,
   // the group has removed the node: it leaves. When it starts again it knows that from its log, and joins anew.
   void on_voters_delivered(const Context& c, Seq seq, const Voters& voters);
-  void on_removed(const Context& c);
+  void on_removed(const Context& c, Seq seq);  // by the entries up to `seq`
 
   // By this node's log it has a vote.
   void on_vote() { joining_ = false; }
@@ -100,7 +100,7 @@ class Participation {
   bool retiring_ = false;
   bool joining_ = false;  // it has asked for a vote, and may get one
   std::map<Member, Instant> removals_;
-  Seq log_end_;         // when the node started
+  Seq log_end_;         // when the node started, or of the log that it recovers: removals up to there are over
   Seq leader_had_ = 0;  // while it is a learner: the end of the leader's log, as known at the last heartbeat
   std::optional<Amnesia> amnesia_;
 };

@@ -80,6 +80,8 @@ bool applies(Invariant invariant, const Scenario& scenario) {
   switch (invariant) {
     case Invariant::honesty:
       return has_liar(scenario);
+    case Invariant::membership:
+      return !scenario.membership.empty();
     case Invariant::linearizable:
       return apps.key_value;
     case Invariant::no_conflicting_green:

@@ -41,7 +41,8 @@ const std::vector<InvariantRule>& invariants() {
        "every write that was acknowledged before the read was submitted, at any node."},
       {"honesty",
        "Only messages of a liar are refused as lies: correct nodes never contradict each other. Judged even if it is "
-       "not listed."}};
+       "not listed."},
+      {"membership", "A member leaves the group only if it was asked to leave, or was removed."}};
   return all;
 }
 

@@ -152,6 +152,7 @@ TEST_CASE("the ordering of such an entry is a disturbance") {
 
 TEST_CASE("a node that is about to leave does not have to lead") {
   HandMadeRun log{5};
+  log.scenario.membership = {{sim::MembershipChange::Kind::leave, {{sim::Atom::Who::all}}, Duration::s(1)}};
   log.start_all().lead(n5, 1).at_s(1).leave(n5);
   SECTION("the next one leads") {
     log.follow(n5, 1).at_s(2).lead(n4, 2).at_s(20);

@@ -1,0 +1,55 @@
+#include "sim/check/membership.hpp"
+
+#include <algorithm>
+
+#include "core/group/voters.hpp"
+#include "sim/check/names.hpp"
+
+namespace sim {
+
+MembershipChecker::MembershipChecker(const Scenario& scenario, Findings& findings)
+    : scenario_{scenario}, findings_{findings} {
+  for (const core::MemberInfo& member : scenario.group.members) members_.push_back({.votes = member.founder});
+}
+
+void MembershipChecker::on(const core::Record& record) {
+  if (record.kind == core::Kind::fault && record.more != nullptr && record.more->text == "remove")
+    for (const core::Member member : record.more->nodes)
+      if (member < members_.size())
+        members_[member].removal_until = record.at + scenario_.group.timing.election_timeout * 3;
+  if (record.kind == core::Kind::restart && !members_[record.node].votes) members_[record.node].restarted = record.at;
+  if (record.kind != core::Kind::leave) return;
+  findings_.exercised(Invariant::membership);
+  if (was_asked(record.node, record.at)) return;
+  findings_.violated(Invariant::membership, record.at, [&] {
+    return Names(scenario_.group).of(record.node) + " leaves the group, though nobody has asked it to or removed it";
+  });
+}
+
+void MembershipChecker::on_voters(const core::Record& delivery) {
+  findings_.exercised(Invariant::membership);
+  const core::MemberSet voters = core::voters_in(delivery.event->payload, members_.size());
+  for (core::Member member = 0; member < members_.size(); ++member) {
+    Requests& requests = members_[member];
+    requests.votes = voters.has(member);
+    if (requests.votes) requests.used_up = requests.restarted;
+  }
+}
+
+// No record tells whom a word such as `leader` has meant in a `leave`, so it counts for any member.
+bool MembershipChecker::was_asked(core::Member member, core::Instant now) const {
+  const Requests& requests = members_[member];
+  const auto may_mean = [&](const Atom& atom) { return atom.who != Atom::Who::member || atom.member == member; };
+  const auto asks = [&](const MembershipChange& change) {
+    const core::Instant at = core::Instant{} + change.at;
+    return change.kind == MembershipChange::Kind::leave && at >= requests.used_up && at <= now &&
+           std::ranges::any_of(change.who, may_mean);
+  };
+  const auto asks_by_step = [&](const PlannedStep& planned) {
+    return planned.step.kind == Step::Kind::leave && planned.step.node == member;
+  };
+  return requests.removal_until >= requests.used_up || std::ranges::any_of(scenario_.membership, asks) ||
+         std::ranges::any_of(scenario_.steps, asks_by_step);
+}
+
+}  // namespace sim
