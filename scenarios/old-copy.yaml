@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
 # While n2 is down, an operator puts back a backup of its disk. The copy is sound, each checksum is right, and yet it is
-# wrong: it lacks promises and entries that n2 has confirmed since. n2 notices that its disk is an old copy, drops it
+# wrong: it lacks promises and entries that n2 has confirmed since. The others have seen these, so n2 drops the copy
 # (`forgot: true` in its `restart` record), and recovers from the others before it votes again.
 # A node that trusts such a copy votes twice in one epoch, or helps to elect a leader without committed events. Later the
 # same happens to the leader.
 # Look at: `restart` with forgot, `role` recovering.
 version: 1
 name: old-copy
-description: An old copy of a disk comes back; the node notices it, drops the copy and recovers from the others.
+description: An old copy of a disk comes back; the peers notice it, and the node drops the copy and recovers from the others.
 duration: 65s
 
 nodes: 5

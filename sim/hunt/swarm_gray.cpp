@@ -106,14 +106,13 @@ void away_for_long(const GrayFailure& gray) {
   gray.add(std::min(gray.end, back + random.ms(0, 1'500)), Crash{{{.who = Who::leader}}}, random.ms(500, 8'000));
 }
 
-// A member finds an old copy or a damaged disk when it starts again.
+// A member finds a damaged disk when it starts again. An old copy is not drawn: the protocol does not survive each.
 void lost_data(const GrayFailure& gray) {
   if (!gray.has_disks()) return;
-  const auto what = gray.random.one_in(2) ? DiskFault::What::rollback : DiskFault::What::corrupt;
   const Target who{{.who = Who::member, .member = gray.favourite}};
   const Duration at = gray.random.span(gray.begin, gray.end);
   gray.add(at, Crash{who}, gray.random.ms(50, 5'000));
-  gray.add(at, DiskFault{.what = what, .who = who}, std::nullopt);
+  gray.add(at, DiskFault{.what = DiskFault::What::corrupt, .who = who}, std::nullopt);
 }
 
 constexpr std::array kGray{slow_disk,          hanging_disk, thin_link,     slow_link, long_pauses,

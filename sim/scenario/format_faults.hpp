@@ -56,10 +56,13 @@ inline constexpr std::array kDiskFaults{Word{"lose_unsynced", DiskFault::What::l
 inline constexpr auto disk_fault_keys = [](auto&& disk, auto&& key) {
   key("node", disk.who, Nodes{}, {.text = "The nodes whose disks fail.", .examples = "n1, leader", .needed = true});
   key("fault", disk.what, kDiskFaults,
-      {.text = "lose_unsynced: a crash loses the writes that were not synced; torn_write: it loses a part of them; "
-               "corrupt: the next start finds damaged data and drops it; rollback: the next start finds an old copy of "
-               "the data and drops it; full: the next write stops the node; slow: each sync takes `latency`; hang: no "
-               "sync ends before the fault does.",
+      {.text =
+           "lose_unsynced: a crash loses the writes that were not synced; torn_write: it loses a part of them; "
+           "corrupt: the next start finds damaged data and drops it; rollback: the next start finds the data as "
+           "it is now (of a node that is down: as before its last start), and drops it only if a peer has seen a later "
+           "state; a program finds none; full: the next write stops the node; slow: each sync takes `latency`; hang: "
+           "no "
+           "sync ends before the fault does.",
        .needed = true});
   key("latency", disk.latency, Delay{}, {"With fault: slow, how long a sync takes."});
 };

@@ -134,7 +134,7 @@ struct DiskFault {
   Target who;
   Latency latency{Latency::Shape::fixed, Duration::ms(50), {}};  // slow: how long a sync takes
 
-  // The synced state is lost. The next start notices it, and nothing undoes it.
+  // The synced state is lost. That shows at the next start, and nothing undoes it.
   [[nodiscard]] bool destroys_state() const { return what == What::corrupt || what == What::rollback; }
 };
 // The group removes a member, dead or not: all nodes that run are told to ask for it.

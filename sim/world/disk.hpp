@@ -5,8 +5,8 @@
 // sync is in progress at a time. It covers what was written before it began; the next one covers all that has gathered
 // meanwhile.
 //
-// Damage is noticed at the next start wherever it is: in a promise, an entry, the snapshot, a pending event, or
-// everywhere because an old copy has taken the disk's place. A node cannot know what else is missing, so it drops all
+// Damage is noticed at the next start wherever it is: in a promise, an entry, the snapshot or a pending event.
+// A node cannot know what else is missing, so it drops all
 // its state. That is why the model needs no place of the damage.
 #pragma once
 
@@ -56,6 +56,9 @@ class Disk {
 
   // Damages the synced state. The next read() notices it.
   void damage() { damaged_ = true; }
+  [[nodiscard]] bool damaged() const { return damaged_; }
+  // An old copy takes the place of the synced state, which read() does not notice. REQUIRES: nothing is unsynced.
+  void replace(core::PersistentState copy) { synced_ = std::move(copy); }
   // A new process reads the disk. False: the data was damaged, and the disk now holds PersistentState::forgotten.
   bool read(Member self, std::uint64_t incarnation);
 

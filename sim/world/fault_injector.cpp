@@ -108,7 +108,7 @@ std::optional<std::uint32_t> FaultInjector::begin(std::uint32_t fault, const Act
   if (std::holds_alternative<HealAll>(action)) heal_all(resolved.members);
   if (std::holds_alternative<Calm>(action)) calm(resolved.members);
   if (destroys_state(action)) {
-    for (const Member member : resolved.members) machines_.damage_disk(member);
+    for (const Member member : resolved.members) machines_.damage_disk(member, std::get<DiskFault>(action).what);
   } else if (changes_machines(action)) {
     const ActiveFaults::Handle handle = active_faults_.begin(fault, resolved.members);
     update_machines(resolved.members);

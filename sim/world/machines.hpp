@@ -37,7 +37,7 @@ class Machines {
   // Effects of faults, in force until the next call. For change_links() see Network::apply.
   virtual Network::Handle change_links(const LinkChange& change) = 0;
   virtual void set_condition(Member member, const MachineCondition& condition) = 0;
-  virtual void damage_disk(Member member) = 0;
+  virtual void damage_disk(Member member, DiskFault::What how) = 0;  // `corrupt` or `rollback`
 
   // Submits an event, which may take time. `load`: index in the workload; after the loads come the planned events, each
   // with an index of its own (see dispatch_load() and traffic_load()). REQUIRES: the member is up.

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/world/effect_executor.hpp"
+#include "sim/world/old_copies.hpp"
 #include "sim/world/simulated_host.hpp"
 #include "sim/world/transport.hpp"
 
@@ -21,7 +22,7 @@ class StepRunner {
  public:
   // REQUIRES: everything given outlives the runner.
   StepRunner(std::vector<SimulatedHost>& hosts, const Scenario& scenario, Timeline& timeline, Transport& transport,
-             Recorder& recorder, Devices& devices);
+             Recorder& recorder, Devices& devices, OldCopies* copies);
 
   // Handles a message, a broken connection, a timer, a finished disk sync or the report of a device.
   // REQUIRES: run_next() has nothing left to do.
@@ -84,6 +85,7 @@ class StepRunner {
   Transport& transport_;
   Recorder& recorder_;
   Devices& devices_;
+  OldCopies* copies_;  // null: no disk goes back
   EffectExecutor executor_;
   const core::Config& group_;
   core::MemberSet liars_;

@@ -106,20 +106,23 @@ core::Duration time_of(const sim::Fault& fault) {
 
 TEST_CASE("every kind of group, network, workload and fault occurs") {
   const Counts counts = census(400);
-  for (const char* what :
-       {"nodes 1",     "nodes 2",    "nodes 3",     "nodes 4",    "nodes 5",    "nodes 6",    "nodes 7",
-        "nodes 9",     "storage 0",  "storage 1",   "takeover 0", "takeover 1", "takeover 2", "detector 0",
-        "detector 1",  "latency 0",  "latency 1",   "latency 2",  "latency 3",  "latency 4",  "other links",
-        "moves",       "events",     "loads 1",     "loads 3",    "crash",      "restart",    "pause",
-        "isolate",     "partition0", "partition1",  "partition2", "partition3", "partition",  "cut both",
-        "cut one-way", "link",       "clock drift", "clock step", "disk0",      "disk1",      "disk2",
-        "disk3",       "disk4",      "disk5",       "disk6",      "heal",       "calm",       "trigger 0",
-        "trigger 1",   "trigger 2",  "ends",        "stays",      "bulk",       "silence",    "two leave at once",
-        "round robin", "demand"}) {
+  for (const char* what : {"nodes 1",     "nodes 2",    "nodes 3",     "nodes 4",    "nodes 5",
+                           "nodes 6",     "nodes 7",    "nodes 9",     "storage 0",  "storage 1",
+                           "takeover 0",  "takeover 1", "takeover 2",  "detector 0", "detector 1",
+                           "latency 0",   "latency 1",  "latency 2",   "latency 3",  "latency 4",
+                           "other links", "moves",      "events",      "loads 1",    "loads 3",
+                           "crash",       "restart",    "pause",       "isolate",    "partition0",
+                           "partition1",  "partition2", "partition3",  "partition",  "cut both",
+                           "cut one-way", "link",       "clock drift", "clock step", "disk0",
+                           "disk1",       "disk2",      "disk4",       "disk5",      "disk6",
+                           "heal",        "calm",       "trigger 0",   "trigger 1",  "trigger 2",
+                           "ends",        "stays",      "bulk",        "silence",    "two leave at once",
+                           "round robin", "demand"}) {
     CAPTURE(what);
     CHECK(counts.contains(what));
   }
   CHECK(counts.at("calm") == 400);
+  CHECK_FALSE(counts.contains("disk3"));  // `rollback` can break a correct protocol: scenarios/old-copy-unnoticed.yaml
 }
 
 TEST_CASE("each scenario leaves out some kinds of faults") {

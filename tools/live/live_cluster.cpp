@@ -191,7 +191,7 @@ void LiveCluster::set_condition(Member member, const sim::MachineCondition& cond
 }
 
 // A member that has never started has nothing on its disk yet.
-void LiveCluster::damage_disk(Member member) {
+void LiveCluster::damage_disk(Member member, sim::DiskFault::What) {
   if (nodes_[member].incarnation > 0) nodes_[member].damaged = true;
 }
 

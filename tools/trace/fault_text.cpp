@@ -27,7 +27,7 @@ std::string disk_fault_text(const sim::DiskFault& disk) {
     case sim::DiskFault::What::corrupt:
       return "is corrupt: the next start will find no usable state";
     case sim::DiskFault::What::rollback:
-      return "goes back to an old copy: the next start will find no usable state";
+      return "will go back to an old copy at the next start";
     case sim::DiskFault::What::full:
       return "is full: the next write will stop the node";
     case sim::DiskFault::What::slow:
