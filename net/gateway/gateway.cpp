@@ -103,7 +103,7 @@ bool Gateway::handle(const ClientLine& line) {
     case ClientStatus::occupancy_update:
       return on_beds(*client, line, line.number("current_occupancy").value_or(client->report.beds));
     case ClientStatus::open:
-      return on_beds(*client, line, client->occupancy.value_or(client->report.beds));
+      return on_beds(*client, line, client->beds.last().value_or(client->report.beds));
     case ClientStatus::closed:
       return on_beds(*client, line, 0);
     case ClientStatus::location_update:
@@ -140,7 +140,7 @@ bool Gateway::on_crash_report(const ClientLine& line) {
 bool Gateway::on_register(Client& client, const ClientLine& line) {
   if (is_unit(line.type) && !register_unit(client, line.client, line.place())) return false;
   client.notified.clear();
-  client.occupancy.reset();
+  if (line.type == ClientType::hospital) client.beds = BedCount(*node_.dispatch(), line.client);
   client.writer.send(ack(line));
   return true;
 }
@@ -237,18 +237,20 @@ bool Gateway::on_step(Client& client, const ClientLine& line, DispatchStep last)
 bool Gateway::on_beds(Client& client, const ClientLine& line, std::int64_t beds) {
   const bool update = line.status == ClientStatus::occupancy_update;
   const std::string answer = update ? ack(line, {{"current_occupancy", beds}}) : ack(line);
-  if (update && client.occupancy == beds && !line.number("admitted")) {
+  if (update && client.beds.last() == beds && !line.number("admitted")) {
     client.writer.send(answer);
     return true;
   }
   const core::Unit* const unit = unit_of(client, line.client);
   const std::uint64_t known = unit == nullptr ? 0 : unit->admitted;
   core::UnitReport next = client.report;
-  next.beds = beds;
+  // A hospital that names `admitted` counts as the group does.
+  BedCount count = line.number("admitted") ? BedCount{} : client.beds;
+  next.beds = line.status == ClientStatus::closed ? 0 : count.on_count(beds, *node_.dispatch());
   next.admitted = static_cast<std::uint64_t>(line.number("admitted").value_or(static_cast<std::int64_t>(known)));
   next.at = line.place().value_or(next.at);
   if (!report(client, next, answer)) return false;
-  if (update) client.occupancy = beds;
+  if (update) client.beds = std::move(count);
   return true;
 }
 

@@ -12,6 +12,7 @@
 #include <set>
 
 #include "core/trace/record.hpp"
+#include "net/gateway/bed_count.hpp"
 #include "net/gateway/client_line.hpp"
 #include "net/gateway/gateway_node.hpp"
 #include "net/gateway/paced_writer.hpp"
@@ -58,11 +59,11 @@ class Gateway {
   struct Client {
     ClientType type{};
     PacedWriter writer;
-    core::Instant last_heard{};               // last line
-    core::UnitReport report{};                // the unit's last report; session 0: none at this server
-    core::EventId report_event{};             // the event with that report
-    std::optional<std::int64_t> occupancy{};  // the hospital's last report
-    std::set<std::string> notified{};         // ids of crashes that the client has been told about
+    core::Instant last_heard{};        // last line
+    core::UnitReport report{};         // the unit's last report; session 0: none at this server
+    core::EventId report_event{};      // the event with that report
+    BedCount beds{};                   // of a hospital
+    std::set<std::string> notified{};  // ids of crashes that the client has been told about
     std::optional<ReportedStep> reported_step{};
   };
   // The crash that an ambulance serves, including steps that it has reported and that are not decided yet.

@@ -92,9 +92,12 @@ void Gateway::forget_ended(const std::string& name, Client& client) const {
 
 void Gateway::notify(const std::string& id, const core::CarCrash& crash) {
   if (!under_way(crash.step)) return;
-  const auto not_notified = [&](const std::string& name, ClientType type) {
+  const auto not_notified = [&](const std::string& name, ClientType type) -> Client* {
     Client* const client = find(name, type);
-    return client != nullptr && client->notified.insert(id).second ? client : nullptr;
+    if (client == nullptr || client->notified.contains(id)) return nullptr;
+    if (type == ClientType::hospital && !client->beds.tell(id)) return nullptr;
+    client->notified.insert(id);
+    return client;
   };
   const Json at = to_json(crash.at);
   if (Client* const ambulance = not_notified(crash.ambulance, ClientType::ambulance); ambulance != nullptr)

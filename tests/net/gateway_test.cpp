@@ -237,3 +237,27 @@ TEST_CASE("invalid lines are logged, other lines are left to others, and without
   CHECK(fixture.say(line, "car7", "Car", "register"));
   CHECK_FALSE(line->up);
 }
+
+TEST_CASE("a bed that an original hospital takes off its count is not taken off again") {
+  tests::CallFixture fixture;
+  const auto free_after = [&](const tests::LinePtr& line, int count) {
+    fixture.say(line, "hos1", "Hospital", "occupancy_update", {{"current_occupancy", count}});
+    fixture.pass(core::Duration::s(1));
+    return fixture.group.city.hospitals().at("hos1").beds_free();
+  };
+  SECTION("when the patient arrives") {
+    CHECK(free_after(fixture.hospital, 1) == 1);
+    fixture.say(fixture.ambulance, "amb1", "Ambulance", "at_hospital", {{"call_id", "car7"}, {"hospital_id", "hos1"}});
+    CHECK(free_after(fixture.hospital, 1) == 1);
+    CHECK(fixture.group.city.hospitals().at("hos1").admitted == 1);
+    CHECK(free_after(fixture.hospital, 4) == 4);
+  }
+  SECTION("when it connects again: it is told of the patient only if its count lacks that one") {
+    const int count = GENERATE(1, 2);
+    const auto line = fixture.connect();
+    fixture.say(line, "hos1", "Hospital", "register");
+    CHECK(free_after(line, count) == 1);
+    CHECK(std::ranges::count(tests::statuses(line), "assign_patient_to_hospital") == count - 1);
+    CHECK(free_after(line, 1) == 1);
+  }
+}

@@ -102,7 +102,7 @@ void Dispatcher::remove_lost_units(Instant now, const Dispatch& state, const Dis
   for (const auto& [name, unit] : state.units(kind)) {
     const auto lost = lost_since_.find(unit.server);
     const std::string about = "unit " + name;
-    if (lost == lost_since_.end() || now < lost->second + plan.give_back || under_way.has(about)) continue;
+    if (lost == lost_since_.end() || now < lost->second + plan.patience() || under_way.has(about)) continue;
     out.push_back({about, {}, event_of(UnitGone{name, kind, unit.session})});
   }
 }

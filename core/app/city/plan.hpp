@@ -16,6 +16,11 @@ struct DispatchPlan {
   // When a server has been unreachable for so long, the ambulances and hospitals that are still connected to it are
   // considered lost, and what they were allocated to is given to others.
   Duration give_back = Duration::s(10);
+  // A node waits so much longer, for clients that are slow to find another server. This is its own matter: members need
+  // not agree on it, so it is in no digest of settings.
+  Duration grace{};
+
+  [[nodiscard]] Duration patience() const { return give_back + grace; }
 
   static void fields(auto& m, auto&& visit) { visit("on", m.on), visit("give_back", m.give_back.ns); }
 };
