@@ -6,7 +6,6 @@
 #include "core/app/city/names.hpp"
 #include "net/discovery/json_fields.hpp"
 #include "net/gateway/lamps.hpp"
-#include "net/runtime/clock.hpp"
 
 namespace net {
 
@@ -15,14 +14,16 @@ using boost::system::error_code;
 namespace {
 
 constexpr auto kRetry = std::chrono::milliseconds(500);
+constexpr core::Duration kLookAgain = core::Duration::ms(50);  // timers stand still while the machine is suspended
 
 }  // namespace
 
 LampClient::LampClient(asio::io_context& io, Finder& finder, core::LampName name, const core::LightsPlan& plan,
-                       EventHandler on_event)
+                       EventHandler on_event, std::function<core::Instant()> now)
     : finder_{finder},
+      now_{std::move(now)},
       plan_{plan},
-      lamp_{name, static_cast<std::uint64_t>(machine_time().ns)},
+      lamp_{name, static_cast<std::uint64_t>(now_().ns)},
       on_event_{std::move(on_event)},
       link_{io,
             finder.token(),
@@ -46,7 +47,7 @@ void LampClient::on_line(const std::string& line) {
   if (message.value("type", Json{}) != "LAMP_ORDER") return;
   if (!std::exchange(connected_, true)) on_event_({{"event", "connected"}});
   try {
-    if (lamp_.apply(machine_time(), lamp_command_in(message, plan_))) changed();
+    if (lamp_.apply(now_(), lamp_command_in(message, plan_))) changed();
   } catch (const BadValue& wrong) {
     return reconnect(wrong.what());
   }
@@ -70,7 +71,7 @@ void LampClient::on_error(const Json& message) {
 }
 
 void LampClient::report() {
-  link_.send(to_json(lamp_.report(machine_time()), plan_).dump());
+  link_.send(to_json(lamp_.report(now_()), plan_).dump());
 }
 
 void LampClient::reconnect(const std::string& why) {
@@ -90,10 +91,10 @@ void LampClient::changed() {
 void LampClient::set_timer() {
   change_.cancel();
   if (lamp_.next_change() == core::Instant::never()) return;
-  change_.expires_after(std::chrono::nanoseconds((lamp_.next_change() - machine_time()).ns));
+  change_.expires_after(std::chrono::nanoseconds(std::min(lamp_.next_change() - now_(), kLookAgain).ns));
   change_.async_wait(lifetime_.guard([this](error_code error) {
     if (error) return;
-    if (lamp_.on_timer(machine_time())) {
+    if (lamp_.on_timer(now_())) {
       changed();
       if (connected_ && lamp_.colour() == core::Colour::red) report();
     }

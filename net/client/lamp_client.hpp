@@ -15,6 +15,7 @@
 #include "net/client/finder.hpp"
 #include "net/client/line_link.hpp"
 #include "net/discovery/peer.hpp"
+#include "net/runtime/clock.hpp"
 #include "net/runtime/lifetime_token.hpp"
 
 namespace net {
@@ -26,7 +27,7 @@ class LampClient {
 
   // `plan` gives the names of approaches. REQUIRES: io and finder outlive the client.
   LampClient(asio::io_context& io, Finder& finder, core::LampName name, const core::LightsPlan& plan,
-             EventHandler on_event);
+             EventHandler on_event, std::function<core::Instant()> now = time_since_boot);
   LampClient(const LampClient&) = delete;
   LampClient& operator=(const LampClient&) = delete;
 
@@ -41,6 +42,7 @@ class LampClient {
   void set_timer();
 
   Finder& finder_;
+  std::function<core::Instant()> now_;
   core::LightsPlan plan_;
   core::Lamp lamp_;
   EventHandler on_event_;

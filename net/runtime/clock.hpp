@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <ctime>
 
 #include "core/base/time.hpp"
 
@@ -10,6 +11,13 @@ namespace net {
 // The machine's monotonic clock, shared by all processes on it.
 inline core::Instant machine_time() {
   return {std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count()};
+}
+
+// Unlike machine_time(), it goes on while the machine is suspended: for leases.
+inline core::Instant time_since_boot() {
+  timespec now{};
+  clock_gettime(CLOCK_BOOTTIME, &now);
+  return {std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec};
 }
 
 class Clock {

@@ -9,6 +9,8 @@
 #include <istream>
 
 #include "net/client/lamp_client.hpp"
+#include "net/gateway/lamps.hpp"
+#include "tests/net/until.hpp"
 
 namespace asio = boost::asio;
 using net::Json;
@@ -101,4 +103,23 @@ TEST_CASE("a lamp retries at a node whose reason is no text") {
   PlayedNode node(bench.io, {{"type", "ERROR"}, {"reason", {{"code", 7}}}});
   bench.play(node.at(), [&] { return node.visits >= 2; });
   CHECK_FALSE(bench.told("unknown"));
+}
+
+TEST_CASE("a green ends when its lease has run out while the machine was suspended") {
+  Bench bench;
+  core::Instant now{1};
+  const core::Duration minute = core::Duration::s(60);
+  core::LampCommand green;
+  green.action = core::LampCommand::Action::green, green.number = green.boot = 1;
+  green.until = now + minute * 10, green.green = minute * 5, green.yellow = minute;
+  PlayedNode keeper(bench.io, net::to_json(green, {}));
+  net::Finder finder({keeper.at()});
+  net::LampClient lamp(
+      bench.io, finder, {0, 0}, {}, [&](const Json& told) { bench.news.push_back(told); }, [&] { return now; });
+  lamp.start();
+  tests::until(bench.io, [&] { return bench.told("colour"); });
+  CHECK(bench.news.back()["colour"] == "GREEN");
+  now = now + minute * 60;
+  tests::until(bench.io, [&] { return bench.news.back()["colour"] != "GREEN"; });
+  CHECK(bench.news.back()["colour"] == "YELLOW");
 }
