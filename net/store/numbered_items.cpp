@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "net/store/old_event.hpp"
+
 namespace net {
 namespace {
 
@@ -75,7 +77,11 @@ std::vector<Item> NumberedItems<Item>::items_of(const Statement& row) const {
   core::Reader in(database_.checked_row(row, item_));
   do in.get(items.emplace_back());
   while (!in.left().empty());
-  if (!in.ok()) database_.damaged(item_ + (' ' + std::to_string(row.number(0))) + " cannot be decoded");
+  if (in.ok()) return items;
+  // A row of version 1 has one item, which is too short for one of today. Such rows stay as they are, in any version.
+  core::Reader old(row.bytes(1));
+  get_old(old, items.front());
+  if (!old.done()) database_.damaged(item_ + (' ' + std::to_string(row.number(0))) + " cannot be decoded");
   return items;
 }
 

@@ -23,7 +23,7 @@ struct OldSnapshot {
   std::map<std::uint64_t, std::pair<std::string, std::uint64_t>> by_age;  // the same, the oldest first
   static void fields(auto& m, auto&& visit) {
     visit("at", m.at), visit("voters", m.voters), visit("last", m.last), visit("rejected", m.rejected);
-    visit("memories", m.crashes), visit("results", m.results), visit("by_age", m.by_age);
+    visit("memories", m.crashes);
   }
 };
 
@@ -33,9 +33,7 @@ struct Client {
   static void fields(auto& m, auto&& visit) { visit("results", m.results), visit("newest", m.newest); }
 };
 
-}  // namespace
-
-std::optional<std::string> convert_old_snapshot(std::string_view bytes, std::size_t members) {
+std::optional<std::string> convert_snapshot(std::string_view bytes, std::size_t members, bool has_results) {
   OldSnapshot old{.at = {},
                   .voters = core::MemberSet{members},
                   .last = {},
@@ -45,6 +43,7 @@ std::optional<std::string> convert_old_snapshot(std::string_view bytes, std::siz
                   .by_age = {}};
   core::Reader in(bytes);
   in.get(old);
+  if (has_results) in.get(old.results), in.get(old.by_age);
   if (!in.ok() || old.results.size() != old.by_age.size()) return std::nullopt;
   std::map<std::string, Client> clients;
   for (const auto& [age, event] : old.by_age) {
@@ -60,6 +59,15 @@ std::optional<std::string> convert_old_snapshot(std::string_view bytes, std::siz
   out.put(clients), out.put(old.results.size()), out.put(numbered);
   const std::string made = out.take() + std::string(in.left());  // the state of the applications is as it was
   return core::decode_snapshot(made, members) ? std::optional{made} : std::nullopt;
+}
+
+}  // namespace
+
+// The version of a store does not tell which form its snapshot has: a store of version 1 is sealed as version 2 first.
+std::optional<std::string> convert_old_snapshot(std::string_view bytes, std::size_t members) {
+  if (core::decode_snapshot(bytes, members)) return std::string(bytes);
+  if (auto converted = convert_snapshot(bytes, members, false)) return converted;
+  return convert_snapshot(bytes, members, true);
 }
 
 }  // namespace net

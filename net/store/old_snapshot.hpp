@@ -1,4 +1,4 @@
-// Stores of version 2 and before have snapshots with another table of results.
+// Stores of version 2 and before have snapshots with another table of results, or with none.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +8,7 @@
 
 namespace net {
 
-// The same snapshot as it is written now. Nothing if the bytes are no such snapshot of a group of `members`.
+// A snapshot of any version as it is written now. Nothing if the bytes are no snapshot of a group of `members`.
 std::optional<std::string> convert_old_snapshot(std::string_view bytes, std::size_t members);
 
 }  // namespace net

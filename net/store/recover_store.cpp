@@ -2,16 +2,10 @@
 
 #include <array>
 
+#include "net/store/set_aside.hpp"
+
 namespace net {
 namespace {
-
-// The marks last: while they are there, a store that is only half moved counts as damaged, too.
-void move_away(const std::filesystem::path& file, const std::string& suffix) {
-  for (const char* part : {"-wal", "-journal", "-shm", "", "-marks"}) {
-    std::error_code ignored;  // some of them may not exist
-    std::filesystem::rename(file.string() + part, file.string() + suffix + part, ignored);
-  }
-}
 
 void open_and_load(RecoveredStore& recovered, const std::filesystem::path& file, const StoreOwner& owner,
                    const StoreStart& start) {
@@ -24,16 +18,18 @@ void open_and_load(RecoveredStore& recovered, const std::filesystem::path& file,
 RecoveredStore recover_store(const std::filesystem::path& file, const StoreOwner& owner, CopiedStore copied,
                              std::uint64_t last, std::uint64_t fresh) {
   RecoveredStore recovered;
+  SetAside why = SetAside::damaged;
   try {
     open_and_load(recovered, file, owner, {.copied = copied, .last = last});
     return recovered;
+  } catch (const StoreOutdated& old) {
+    recovered.damage = old.what();
+    why = SetAside::outdated;
   } catch (const StoreDamaged& damage) {
     recovered.damage = damage.what();
   }
   recovered.store.reset();
-  const std::string suffix = ".damaged-" + std::to_string(fresh);
-  move_away(file, suffix);
-  recovered.damage += "; it is kept as " + file.filename().string() + suffix;
+  recovered.damage += "; it is kept as " + set_aside(file, why, fresh);
   open_and_load(recovered, file, owner, {.copied = copied, .lost = fresh});
   return recovered;
 }

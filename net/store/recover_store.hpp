@@ -20,7 +20,7 @@ struct StoreOwner {
   std::string group;
 };
 
-// A store that is damaged or copied is moved away, for people who want to examine it. The new one is that of a node
+// A store that is damaged or outdated is moved away, for people who want to examine it. The new one is that of a node
 // that has lost its memory and begins again with the incarnation `fresh`, or a later one. `last`: see StoreStart.
 // Throws StoreError if there can be no store.
 RecoveredStore recover_store(const std::filesystem::path& file, const StoreOwner& owner, CopiedStore copied,

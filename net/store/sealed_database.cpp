@@ -21,6 +21,19 @@ std::int64_t sum_of(std::string_view key, std::string_view bytes) {
   return static_cast<std::int64_t>(core::checksum(row.append(key).append(1, '=').append(bytes)));
 }
 
+// A greater version may be a flipped bit, too. Only the operator can tell.
+std::int64_t checked_version(Sqlite& database, const std::string& file, bool marked) {
+  const std::int64_t version = database.number("PRAGMA user_version");
+  const bool ours = database.number("PRAGMA application_id") == kApplication;
+  if (!ours && !marked) throw StoreError(file + ": is a database, but not of a bellwether node; choose another folder");
+  if (!ours || version < kUnsealed) throw StoreDamaged(file + ": is damaged (its header is wrong)");
+  if (version > kVersion)
+    throw StoreError(file + ": is of version " + std::to_string(version) +
+                     ", written by a newer bellwether; this one knows version " + std::to_string(kVersion) +
+                     ". Start the node with the newer one; if there was none, the file is damaged: delete it");
+  return version;
+}
+
 }  // namespace
 
 SealedDatabase::FactStatements::FactStatements(Sqlite& database)
@@ -48,7 +61,7 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   const bool marked = marks_.exist();
   const std::optional<Mark> mark = marked ? marks_.newest() : Mark{};
   if (!mark) damaged("its marks, in " + file_ + "-marks, are wrong");
-  const std::int64_t found = empty ? 0 : version(marked);
+  const std::int64_t found = empty ? 0 : checked_version(database_, file_, marked);
   if (mark->number > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
   if (found >= kSealed && !marked) damaged("its marks, in " + file_ + "-marks, are missing");
   database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL");
@@ -61,20 +74,27 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   if (found == kUnsealed) return seal_unsealed(owner);
   check_seal(*mark);
   if (!marks_.copied()) return;
-  if (copied == CopiedStore::refuse) throw StoreCopied(file_ + ": is a copy, and may be an old one");
+  if (copied == CopiedStore::refuse) throw StoreCopied(file_);
   marks_.create(to_redo_.empty() ? Mark{batch_} : *mark);
 }
 
-std::int64_t SealedDatabase::version(bool marked) {
-  const std::int64_t version = database_.number("PRAGMA user_version");
-  const bool known = version >= kUnsealed && version <= kVersion;
-  const bool ours = database_.number("PRAGMA application_id") == kApplication;
-  if (marked && !(ours && known)) damaged("its header is wrong");
-  if (!ours) throw StoreError(file_ + ": is a database, but not of a bellwether node; choose another folder");
-  if (!known)
-    throw StoreError(file_ + ": is of version " + std::to_string(version) +
-                     ", written by a newer bellwether; this one knows version " + std::to_string(kVersion));
-  return version;
+std::optional<std::string> SealedDatabase::peek(const std::string& file, CopiedStore copied, std::string_view name) {
+  require_sqlite();
+  SyncMarks marks(file);
+  if (marks.exist() && marks.newest() && marks.copied() && copied == CopiedStore::refuse) throw StoreCopied(file);
+  if (!std::filesystem::is_regular_file(file)) return std::nullopt;
+  try {
+    Sqlite database(file);
+    if (std::filesystem::exists(file + "-wal")) database.keep_log();
+    database.run("PRAGMA locking_mode = EXCLUSIVE");
+    if (database.number("SELECT count(*) FROM sqlite_master") == 0) return std::nullopt;
+    checked_version(database, file, marks.exist());
+    FactStatements facts(database);
+    if (facts.get.bind(0, name).next() && facts.get.number(2) == sum_of(name, facts.get.bytes(1)))
+      return std::string(facts.get.bytes(1));
+  } catch (const StoreDamaged&) {
+  }
+  return std::nullopt;
 }
 
 void SealedDatabase::set_version(std::int64_t version) {

@@ -28,6 +28,10 @@ class SealedDatabase {
   // Opens the file or creates it. Throws StoreDamaged if data is missing or changed, else StoreError.
   SealedDatabase(const std::filesystem::path& file, const std::string& owner, CopiedStore copied);
 
+  // Reads one fact, and changes no file. Throws the StoreError that the constructor would for a copy, a newer format or
+  // a missing permission. Damage is left to the constructor: the result is nothing then.
+  static std::optional<std::string> peek(const std::string& file, CopiedStore copied, std::string_view name);
+
   // If the last batch is only there as the redo record in its mark, has `change` write it again from that. REQUIRES: it
   // is called before any other change.
   void redo_last_batch(const std::function<void(std::string_view redo)>& change);
@@ -60,7 +64,6 @@ class SealedDatabase {
   };
 
   void open(const std::string& owner, CopiedStore copied);
-  [[nodiscard]] std::int64_t version(bool marked);
   void set_version(std::int64_t version);
   void make_tables(const std::string& owner);
   void seal_unsealed(const std::string& owner);

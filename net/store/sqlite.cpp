@@ -1,10 +1,32 @@
 #include "net/store/sqlite.hpp"
 
 #include <unistd.h>
+#include <cerrno>
+#include <cstring>
 
 namespace net {
 
+StoreCopied::StoreCopied(const std::string& file)
+    : StoreError(file +
+                 ": is a copy, and may be an old one. If it is the newest state of this node, start it with "
+                 "--moved; if the node has run since the copy was made, empty its folder: it gets its state from the "
+                 "other members") {}
+
+void require_sqlite(int version) {
+  if (version < 3'035'000)
+    throw StoreError("SQLite 3." + std::to_string(version / 1'000 % 1'000) +
+                     " is too old for a node's store; install 3.35 or later");
+}
+
+void require_access(const std::string& path) {
+  if (access(path.c_str(), R_OK | W_OK) == 0 || errno == ENOENT) return;
+  throw StoreError(path + ": cannot be read and written: " + std::strerror(errno) +
+                   "; give the folder and all its files to the user of this node (chown -R, chmod -R u+rw)");
+}
+
 Sqlite::Sqlite(const std::string& file) : file_{file} {
+  require_sqlite();  // SQLite reports both as it reports damage
+  for (const char* part : {"", "-wal", "-shm", "-journal"}) require_access(file + part);
   // No locks for each call and each allocation: one thread at a time uses a database, and nobody reads the statistics.
   [[maybe_unused]] static const int configured = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
   constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
@@ -20,7 +42,8 @@ void Sqlite::fail(const std::string& doing) const {
     why = "another process uses it; stop that first, or give this node a folder of its own";
   const int code = database_ == nullptr ? SQLITE_NOMEM : sqlite3_errcode(database_.get());
   // The header of a damaged file may say that nobody can write it.
-  const bool read_only = code == SQLITE_READONLY && access(file_.c_str(), W_OK) == 0;
+  const bool read_only = code == SQLITE_READONLY && sqlite3_extended_errcode(database_.get()) == SQLITE_READONLY &&
+                         access(file_.c_str(), W_OK) == 0;
   if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || read_only)
     throw StoreDamaged(file_ + ": is damaged (" + why + ")");
   throw StoreError(file_ + ": cannot " + doing + ": " + why);

@@ -21,7 +21,12 @@ struct StoreDamaged : StoreError {
 };
 
 // The file is complete, but was copied to where it is: it may be older than the original.
-struct StoreCopied : StoreDamaged {
+struct StoreCopied : StoreError {
+  explicit StoreCopied(const std::string& file);
+};
+
+// The file may be complete, but the node is known to have had a later state.
+struct StoreOutdated : StoreDamaged {
   using StoreDamaged::StoreDamaged;
 };
 
@@ -29,6 +34,10 @@ struct StoreCopied : StoreDamaged {
 struct StoreReplaced : StoreError {
   using StoreError::StoreError;
 };
+
+// Throw StoreError: if the library is too old; if the file or folder exists, and this user cannot read and write it.
+void require_sqlite(int version = sqlite3_libversion_number());
+void require_access(const std::string& path);
 
 class Sqlite {
  public:
@@ -38,6 +47,8 @@ class Sqlite {
   void run(const char* sql);  // for statements without results
   [[nodiscard]] std::int64_t number(const char* sql);
   [[nodiscard]] std::string text(const char* sql);
+  // Closing the database leaves its write-ahead log as it is.
+  void keep_log() { sqlite3_db_config(database_.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr); }
   // Throws the last error, with the file's name.
   [[noreturn]] void fail(const std::string& doing) const;
 

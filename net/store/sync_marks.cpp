@@ -88,6 +88,7 @@ SyncMarks::~SyncMarks() {
 }
 
 void SyncMarks::open() {
+  require_access(file_);
   descriptor_ = ::open(file_.c_str(), O_RDWR | O_CLOEXEC);
   if (descriptor_ < 0 && errno != ENOENT) fail_on(file_, "opened");
   if (descriptor_ >= 0) born_ns_ = birth(), shares_flush_ = is_on_ext4(descriptor_);
@@ -146,7 +147,8 @@ std::optional<Mark> SyncMarks::newest() {
     if (pread(descriptor_, &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != sizeof slot)
       fail_on(file_, "read");
     if (!slot.has_header() || (newest && slot.number < newest->number)) continue;
-    if (slot.version > kMarkVersion) throw StoreError(file_.string() + ": was written by a newer bellwether");
+    if (slot.version > kMarkVersion)
+      throw StoreError(file_.string() + ": was written by a newer bellwether; start the node with that one");
     if (!slot.is_whole()) continue;
     newest = Mark{slot.number, {slot.redo.data(), slot.redo_size}};
     made_ns_ = slot.born_ns;

@@ -45,6 +45,8 @@ class SyncMarks {
   [[nodiscard]] std::optional<Mark> newest();
   // The file was not made where it is now. REQUIRES: newest() has returned a mark.
   [[nodiscard]] bool copied() const;
+  // The file system has times of birth; without them, copied() is never true.
+  [[nodiscard]] bool notices_copies() const { return born_ns_ != 0; }
   // The mark is on the disk when it returns. REQUIRES: its batch is; create() or newest() was called.
   void write(std::uint64_t number);
   // `commit` writes the batch to the database's log and does not sync it. Both the batch and the mark are on the disk

@@ -56,6 +56,9 @@ class Damages {
       ++noticed_;
       return std::string(damage.what()).find("store.db") == std::string::npos ? "it does not name the file" : "";
     } catch (const net::StoreError& error) {
+      const auto version = [](const Files& of) { return of.at("store.db").substr(60, 4); };
+      const bool newer = std::string(error.what()).find("newer bellwether") != std::string::npos;
+      if (newer && version(files) > version(newest_)) return "";  // nothing tells that from a newer format
       return std::string("it does not start: ") + error.what();
     }
   }
@@ -297,4 +300,9 @@ TEST_CASE("a store of version 2 is taken over, with the results of clients in it
     CHECK(taken_over.clients.result_of("b", 1)->reason == "late");
     CHECK(taken_over.clients.rejected(two));
   }
+}
+
+TEST_CASE("an SQLite without RETURNING is refused with advice") {
+  CHECK_THROWS_WITH(net::require_sqlite(3'034'001), "SQLite 3.34 is too old for a node's store; install 3.35 or later");
+  CHECK_NOTHROW(net::require_sqlite(3'035'000));
 }

@@ -155,7 +155,7 @@ TEST_CASE("files of others are rejected and not changed") {
   SECTION("a newer one") {
     (void)home.open();
     net::Sqlite(home.file()).run("PRAGMA user_version = 9");
-    CHECK(home.refusal().find("its header is wrong") != std::string::npos);  // its marks are of this version
+    CHECK(home.refusal().find("is of version 9, written by a newer bellwether") != std::string::npos);
     fs::remove(home.file().string() + "-marks");
     CHECK(home.refusal().find("is of version 9, written by a newer bellwether") != std::string::npos);
   }
