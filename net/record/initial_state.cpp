@@ -6,6 +6,8 @@
 #include <algorithm>
 #include "core/base/codec.hpp"
 #include "core/message/validate.hpp"
+#include "net/store/old_event.hpp"
+#include "net/store/old_snapshot.hpp"
 
 namespace net {
 namespace {
@@ -25,10 +27,11 @@ void member(auto& m, auto&& visit) {
   visit_all(visit, m.name, m.id.high, m.id.low, m.rank, m.founder);
 }
 
-void config_fields(auto& config, auto&& visit) {
+void config_fields(auto& config, auto&& visit, RecordingVersion version = RecordingVersion::current) {
   visit_all(visit, config.quorum, config.takeover, config.storage, config.snapshot_every);
   timing(config.timing, visit);
-  visit(config.apps);
+  version == RecordingVersion::b5195b8f ? visit(config.apps.city) : visit(config.apps);
+  if (version == RecordingVersion::current) visit(config.apps.city.dispatch.grace.ns);
 }
 
 void node_fields(auto& initial_state, auto&& visit) {
@@ -48,13 +51,20 @@ void put(core::Writer& out, const core::PersistentState& durable) {
 }
 
 // False: the snapshot cannot be decoded.
-bool get(core::Reader& in, core::PersistentState& durable, std::size_t members) {
-  scalars(durable, [&](auto& field) { in.get(field); });
+bool get(core::Reader& in, core::PersistentState& durable, std::size_t members, bool old) {
+  const auto one = [&](const char*, auto& field) { old ? get_old(in, field) : in.get(field); };
+  scalars(durable, [&]<class Field>(Field& field) {
+    if constexpr (std::is_same_v<Field, core::Log>)
+      core::Log::fields(field, one);
+    else
+      in.get(field);
+  });
   std::vector<core::EventRef> pending;
   std::string bytes;
-  in.get(pending), in.get(bytes);
+  one("pending", pending), in.get(bytes);
   durable.pending.assign(pending.begin(), pending.end());
   if (bytes.empty()) return true;
+  if (old) bytes = convert_old_snapshot(bytes, members).value_or("");
   std::optional<core::Snapshot> snapshot = core::decode_snapshot(bytes, members);
   if (snapshot) durable.snapshot = core::keep(std::move(*snapshot));
   return snapshot.has_value();
@@ -70,7 +80,7 @@ bool in_range(const core::Timing& t, const core::CityPlan& city) {
   return all_within(core::Duration::us(1),
                     {t.heartbeat_interval, t.answer_timeout, t.election_timeout, t.retransmit, t.hold_timeout}) &&
          all_within({}, {t.phi_min_stddev, t.phi_acceptable_pause, t.fixed_timeout, lights.green, lights.yellow,
-                         lights.all_red, lights.min_green, city.dispatch.give_back}) &&
+                         lights.all_red, lights.min_green, city.dispatch.give_back, city.dispatch.grace}) &&
          t.phi_window >= 2 && t.phi_window <= 10'000 && t.clock_drift_max_ppm < 1'000'000 &&
          lights.intersections <= 100 && lights.approaches <= 16 && lights.block <= 180'000'000;
 }
@@ -111,21 +121,23 @@ std::string encode(const InitialState& initial_state) {
   return out.take();
 }
 
-std::optional<InitialState> decode_initial_state(std::string_view bytes) {
+std::optional<InitialState> decode_initial_state(std::string_view bytes, RecordingVersion version) {
   core::Reader in(bytes);
   InitialState initial_state;
   std::uint64_t state = 0, members = 0;
   const auto one = [&](auto& field) { in.get(field); };
   node_fields(initial_state, one);
   in.get(state);
-  config_fields(initial_state.config, one);
+  config_fields(initial_state.config, one, version);
   in.get(initial_state.config.digest);
   in.get(members);
   if (members > bytes.size() || members > core::kNobody) return std::nullopt;
   initial_state.config.members.resize(members);
   for (core::MemberInfo& info : initial_state.config.members) member(info, one);
   initial_state.rng = core::Rng{state};
-  if (!get(in, initial_state.durable, members) || !in.done() || !valid(initial_state)) return std::nullopt;
+  if (!get(in, initial_state.durable, members, version == RecordingVersion::b5195b8f) || !in.done() ||
+      !valid(initial_state))
+    return std::nullopt;
   return initial_state;
 }
 

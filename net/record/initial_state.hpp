@@ -10,6 +10,7 @@
 #include "core/base/time.hpp"
 #include "core/group/config.hpp"
 #include "core/store/persistent_state.hpp"
+#include "net/record/format.hpp"
 #include "net/wire/frames.hpp"
 
 namespace net {
@@ -28,6 +29,6 @@ struct InitialState {
 
 std::string encode(const InitialState& initial_state);
 // Nothing if the bytes are not an initial state.
-std::optional<InitialState> decode_initial_state(std::string_view bytes);
+std::optional<InitialState> decode_initial_state(std::string_view bytes, RecordingVersion version);
 
 }  // namespace net

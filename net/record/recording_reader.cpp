@@ -7,6 +7,7 @@
 #include "core/message/binary.hpp"
 #include "net/record/format.hpp"
 #include "net/record/hash64.hpp"
+#include "net/record/old_message.hpp"
 
 namespace net {
 namespace {
@@ -22,9 +23,10 @@ Input empty_input(std::size_t kind, std::index_sequence<Index...>) {
 struct Filler {
   core::Reader& in;
   std::size_t members;
+  bool old;  // of release b5195b8f
 
   bool operator()(core::Message& message) const {
-    std::optional<core::Message> read = core::get_binary(in, members);
+    std::optional<core::Message> read = old ? get_old_message(in, members) : core::get_binary(in, members);
     if (read) message = std::move(*read);
     return read.has_value();
   }
@@ -36,6 +38,7 @@ struct Filler {
     in.get(event.depends_on);
     in.get(event.type);
     in.get(event.payload);
+    if (old) return true;
     in.get(event.client);
     in.get(event.client_number);
     return true;
@@ -58,14 +61,17 @@ RecordingReader::RecordingReader(std::string path) : path_{std::move(path)}, fil
   std::array<char, kRecordingMagic.size()> magic{};
   if (!file_.ok()) throw BadRecording(path_ + ": cannot be read");
   const std::string_view begin(magic.data(), file_.read(magic.data(), magic.size()));
-  if (begin != kRecordingMagic) {
-    const std::string_view kind = kRecordingMagic.substr(0, kRecordingMagic.size() - 2);
+  const std::string_view kind = kRecordingMagic.substr(0, kRecordingMagic.size() - 2);
+  using enum RecordingVersion;
+  version_ = RecordingVersion{magic[kind.size()]};
+  if (!begin.starts_with(kind) || magic.back() != '\n' ||
+      (version_ != current && version_ != c8f2b2e2 && version_ != b5195b8f)) {
     throw BadRecording(path_ + (begin.starts_with(kind) ? ": is a recording of another version of bellwether"
                                                         : ": is not a recording of bellwether"));
   }
   position_ = begin.size();
   std::optional<InitialState> initial_state;
-  if (read_block()) initial_state = decode_initial_state(block_);
+  if (read_block()) initial_state = decode_initial_state(block_, version_);
   if (!initial_state) throw BadRecording(path_ + ": its beginning is damaged or missing");
   initial_state_ = std::move(*initial_state);
 }
@@ -135,7 +141,9 @@ RecordedInput RecordingReader::read_input() {
   recorded.now = last_ = last_ + core::Duration{static_cast<std::int64_t>(passed)};
   recorded.at = recorded.now + ahead_;
   recorded.input = empty_input(kind, std::make_index_sequence<std::variant_size_v<Input>>{});
-  if (!std::visit(Filler{in, initial_state_.config.size()}, recorded.input) || !in.ok()) wrong("an invalid input");
+  if (!std::visit(Filler{in, initial_state_.config.size(), version_ == RecordingVersion::b5195b8f}, recorded.input) ||
+      !in.ok())
+    wrong("an invalid input");
   left_ = in.left();
   return recorded;
 }

@@ -42,6 +42,7 @@ class RecordingReader {
   explicit RecordingReader(std::string path);
 
   [[nodiscard]] const std::string& path() const { return path_; }
+  [[nodiscard]] RecordingVersion version() const { return version_; }
   [[nodiscard]] const InitialState& initial_state() const { return initial_state_; }
 
   // Nothing: the recording has ended; ending() tells how.
@@ -62,6 +63,7 @@ class RecordingReader {
   std::string path_;
   RecordingFileReader file_;
   std::uint64_t position_ = 0;
+  RecordingVersion version_{};
   InitialState initial_state_;
   std::string block_;
   std::string_view left_;  // unread part of the block

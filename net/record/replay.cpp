@@ -138,6 +138,7 @@ class Runner {
 }  // namespace
 
 ReplayResult replay(RecordingReader& recorded, ReplayObserver* observer, const std::function<void()>& pause) {
+  if (recorded.version() == RecordingVersion::b5195b8f) return read_inputs(recorded, observer, pause);
   Runner runner(recorded.initial_state(), observer);
   bool equal = true;
   for (std::uint64_t entries = 0; equal; ++entries) {
@@ -151,6 +152,31 @@ ReplayResult replay(RecordingReader& recorded, ReplayObserver* observer, const s
     }
   }
   ReplayResult result = runner.take();
+  result.ending = recorded.ending();
+  return result;
+}
+
+ReplayResult read_inputs(RecordingReader& recorded, ReplayObserver* observer, const std::function<void()>& pause) {
+  const InitialState& initial = recorded.initial_state();
+  auto id = core::EventId::of(initial.self, initial.durable.last_number,
+                              core::crash_count(initial.durable.crashes, initial.self));
+  ReplayResult result;
+  result.compared = false;
+  while (const std::optional<RecordingEntry> entry = recorded.next()) {
+    if (const auto* input = std::get_if<RecordedInput>(&*entry)) {
+      if (pause && result.inputs % kEntriesBetweenPauses == 0) pause();
+      if (result.inputs++ == 0) result.begun = input->at;
+      result.ended = input->at;
+      const bool submits = std::holds_alternative<core::Submission>(input->input);
+      if (submits) ++id.number;
+      if (observer != nullptr) observer->on_input(*input, submits ? id : core::EventId{});
+    } else if (const auto* output = std::get_if<OutputChecksum>(&*entry)) {
+      ++result.outputs;
+      const bool left = output->kind == core::Effect::Kind::fact && core::Kind{output->detail} == core::Kind::crash;
+      if (left && observer != nullptr)
+        observer->on_record({.at = result.ended, .kind = core::Kind::crash, .left = true});
+    }
+  }
   result.ending = recorded.ending();
   return result;
 }

@@ -36,11 +36,17 @@ struct ReplayResult {
   std::uint64_t inputs = 0, outputs = 0;  // handled without a difference
   core::Instant begun, ended;             // times of the first and last input, by the machine's clock
   Ending ending{};                        // how the recording ends
+  bool compared = true;                   // false: the inputs were only read
   std::optional<Difference> difference;   // the first one
 };
 
-// Stops at the first difference. `pause` is called now and then and may throw to cancel. Throws BadRecording.
+// Stops at the first difference. `pause` is called now and then and may throw to cancel. Throws BadRecording. A
+// recording of release b5195b8f is only read, as below.
 ReplayResult replay(RecordingReader& recorded, ReplayObserver* observer = nullptr,
                     const std::function<void()>& pause = {});
+
+// For a recording of an older protocol: runs no node. The observer gets the inputs, with submissions numbered in their
+// order, and the record of a node that has left its group.
+ReplayResult read_inputs(RecordingReader& recorded, ReplayObserver* observer, const std::function<void()>& pause);
 
 }  // namespace net

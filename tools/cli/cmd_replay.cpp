@@ -83,8 +83,9 @@ struct OriginalRun {
   }
 };
 
-std::string comment_on(const std::vector<RecordedRun>& runs) {
-  return "Made of " + std::to_string(runs.size()) + " recordings of live nodes: every message arrives when it did.";
+std::string comment_on(const std::vector<RecordedRun>& runs, bool has_messages) {
+  return "Made of " + std::to_string(runs.size()) + " recordings of live nodes" +
+         (has_messages ? ": every message arrives when it did." : ".");
 }
 
 void replay_group(const std::vector<RecordedRun>& runs, const std::string& folder, const std::string& out,
@@ -97,7 +98,7 @@ void replay_group(const std::vector<RecordedRun>& runs, const std::string& folde
   group.out = out;
   scenario.file = group.out;
   OutputFile file(group.out);
-  file.write(scenario_yaml(scenario, comment_on(runs)));
+  file.write(scenario_yaml(scenario, comment_on(runs, group.rebuilt.has_messages)));
   file.commit();
   RunSummarySink summary(scenario.group.size());
   std::vector<core::RecordSink*> sinks{&summary};
@@ -176,7 +177,7 @@ void add_replay(CLI::App& command, Invocation& invocation) {
       "Every recorded node runs again with the same inputs at the same times, and each output is compared. Then the\n"
       "simulator runs the group, by a scenario in which every message arrives when it did, and checks all invariants.\n"
       "The scenario is written for `run`, `shrink` and `explain`. If `live` wrote the folder, it also has the faults\n"
-      "and expectations of that run.\n"
+      "and expectations of that run. Of an older release, outputs are not compared where the protocol has changed.\n"
       "Examples:\n"
       "  bellwether replay recordings/                      all nodes and the group\n"
       "  bellwether replay recordings/n2.1.rec              one node, from one start to its end\n"

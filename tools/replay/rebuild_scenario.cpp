@@ -51,7 +51,6 @@ void describe(const std::vector<RecordedRun>& runs, sim::Scenario& scenario) {
     if (run.initial_state.config.digest != scenario.group.digest)
       scenario.own_settings[run.initial_state.self] = run.initial_state.config;
   scenario.workload.clear();
-  scenario.links.clear();
   if (scenario.group.apps.city.lights.intersections > 0 && !scenario.lights) scenario.lights.emplace();
   if (!scenario.dispatch) scenario.group.apps.city.dispatch = {};
   if (!scenario.name.empty()) return;
@@ -182,10 +181,18 @@ RebuiltScenario rebuild_scenario(const std::vector<RecordedRun>& runs, const sim
   scenario.faults = faults_of(group, faults, scenario.duration);
   scenario.events = events_of(group, scenario.duration);
   scenario.membership = membership_of(group, scenario.duration);
+  note_city(runs.front().initial_state.config.apps.city, scenario, out.notes);
+  out.has_messages = std::ranges::all_of(runs, [](const RecordedRun& run) { return run.replayed.compared; });
+  if (!out.has_messages) {
+    if (original == nullptr) scenario.network.loss_ppm = 0;
+    out.notes.emplace_back(
+        "the protocol has changed: the scenario has the recorded events and faults, not the fate of each message");
+    return out;
+  }
+  scenario.links.clear();
   const MessageDeliveries messages = message_deliveries_of(group, Instant{} + scenario.duration);
   scenario.network = {.latency = {sim::Latency::Shape::fixed, messages.usual, {}}, .loss_ppm = 0};
   fit_message_fates(scenario, messages, summary_of(runs));
-  note_city(runs.front().initial_state.config.apps.city, scenario, out.notes);
   if (messages.unexplained > 0)
     out.notes.push_back(std::to_string(messages.unexplained) +
                         " connections between running nodes broke or were refused; a scenario cannot express that");

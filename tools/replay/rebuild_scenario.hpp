@@ -15,6 +15,7 @@ namespace tools {
 struct RebuiltScenario {
   sim::Scenario scenario;
   std::string impossible;          // why no scenario can be made; "" if there is one
+  bool has_messages = true;        // each arrives when it did; false: the recordings are of an older protocol
   std::vector<std::string> notes;  // what the scenario leaves out
 };
 

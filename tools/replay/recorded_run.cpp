@@ -41,9 +41,8 @@ bool is_stored(const core::PersistentState& durable) {
   return durable.promised != 0 || durable.last_number != 0 || durable.log.size() != 0 || durable.recovering;
 }
 
-}  // namespace
-
-RecordedRun replay_recording(net::RecordingReader& recorded, const std::function<void()>& pause) {
+RecordedRun collect_run(net::RecordingReader& recorded, decltype(net::replay) play,
+                        const std::function<void()>& pause) {
   RecordedRun run;
   run.file = recorded.path();
   run.initial_state = recorded.initial_state();
@@ -51,8 +50,18 @@ RecordedRun replay_recording(net::RecordingReader& recorded, const std::function
   run.forgot = run.initial_state.durable.recovering;
   run.initial_state.durable = {};
   RunCollector collector(run);
-  run.replayed = net::replay(recorded, &collector, pause);
+  run.replayed = play(recorded, &collector, pause);
   return run;
+}
+
+}  // namespace
+
+// Most runs of an older version meet no rule that has changed since, and can be compared all the same.
+RecordedRun replay_recording(net::RecordingReader& recorded, const std::function<void()>& pause) {
+  RecordedRun run = collect_run(recorded, net::replay, pause);
+  if (!run.replayed.difference || recorded.version() == net::RecordingVersion::current) return run;
+  recorded = net::RecordingReader(run.file);
+  return collect_run(recorded, net::read_inputs, pause);
 }
 
 }  // namespace tools

@@ -51,7 +51,9 @@ std::string run_text(const RecordedRun& run, const Style& style) {
                      core::name_of(run.initial_state.config, run.initial_state.self) + ", " +
                      in_seconds(replayed.ended - replayed.begun) + ", " + counted(replayed.inputs, "input") + ", " +
                      counted(replayed.outputs, "output") +
-                     (replayed.difference ? " equal, then one is not" : ", all equal");
+                     (replayed.difference ? " equal, then one is not"
+                      : replayed.compared ? ", all equal"
+                                          : "; outputs are not compared: the protocol has changed since");
   if (replayed.ending != net::Ending::whole) text += "; " + net::describe(replayed.ending);
   text += "\n";
   return replayed.difference ? text + difference_text(run, *replayed.difference) : text;
@@ -63,7 +65,8 @@ std::string group_text(const GroupReplay& group, const Style& style, const std::
   const bool passed = group.result->outcome.judgement.passed;
   std::string text = style.mark(passed) + " " + style.bold(scenario.name) +
                      " in the simulator: " + (passed ? "passes" : style.red("fails")) + "\n" +
-                     findings(*group.result, style, "    ") + "    as live  " + similarity_text(group) + "\n";
+                     findings(*group.result, style, "    ");
+  if (group.rebuilt.has_messages) text += "    as live  " + similarity_text(group) + "\n";
   for (const std::string& note : group.rebuilt.notes) text += "    note     " + note + "\n";
   text += "    again    " + repeat_command(program, {&scenario, scenario.seed}) + "\n";
   if (!passed) text += "    smaller  " + shell_word(program) + " shrink " + shell_word(group.out) + "\n";
@@ -87,12 +90,14 @@ Json run_json(const RecordedRun& run) {
           {"outputs", replayed.outputs},
           {"seconds", static_cast<double>((replayed.ended - replayed.begun).ns) / 1e9},
           {"ending", net::describe(replayed.ending)},
+          {"compared", replayed.compared},
           {"difference", difference}};
 }
 
 Json group_json(const GroupReplay& group) {
   if (!group.result) return {{"impossible", group.rebuilt.impossible}};
   return {{"scenario", group.out},
+          {"compared", group.rebuilt.has_messages},
           {"deliveries", deliveries(group.live)},
           {"same_deliveries", same_deliveries(group.live, group.again)},
           {"same_leaders", group.live.leaders == group.again.leaders},
