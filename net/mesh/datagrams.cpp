@@ -61,6 +61,7 @@ std::string Datagrams::on_message(std::string_view bytes) {
   auto read = receivers_.codec.decode(*frame, frames.form());
   auto* const message = std::get_if<core::Message>(&read);
   if (message == nullptr) return "bad message: " + std::get<std::string>(read);
+  ++received_[message->from];
   receivers_.messages.on_message(std::move(*message), frames.form() == Form::binary ? *frame : std::string_view{});
   return "";
 }

@@ -39,6 +39,7 @@ class Datagrams {
   // Sends any bytes to any address, from the same port.
   void send_to(const asio::ip::udp::endpoint& to, std::string_view bytes);
   [[nodiscard]] asio::ip::udp::endpoint at() const { return socket_.local_endpoint(); }
+  [[nodiscard]] std::uint64_t received_from(core::Member peer) const { return received_[peer]; }
   void set_fallback(DatagramHandler fallback) { fallback_ = std::move(fallback); }
   void close();
 
@@ -53,6 +54,7 @@ class Datagrams {
   std::optional<DatagramSeal> seal_;
   DatagramHandler fallback_;
   std::vector<asio::ip::udp::endpoint> addresses_;
+  std::vector<std::uint64_t> received_ = std::vector<std::uint64_t>(addresses_.size());  // messages, by member
   asio::ip::udp::socket socket_;
   asio::ip::udp::endpoint from_;
   std::array<char, 64 << 10> bytes_{};

@@ -23,7 +23,7 @@ Mesh::Mesh(asio::ip::tcp::acceptor acceptor, const Receivers& receivers, core::M
 }
 
 void Mesh::on_message(core::Message message, std::string_view written) {
-  if (const auto& peer = outgoing_[message.from]; peer != nullptr) peer->retry_now();
+  retry_now(message.from);
   handler_.on_message(std::move(message), written);
 }
 

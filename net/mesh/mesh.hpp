@@ -28,6 +28,10 @@ class Mesh final : private MessageHandler {
   void flush();
   // The member has moved to this address.
   void set_address(core::Member peer, const asio::ip::tcp::endpoint& address);
+  // The member is known to be there: if the connection to it is down, it is tried again at once.
+  void retry_now(core::Member peer) {
+    if (outgoing_[peer] != nullptr) outgoing_[peer]->retry_now();
+  }
   void close();
 
   [[nodiscard]] Form form() const { return form_; }
@@ -40,7 +44,6 @@ class Mesh final : private MessageHandler {
   }
 
  private:
-  // A member that sends is alive: if the connection to it is down, it is tried again at once.
   void on_message(core::Message message, std::string_view written) override;
   void on_link_down(core::Member peer) override { handler_.on_link_down(peer); }
 

@@ -15,6 +15,7 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds kFirstPause{20}, kMaxPause{1'000};
 constexpr std::chrono::seconds kHandshakePatience{5};
+constexpr std::chrono::seconds kConnectPatience{2};  // TCP would try again after pauses that double
 
 }  // namespace
 
@@ -31,6 +32,7 @@ OutgoingConnection::OutgoingConnection(const asio::any_io_executor& io, asio::ip
 void OutgoingConnection::connect() {
   if (to_.port() == 0 || std::exchange(connecting_, true)) return;
   stream_ = std::make_shared<Stream>(timer_.get_executor());
+  give_up_after(kConnectPatience);
   stream_->socket().async_connect(to_, [self = shared_from_this()](error_code error) {
     if (self->closed_) return;
     if (error) return self->on_disconnected();
@@ -38,16 +40,19 @@ void OutgoingConnection::connect() {
   });
 }
 
-// The other side may have stopped since it accepted the connection.
-void OutgoingConnection::begin_tls() {
-  timer_.expires_after(kHandshakePatience);
+void OutgoingConnection::give_up_after(std::chrono::seconds patience) {
+  timer_.expires_after(patience);
   timer_.async_wait([stream = stream_](error_code error) {
     if (!error) stream->close();
   });
+}
+
+// The other side may have stopped since it accepted the connection.
+void OutgoingConnection::begin_tls() {
+  give_up_after(kHandshakePatience);
   stream_->begin_tls(receivers_.credentials->tls, TlsSession::Side::client,
                      [self = shared_from_this()](error_code error) {
                        if (self->closed_) return;
-                       self->timer_.cancel();
                        if (!error) return self->on_connected();
                        if (const std::string why = handshake_problem(error); !why.empty())
                          self->receivers_.log(text_of(self->to_) + ": " + why);
@@ -82,6 +87,8 @@ void OutgoingConnection::close() {
 void OutgoingConnection::on_connected() {
   error_code ignored;
   stream_->socket().set_option(asio::ip::tcp::no_delay(true), ignored);
+  stream_->fail_when_silent();
+  timer_.cancel();
   connecting_ = false;
   connected_ = true;
   pause_ = kFirstPause;

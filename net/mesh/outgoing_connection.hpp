@@ -41,6 +41,7 @@ class OutgoingConnection : public std::enable_shared_from_this<OutgoingConnectio
   [[nodiscard]] std::size_t queued_bytes() const { return queue_.size() + (busy_ ? writing_ : 0); }
 
  private:
+  void give_up_after(std::chrono::seconds patience);
   void begin_tls();
   void on_connected();
   void wait_for_close();

@@ -1,5 +1,6 @@
 #include "net/mesh/stream.hpp"
 
+#include <netinet/tcp.h>
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
@@ -28,6 +29,14 @@ void Stream::receive_records(auto then) {
     self->tls_->input = {self->received_.data(), size};
     then(error);
   });
+}
+
+void Stream::fail_when_silent() {
+  const auto set = [&](int level, int name, int value) {
+    setsockopt(socket_.native_handle(), level, name, &value, sizeof value);
+  };
+  set(IPPROTO_TCP, TCP_USER_TIMEOUT, 5'000);
+  set(SOL_SOCKET, SO_KEEPALIVE, 1), set(IPPROTO_TCP, TCP_KEEPIDLE, 1), set(IPPROTO_TCP, TCP_KEEPINTVL, 1);
 }
 
 void Stream::begin_tls(Tls& tls, TlsSession::Side side, OnDone then) {

@@ -26,6 +26,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
 
   [[nodiscard]] asio::ip::tcp::socket& socket() { return socket_; }
 
+  // The connection fails when the other machine has confirmed nothing for five seconds. TCP by itself tries for a
+  // quarter of an hour, with pauses that double: after a partition, the next try may be minutes away.
+  void fail_when_silent();
   // Encrypts the connection from now on. `then` gets an error if the other side has no key.
   void begin_tls(Tls& tls, TlsSession::Side side, OnDone then);
   // One read and one write may be in progress at the same time. REQUIRES: the bytes stay where they are until then.

@@ -15,7 +15,8 @@ Sockets::Sockets(asio::io_context& io, const MessageCodec& codec, core::Member s
       credentials_{credentials},
       sent_(addresses_.size()),
       received_(addresses_.size()),
-      told_closed_(addresses_.size()) {}
+      told_closed_(addresses_.size()),
+      watches_(addresses_.size()) {}
 
 void Sockets::open(MessageHandler& handler) {
   open(handler, asio::ip::tcp::acceptor(io_, addresses_[self_]));
@@ -50,10 +51,9 @@ void Sockets::send(core::Member to, const core::Message& message, std::string_vi
   const auto* const heartbeat = std::get_if<core::Heartbeat>(&message.body);
   const bool closes =
       heartbeat != nullptr && std::exchange(told_closed_[to], heartbeat->closed_epoch) < heartbeat->closed_epoch;
-  if (heartbeat != nullptr && (heartbeat->sees_quorum || !closes))
-    datagrams_->send(to, written);
-  else
-    mesh_->send(to, written);
+  const bool datagram = heartbeat != nullptr && (heartbeat->sees_quorum || !closes);
+  if (datagram) datagrams_->send(to, written), watches_[to].on_sent();
+  if (!datagram || watches_[to].blocked()) mesh_->send(to, written);
 }
 
 void Sockets::flush() {

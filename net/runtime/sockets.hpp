@@ -1,4 +1,5 @@
 // The sockets of a node: TCP connections for all messages except heartbeats, which are UDP datagrams.
+// Where these do not arrive, heartbeats go both ways.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +12,7 @@
 
 #include "net/mesh/datagrams.hpp"
 #include "net/mesh/mesh.hpp"
+#include "net/runtime/datagram_watch.hpp"
 #include "net/runtime/transport.hpp"
 
 namespace net {
@@ -43,6 +45,9 @@ class Sockets final : public Transport, private MessageHandler {
   // `fallback` gets datagrams at the same port that are not from members. REQUIRES: open.
   void set_datagram_fallback(DatagramHandler fallback) { datagrams_->set_fallback(std::move(fallback)); }
   void send_datagram(const asio::ip::udp::endpoint& to, std::string_view bytes) { datagrams_->send_to(to, bytes); }
+  void retry_now(core::Member peer) { mesh_->retry_now(peer); }
+  [[nodiscard]] DatagramWatch& datagrams_to(core::Member peer) { return watches_[peer]; }
+  [[nodiscard]] std::uint64_t datagrams_from(core::Member peer) const { return datagrams_->received_from(peer); }
   [[nodiscard]] bool is_connected(core::Member peer) const { return mesh_->is_connected(peer); }
   [[nodiscard]] std::size_t queued_bytes(core::Member peer) const { return mesh_->queued_bytes(peer); }
   // Counted since the start; what was sent may have been lost.
@@ -69,6 +74,7 @@ class Sockets final : public Transport, private MessageHandler {
   MessageHandler* handler_ = nullptr;     // set by open()
   std::vector<Traffic> sent_, received_;  // by member
   std::vector<core::Epoch> told_closed_;  // by member: of the last heartbeat to it
+  std::vector<DatagramWatch> watches_;    // by member
   std::optional<Mesh> mesh_;
   std::optional<Datagrams> datagrams_;
 };
