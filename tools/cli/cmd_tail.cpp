@@ -16,7 +16,9 @@ void add_tail(CLI::App& command, Invocation& invocation) {
       ->type_name("SEQ");
   add_number(command, "--count", options->count, {1, UINT64_MAX}, "End after so many events");
   command
-      .add_option("--cursor", options->cursor, "Keeps the number of the next event; if it exists, it replaces --from")
+      .add_option(
+          "--cursor", options->cursor,
+          "Keeps the number of the next event, and in FILE.check of which history; if it exists, it replaces --from")
       ->type_name("FILE");
   add_contact_flags(command, options->contact);
   command.footer(
@@ -26,8 +28,8 @@ void add_tail(CLI::App& command, Invocation& invocation) {
       "Prints {\"seq\", \"id\", \"type\", \"payload\"} for each event, in order and without gaps, and waits for more.\n"
       "The group's own entries are among them; their ids begin with @. A payload that is not UTF-8 is a list of\n"
       "bytes. If a node fails, another one is asked. After kill -9, --cursor may repeat the last events.\n"
-      "Exit codes: 0 all of --count were printed, 1 no node answers at first, or none has the next event any more\n"
-      "(see `node --history`), 2 bad usage, 130 interrupted.");
+      "Exit codes: 0 all of --count were printed, 1 no node answers at first, none has the next event any more\n"
+      "(see `node --history`), or the group has another history than the cursor, 2 bad usage, 130 interrupted.");
   command.callback([options, &invocation, &command] {
     check_contact(command, options->contact);
     auto nodes = find_nodes(options->contact);
