@@ -26,6 +26,12 @@ Json refusal(const std::string& reason, bool final = false) {
   return answer;
 }
 
+std::uint64_t content_sum(const auto& event) {
+  core::Hasher hasher;
+  hasher.text(event.type), hasher.text(event.payload);
+  return hasher.digest().high;
+}
+
 void send_answer(ClientConnection& connection, Json answer, const Json& request) {
   answer["request"] = request;
   connection.send(dumped(answer));
@@ -48,7 +54,7 @@ bool ClientApi::on_line(std::string_view line, const std::shared_ptr<ClientConne
           dumped(error("bad request: `request` has more than " + std::to_string(kMaxRequestId) + " bytes")));
       return true;
     }
-    const bool of_group = type == "SIGHTING" || type == "ADMIT" || type == "REMOVE";
+    const bool of_group = type == "SIGHTING" || type == "ADMIT" || type == "REMOVE" || type == "CHECK";
     if (of_group && !connection->trusted())
       throw BadValue("is only answered to members and who has the group's key; use --key");
     if (type == "SIGHTING") {
@@ -69,6 +75,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
                        const std::shared_ptr<ClientConnection>& connection) {
   if (type == "AUTH") return {};  // this node needs no token
   if (type == "STATUS") return node_.status();
+  if (type == "CHECK") return node_.on_check(request);
   if (type != "SUBMIT_EVENT" && type != "TAIL" && type != "ADMIT" && type != "REMOVE")
     return error("type " + type + " is unknown; known: STATUS, SUBMIT_EVENT, TAIL, ADMIT, REMOVE, SIGHTING");
   if (const std::string why = node_.unavailable_because(); !why.empty()) {
@@ -141,7 +148,7 @@ std::optional<Json> ClientApi::try_submit(const Request& request, const std::sha
     });
   if (!last_.contains(connection)) std::erase_if(last_, [](const auto& one) { return one.first.expired(); });
   last_.insert_or_assign(connection, id);
-  waiting_.emplace(id, Waiting{connection, request.request, event.client, event.client_number});
+  waiting_.emplace(id, Waiting{connection, request.request, event.client, event.client_number, content_sum(event)});
   return Json();
 }
 
@@ -194,6 +201,13 @@ void ClientApi::on_hold_timer() {
 }
 
 void ClientApi::on_record(const core::Record& record) {
+  // A node whose disk has gone back unnoticed gives its events numbers that others have had.
+  if (const auto own = record.kind == core::Kind::deliver ? waiting_.find(record.id) : waiting_.end();
+      own != waiting_.end() && own->second.content != content_sum(*record.event)) {
+    own->second.client.clear();
+    answer_waiting(record.id, "REJECT",
+                   {{"reason", "another event has its id: this node's folder has gone back in time"}});
+  }
   if (record.kind == core::Kind::ack) answer_waiting(record.id, "ACK", {{"seq", record.seq}});
   if (record.kind == core::Kind::reject) answer_waiting(record.id, "REJECT", {{"reason", record.more->text}});
   if (record.kind != core::Kind::snapshot) return;
@@ -215,6 +229,19 @@ void ClientApi::answer_waiting(core::EventId id, const char* type, const Json& o
   if (connection == nullptr) return;
   const core::ClientTable::Result* first =
       waiting.client.empty() ? nullptr : node_.result_of(waiting.client, waiting.client_number);
+  if (first != nullptr && first->event != id && first->reason.empty()) {
+    const core::Event* const ordered = node_.event_at(first->seq);
+    const std::string used = "number " + std::to_string(waiting.client_number) + " of client " + waiting.client +
+                             " was used for event " + std::to_string(first->seq);
+    if (ordered == nullptr) {
+      Json unknown = error(used + ", which this node does not have to compare; ask another");
+      unknown["closed"] = true;
+      return send_answer(*connection, std::move(unknown), waiting.request);
+    }
+    if (content_sum(*ordered) != waiting.content)
+      return send_answer(*connection, refusal(used + ", which is another one; use a new name of a client", true),
+                         waiting.request);
+  }
   if (first != nullptr) id = first->event;
   Json reply{{"type", type}, {"request", waiting.request}, {"event", core::name_of(node_.config(), id)}};
   if (first == nullptr)

@@ -9,16 +9,19 @@
 //     {"type":"REMOVING","node":"n4","leader":"n3"}: the node asks the group for 15 s to take the vote away. Repeat the
 //     request to learn the result. `leader` is null if no quorum can be reached
 //   {"type":"SIGHTING",...}                        answer: {"type":"SIGHTINGS","heard":[...]}
+//   {"type":"CHECK",...}                           between members: see net/discovery/peer_check.hpp
 //   {"type":"TAIL","from":42}                      answer, at once: the next delivered events, if there are any:
 //     {"type":"EVENTS","events":[{"seq":42,"id":"n2:9","type":"message","payload":"hello"}],"has_leader":true}, or
 //     {"type":"GONE","next":20001}: this node does not have event 42 any more. Without `from`: from its oldest on
+//     Without events: "end", the last number known to exist; "stalled": events have waited for "patience_ms" here
 //   {"type":"AUTH","token":"..."}                  no answer: see net/secure/token.hpp
-// ADMIT, REMOVE and SIGHTING are only answered to who has shown the group's key (ClientConnection::trusted()).
+// ADMIT, REMOVE, CHECK and SIGHTING are only answered to who has shown the group's key (ClientConnection::trusted()).
 // `seq` is null if this node has received a snapshot instead of the event; `event` is null if the event was not even
 // accepted.
 //   With "client":"c1","number":3 the client numbers its events itself, ascending. Then it can submit one again, at any
 //   node: the group orders it once, and all answers are those to the first. After an event that was not accepted, this
 //   connection accepts no later ones of the client until it is submitted again: it would then count as a repetition.
+//   Another type or payload under a used number is rejected. A node that lacks the first event answers "closed".
 //   An event whose cause cannot come is refused at once ("final":true). If a cause may still come from another member,
 //   the event waits for it, and with it all later events of its connection, but no others.
 // Of an event only `payload` is required. `chain` adds a dependency on the previous event of this connection. Any
@@ -47,6 +50,8 @@ class NodeApi {
   [[nodiscard]] virtual Json status() const = 0;
   // Answers another node's announcement.
   virtual std::string on_announcement(const Json& announcement) = 0;
+  // Answers CHECK; with its status if it is no member. Throws BadValue.
+  virtual Json on_check(const Json& check) = 0;
   // Why the node is not a member now; empty: it is one.
   [[nodiscard]] virtual std::string unavailable_because() const = 0;
   // The functions below require that it is a member.
@@ -62,6 +67,8 @@ class NodeApi {
   [[nodiscard]] virtual bool retiring() const = 0;
   // The answer to TAIL; 0: without `from`.
   [[nodiscard]] virtual Json events_from(core::Seq from) const = 0;
+  // A delivered event; null: this node does not have it.
+  [[nodiscard]] virtual const core::Event* event_at(core::Seq seq) const = 0;
   // The group has decided this event, which was submitted here.
   [[nodiscard]] virtual bool decided(core::EventId own) const = 0;
   // Proposes a new member. Returns why that is impossible; empty: it is proposed.
@@ -122,6 +129,7 @@ class ClientApi final : public LineHandler {
     Json request;
     std::string client{};  // empty: the event has no number of its client
     std::uint64_t client_number = 0;
+    std::uint64_t content = 0;  // checksum of type and payload
   };
 
   NodeApi& node_;

@@ -1,6 +1,7 @@
 #include "net/discovery/announcement.hpp"
 
 #include "net/discovery/json_fields.hpp"
+#include "net/wire/hex.hpp"
 
 namespace net {
 namespace {
@@ -15,6 +16,7 @@ Announcement read(const Json& json) {
   announcement.expect = number_at(json, "expect", kMaxPlaces);
   announcement.founded = truth_at(json, "founded");
   announcement.age_ms = number_at(json, "age_ms");
+  if (json.contains("group_id")) announcement.group_id = group_id_at(json, "group_id");
   if (const Json& config = field_at(json, "charter"); !config.is_null())
     announcement.config = bootstrap_config_in(config);
   if (const Json& membership = field_at(json, "roster"); !membership.is_null())
@@ -28,16 +30,17 @@ Announcement read(const Json& json) {
 }  // namespace
 
 std::string encode(const Announcement& announcement) {
-  return Json{{"type", "SIGHTING"},
-              {"version", kSightingVersion},
-              {"group", announcement.group},
-              {"node", to_json(announcement.node)},
-              {"expect", announcement.expect},
-              {"founded", announcement.founded},
-              {"charter", announcement.config ? to_json(*announcement.config) : Json()},
-              {"roster", announcement.membership ? announcement.membership->to_json() : Json()},
-              {"age_ms", announcement.age_ms}}
-      .dump();
+  Json json{{"type", "SIGHTING"},
+            {"version", kSightingVersion},
+            {"group", announcement.group},
+            {"node", to_json(announcement.node)},
+            {"expect", announcement.expect},
+            {"founded", announcement.founded},
+            {"charter", announcement.config ? to_json(*announcement.config) : Json()},
+            {"roster", announcement.membership ? announcement.membership->to_json() : Json()},
+            {"age_ms", announcement.age_ms}};
+  if (announcement.group_id) json["group_id"] = hex_of(*announcement.group_id);
+  return json.dump();
 }
 
 std::variant<Announcement, Unrelated, std::string> decode_announcement(std::string_view text) {

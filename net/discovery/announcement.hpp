@@ -2,7 +2,7 @@
 // (where the group has a key: sealed with it, see net/secure/datagram_seal.hpp, or over TLS):
 //   {"type":"SIGHTING","version":1,"group":"demo","node":{"id":"3","name":"n3","rank":0,"host":"127.0.0.1",
 //    "tcp_port":7003,"udp_port":7003,"boot":1},"expect":3,"founded":false,"charter":null,"roster":null,
-//    "age_ms":0}
+//    "age_ms":0,"group_id":"0000000000000000"}
 #pragma once
 
 #include <variant>
@@ -21,6 +21,7 @@ struct Announcement {
   bool founded = false;                     // all founders have signed
   std::optional<Membership> membership{};   // once founded, if it is complete
   std::uint64_t age_ms = 0;                 // its age, when another node forwards it
+  std::optional<GroupId> group_id{};        // 0: none yet; nothing: its release knows no such ids
 };
 
 // As one line of JSON, without line end.

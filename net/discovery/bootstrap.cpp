@@ -66,6 +66,7 @@ void Bootstrap::remember(core::Instant now, const Announcement& announcement) {
   if (is_new || now - heard.at > options_.timeout) last_new_node_ = now;
   heard.identity = announcement.node.identity;
   heard.expect = announcement.expect;
+  heard.knows_ids = announcement.group_id.has_value();
   heard.at = std::max(heard.at, at);
   if (announcement.config) heard.config = announcement.config;
 }
@@ -87,7 +88,7 @@ bool Bootstrap::on_founded_group(core::Instant now, const BootstrapConfig& confi
   }
   complain(now, "there are two groups called " + options_.group + ": one of " + founder_names(*state_.config) +
                     ", to which " + self_.identity.name + " belongs, and one of " + founder_names(config) +
-                    "; give one of them another --group");
+                    ", from another founding; they stay apart. Give one of them another --group, or empty its folders");
   return false;
 }
 
@@ -154,12 +155,15 @@ bool Bootstrap::propose(core::Instant now) {
   compare_expectations(now);
   if (taken || nodes.size() < options_.expect || nodes.front().id != self_.identity.id) return false;
   if (options_.expect > 1 && now - last_new_node_ < options_.calm) return false;
+  if (now < options_.not_before) return false;
   BootstrapConfig config{{nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(options_.expect)},
                          std::max(options_.places, options_.expect)};
   if (const std::string name = duplicate_name(config); !name.empty()) {
     complain(now, "two nodes are called " + name + "; give one of them another --name");
     return false;
   }
+  const auto knows_ids = [&](const auto& one) { return one.second.knows_ids || !config.contains(one.first); };
+  if (std::ranges::all_of(heard_, knows_ids)) config.id = options_.id;
   state_.config = std::move(config);
   check_founded(now);
   return true;

@@ -30,6 +30,8 @@ class Bootstrap {
     std::size_t places = 16;
     core::Duration timeout = core::Duration::s(6);  // a node is absent after this time without an announcement
     core::Duration calm = core::Duration::ms(300);  // wait before a proposal, counted from the last new node
+    GroupId id = 0;                                 // for a group that this node proposes
+    core::Instant not_before{};  // no proposal: a group that has this node as a member gets the time to say so
   };
 
   Bootstrap(Options options, Peer self, BootstrapState state);
@@ -51,6 +53,7 @@ class Bootstrap {
     std::size_t expect = 0;
     std::optional<BootstrapConfig> config;
     core::Instant at;
+    bool knows_ids = false;  // else it would sign a list without its id
   };
 
   void remember(core::Instant now, const Announcement& announcement);

@@ -10,12 +10,13 @@
 
 #include "core/order/snapshot.hpp"
 #include "net/discovery/json_fields.hpp"
+#include "net/wire/hex.hpp"
 
 namespace net {
 namespace {
 
 constexpr const char* kFormat = "bellwether-group";
-constexpr std::uint64_t kGroupFileVersion = 2;
+constexpr std::uint64_t kGroupFileVersion = 3;  // 2 has no id of the group, and no starts
 constexpr std::uint64_t kUncheckedVersion = 1;  // has no checksum, and no second copy
 
 std::string checksum_of(Json json) {
@@ -23,12 +24,16 @@ std::string checksum_of(Json json) {
   return std::to_string(core::checksum(json.dump()));
 }
 
+struct NewerGroupFile : BadValue {
+  using BadValue::BadValue;
+};
+
 void check_format(const Json& json) {
   if (text_at(json, "format") != kFormat) throw BadValue("is not of a bellwether node");
   const std::uint64_t version = number_at(json, "version");
   if (version == kUncheckedVersion) return;
   if (version > kGroupFileVersion)
-    throw BadValue("is of version " + std::to_string(version) + ", written by a newer bellwether");
+    throw NewerGroupFile("is of version " + std::to_string(version) + ", written by a newer bellwether");
   if (text_at(json, "checksum") != checksum_of(json)) throw BadValue("is damaged: its checksum is wrong");
 }
 
@@ -46,6 +51,12 @@ GroupFile content_of(const Json& json) {
   if (const Json& membership = field_at(json, "roster"); !membership.is_null())
     file.membership = Membership::from_json(membership);
   if (file.bootstrap.founded && !file.bootstrap.config) throw BadValue("is founded without a charter");
+  file.acquired_id = group_id_at(json, "acquired_id");
+  if (!json.contains("starts")) return file;
+  for (const Json& start : list_at(json, "starts", GroupFile::kMostStarts)) {
+    if (!start.is_number_unsigned()) throw BadValue("`starts` is not a list of numbers");
+    file.starts.push_back(start);
+  }
   return file;
 }
 
@@ -57,6 +68,8 @@ std::string text_of(const GroupFile& file) {
             {"self", to_json(file.self)},
             {"boots", file.boots},
             {"incarnation", file.incarnation},
+            {"starts", file.starts},
+            {"acquired_id", hex_of(file.acquired_id)},
             {"founded", bootstrap.founded},
             {"forgotten", bootstrap.lost_state},
             {"charter", bootstrap.config ? to_json(*bootstrap.config) : Json()},
@@ -98,6 +111,7 @@ class Opened {
 struct OneFile {
   std::optional<GroupFile> content;
   std::string problem;  // why there is none
+  bool newer = false;
 };
 
 OneFile read_one(const std::filesystem::path& file) {
@@ -106,6 +120,8 @@ OneFile read_one(const std::filesystem::path& file) {
   text << std::ifstream(file).rdbuf();
   try {
     return {content_of(Json::parse(text.str(), nullptr, false)), ""};
+  } catch (const NewerGroupFile& newer) {
+    return {{}, newer.what(), true};
   } catch (const BadValue& bad) {
     return {{}, bad.what()};
   }
@@ -140,6 +156,7 @@ std::optional<GroupFile> read_group_file(const std::filesystem::path& file, std:
     damage = file.string() + ": " + found.problem + "; " + copy_of(file).filename().string() + " replaces it";
     return copy.content;
   }
+  if (found.newer) throw GroupFileError(file.string() + ": " + found.problem + "; start the node with that one");
   throw GroupFileError(
       file.string() + ": " + found.problem +
       "; choose another folder, or move this one aside: then the node begins anew, and with the same " +

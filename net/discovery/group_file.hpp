@@ -16,6 +16,12 @@ struct GroupFile {
   std::uint64_t incarnation = 0;  // of the last start as a member; 0: never a member
   BootstrapState bootstrap;
   std::optional<Membership> membership;  // set once the group is founded
+  GroupId acquired_id = 0;               // of a group that was founded without one
+  std::vector<std::uint64_t> starts{};   // `boots` of the last starts as a member, ascending
+
+  static constexpr std::size_t kMostStarts = 100;
+  [[nodiscard]] GroupId founding_id() const { return bootstrap.founded ? bootstrap.config->id : 0; }
+  [[nodiscard]] GroupId group_id() const { return acquired_id != 0 ? acquired_id : founding_id(); }
 };
 
 // what() tells what is wrong with the file, and what to do.

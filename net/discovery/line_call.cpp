@@ -23,11 +23,15 @@ void LineCall::begin(asio::io_context& io, const asio::ip::tcp::endpoint& to, st
   std::make_shared<LineCall>(io, std::move(line), std::move(then), credentials)->connect(to);
 }
 
-void LineCall::connect(const asio::ip::tcp::endpoint& to) {
+void LineCall::renew_timeout() {
   timeout_.expires_after(std::chrono::seconds(2));
   timeout_.async_wait([self = shared_from_this()](error_code error) {
     if (!error) self->end({"", "no answer within 2 s"});
   });
+}
+
+void LineCall::connect(const asio::ip::tcp::endpoint& to) {
+  renew_timeout();
   stream_->socket().async_connect(to, [self = shared_from_this()](error_code error) {
     if (error) return self->end({"", error.message()});
     self->stream_->socket().set_option(asio::ip::tcp::no_delay(true), error);
@@ -36,6 +40,7 @@ void LineCall::connect(const asio::ip::tcp::endpoint& to) {
 }
 
 void LineCall::begin_tls() {
+  renew_timeout();
   stream_->begin_tls(credentials_->tls, TlsSession::Side::client, [self = shared_from_this()](error_code error) {
     if (!error) return self->write();
     const std::string why = handshake_problem(error);
@@ -44,6 +49,7 @@ void LineCall::begin_tls() {
 }
 
 void LineCall::write() {
+  renew_timeout();
   stream_->write(line_);
   stream_->write_rest([self = shared_from_this()](error_code error) {
     if (error) return self->end({"", error.message()});

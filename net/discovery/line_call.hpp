@@ -9,6 +9,8 @@
 #include <memory>
 #include <string>
 
+#include "net/wire/limits.hpp"
+
 namespace net {
 
 namespace asio = boost::asio;
@@ -23,8 +25,9 @@ class LineCall : public std::enable_shared_from_this<LineCall> {
     std::string line, error;
   };
 
-  // Calls `then` exactly once, within two seconds, unless the io_context stops first. `credentials`: shows that it has
-  // the group's key; null: asks as a client. REQUIRES: the credentials outlive the call.
+  // Calls `then` exactly once, unless the io_context stops first; connection, handshake and answer have two seconds
+  // each. `credentials`: shows that it has the group's key; null: asks as a client. REQUIRES: the credentials outlive
+  // the call.
   static void begin(asio::io_context& io, const asio::ip::tcp::endpoint& to, std::string line,
                     std::function<void(const Answer&)> then, Credentials* credentials = nullptr);
 
@@ -32,12 +35,13 @@ class LineCall : public std::enable_shared_from_this<LineCall> {
 
  private:
   void connect(const asio::ip::tcp::endpoint& to);
+  void renew_timeout();
   void begin_tls();
   void write();
   void read();
   void end(const Answer& answer);
 
-  static constexpr std::size_t kMaxBytes = 4 << 20;
+  static constexpr std::size_t kMaxBytes = kMaxClientLine;
   const std::shared_ptr<Stream> stream_;
   asio::steady_timer timeout_;
   std::string line_;

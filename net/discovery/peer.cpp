@@ -57,12 +57,22 @@ core::Id128 make_id() {
   return {ms << 16 | 0x7000 | (random() & 0x0FFF), 0x8000'0000'0000'0000 | (random() >> 2)};
 }
 
+GroupId make_group_id() {
+  return make_id().low;
+}
+
+GroupId group_id_at(const Json& json, const char* key) {
+  const auto id = json.contains(key) ? number_in(text_at(json, key), 16) : 0;
+  if (!id) throw BadValue(std::string("`") + key + "` is not a hexadecimal number");
+  return *id;
+}
+
 std::string name_for(core::Id128 id) {
   return id.high == 0 ? "n" + std::to_string(id.low) : "n-" + hex_of(id.low).substr(10);
 }
 
-bool BootstrapConfig::contains(core::Id128 id) const {
-  return std::any_of(founders.begin(), founders.end(), [&](const Identity& one) { return one.id == id; });
+bool BootstrapConfig::contains(core::Id128 node) const {
+  return std::any_of(founders.begin(), founders.end(), [&](const Identity& one) { return one.id == node; });
 }
 
 std::string founder_names(const BootstrapConfig& config) {
@@ -106,7 +116,9 @@ Json to_json(const Peer& peer) {
 Json to_json(const BootstrapConfig& config) {
   Json founders = Json::array();
   for (const Identity& identity : config.founders) founders.push_back(to_json(identity));
-  return {{"founders", founders}, {"places", config.places}};
+  Json json{{"founders", founders}, {"places", config.places}};
+  if (config.id != 0) json["id"] = hex_of(config.id);
+  return json;
 }
 
 Identity identity_in(const Json& json) {
@@ -136,6 +148,7 @@ Peer peer_in(const Json& json) {
 BootstrapConfig bootstrap_config_in(const Json& json) {
   BootstrapConfig config;
   config.places = number_at(json, "places", kMaxPlaces);
+  config.id = group_id_at(json, "id");
   for (const Json& one : list_at(json, "founders", kMaxPlaces)) config.founders.push_back(identity_in(one));
   const auto& founders = config.founders;
   const bool sorted = std::adjacent_find(founders.begin(), founders.end(), [](const Identity& a, const Identity& b) {

@@ -44,14 +44,21 @@ struct Peer {
   friend bool operator==(const Peer&, const Peer&) = default;
 };
 
+// Tells one founding of a group from all others, though they have the same name and founders. Random; 0: none.
+using GroupId = std::uint64_t;
+GroupId make_group_id();
+// In JSON it has 16 hex digits. 0: there is no such key. Throws BadValue.
+GroupId group_id_at(const Json& json, const char* key);
+
 // What the founders of a group agree on: who they are, by ascending id (which is their order in the group), and the
 // largest number of members.
 struct BootstrapConfig {
   std::vector<Identity> founders;
   std::size_t places = 0;
+  GroupId id = 0;  // 0: a founder was of release c8f2b2e2 or older
   friend bool operator==(const BootstrapConfig&, const BootstrapConfig&) = default;
 
-  [[nodiscard]] bool contains(core::Id128 id) const;
+  [[nodiscard]] bool contains(core::Id128 node) const;
 };
 std::string founder_names(const BootstrapConfig& config);  // "n1, n2 and n3"
 

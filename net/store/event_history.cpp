@@ -46,8 +46,29 @@ void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& even
 
 void EventHistory::flush() {
   if (unwritten_.first == 0) return;
-  File file = std::exchange(unwritten_, {});
-  const std::string entries = std::exchange(entries_, {}).take(), head = history_head(entries);
+  write(std::exchange(unwritten_, {}), std::exchange(entries_, {}).take());
+}
+
+void EventHistory::fill(std::span<const core::Entry> entries) {
+  if (entries.empty() || first_missing(entries.front().seq) != entries.front().seq) return;
+  const core::Seq first = entries.front().seq, last = std::min(entries.back().seq, next_after(first) - 1);
+  core::Writer out;
+  for (const core::Entry& entry : entries.first(last - first + 1)) out.put(entry);
+  write({first, last}, out.take());
+}
+
+// A full history would drop at once what is older than its first file.
+core::Seq EventHistory::first_missing(core::Seq from) const {
+  if (limit_ == 0) return UINT64_MAX;
+  if (!files_.empty() && bytes_ + 2 * kFileBytes > limit_) from = std::max(from, files_.begin()->first);
+  auto file = files_.upper_bound(from);
+  if (file != files_.begin()) --file;
+  for (; file != files_.end() && file->first <= from; ++file) from = std::max(from, file->second.last + 1);
+  return from;
+}
+
+void EventHistory::write(File file, const std::string& entries) {
+  const std::string head = history_head(entries);
   std::error_code ignored;
   fs::create_directory(folder_, ignored);
   std::ofstream(path_of(file), std::ios::binary) << head << entries;

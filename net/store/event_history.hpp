@@ -2,11 +2,12 @@
 // consecutive entries, named FIRST-LAST; the oldest are deleted when the limit is reached.
 //
 // The protocol never reads them, so they are not synced, and a disk that fails stops nothing here. What is damaged or
-// could not be written is missing, as are the events that the node got as a snapshot. Another node may have them.
+// could not be written is missing. So are the events that the node got as a snapshot, until fill() brings them.
 #pragma once
 
 #include <filesystem>
 #include <map>
+#include <span>
 
 #include "core/base/codec.hpp"
 #include "core/event/event.hpp"
@@ -24,6 +25,10 @@ class EventHistory {
   void add(core::Seq seq, core::Epoch epoch, const core::Event& event);
   // Writes what was added. Only what is written can be read.
   void flush();
+  // Writes entries that are missing. REQUIRES: they are consecutive, and older than all that are not flushed.
+  void fill(std::span<const core::Entry> entries);
+  // The first entry from this one on that is in no file, and for which there would be room.
+  [[nodiscard]] core::Seq first_missing(core::Seq from) const;
   void clear() { drop_beyond(0); }
 
   // Consecutive entries that begin with this one; none: it is missing.
@@ -37,6 +42,7 @@ class EventHistory {
     std::uint64_t bytes = 0;
   };
   [[nodiscard]] std::filesystem::path path_of(const File& file) const;
+  void write(File file, const std::string& entries);
   void keep(File file);
   void drop_beyond(std::uint64_t limit);
 

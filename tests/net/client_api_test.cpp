@@ -134,6 +134,7 @@ TEST_CASE("an event that its client submits again gets the first answer") {
                               .client = "c",
                               .client_number = 3},
                              17);
+  fixture.node.delivered[17].type = "message", fixture.node.delivered[17].payload = "x";
   REQUIRE(fixture.say(R"({"type":"SUBMIT_EVENT","request":1,"client":"c","number":3,"event":{"payload":"x"}})"));
   REQUIRE(fixture.node.events.size() == 1);
   CHECK(fixture.node.events[0].client == "c");
@@ -141,6 +142,15 @@ TEST_CASE("an event that its client submits again gets the first answer") {
   const core::Details repeated{std::string{core::kRepeated}, {}, {}, {}};
   fixture.decide(1, 0, &repeated);
   CHECK(fixture.connection->answers.back() == Json::parse(R"({"type":"ACK","request":1,"event":"n1:5","seq":17})"));
+  const auto again = [&](const std::string& event) {
+    fixture.say(R"({"type":"SUBMIT_EVENT","client":"c","number":3,"event":)" + event + "}");
+    fixture.decide(fixture.node.events.size(), 0, &repeated);
+    return fixture.connection->answers.back();
+  };
+  CHECK(again(R"({"payload":"y"})")["final"] == true);
+  CHECK(again(R"({"payload":"x","type":"other"})")["final"] == true);
+  fixture.node.delivered.clear();
+  CHECK(again(R"({"payload":"x"})")["closed"] == true);
   CHECK(fixture.answer(R"({"type":"SUBMIT_EVENT","number":3,"event":{"payload":"x"}})")["reason"] ==
         "bad request: has no `client`");
 }
@@ -267,4 +277,14 @@ TEST_CASE("what a node keeps for its clients is limited") {
   fixture.api.on_hold_timer();  // room for one
   fixture.say(line);
   CHECK(fixture.node.hold_timers == net::kMaxHeldBytes / net::kMaxPayload + 1);
+}
+
+TEST_CASE("another event with the same id is not acknowledged in place of the submitted one") {
+  Fixture fixture;
+  REQUIRE(fixture.say(R"({"type":"SUBMIT_EVENT","event":{"payload":"new"}})"));
+  const core::Event old{core::EventId::of(1, 1), {}, "message", "old", {}};
+  fixture.api.on_record({.kind = core::Kind::deliver, .seq = 2, .id = old.id, .event = &old});
+  fixture.api.on_record({.kind = core::Kind::ack, .seq = 2, .id = old.id});
+  REQUIRE(fixture.connection->answers.size() == 1);
+  CHECK(fixture.connection->answers[0]["type"] == "REJECT");
 }

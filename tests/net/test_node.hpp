@@ -26,6 +26,7 @@ struct TestNode final : net::NodeApi {
   std::map<core::EventId, core::CauseReport> reports;  // of causes that are not there
   int hold_timers = 0;
   core::ClientTable clients;
+  std::map<core::Seq, core::Event> delivered;
   std::uint64_t settled = 0;  // numbers up to this one are decided
 
   [[nodiscard]] const std::string& group() const override { return name; }
@@ -50,6 +51,10 @@ struct TestNode final : net::NodeApi {
     return clients.result_of(client, number);
   }
   [[nodiscard]] net::Json events_from(core::Seq from) const override { return {{"type", "GONE"}, {"next", from + 1}}; }
+  Json on_check(const Json&) override { return status(); }
+  [[nodiscard]] const core::Event* event_at(core::Seq seq) const override {
+    return delivered.contains(seq) ? &delivered.at(seq) : nullptr;
+  }
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }
   [[nodiscard]] bool decided(core::EventId own) const override { return own.number <= settled; }

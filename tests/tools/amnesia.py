@@ -89,6 +89,11 @@ def lose_memory(nodes, damage):
     count = acknowledged(n3, names)
     n1.stop(), n3.stop()
     damage(n1.folder, old)
+    if damage is copy_in_place:  # the node cannot know how old a copy is; the operator does as it advises
+        n1.start()
+        if not ends(n1, "empty its folder"):
+            return False
+        shutil.rmtree(n1.folder)
     n1.start(), n2.start()
     wait_for(lambda: n1.status() and n2.status(), 20, "n1 and n2 do not answer")
     time.sleep(1.5)  # enough for a leader, if there could be one
@@ -116,7 +121,7 @@ def copy_of(node, port):
     copy.log, copy.printed = (folder.with_name(f"copy{port}{folder.suffix}") for folder in (node.log, node.printed))
     shutil.copytree(node.folder, copy.folder)
     instead = {str(node.folder): str(copy.folder), str(node.port): str(port)}
-    copy.command = [instead.get(word, word) for word in node.command]
+    copy.command = [instead.get(word, word) for word in node.command] + ["--moved"]
     return copy
 
 

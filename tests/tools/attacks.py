@@ -27,12 +27,13 @@ PROGRAM = os.path.abspath(sys.argv[1])
 
 def overhear(address, kind):
     """The next datagram of this type: as it is, and its content."""
-    with socket.socket(type=socket.SOCK_DGRAM) as listener:
-        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, 1)
-        listener.bind(address)
+    with socket.socket(type=socket.SOCK_RAW, proto=socket.IPPROTO_UDP) as listener:
         listener.settimeout(10)
         while True:
-            data = listener.recv(1 << 16)
+            packet = listener.recv(1 << 16)  # with the headers of IP and UDP
+            if int.from_bytes(packet[22:24], "big") != address[1]:
+                continue
+            data = packet[28:]
             content = json.loads(data).get("content", json.loads(data))
             if content.get("type") == kind:
                 return data, content
@@ -67,10 +68,7 @@ class Group:
             send_datagram(BEACONS, line(beacon))
         self.start(self.leader)
         self.settle()
-        self.first.kill()
         self.datagram, self.heartbeat = overhear(("127.0.0.1", self.first.port), "HEARTBEAT")
-        self.start(self.first)
-        self.settle()
         self.epoch, self.before = self.leader.status()["epoch"], self.state()
 
     def settle(self):
@@ -83,6 +81,11 @@ class Group:
 
     def require_unharmed(self):
         require(self.state() == self.before, f"{self.before} has become {self.state()}")
+
+    def numbered(self, forged):
+        """As by the process that it claims to be of."""
+        boots = {peer["name"]: peer["boot"] for peer in self.first.status()["peers"]}
+        return {**forged, "number": boots.get(forged["sender_id"], 0) << 40 & MAX}
 
     def order(self, seq):
         event = {"id": "n1:77", "type": "message", "payload": "forged", "depends_on": [], "rejects": None, "client": "",
@@ -118,7 +121,7 @@ class Group:
 
 def forged_messages(group):
     seal = json.loads(group.datagram)["seal"]
-    for forged in [*group.impossible_messages(), *group.possible_messages()]:
+    for forged in map(group.numbered, [*group.impossible_messages(), *group.possible_messages()]):
         for node in group.nodes:
             require(not ask(node.port, forged, {"type": "STATUS"}), f"{forged} is taken")
             for data in line(forged), b'{"type":"SEALED","seal":"%s","content":%s}' % (seal.encode(), line(forged)):
@@ -305,7 +308,7 @@ def car_again(group):
 
 
 def control(group):
-    for count, forged in enumerate(group.impossible_messages(), 1):
+    for count, forged in enumerate(map(group.numbered, group.impossible_messages()), 1):
         send_datagram(("127.0.0.1", group.first.port), line(forged))
         wait_for(f"{forged} is counted as a lie", lambda: group.lies() == count, 5)
     require("refuses a lie of n2" in group.first.log.read_text(), "the liar is not named")

@@ -96,7 +96,7 @@ TEST_CASE("a lost folder begins anew with a number that is greater than all that
   constexpr std::uint64_t later = 10'000'000'000'000;  // than the clock says
   net::Announcement last{.group = "bellwether", .node = {{{0, 2}, "n2", 0}, {"127.0.0.1", 0, 0, later}}};
   last.node.address.tcp_port = last.node.address.udp_port = static_cast<std::uint16_t>(std::stoi(group.ports[1]));
-  last.config = net::BootstrapConfig{{{{0, 1}, "n1", 0}, {{0, 2}, "n2", 0}, {{0, 3}, "n3", 0}}, 16};
+  last.config = net::bootstrap_config_in(net::Json::parse(group.folder.read("n1/group.json"))["charter"]);
   last.founded = true;
   CHECK(has(answer(group, 0, net::encode(last)), "SIGHTINGS"));
   group.start(1, {"--seed", group.at(0)});

@@ -37,8 +37,9 @@ std::string answer_to(const Group& group, std::size_t i, const std::string& line
 
 // n3 claims an epoch that is far ahead, by TCP and as a datagram.
 void forge_claim(const Group& group, std::size_t to) {
-  const json claim{{"type", "CLAIM"}, {"sender_id", "n3"},     {"timestamp", 1},
-                   {"number", 1},     {"group", "bellwether"}, {"epoch", 1000}};
+  const auto start = json::parse(answer_to(group, 2, R"({"type":"STATUS"})"))["node"]["boot"].get<std::uint64_t>();
+  const json claim{{"type", "CLAIM"},       {"sender_id", "n3"},     {"timestamp", 1},
+                   {"number", start << 40}, {"group", "bellwether"}, {"epoch", 1000}};
   asio::io_context io;
   const auto at = address_of(group, to);
   asio::ip::udp::socket(io, asio::ip::udp::v4()).send_to(asio::buffer(claim.dump() + "\n"), {at.address(), at.port()});
@@ -61,7 +62,7 @@ TEST_CASE("a stranger cannot speak for a member, nor admit or remove one", "[liv
   const int epoch = epoch_at(group, 0);
   forge_claim(group, 0);
   group.until([&] { return has(group.folder.read("n1.err"), "does not have the group's key"); });
-  for (const char* type : {"ADMIT", "REMOVE", "SIGHTING"})
+  for (const char* type : {"ADMIT", "REMOVE", "SIGHTING", "CHECK"})
     CHECK(has(answer_to(group, 0, json{{"type", type}, {"node", "n2"}}.dump()), "who has the group's key"));
   CHECK(answer_to(group, 0, R"({"type":"STATUS","request":)" + std::string(100'000, '[')).empty());
   CHECK(epoch_at(group, 0) == epoch);

@@ -64,7 +64,7 @@ TEST_CASE("tail has no gaps: across snapshots, the death of its node, and events
   CHECK(tail.end(SIGINT) == 130);
   CHECK(messages_in(group.folder.read("events")) == 250);
 
-  group.start(0, {});  // it gets a snapshot
+  group.start(0, {"--history", "0"});  // it gets a snapshot, and copies no history
   group.submit(0, "251 251");
   REQUIRE(group.tail("--cursor seen --from 1 --count 30") == 0);
   const std::string first = group.folder.read("out");

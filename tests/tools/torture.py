@@ -28,7 +28,7 @@ from real_nodes import CONFIG, MEMBERS, Node, Wrong, free_ports
 
 LIFE = 25  # cycles of a group until it is replaced
 PATIENCE = 40  # seconds after which a group that does not recover counts as stuck
-STORE = ["store.db", "store.db-wal", "store.db-marks", "group.json", "group.json.copy"]
+STORE = ["store.db", "store.db-wal", "store.db-marks", "group.json", "group.json.copy", "peers.seen"]
 
 
 class Group:
@@ -124,6 +124,8 @@ class Group:
             self.bring_back(node)
         elif size > 0 and kind in ("flip", "cut"):
             at = self.chance.randrange(size)
+            if name == "store.db" and at in range(60, 64):  # its version: the node would end, as for a newer one
+                at = 64
             with open(file, "r+b") as opened:
                 if kind == "cut":
                     opened.truncate(at)
@@ -146,6 +148,14 @@ class Group:
         shutil.copytree(node.old, node.folder, copy_function=copy, dirs_exist_ok=True)
         shutil.rmtree(node.old)
         node.old = None
+        self.restart(node)
+        while node.process.poll() is None and not node.connect():
+            time.sleep(0.01)
+        node.stop()
+        if node.process.returncode == 2 and "empty its folder" in node.last_words()[0]:  # the operator does as it advises
+            shutil.rmtree(node.folder)
+        elif not over:
+            raise Wrong(f"{node.name} does not refuse a copy of its folder: {node.last_words()}")
 
     def wait_until_healthy(self):
         """All nodes take part and have delivered all that was acknowledged. An answer to an event rests on the disk of its

@@ -9,7 +9,11 @@
 #include <chrono>
 #include <cstring>
 
+#include "net/store/old_snapshot.hpp"
+#include "net/store/set_aside.hpp"
+#include "net/store/sync_path.hpp"
 #include "tools/cli/exit_code.hpp"
+#include "tools/node/changed_settings.hpp"
 
 namespace tools {
 namespace {
@@ -44,19 +48,32 @@ int lock_file(const fs::path& file) {
                  ": another process is a node with this folder; stop that one, or choose another --data");
 }
 
+// The name of each new folder is on the disk, too.
+void make_folders(const fs::path& folder) {
+  std::error_code error, ignored;
+  fs::path existing = fs::absolute(folder, ignored);
+  std::vector<fs::path> parents;
+  while (!fs::exists(existing, ignored) && existing.has_relative_path())
+    parents.push_back(existing = existing.parent_path());
+  if (fs::create_directories(folder, error)) fs::permissions(folder, fs::perms::owner_all, ignored);
+  if (error) throw BadInput("bellwether: " + folder.string() + ": cannot be made: " + error.message() + kAdvice);
+  for (const fs::path& parent : parents)
+    if (access(parent.c_str(), R_OK) == 0) net::sync_path(parent);
+}
+
 }  // namespace
 
 DataDirectory::DataDirectory(const NodeOptions& options, Log log)
     : path_{options.data},
       copied_{options.moved ? net::CopiedStore::use : net::CopiedStore::refuse},
       log_{std::move(log)} {
-  std::error_code error;
-  if (std::error_code ignored; fs::create_directories(path_, error))
-    fs::permissions(path_, fs::perms::owner_all, ignored);
-  if (error) throw BadInput("bellwether: " + path_.string() + ": cannot be made: " + error.message() + kAdvice);
+  make_folders(path_);
+  for (const char* name : {"", "lock", "group.json", "group.json.copy", "peers.seen", "history"})
+    net::require_access(path_ / name);
   lock_ = lock_file(path_ / "lock");
   try {
     load_identity(options);
+    check_store(options);
     last_boot_ = file.boots;
     file.boots = std::max(file.boots + 1, ms_since_2025());
   } catch (const net::GroupFileError& wrong) {
@@ -95,18 +112,33 @@ void DataDirectory::load_identity(const NodeOptions& options) {
                    "; leave --rank out: the others know it");
 }
 
+void DataDirectory::check_store(const NodeOptions& options) const {
+  if (options.settings.storage != core::Storage::durable) {
+    if (!fs::exists(path_ / "store.db")) return;
+    throw BadInput(path_.string() +
+                   ": this node keeps its state here, and would lose it; start it with --storage durable");
+  }
+  const auto stored = net::SealedDatabase::peek(path_ / "store.db", copied_, "snapshot");
+  if (!stored || !file.bootstrap.founded) return;
+  const core::Config config = net::config_of(*file.bootstrap.config, options.settings);
+  const auto snapshot =
+      core::decode_snapshot(net::convert_old_snapshot(*stored, config.size()).value_or(""), config.size());
+  if (snapshot) refuse_changed_settings(path_, config, *snapshot);
+}
+
 RecoveredState DataDirectory::recover(const core::Config& config, core::Member self) {
   RecoveredState state;
   if (config.storage == core::Storage::durable) {
     load(state, config, self);
-  } else if (fs::exists(path_ / "store.db")) {
-    throw BadInput(path_.string() +
-                   ": this node keeps its state here, and would lose it; start it with --storage durable");
   } else {
     const bool first = file.incarnation == 0 && !file.bootstrap.lost_state;
     state.incarnation = first ? 1 : std::max(file.incarnation + 1, file.boots);  // the folder may be an old copy
     if (state.incarnation > 1) state.durable = core::PersistentState::forgotten(self, state.incarnation);
   }
+  state.memory = core::crash_count(state.durable.crashes, self);
+  state.position = core::position_of(state.durable);
+  if (file.starts.size() == net::GroupFile::kMostStarts) file.starts.erase(file.starts.begin());
+  file.starts.push_back(file.boots);
   file.incarnation = state.incarnation;
   file.bootstrap.lost_state = false;
   save();
@@ -116,13 +148,27 @@ RecoveredState DataDirectory::recover(const core::Config& config, core::Member s
 void DataDirectory::load(RecoveredState& state, const core::Config& config, core::Member self) {
   // No earlier incarnation had a greater number than the start of its process.
   const std::uint64_t fresh = std::max(file.incarnation + 1, file.boots);
+  const fs::path store = path_ / "store.db";
+  const net::StoreOwner owner{config, self, file.group};
+  const bool lost = file.bootstrap.lost_state, is_new = file.incarnation == 0 && !fs::exists(store);
   net::RecoveredStore recovered =
-      net::recover_store(path_ / "store.db", {config, self, file.group}, copied_, file.incarnation, fresh);
-  if (recovered.damage.empty() && file.bootstrap.lost_state) {
+      net::recover_store(store, owner, copied_, lost && !is_new ? UINT64_MAX : file.incarnation, fresh);
+  if (recovered.damage.empty() && lost) {
     recovered.damage = path_.string() + ": is not the folder in which this member has been before";
     recovered.store->forget(fresh);
     recovered.state = recovered.store->load();
   }
+  if (const auto whole = net::find_whole_store(store, owner, recovered.state)) {
+    const bool wanted = copied_ == net::CopiedStore::use;
+    if (wanted) net::take_up(whole->state, recovered);
+    log_(whole->file.string() + ": was set aside, but is whole" +
+         (wanted ? ": the node goes on with its state"
+                 : ". If it was this node's newest state, a start with --moved takes it up again"));
+  }
+  if (recovered.state.snapshot != nullptr) refuse_changed_settings(path_, config, recovered.state.snapshot->state);
+  if (file.starts.empty() && !net::SyncMarks(store).notices_copies())
+    log_(path_.string() +
+         ": its file system has no times of birth, so the node cannot tell a copy of this folder by itself");
   if (!recovered.damage.empty())
     log_(recovered.damage + "; the node has lost its memory, and gets its state from the other members");
   state.store = std::move(recovered.store);

@@ -1,6 +1,7 @@
 #include "tools/node/delivered_events.hpp"
 
 #include "core/group/names.hpp"
+#include "net/discovery/json_fields.hpp"
 #include "net/wire/json_value.hpp"
 
 namespace tools {
@@ -22,7 +23,7 @@ void DeliveredEvents::on(const core::Record& record) {
   recorded_ = record.seq;
   if (config_.snapshot_every == 0) return;
   if (record.kind == core::Kind::deliver) history_.add(record.seq, record.epoch, *record.event);
-  if (record.seq % config_.snapshot_every == 0) history_.flush();
+  if (record.kind == core::Kind::snapshot || record.seq % config_.snapshot_every == 0) history_.flush();
 }
 
 net::Json DeliveredEvents::from(core::Seq seq) const {
@@ -39,6 +40,37 @@ net::Json DeliveredEvents::from(core::Seq seq) const {
                       {"type", event->type},
                       {"payload", net::json_of_bytes(event->payload)}});
   return {{"type", "EVENTS"}, {"has_leader", node_.leader() != core::kNobody}, {"events", std::move(events)}};
+}
+
+const core::Event* DeliveredEvents::at(core::Seq seq) const {
+  const core::Log& log = node_.log();
+  if (seq > log.base().seq) return seq <= log.size() ? log.at(seq).event.get() : nullptr;
+  if (read_.empty() || seq < read_.front().seq || seq > read_.back().seq) read_ = history_.read(seq);
+  return read_.empty() ? nullptr : read_[seq - read_.front().seq].event.get();
+}
+
+// While the node is ahead of its records, the history has yet to get what the log has dropped.
+core::Seq DeliveredEvents::first_missing(core::Seq from) const {
+  const core::Seq missing = history_.first_missing(from), base = node_.log().base().seq;
+  return missing <= base && base <= recorded_ ? missing : 0;
+}
+
+// The entries have only what consumers get: no epoch, and no causes.
+core::Seq DeliveredEvents::fill(core::Seq first, const net::Json& events) {
+  const net::JsonReader reader(config_);
+  std::vector<core::Entry> entries;
+  for (const net::Json& one : events) {
+    const core::Seq seq = net::number_at(one, "seq");
+    if (seq != first + entries.size() || seq > std::min(recorded_, node_.log().base().seq) ||
+        seq == history_.next_after(first))
+      break;
+    core::Event event;
+    reader.get(one, "id", event.id), reader.get(one, "type", event.type), reader.get(one, "payload", event.payload);
+    entries.push_back({seq, 0, std::make_shared<const core::Event>(std::move(event))});
+  }
+  history_.flush();
+  history_.fill(entries);
+  return first + entries.size();
 }
 
 }  // namespace tools

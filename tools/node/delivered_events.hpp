@@ -16,11 +16,21 @@ class DeliveredEvents {
   void on(const core::Record& record);
   // The answer to TAIL (net/api/client_api.hpp).
   [[nodiscard]] net::Json from(core::Seq seq) const;
+  // Null: the node does not have it. Valid until the next call, or the next input of the node.
+  [[nodiscard]] const core::Event* at(core::Seq seq) const;
+  [[nodiscard]] core::Seq last() const { return recorded_; }
+
+  // The first event from this one on that the history lacks, and that the log has dropped; 0: there is none.
+  [[nodiscard]] core::Seq first_missing(core::Seq from) const;
+  // Takes another node's `events`, which begin with this missing one. Returns the number after the last that it has
+  // taken. Throws net::BadValue.
+  core::Seq fill(core::Seq first, const net::Json& events);
 
  private:
   const core::Node& node_;
   const core::Config& config_;
   net::EventHistory history_;
+  mutable std::vector<core::Entry> read_;  // by at(): clients repeat consecutive events
   core::Seq recorded_;  // the last delivery whose record has come; the node is ahead while its disk syncs
 };
 

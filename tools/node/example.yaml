@@ -24,7 +24,7 @@ discovery: [beacon]           # multicast, beacon, seeds
 # print: false                # print each event when it is delivered
 # http: 8001                  # a live page; HOST:PORT makes it reachable from other machines
 # dispatch: on                # serve cars, ambulances and hospitals
-# give_back: 10s              # when an ambulance or hospital was away for so long, others get its work
+# give_back: 45s              # when an ambulance or hospital was away for so long, others get its work
 # registry_port: 9998         # where clients of the original system ask for the address of the group; 0: none
 
 group:

@@ -16,7 +16,7 @@ struct Twin {
   std::uint64_t incarnation = 0;  // 0: it has no place in the group yet
 };
 
-// Asks the process at this address who it is. `then` is called within two seconds; with nothing if no process answers,
+// Asks the process at this address who it is. `then` is called within seconds; with nothing if no process answers,
 // or one that is another node or `self`.
 void find_twin(boost::asio::io_context& io, net::Credentials* credentials, const std::string& group,
                const net::Peer& self, const net::Address& at, std::function<void(const std::optional<Twin>&)> then);

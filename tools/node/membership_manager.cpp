@@ -11,6 +11,8 @@ namespace tools {
 namespace {
 
 constexpr core::Duration kAddressTimeout = core::Duration::s(3);  // to learn where this node ran before
+// Members look for a missing voter once a second at least: see PeerChecks.
+constexpr core::Duration kFoundingDelay = core::Duration::ms(1'200);
 
 // Why there is no place for a newcomer with this name; empty: there is one.
 std::string full_or_taken(const net::Membership& membership, const std::string& name) {
@@ -36,8 +38,13 @@ MembershipManager::MembershipManager(boost::asio::io_context& io, const NodeOpti
       credentials_{credentials},
       on_change_{std::move(on_change)},
       self_{data.file.self, {options.host, options.tcp_port, options.udp_port, data.file.boots}},
-      bootstrap_{
-          {.group = options.group, .expect = options.expect, .places = options.places}, self_, data.file.bootstrap},
+      bootstrap_{{.group = options.group,
+                  .expect = options.expect,
+                  .places = options.places,
+                  .id = net::make_group_id(),
+                  .not_before = net::machine_time() + kFoundingDelay},
+                 self_,
+                 data.file.bootstrap},
       admission_{io, options.group, self_, throttled_log, credentials},
       timer_{io} {}
 
@@ -117,6 +124,7 @@ net::Announcement MembershipManager::announcement() const {
   const net::GroupFile& file = data_.file;
   net::Announcement announcement{.group = file.group, .node = self_, .expect = options_.expect};
   announcement.config = file.bootstrap.config;
+  announcement.group_id = file.group_id();
   announcement.founded = file.bootstrap.founded && !seeks_twin();
   if (announcement.founded && file.membership && file.membership->complete()) announcement.membership = file.membership;
   return announcement;
@@ -124,8 +132,10 @@ net::Announcement MembershipManager::announcement() const {
 
 void MembershipManager::on_announcement(const net::Announcement& announcement) {
   const core::Id128 id = announcement.node.identity.id;
-  if (id == self_.identity.id) return on_own_name(announcement.node.address);
+  const bool other = other_founding_.on_announcement(net::machine_time(), announcement);
+  if (id == self_.identity.id && !other) return on_own_name(announcement.node.address);
   const bool changed = bootstrap_.on_announcement(net::machine_time(), announcement);
+  if (other) return;
   if (known_.size() < net::kMaxPlaces || known_.contains(id)) known_[id] = announcement.node;
   if (changed) on_bootstrap_change();
   auto& membership = data_.file.membership;
@@ -217,6 +227,11 @@ void MembershipManager::on_timer() {
     on_membership_change();
   }
   const net::GroupFile& file = data_.file;
+  if (other_founding_.prevails(net::machine_time()))
+    throw BadInput("bellwether: " + options_.data + ": is of another founding of group " + file.group +
+                   " than the nodes that expect " + file.self.name +
+                   " at this address. To be their member, move this folder away and start again; to keep this group "
+                   "instead, stop them");
   if (!problem().empty()) throttled_log_(problem());
   if (!file.bootstrap.founded) throttled_log_(search_text());
   const bool member = file.membership && file.membership->place_of(self_.identity.id) != core::kNobody;

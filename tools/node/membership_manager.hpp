@@ -11,6 +11,7 @@
 #include "core/store/persistent_state.hpp"
 #include "core/trace/record.hpp"
 #include "net/discovery/discovery.hpp"
+#include "net/discovery/other_founding.hpp"
 #include "net/runtime/clock.hpp"
 #include "tools/node/admission_client.hpp"
 #include "tools/node/data_directory.hpp"
@@ -41,6 +42,8 @@ class MembershipManager {
   // Another node's announcement, as a request. Returns the answer.
   std::string on_request(const net::Json& announcement);
 
+  // Tells the process at a member's address of this group.
+  void introduce(const net::Address& to) { discovery_->send_announcement(to); }
   // Submits the event that admits a node or changes its address, unless the address is known. Returns why that is
   // impossible; empty: it was done.
   using Submit = std::function<core::EventId(const core::Submission&)>;
@@ -85,6 +88,7 @@ class MembershipManager {
   OnChange on_change_;
   net::Peer self_;
   net::Bootstrap bootstrap_;
+  net::OtherFounding other_founding_{data_.file};
   std::map<core::Id128, net::Peer> known_;  // other nodes, as they announce themselves
   TwinSearch twin_ = TwinSearch::none;
   core::Instant address_due_{};  // the search waits no longer than this

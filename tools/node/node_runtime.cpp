@@ -53,13 +53,14 @@ NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config,
       codec{config, data.file.group},
       sockets{io,           codec,          self,       endpoints_of(*data.file.membership, &net::tcp_endpoint),
               options.wire, std::move(log), credentials},
+      seen{data.path() / "peers.seen", config.size(), data.file.starts},
       engine_options{config,       self,         data.file.group,
-                     options.wire, random_rng(), net::first_message_number(recovered.incarnation)},
+                     options.wire, random_rng(), net::first_message_number(data.file.starts.back())},
       recording{begin_recording(options.record, engine_options, recovered, clock)},
       engine{io,
              engine_options,
              recovered.durable,
-             {sockets, records, clock, recovered.store.get(), recording.get(), &lamps}},
+             {gate, records, clock, recovered.store.get(), recording.get(), &lamps}},
       delivered{engine.node(),
                 config,
                 {std::filesystem::path(options.data) / "history", options.output.history_mb << 20},
@@ -67,7 +68,8 @@ NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config,
 
 void NodeRuntime::begin(boost::asio::ip::tcp::acceptor acceptor, net::LineHandler& line_handler,
                         const net::Membership& membership) {
-  sockets.open(engine, std::move(acceptor), &line_handler, endpoints_of(membership, &net::udp_endpoint));
+  gate.attach(engine);
+  sockets.open(gate, std::move(acceptor), &line_handler, endpoints_of(membership, &net::udp_endpoint));
   engine.step(net::Start{});
 }
 

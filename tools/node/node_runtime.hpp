@@ -3,6 +3,7 @@
 
 #include "net/record/recording_writer.hpp"
 #include "net/runtime/engine.hpp"
+#include "net/runtime/peer_gate.hpp"
 #include "net/runtime/sockets.hpp"
 #include "tools/node/data_directory.hpp"
 #include "tools/node/delivered_events.hpp"
@@ -30,6 +31,8 @@ struct NodeRuntime {
   net::Clock clock;
   net::MessageCodec codec;
   net::Sockets sockets;
+  net::SeenPeers seen;
+  net::PeerGate gate{config, sockets, seen};
   const net::Engine::Options engine_options;
   std::unique_ptr<net::RecordingWriter> recording;  // null: the options ask for none
   net::Engine engine;

@@ -8,6 +8,7 @@
 
 #include "net/mesh/endpoint_text.hpp"
 #include "net/runtime/event_loop.hpp"
+#include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/node/find_nodes.hpp"
 #include "tools/node/node_status.hpp"
@@ -124,11 +125,16 @@ void NodeServer::start_member(core::Member self) {
   runtime_->recovered.durable = {};  // the engine has its own copy
   log_(file.self.name + " is member " + runtime_->config.members[self].name + ", incarnation " +
        std::to_string(runtime_->recovered.incarnation));
+  const auto introduce = [this](const net::Address& to) { membership_.introduce(to); };
+  const auto log = [this](const std::string& text) { throttled_log_(text); };
   try {
-    client_services_ = std::make_unique<ClientServices>(io_, *runtime_, *file.membership, options_, api_, lamps_,
-                                                        [this](const std::string& text) { throttled_log_(text); });
-    runtime_->begin(early_listener_.release(), *client_services_, *file.membership);
-    client_services_->begin();
+    services_.reset(new Services{{io_, *runtime_, *file.membership, options_, api_, lamps_, log},
+                                 {io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
+                                 {io_, *runtime_, *file.membership, log_, key_.credentials()},
+                                 {io_, *runtime_, log_}});
+    runtime_->begin(early_listener_.release(), services_->clients, *file.membership);
+    services_->clients.begin();
+    services_->checks.begin();
   } catch (const boost::system::system_error& error) {
     refuse_datagram_port(options_, error);
   }
@@ -144,6 +150,10 @@ Json NodeServer::status() const {
   if (!membership_.problem().empty()) status["trouble"] = membership_.problem();
   if (runtime_ == nullptr) return status;
   add_member_status(*runtime_, *data_.file.membership, now, status);
+  if (data_.file.group_id() != 0) status["group_id"] = net::hex_of(data_.file.group_id());
+  status["history_complete"] = services_->history.complete();
+  if (const std::string& problem = services_->progress.problem(); !problem.empty())
+    status["stalled"] = true, status["trouble"] = problem;
   status["recording"] = options_.record.empty() ? Json() : Json(options_.record);
   const core::LightsPlan& lights = runtime_->config.apps.city.lights;
   if (lights.intersections > 0) status["lamps"] = lamps_json(lamps_.shown(now), lights);
@@ -163,7 +173,13 @@ bool NodeServer::decided(core::EventId own) const {
 }
 
 Json NodeServer::events_from(core::Seq from) const {
-  return runtime_->delivered.from(from);
+  Json answer = runtime_->delivered.from(from);
+  const ProgressWatch& progress = services_->progress;
+  if (answer["type"] == "EVENTS" && answer["events"].empty())
+    answer.update({{"stalled", !progress.problem().empty()},
+                   {"end", progress.end()},
+                   {"patience_ms", progress.patience().ns / 1'000'000}});
+  return answer;
 }
 
 void NodeServer::start_hold_timer() {
@@ -195,13 +211,14 @@ Json NodeServer::remove(const std::string& name) {
 
 void NodeServer::on(const core::Record& record) {
   runtime_->delivered.on(record);
+  services_->checks.on(record);
   api_.on_record(record);
   if (record.kind == Kind::deliver) on_delivery(record);
   if (record.kind == Kind::snapshot) {
     membership_.on_snapshot(record.seq);
     asio::post(io_, [this] { api_.acknowledge_covered(); });  // after all records of the snapshot
   }
-  if (client_services_ != nullptr) client_services_->on_record(record);
+  services_->clients.on_record(record);
   if (status_server_) status_server_->on(record);
   if (const std::string text = log_text(config(), runtime_->self, record); !text.empty())
     record.kind == Kind::lie || record.kind == Kind::refused ? throttled_log_(text) : log_(text);
@@ -237,7 +254,7 @@ void NodeServer::on_signal(int signal) {
   if (std::exchange(retiring_, true) || runtime_ == nullptr) return io_.stop();
   wait_for_signal();
   log_("stopping");
-  client_services_->close();
+  services_->clients.close();
   runtime_->engine.step(net::Retire{});
   stop_when_handed_over(kHandoverChecks);
 }

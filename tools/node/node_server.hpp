@@ -12,10 +12,13 @@
 #include "tools/cli/exit_code.hpp"
 #include "tools/node/client_services.hpp"
 #include "tools/node/early_listener.hpp"
+#include "tools/node/history_copier.hpp"
 #include "tools/node/key_file.hpp"
 #include "tools/node/line_printer.hpp"
 #include "tools/node/membership_manager.hpp"
 #include "tools/node/node_runtime.hpp"
+#include "tools/node/peer_checks.hpp"
+#include "tools/node/progress_watch.hpp"
 #include "tools/node/status_server.hpp"
 
 namespace tools {
@@ -31,10 +34,19 @@ class NodeServer final : public net::NodeApi, public core::RecordSink {
   ExitCode run();
 
  private:
+  // What a member does beside the protocol.
+  struct Services {
+    ClientServices clients;
+    PeerChecks checks;
+    HistoryCopier history;
+    ProgressWatch progress;
+  };
+
   [[nodiscard]] const std::string& group() const override { return data_.file.group; }
   [[nodiscard]] net::Json status() const override;
   std::string on_announcement(const net::Json& announcement) override { return membership_.on_request(announcement); }
   [[nodiscard]] std::string unavailable_because() const override;
+  net::Json on_check(const net::Json& check) override { return services_ ? services_->checks.answer(check) : status(); }
   [[nodiscard]] const core::Config& config() const override { return runtime_->config; }
   core::EventId submit(const core::Submission& event) override { return runtime_->engine.step(event); }
   [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
@@ -46,6 +58,7 @@ class NodeServer final : public net::NodeApi, public core::RecordSink {
   }
   void start_hold_timer() override;
   [[nodiscard]] net::Json events_from(core::Seq from) const override;
+  [[nodiscard]] const core::Event* event_at(core::Seq seq) const override { return runtime_->delivered.at(seq); }
   [[nodiscard]] bool retiring() const override { return retiring_; }
   [[nodiscard]] bool decided(core::EventId own) const override;
   std::string admit(const net::Peer& newcomer) override;
@@ -74,10 +87,10 @@ class NodeServer final : public net::NodeApi, public core::RecordSink {
   net::Lamps lamps_;
   boost::asio::signal_set signals_;
   boost::asio::steady_timer handover_timer_;
-  std::unique_ptr<NodeRuntime> runtime_;             // while the node is a member
-  std::unique_ptr<ClientServices> client_services_;  // while the node is a member
-  std::optional<StatusServer> status_server_;        // if the options ask for it
-  std::optional<LinePrinter> printer_;               // of events, if the options ask for it
+  std::unique_ptr<NodeRuntime> runtime_;       // while the node is a member
+  std::unique_ptr<Services> services_;         // while the node is a member
+  std::optional<StatusServer> status_server_;  // if the options ask for it
+  std::optional<LinePrinter> printer_;         // of events, if the options ask for it
   bool retiring_ = false;
   bool submits_held_ = false;  // as soon as the present batch of records is complete
   ExitCode exit_code_ = ExitCode::held;

@@ -166,6 +166,8 @@ HttpAnswer StatusServer::health() const {
   std::string problem = node_.unavailable_because();
   if (problem.empty()) {
     const core::Node& node = runtime_->engine.node();
+    if (const Json status = node_.status(); status.contains("stalled"))
+      problem = "this node " + net::text_or_empty(status, "trouble");
     if (node.leader() == core::kNobody) problem = "this node knows no leader";
     if (!node.heartbeat().sees_quorum) problem = "this node hears no quorum of the group";
   }

@@ -1,0 +1,54 @@
+#include "net/store/seen_peers.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include "core/base/codec.hpp"
+
+namespace net {
+namespace {
+
+constexpr std::string_view kSeenHead = "bellwether-seen 1\n";
+
+}  // namespace
+
+SeenPeers::SeenPeers(std::filesystem::path file, std::size_t members, std::span<const std::uint64_t> starts)
+    : file_{std::move(file)}, own_start_{starts.back()}, peers_(members) {
+  std::ostringstream content;
+  content << std::ifstream(file_, std::ios::binary).rdbuf();
+  if (!content.view().starts_with(kSeenHead)) return;
+  std::pair<std::string, std::uint64_t> sealed;
+  core::Reader(content.view().substr(kSeenHead.size())).get(sealed);
+  if (core::checksum(sealed.first) != sealed.second) return;
+  std::pair<std::uint64_t, std::vector<SeenPeer>> read;
+  core::Reader(sealed.first).get(read);
+  if (read.second.size() == members && std::ranges::count(starts, read.first) > 0) peers_ = std::move(read.second);
+}
+
+void SeenPeers::on_report(core::Member peer, const SeenPeer& report) {
+  SeenPeer& seen = peers_[peer];
+  if (std::exchange(seen.memory, report.memory) != report.memory) seen.position = {};
+  on_position(peer, report.position);
+  if (std::exchange(seen.start, report.start) != report.start) save(true);
+}
+
+// Written over its old content: to replace a file would make the node wait for the journal of the file system.
+void SeenPeers::save(bool sync) {
+  if (!std::exchange(changed_, false) && !sync) return;
+  core::Writer content, out{std::string(kSeenHead)};
+  content.put(own_start_), content.put(peers_);
+  const std::string bytes = content.take();
+  out.put(bytes), out.put(core::checksum(bytes));
+  const std::string all = out.take();
+  const int file = ::open(file_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+  if (file < 0) return;
+  if (::write(file, all.data(), all.size()) > 0 && sync) fsync(file);
+  ::close(file);
+}
+
+}  // namespace net
