@@ -68,7 +68,12 @@ function(folder_tests name)
   target_compile_options(${name}_tests PRIVATE
     $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread>)
   target_compile_definitions(${name}_tests PRIVATE SOURCE_DIR="${PROJECT_SOURCE_DIR}" BINARY_DIR="${PROJECT_BINARY_DIR}")
-  add_test(NAME ${name} COMMAND ${name}_tests ~[long]~[programs]~[live] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set(units ~[long]~[programs]~[live])
+  if(name STREQUAL tools)  # in two halves, by the first letters of their names: under a sanitizer each takes minutes
+    add_test(NAME tools_2 COMMAND tools_tests "${units}a*,${units}t*" WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+    set(units "${units}~\"a*\"~\"t*\"")
+  endif()
+  add_test(NAME ${name} COMMAND ${name}_tests ${units} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
 folder_tests(core core)  # first: the others use its precompiled header
@@ -119,6 +124,10 @@ add_test(NAME soak COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/soak.py
 set_tests_properties(attacks soak PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(attacks PROPERTIES RUN_SERIAL TRUE)  # a node that is starved of CPU would lose the lead
 
+# Upgrades, restores, lost disks and firewalls, with real nodes.
+add_test(NAME operations COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/operations/run $<TARGET_FILE:bellwether>)
+set_tests_properties(operations PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
+
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
@@ -152,10 +161,10 @@ set_tests_properties(guides install PROPERTIES RESOURCE_LOCK release_build)
 add_test(NAME determinism COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism --quick --binary $<TARGET_FILE:bellwether>)
 set_tests_properties(determinism PROPERTIES PROCESSORS 2)
 
-# They take the longest, so they begin first. Where CI is short of time, they take turns.
+# They take the longest, so they begin first.
 set_tests_properties(pages_playground pages_report pages_diagram programs guides install determinism
   PROPERTIES LABELS slow COST 200)
-set_tests_properties(tools engine PROPERTIES COST 100)
+set_tests_properties(tools tools_2 engine PROPERTIES COST 100)
 
 # Nodes without --key make one for all groups of a user. Tests leave nothing there.
 get_property(all_tests DIRECTORY PROPERTY TESTS)

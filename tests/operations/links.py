@@ -1,0 +1,97 @@
+"""Silent partitions, firewalls, and members that are there but do not deliver."""
+import os
+import time
+
+from lab import ALL, OriginalClient, begin_call, shell, text, until
+
+
+def found_on_machines(lab):
+    """Each node gets a network of its own; that of this process routes between them."""
+    shell("echo 1 >/proc/sys/net/ipv4/ip_forward")
+    for i in ALL:
+        pid = lab.spawn(["unshare", "--net", "sleep", "600"], os.devnull).pid
+        until(lambda pid=pid: text(f"/proc/{pid}/comm") == "sleep\n")
+        lab.hosts[i], lab.prefixes[i] = f"10.0.{i}.2", ["nsenter", "--net", "--target", str(pid)]
+        shell(f"ip link add to{i} up type veth peer name eth netns {pid} && ip address add 10.0.{i}.1/24 dev to{i}")
+        for step in "link set eth up", f"address add 10.0.{i}.2/24 dev eth", f"route add default via 10.0.{i}.1":
+            shell(f"{' '.join(lab.prefixes[i])} ip {step}")
+    lab.call("keygen -o key")
+    lab.flags += ["--key", "key"]
+    lab.found()
+
+
+def firewall(verb, i, only=""):
+    for other in set(ALL) - {i}:
+        shell(f"ip rule {verb} iif to{i} to 10.0.{other}.2 {only} blackhole")
+        shell(f"ip rule {verb} iif to{other} to 10.0.{i}.2 {only} blackhole")
+
+
+def load(lab, i, seconds):
+    end = time.monotonic() + seconds
+    while time.monotonic() < end:
+        lab.offer(i, "load")
+        time.sleep(0.1)
+
+
+def case_silent_cut(lab):
+    """By itself, TCP would try again 20 s after the cut has ended."""
+    found_on_machines(lab)
+    firewall("add", 1)
+    load(lab, 2, 30)
+    assert not any(peer["connected"] for peer in lab.status(1)["peers"][1:])
+    firewall("del", 1)
+    assert lab.offer(1, "after", 15)
+    lab.stop(2)
+    assert lab.offer(3, "with n1 alone", 15)
+    assert "UDP" not in lab.log(3)
+
+
+def case_slow_original_ambulance(lab):
+    lab.found()
+    clients = begin_call(1, 2)
+    other = OriginalClient("Ambulance", "a2", 2)
+    other.say("available")
+    lab.stop(1)
+    time.sleep(25)
+    OriginalClient("Ambulance", "a1", 3).wait_for("dispatch_ambulance")
+    del clients
+
+
+def case_no_udp(lab):
+    found_on_machines(lab)
+    firewall("add", 3, "ipproto udp")
+    until(lambda: all("UDP to" in lab.log(i) and lab.status(i)["leader"] == "n3" for i in ALL))
+    epoch = lab.status(1)["epoch"]
+    load(lab, 1, 15)
+    assert lab.status(1)["epoch"] <= epoch + 2
+    firewall("del", 3, "ipproto udp")
+    until(lambda: "arrives again" in lab.log(3))
+
+
+def serves_without(lab, i):
+    until(lambda: lab.offer(2, "news") and lab.get(i, "/health")[0] == 503)
+    lab.put(2, "latest")
+    until(lambda: "latest" in text("tail.log"))
+
+
+def follow(lab, i):
+    lab.spawn([lab.program, "tail", "--to", lab.at(i)], "tail.log")
+    until(lambda: "epoch_started" in text("tail.log"))
+
+
+def case_no_tcp(lab):
+    found_on_machines(lab)
+    follow(lab, 3)
+    firewall("add", 3, "ipproto tcp")
+    serves_without(lab, 3)
+    until(lambda: "by TCP" in lab.log(3))
+
+
+def case_hanging_disk(lab):
+    hang = "inject=fdatasync:delay_enter=60s:when=60+"
+    lab.prefixes[1] = ["strace", "-f", "--seccomp-bpf", "-o", os.devnull, "-e", "trace=fdatasync", "-e", hang,
+                       "setpriv", "--pdeathsig", "KILL"]
+    lab.found()
+    follow(lab, 1)
+    serves_without(lab, 1)
+    until(lambda: "delivers nothing after event" in lab.log(1))

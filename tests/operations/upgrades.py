@@ -1,0 +1,132 @@
+"""What the releases have written (tests/releases), and their running groups."""
+import concurrent.futures
+import itertools
+import json
+import os
+import threading
+import time
+
+from lab import ALL, shell, text, unpack, until
+
+
+def has_all(lab, ids=ALL):
+    expected = json.loads(text("expected.json"))
+    last = lab.put(ids[0], "next")
+    for i in ids:
+        until(lambda i=i: lab.status(i).get("delivered", 0) >= last)
+        events = lab.events(i)
+        assert all(events.get(int(seq)) == payload for seq, payload in expected["events"].items())
+        status = lab.get(i, "/status.json")[1]
+        assert status["node"]["dispatch"] == expected["dispatch"]
+        assert "a1" in json.dumps(status["city"])
+        assert "lost its memory" not in lab.log(i)
+
+
+def opens(lab, release):
+    unpack(release)
+    lab.start(*ALL, flags="--config node.yaml --moved")
+    has_all(lab)
+    lab.spawn([lab.program, "client", "--type", "light", "--lamp", "1/north", "--server", lab.at(1)], "lamp.log")
+    until(lambda: "GREEN" in text("lamp.log").upper())
+    identity = lab.group_id()
+    lab.stop(*ALL)
+    lab.start(*ALL, flags="--config node.yaml")
+    has_all(lab)
+    assert lab.group_id() == identity
+
+
+def case_folders_of_b5195b8f(lab):
+    opens(lab, "b5195b8f")
+
+
+def case_folders_of_c8f2b2e2(lab):
+    lab.flags += ["--key", "key"]
+    opens(lab, "c8f2b2e2")
+    done = lab.call(f"tail --to {lab.at(1)} --cursor cursor --count 1")
+    assert json.loads(done.stdout)["seq"] == 6
+
+
+def case_stores_that_were_set_aside(lab):
+    unpack("set-aside")
+    lab.start(*ALL, flags="--config node.yaml --moved")
+    has_all(lab)
+    # What was taken up once is not taken up after a later loss.
+    lab.stop(1)
+    shell("rm n1/store.db")
+    lab.start(1, flags="--config node.yaml --moved")
+    lab.put(1, "recovered")
+    assert lab.log(1).count("goes on with its state") == 1
+
+
+def case_migration_killed_at_each_write(lab):
+    def state():
+        lab.prefixes = {}
+        lab.start(1, flags="--config node.yaml --moved")
+        until(lambda: "role" in lab.status(1))
+        found = [lab.status(1)[key] for key in ("log", "epoch", "role", "dispatch")], lab.events(1)
+        lab.stop(1)
+        shell("rm -r n1")
+        unpack("b5195b8f")
+        return found
+
+    unpack("b5195b8f")
+    whole = state()
+    for call in "pwrite64", "fsync", "fdatasync", "rename":
+        for nth in itertools.count(1):
+            lab.prefixes[1] = ["strace", "-D", "-o", os.devnull, "-e", f"inject={call}:signal=KILL:when={nth}"]
+            lab.start(1, flags="--config node.yaml --moved")
+            until(lambda: lab.nodes[1].poll() or "role" in lab.status(1))
+            code = lab.nodes[1].poll()
+            lab.stop(1)
+            assert code in (None, -9) and state() == whole, (call, nth)
+            if code is None:
+                break
+        assert nth > 1, call
+
+
+def case_recordings_and_shards(lab):
+    for release, compared in ("b5195b8f", False), ("c8f2b2e2", True):
+        unpack(release)
+        done = lab.call("replay recordings --json")
+        assert done.returncode == 0, done
+        assert [life["compared"] for life in json.loads(done.stdout)["lives"]] == [compared] * 4
+        assert ("not compared" in lab.call("replay recordings").stdout) != compared
+        assert "crash: n2" in text("recordings/replay.yaml")
+        assert json.loads(lab.call("run recordings/replay.yaml --json").stdout)["results"][0]["delivered"] >= 120
+        assert json.loads(lab.call("fuzz --merge shards --json").stdout)["runs"] == 6
+        shell(f"rm -r recordings && cp -r shards {release}")
+    shell("cp b5195b8f/shard-0001-* shards")
+    assert "another version" in lab.call("fuzz --merge shards").stderr
+
+
+def case_rolling_upgrade(lab):
+    done = threading.Event()
+
+    def client(i):
+        acknowledged = []
+        for n in itertools.takewhile(lambda _: not done.wait(0.001), itertools.count()):
+            if seq := lab.offer(i, f"{i}.{n}"):
+                acknowledged.append((seq, f"{i}.{n}"))
+        return acknowledged
+
+    lab.configure("group: {snapshot_every: 300}")
+    lab.found(program=lab.release)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        clients = [pool.submit(client, i) for i in ALL]
+        try:
+            for i in 1, 3, 2:  # an old node leads a new one, and a new one an old one
+                time.sleep(3)
+                lab.stop(i, gently=True)
+                time.sleep(2)
+                lab.start(i)
+                until(lambda: all(lab.offer(j, "mixed") and lab.status(j)["leader"] == "n3" for j in ALL))
+            lab.group_id()
+        finally:
+            done.set()
+    acknowledged = [one for future in clients for one in future.result()]
+    last = lab.put(1, "last")
+    until(lambda: all(last in lab.events(i) for i in ALL) and lab.events(1) == lab.events(2) == lab.events(3))
+    order = lab.events(1)
+    assert len(acknowledged) > 300 and all(order[seq] == payload for seq, payload in acknowledged)
+    assert not any("lost its memory" in lab.log(i) for i in ALL)
+    print(f"  {len(acknowledged)} acknowledged events are at all three, in one order")
