@@ -55,11 +55,8 @@ std::string wait_for_events(const Json& answer) {
 }  // namespace
 
 Consumer::Consumer(const TailOptions& options, std::vector<Endpoint> nodes)
-    : options_{options},
-      nodes_{std::move(nodes)},
-      socket_{options.contact},
-      cursor_{options.from},
-      left_{options.count} {
+    : options_{options}, nodes_{std::move(nodes)}, socket_{options.contact}, left_{options.count} {
+  cursor_.next = options.from;
   cursor_.load(options.cursor);
   cursor_.save(options.cursor);
 }

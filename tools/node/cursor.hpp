@@ -19,7 +19,7 @@ struct Cursor {
   void load(const std::string& file);
   void save(const std::string& file);
 
-  std::string saved{};  // the line for the number that is in the file
+  std::string saved;  // the line for the number that is in the file
 };
 
 }  // namespace tools
