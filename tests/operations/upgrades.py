@@ -71,6 +71,11 @@ def case_migration_killed_at_each_write(lab):
 
     unpack("b5195b8f")
     whole = state()
+    (log, _, role, dispatch), events = whole
+    expected = json.loads(text("expected.json"))
+    assert role != "recovering" and dispatch == expected["dispatch"]
+    assert log["last"] >= max(map(int, expected["events"]))
+    assert events and all(expected["events"][str(seq)] == payload for seq, payload in events.items())
     for call in "pwrite64", "fsync", "fdatasync", "rename":
         for nth in itertools.count(1):
             lab.prefixes[1] = ["strace", "-D", "-o", os.devnull, "-e", f"inject={call}:signal=KILL:when={nth}"]
