@@ -8,9 +8,9 @@ namespace net {
 
 StoreCopied::StoreCopied(const std::string& file)
     : StoreError(file +
-                 ": is a copy, and may be an old one. If it is the newest state of this node, start it with "
-                 "--moved; if the node has run since the copy was made, empty its folder: it gets its state from the "
-                 "other members") {}
+                 ": is a copy, and may be an old one. If it is the newest state of this node, or the whole group "
+                 "is being restored, start it with --moved. If it is old and the other members have the group's "
+                 "state, empty its folder: it gets that state from them") {}
 
 void require_sqlite(int version) {
   if (version < 3'035'000)
