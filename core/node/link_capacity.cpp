@@ -15,13 +15,14 @@ std::uint64_t LinkCapacity::count_committed(const ReplicatedLog& log) {
   return bytes;
 }
 
-void LinkCapacity::on_following(const Context& c, const ReplicatedLog& log) {
+void LinkCapacity::on_following(const Context& c, const ReplicatedLog& log, std::uint64_t waiting) {
   since_ = Instant::never();  // a measurement ends with the leadership in which it began
   moved_ = rate_ = 0;
   if (thin_rate_ == kUnanswered && c.now >= unanswered_until_) thin_rate_ = 0;
   if (thin_rate_ == 0) return;
   const auto interval_ms = static_cast<std::uint64_t>(c.config.timing.heartbeat_interval.ns / 1'000'000);
-  load_ = std::max(count_committed(log) * 1000 / std::max<std::uint64_t>(interval_ms, 1), load_ - load_ / 4);
+  load_ =
+      std::max((count_committed(log) + waiting) * 1000 / std::max<std::uint64_t>(interval_ms, 1), load_ - load_ / 4);
 }
 
 void LinkCapacity::on_leading(const Context& c, const ReplicatedLog& log, bool saturated) {

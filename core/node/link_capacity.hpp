@@ -21,8 +21,9 @@ class LinkCapacity {
  public:
   // With each heartbeat of a leader. `saturated`: its entries wait in queues (Sequencer::is_saturated).
   void on_leading(const Context& c, const ReplicatedLog& log, bool saturated);
-  // With each heartbeat of a node that follows.
-  void on_following(const Context& c, const ReplicatedLog& log);
+  // With each heartbeat of a node that follows. `waiting`: the bytes of its own undecided events. They are load, too,
+  // and its thin links may be just what keeps them from being committed.
+  void on_following(const Context& c, const ReplicatedLog& log, std::uint64_t waiting = 0);
   // So many bytes per second a quorum takes from this saturated leader, at most; 0: its links carry the load.
   [[nodiscard]] std::uint64_t rate() const { return rate_; }
   // Too few have answered a claim of this node in time. Until a quorum answers a probe before the next one is due, it

@@ -32,6 +32,7 @@ class Outbox {
   // The next event must be refused ("overloaded").
   [[nodiscard]] bool full() const { return pending_.size() >= kMostEvents || bytes_ >= kMostBytes; }
   [[nodiscard]] bool empty() const { return pending_.empty(); }
+  [[nodiscard]] std::size_t bytes() const { return bytes_; }
   [[nodiscard]] std::uint64_t next_number() const { return last_number_ + 1; }
   void push(EventRef event);  // REQUIRES: its number is next_number()
 

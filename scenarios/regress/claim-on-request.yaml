@@ -6,7 +6,7 @@ name: claim-on-request
 description: A claimant answers ELECTION with its CLAIM at once.
 duration: 10s
 nodes: 2
-timing: {retransmit: 450ms}
+timing: {retransmit: 450ms, heartbeat_interval: 300ms}  # n1 knows of its quorum within a second, with any seed
 network:
   default: {latency: 5ms, loss: 0%}
   links:

@@ -119,3 +119,12 @@ TEST_CASE("silent voters are asked again") {
   CHECK(c.claim.on_timer(c.part.next(), c.log, sync) == Result::open);
   CHECK(tests::sent<Claim>(c.part.out).size() == 2);  // n3 and n4
 }
+
+TEST_CASE("a claim is hopeless when the voters that could make up for a refusal are gone") {
+  Claimant c;
+  const core::PeerTable fewer = tests::peers_at(c.part, {0, 1});
+  CHECK_FALSE(c.claim.is_hopeless(c.part.next(), c.log, fewer));
+  CHECK(c.refuse(0, Refusal::outranks) == Result::open);
+  CHECK_FALSE(c.claim.is_hopeless(c.part.next(), c.log, c.peers));
+  CHECK(c.claim.is_hopeless(c.part.next(), c.log, fewer));
+}
