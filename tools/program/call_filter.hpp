@@ -7,7 +7,9 @@
 
 namespace tools::program {
 
-// Writing to stderr does not stop a thread, nor does mapping memory without code.
+// Writing to stderr does not stop a thread, nor does mapping memory without code, or opening a file to read it.
 std::vector<sock_filter> make_call_filter(const std::vector<long>& stop_at);
+// One more for a process that runs. It is short enough for any stack. REQUIRES: few calls.
+std::vector<sock_filter> make_added_filter(const std::vector<long>& stop_at);
 
 }  // namespace tools::program

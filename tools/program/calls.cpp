@@ -3,6 +3,7 @@
 
 #include <sys/syscall.h>
 
+#include <algorithm>
 #include <cerrno>
 
 namespace tools::program {
@@ -30,7 +31,8 @@ Outcome end_in_vain(const Call& call, Wait wait) {
 }
 
 CallTable::CallTable() : handlers_(kHighestCall) {
-  for (const auto& part : {time_calls(), timer_calls(), file_calls(), futex_calls(), process_calls(), machine_calls()})
+  for (const auto& part : {time_calls(), timer_calls(), file_calls(), path_calls(), lookup_calls(), futex_calls(),
+                           process_calls(), machine_calls()})
     for (const CallHandler& one : part) handlers_.at(static_cast<std::size_t>(one.number)) = one;
 }
 
@@ -41,7 +43,8 @@ const CallHandler* CallTable::find(std::uint64_t number) const {
 std::vector<long> CallTable::numbers() const {
   std::vector<long> all;
   for (const CallHandler& one : handlers_)
-    if (one.handle != nullptr) all.push_back(one.number);
+    if (one.handle != nullptr && std::ranges::count(lookup_calls(), one.number, &CallHandler::number) == 0)
+      all.push_back(one.number);
   return all;
 }
 

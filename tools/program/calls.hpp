@@ -39,16 +39,33 @@ struct Call {
 struct CallHandler {
   long number;  // of the system call: SYS_read
   Outcome (*handle)(const Call& call);
+  bool takes_time = true;
 };
+// For calls whose number depends on the machine, as when a runtime searches its libraries: they must not move the
+// clock.
+constexpr CallHandler timeless(long number, Outcome (*handle)(const Call& call)) {
+  return {number, handle, false};
+}
 // As if the kernel were too old for the call. Programs have a fallback.
 Outcome refuse(const Call& call);
 // For a call that has found nothing and must not wait. It takes time all the same, so that a program that looks again
 // and again gets on. `wait`: how it ends, then or once there is something.
 Outcome end_in_vain(const Call& call, Wait wait);
 
+// A runtime looks up thousands of files as it starts. So the host sees such calls only from when they can matter: when
+// the process has learned its id or changes a file of its own, or the program has printed something.
+bool must_watch_lookups(const Call& call);
+// From now on lookup_calls() stop the process. The present call is made again afterwards.
+Outcome watch_lookups(const Call& call);
+
+// For a call that changes the file whose descriptor is its first argument.
+Outcome change_file(const Call& call);
+
 std::span<const CallHandler> time_calls();
 std::span<const CallHandler> timer_calls();
 std::span<const CallHandler> file_calls();
+std::span<const CallHandler> path_calls();
+std::span<const CallHandler> lookup_calls();
 std::span<const CallHandler> futex_calls();
 std::span<const CallHandler> process_calls();
 std::span<const CallHandler> machine_calls();
@@ -58,7 +75,7 @@ class CallTable {
   CallTable();
 
   [[nodiscard]] const CallHandler* find(std::uint64_t number) const;
-  [[nodiscard]] std::vector<long> numbers() const;
+  [[nodiscard]] std::vector<long> numbers() const;  // of the calls that stop a thread from its start
 
  private:
   std::vector<CallHandler> handlers_;  // by number; without a function where there is none

@@ -11,7 +11,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -116,7 +115,8 @@ std::optional<std::string> written_text(const Call& call) {
 Outcome write_file(const Call& call) {
   const Descriptor file = copy_file(call.process(), call.number(0));
   struct stat about {};
-  if (!file || fstat(file.get(), &about) != 0 || S_ISREG(about.st_mode)) return MakeCall{};
+  if (!file || fstat(file.get(), &about) != 0) return MakeCall{};
+  if (S_ISREG(about.st_mode)) return change_file(call);
   if (call.machine.streams.is_output(about)) {
     const std::optional<std::string> text = written_text(call);
     if (!text) return Answer{-EFAULT};
@@ -126,18 +126,6 @@ Outcome write_file(const Call& call) {
   }
   if (is_ready(file, POLLOUT)) return MakeCall{};
   return wait_for_file(call, POLLOUT, must_not_wait(call, file));
-}
-
-// The call is seen only if it may create a file, or must not follow a link.
-Outcome open_file(const Call& call) {
-  const std::string name = read_text(call.thread.id, call.argument(call.thread.call.orig_rax == SYS_open ? 0 : 1));
-  // Here Java looks for the processes of others, and shows its own state. It does without if it cannot.
-  if (name.starts_with("/tmp/hsperfdata_")) return Answer{-EACCES};
-  if (!name.starts_with(SharedMemory::kFolder) || std::filesystem::exists(name)) return MakeCall{};
-  if (!run_to_call_end(call.thread.id)) return CallMade{};
-  const Descriptor file = copy_file(call.process(), static_cast<int>(read_registers(call.thread.id).rax));
-  if (struct stat about{}; file && fstat(file.get(), &about) == 0) call.machine.shared_memory.add(about);
-  return CallMade{};
 }
 
 // Where a call has the signals that it blocks while it waits, in place of those that the thread blocks; 0: nowhere.
@@ -179,10 +167,16 @@ Outcome wait_for_any(const Call& call, core::Duration timeout, std::function<boo
 }
 
 // For a call that takes a pointer to its timeout: `argument` becomes one to 0, unless `timeout` is that. The 0 lies
-// below the thread's stack.
+// below the thread's stack. When the call returns, the program's own timeout is the time that is left.
 void point_to_zero(const Call& call, int argument, core::Duration timeout) {
   constexpr Address kRedZone = 128;  // in use by the function that runs
   if (timeout.ns == 0) return;
+  if (timeout < core::Duration::forever())
+    call.thread.on_return = [call, at = call.argument(argument), until = call.machine.clock.now() + timeout](long) {
+      const std::int64_t left = std::max<std::int64_t>((until - call.machine.clock.now()).ns, 0);
+      const std::int64_t unit = call.thread.stopped.orig_rax == SYS_select ? 1'000 : 1;
+      write_value(call.thread.id, at, std::array{left / 1'000'000'000, left % 1'000'000'000 / unit});
+    };
   call.argument(argument) = (call.thread.call.rsp - kRedZone - sizeof(timespec)) & ~Address{15};
   write_value(call.thread.id, call.argument(argument), timespec{});
 }
@@ -265,9 +259,7 @@ Outcome wait_for_events(const Call& call) {
 }  // namespace
 
 std::span<const CallHandler> file_calls() {
-  static constexpr std::array kCalls = {CallHandler{SYS_open, open_file},
-                                        CallHandler{SYS_openat, open_file},
-                                        CallHandler{SYS_read, read_file},
+  static constexpr std::array kCalls = {CallHandler{SYS_read, read_file},
                                         CallHandler{SYS_readv, read_file},
                                         CallHandler{SYS_pread64, read_file_at},
                                         CallHandler{SYS_preadv, read_file_at},

@@ -23,6 +23,7 @@
 #include <string_view>
 #include <utility>
 
+#include "tools/cli/open_files.hpp"
 #include "tools/program/call_filter.hpp"
 #include "tools/program/tracee.hpp"
 #include "tools/program/virtual_process.hpp"
@@ -118,6 +119,7 @@ std::vector<std::string> make_environment() {
 struct Child {
   const char* folder;
   std::array<int, 3> files;
+  rlimit open_files;
   sock_fprog filter;
   char** command;
   char** environment;
@@ -133,6 +135,7 @@ bool prepare(const Child& child, StartReport& report) {
   sigset_t none{};
   sigprocmask(SIG_SETMASK, &none, nullptr);
   setpgid(0, 0);
+  setrlimit(RLIMIT_NOFILE, &child.open_files);
   if (fails(Step::folder, chdir(child.folder))) return false;
   if (fails(Step::personality, personality(ADDR_NO_RANDOMIZE))) return false;
   if (fails(Step::ptrace, ptrace(PTRACE_TRACEME, 0, nullptr, nullptr))) return false;
@@ -202,6 +205,7 @@ pid_t launch(const LaunchOptions& options) {
   const std::vector<char*> arguments = pointers_to(command), variables = pointers_to(environment);
   Child child{.folder = folder.c_str(),
               .files = {options.input, options.output, options.log},
+              .open_files = allow_many_files(),
               .filter = {static_cast<unsigned short>(filter.size()), filter.data()},
               .command = const_cast<char**>(arguments.data()),
               .environment = const_cast<char**>(variables.data())};

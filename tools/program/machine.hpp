@@ -8,6 +8,7 @@
 #include "core/base/rng.hpp"
 #include "core/base/time.hpp"
 #include "sim/check/names.hpp"
+#include "tools/program/file_times.hpp"
 #include "tools/program/shared_memory.hpp"
 #include "tools/program/streams.hpp"
 #include "tools/program/threads.hpp"
@@ -42,6 +43,7 @@ struct Machine {
   ThreadTable threads;
   Timers timers;
   IdleBackoff idle;
+  FileTimes file_times;
   SharedMemory shared_memory{};
   std::vector<std::string> warnings{};  // sentences for the program's author
   bool signals_sent = false;            // a waiting thread may have to take one

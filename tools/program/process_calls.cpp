@@ -64,11 +64,20 @@ Outcome own_thread_id(const Call& call) {
   return Answer{call.thread.shown_id};
 }
 
-// The first argument is a process. If it is none of the program's, it stays as it is.
+// The argument is a process or a thread. If it is none of the program's, it stays as it is.
+template <int argument = 0>
 Outcome translate_process(const Call& call) {
-  if (const Process* const process = call.machine.threads.find_process(call.number(0)); process != nullptr)
-    call.argument(0) = static_cast<RegisterValue>(process->id);
+  const ThreadTable& threads = call.machine.threads;
+  if (const Process* const process = threads.find_process(call.number(argument)); process != nullptr)
+    call.argument(argument) = static_cast<RegisterValue>(process->id);
+  else if (const Thread* const thread = threads.find_shown(call.number(argument)); thread != nullptr)
+    call.argument(argument) = static_cast<RegisterValue>(thread->id);
   return MakeCall{};
+}
+
+Outcome queue_signal(const Call& call) {
+  call.machine.signals_sent = true;
+  return translate_process(call);
 }
 
 Outcome signal_thread(const Call& call) {
@@ -214,6 +223,22 @@ std::span<const CallHandler> process_calls() {
                                         CallHandler{SYS_pidfd_open, translate_process},
                                         CallHandler{SYS_getpgid, translate_process},
                                         CallHandler{SYS_getsid, translate_process},
+                                        timeless(SYS_getpriority, translate_process<1>),
+                                        timeless(SYS_setpriority, translate_process<1>),
+                                        timeless(SYS_ioprio_get, translate_process<1>),
+                                        timeless(SYS_ioprio_set, translate_process<1>),
+                                        timeless(SYS_prlimit64, translate_process),
+                                        timeless(SYS_sched_getparam, translate_process),
+                                        timeless(SYS_sched_setparam, translate_process),
+                                        timeless(SYS_sched_getscheduler, translate_process),
+                                        timeless(SYS_sched_setscheduler, translate_process),
+                                        timeless(SYS_sched_getattr, translate_process),
+                                        timeless(SYS_sched_setattr, translate_process),
+                                        timeless(SYS_sched_rr_get_interval, translate_process),
+                                        timeless(SYS_sched_setaffinity, translate_process),
+                                        timeless(SYS_process_vm_readv, translate_process),
+                                        timeless(SYS_process_vm_writev, translate_process),
+                                        CallHandler{SYS_rt_sigqueueinfo, queue_signal},
                                         CallHandler{SYS_setsid, keep_group},
                                         CallHandler{SYS_setpgid, keep_group},
                                         CallHandler{SYS_set_tid_address, note_end_word},

@@ -22,8 +22,27 @@ namespace {
 constexpr int kMaxStops = 100;                              // of a thread that never waits, until others go first
 constexpr core::Duration kPause = core::Duration::ms(100);  // for a thread that the watchdog has stopped; it doubles
 constexpr int kMaxDoublings = 8;
+constexpr int kMaxTimeless = 10'000;  // calls in a row; a thread that makes more waits for a file, and time has to pass
 
-void skip_call(const Thread& thread, long result) {
+bool has_changed_call(const Thread& thread) {
+  return std::memcmp(&thread.call, &thread.stopped, sizeof thread.call) != 0;
+}
+
+void complete_call(Thread& thread, long result) {
+  thread.call = thread.stopped;
+  if (thread.on_return) std::exchange(thread.on_return, nullptr)(result);
+}
+
+// The kernel has made the call. It leaves the arguments in their registers, so they have to be the program's again.
+void on_call_end(Thread& thread) {
+  Registers registers = thread.stopped;
+  registers.rax = read_registers(thread.id).rax;
+  if (has_changed_call(thread)) write_registers(thread.id, registers);
+  complete_call(thread, static_cast<long>(registers.rax));
+}
+
+void skip_call(Thread& thread, long result) {
+  complete_call(thread, result);
   Registers registers = thread.stopped;
   registers.orig_rax = ~0ULL;
   registers.rax = static_cast<std::uint64_t>(result);
@@ -51,7 +70,8 @@ void Scheduler::run(Thread& thread) {
   signal_ = 0;
   for (bool goes_on = resume(thread); goes_on;) {
     watchdog_.watch(thread.process->id, thread.id);
-    const long resumed = ptrace(PTRACE_CONT, thread.id, nullptr, static_cast<long>(std::exchange(signal_, 0)));
+    const auto how = thread.on_return || has_changed_call(thread) ? PTRACE_SYSCALL : PTRACE_CONT;
+    const long resumed = ptrace(how, thread.id, nullptr, static_cast<long>(std::exchange(signal_, 0)));
     if (resumed != 0 && syscall(SYS_tgkill, thread.process->id, thread.id, 0) != 0)
       return on_exit(thread.id, SIGKILL);  // by someone else, and its end has been reported already
     int status = 0;
@@ -109,6 +129,15 @@ void Scheduler::interrupt(Thread& thread, long result) {
 
 bool Scheduler::on_call(Thread& thread) {
   thread.interruptions = 0;
+  thread.call = thread.stopped;
+  if (must_watch_lookups({machine_, thread})) return apply(thread, watch_lookups({machine_, thread}));
+  const CallHandler* const handler = calls_.find(thread.call.orig_rax);
+  if (handler == nullptr || handler->takes_time) {
+    thread.timeless_calls = 0;
+  } else if (thread.timeless_calls < kMaxTimeless) {
+    ++thread.timeless_calls;
+    return apply(thread, handler->handle({machine_, thread}));
+  }
   if (!machine_.clock.allows(VirtualClock::kStopCost)) {
     machine_.threads.pause(thread, Resume::handle_again);
     return false;
@@ -118,8 +147,6 @@ bool Scheduler::on_call(Thread& thread) {
     return false;
   }
   machine_.clock.spend(VirtualClock::kStopCost);
-  thread.call = thread.stopped;
-  const CallHandler* const handler = calls_.find(thread.call.orig_rax);
   return apply(thread, handler != nullptr ? handler->handle({machine_, thread}) : MakeCall{});
 }
 
@@ -132,8 +159,8 @@ bool Scheduler::apply(Thread& thread, Outcome outcome) {
   if (const auto* const answer = std::get_if<Answer>(&outcome); answer != nullptr)
     skip_call(thread, answer->value);
   else if (std::holds_alternative<CallMade>(outcome))
-    reap_ending();  // it may have killed another process
-  else if (std::memcmp(&thread.call, &thread.stopped, sizeof thread.call) != 0)
+    on_call_end(thread), reap_ending();  // it may have killed another process
+  else if (has_changed_call(thread))
     write_registers(thread.id, thread.call);
   return true;
 }
@@ -172,7 +199,7 @@ bool Scheduler::on_new_thread(Thread& parent, int event) {
 
 bool Scheduler::on_signal(Thread& thread, int signal) {
   constexpr int kCallEnd = SIGTRAP | 0x80;
-  if (signal == kCallEnd) return true;
+  if (signal == kCallEnd) return on_call_end(thread), true;
   if (signal == SIGSTOP) return on_watchdog(thread);
   if (controls_jobs(signal)) return true;  // there is no terminal
   const bool forbidden = signal == SIGILL || signal == SIGSEGV;

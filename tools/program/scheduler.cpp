@@ -15,6 +15,30 @@
 
 namespace tools::program {
 
+namespace {
+
+// While it lives, the host stays on this processor. Else the kernel would wake it on an idle one at each stop.
+class StayOnProcessor {
+ public:
+  explicit StayOnProcessor(int processor) {
+    cpu_set_t one{};
+    if (processor >= 0) CPU_SET(static_cast<std::size_t>(processor), &one);
+    stays_ = processor >= 0 && sched_getaffinity(0, sizeof allowed_, &allowed_) == 0 &&
+             sched_setaffinity(0, sizeof one, &one) == 0;
+  }
+  ~StayOnProcessor() {
+    if (stays_) sched_setaffinity(0, sizeof allowed_, &allowed_);
+  }
+  StayOnProcessor(const StayOnProcessor&) = delete;
+  StayOnProcessor& operator=(const StayOnProcessor&) = delete;
+
+ private:
+  cpu_set_t allowed_{};
+  bool stays_ = false;
+};
+
+}  // namespace
+
 Scheduler::Scheduler(Machine& machine, const CallTable& calls, pid_t first)
     : machine_(machine), calls_(calls), group_(first) {
   Process& process = machine_.threads.add_process(first, nullptr);
@@ -32,6 +56,8 @@ Scheduler::Scheduler(Machine& machine, const CallTable& calls, pid_t first)
 
 void Scheduler::run() {
   pin_threads();
+  constexpr unsigned kFreeEvery = 64;  // runs; so that several hosts spread over the processors
+  const StayOnProcessor stay{++runs_ % kFreeEvery == 0 ? -1 : processor_};
   resume_at_ = core::Instant::never();
   newest_wait_ = nullptr;
   while (Thread* const thread = next()) {

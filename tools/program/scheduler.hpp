@@ -64,7 +64,8 @@ class Scheduler {
   core::Instant resume_at_ = core::Instant::never();  // for threads that could run, but have run too far ahead
   const Thread* newest_wait_ = nullptr;               // nothing has happened since it began to wait, so it still has to
   int processor_ = -1;                                // where all threads run
-  int signal_ = 0;                                    // for the running thread, when it goes on
+  unsigned runs_ = 0;
+  int signal_ = 0;  // for the running thread, when it goes on
   Watchdog watchdog_;
 };
 

@@ -59,11 +59,16 @@ class Streams {
   // The lines since the last call. `all`: the program has ended, so the last one needs no line end.
   std::vector<std::string> take_printed(bool all);
 
+  [[nodiscard]] bool has_printed() const { return printed_anything_; }
   // It has read something, and never printed anything.
   [[nodiscard]] bool is_silent() const { return read_anything_ && !printed_anything_; }
 
   [[nodiscard]] const std::string& unfinished_line() const { return printed_.rest(); }
 
+  [[nodiscard]] bool is_log(const struct stat& file) const {
+    struct stat own {};
+    return fstat(log_.get(), &own) == 0 && file.st_dev == own.st_dev && file.st_ino == own.st_ino;
+  }
   // Stamps what has come to stderr since the last call.
   void read_log(core::Instant now, bool all);
   std::vector<VirtualProcess::LogLine> take_log() { return std::exchange(log_lines_, {}); }

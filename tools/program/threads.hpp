@@ -24,9 +24,10 @@ struct Process {
   Descriptor handle;          // a pidfd
   Process* parent = nullptr;  // null: not of this program
   InstructionPatches patches;
-  bool replaced = false;     // it has called exec, and so left the memory of its parent
-  bool ending = false;       // as a whole: none of its threads will run again
-  bool leader_left = false;  // its first thread has ended for the program, but others go on
+  bool lookups_seen = false;  // see watch_lookups()
+  bool replaced = false;      // it has called exec, and so left the memory of its parent
+  bool ending = false;        // as a whole: none of its threads will run again
+  bool leader_left = false;   // its first thread has ended for the program, but others go on
   bool ended = false;
   bool collected = false;  // its parent has waited for it
   int status = 0;          // as waitpid() gives it, once ended
@@ -65,14 +66,16 @@ struct Thread {
   pid_t id = 0;
   pid_t shown_id = 0;  // what the program sees; the same in each run
   Process* process = nullptr;
-  const Process* new_child = nullptr;  // that it is about to return from vfork() with
-  Registers stopped{};                 // at the begin of its system call
-  Registers call{};                    // the same, as changed by the host
+  const Process* new_child = nullptr;          // that it is about to return from vfork() with
+  Registers stopped{};                         // at the begin of its system call
+  Registers call{};                            // the same, as changed by the host
+  std::function<void(long result)> on_return;  // if set: completes what the present call leaves behind
   Resume next = Resume::go_on;
   long answer = 0;
   std::optional<Wait> wait;  // empty: it runs or could run
   Address end_word = 0;      // becomes 0 when the thread ends: pthread_join() waits for that; 0: unknown
   int stops = 0;             // since it last waited or let others go first
+  int timeless_calls = 0;    // in a row
   int interruptions = 0;     // by the watchdog, since its last system call
 };
 

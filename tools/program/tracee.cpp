@@ -110,9 +110,9 @@ long InjectedCalls::call(long number, const std::array<std::uint64_t, 6>& argume
   return static_cast<long>(read_registers(thread_).rax);
 }
 
-Address InjectedCalls::push_text(const std::string& text) {
-  const Address at = (saved_.rsp - kRedZone - text.size() - 1) & ~Address{15};
-  write_memory(thread_, at, text.c_str(), text.size() + 1);
+Address push_text(pid_t thread, const Registers& registers, const std::string& text) {
+  const Address at = (registers.rsp - kRedZone - text.size() - 1) & ~Address{15};
+  write_memory(thread, at, text.c_str(), text.size() + 1);
   return at;
 }
 

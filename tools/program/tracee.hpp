@@ -37,6 +37,8 @@ bool write_value(pid_t thread, Address to, const T& value) {
 // Up to its 0, or as long as a path can be.
 std::string read_text(pid_t thread, Address from);
 
+// Puts a text below the stack of a thread with these registers, for use as an argument.
+Address push_text(pid_t thread, const Registers& registers, const std::string& text);
 // Changes memory that the program itself cannot write.
 void patch_code(pid_t thread, Address at, std::span<const unsigned char> bytes);
 
@@ -59,7 +61,7 @@ class InjectedCalls {
   // The result, or -errno.
   long call(long number, const std::array<std::uint64_t, 6>& arguments);
   // Puts a text below the thread's stack, for use as an argument.
-  Address push_text(const std::string& text);
+  Address push_text(const std::string& text) { return program::push_text(thread_, saved_, text); }
 
  private:
   pid_t thread_;

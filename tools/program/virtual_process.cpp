@@ -5,7 +5,10 @@
 #if defined(__linux__) && defined(__x86_64__)
 #include <sys/wait.h>
 
+#include <atomic>
+
 #include "core/base/rng.hpp"
+#include "tools/cli/open_files.hpp"
 #include "tools/program/calls.hpp"
 #include "tools/program/launch.hpp"
 #include "tools/program/machine.hpp"
@@ -30,6 +33,24 @@ pid_t draw_process_id(core::Rng& random) {
 
 }  // namespace
 
+// The host's descriptors for one program. To run out of them in the middle of a run would change what the program sees.
+class FileBudget {
+ public:
+  FileBudget() {
+    constexpr std::uint64_t kEach = 10, kOthers = 32;
+    const std::uint64_t most = allow_many_files().rlim_max;
+    if (++programs * kEach + kOthers <= most) return;
+    throw ProgramError("too many open files: the limit of " + std::to_string(most) + " (ulimit -Hn) is enough for " +
+                       std::to_string(--programs) + " programs at a time; raise it, or use a lower -j or fewer nodes");
+  }
+  ~FileBudget() { --programs; }
+  FileBudget(const FileBudget&) = delete;
+  FileBudget& operator=(const FileBudget&) = delete;
+
+ private:
+  static inline std::atomic<std::uint64_t> programs = 0;
+};
+
 class VirtualProcess::Host {
  public:
   explicit Host(const ProgramOptions& options, core::Rng random)
@@ -40,6 +61,7 @@ class VirtualProcess::Host {
                 .threads = program::ThreadTable(draw_process_id(random)),
                 .timers = {},
                 .idle = {},
+                .file_times = program::FileTimes(options.folder),
                 .warnings = {}},
         scheduler(machine, calls,
                   program::launch({.command = options.command,
@@ -49,6 +71,7 @@ class VirtualProcess::Host {
                                    .log = machine.streams.log(),
                                    .stop_at = calls.numbers()})) {}
 
+  FileBudget files;
   program::CallTable calls;
   program::Machine machine;
   program::Scheduler scheduler;
@@ -71,6 +94,7 @@ std::vector<std::string> VirtualProcess::run(core::Instant now) {
   program::Machine& machine = host_->machine;
   machine.clock.begin(now);
   if (!ended()) host_->scheduler.run();
+  machine.file_times.apply();
   if (!ended() && machine.streams.has_endless_line()) {
     host_->scheduler.kill_all();
     host_->stopped_because =
