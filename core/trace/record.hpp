@@ -83,6 +83,9 @@ struct Details {
   std::vector<Link> closed{};   // fault, heal: all links now closed, ascending
   std::string fact{};           // dispatch, light: the application's own, as bytes (core/app/payload.hpp); send, recv,
                                 // drop, request, answer: the body of a program's message (empty: none came in time)
+  // violation, if it is found only when the run is over:
+  Instant happened = Instant::never();  // when it happened
+  std::vector<EventId> requests{};      // of clients, which contradict each other
 };
 
 struct Record {
@@ -113,6 +116,11 @@ constexpr bool is_about_message(Kind kind) {
 // Of the message in a `send`, `recv` or `drop`. Programs have types of their own.
 inline std::string_view type_of_message(const Record& record) {
   return record.type == MessageType::program && record.more != nullptr ? record.more->detail : name_of(record.type);
+}
+
+// Of a `violation`.
+inline Instant happened_at(const Record& record) {
+  return record.more != nullptr && record.more->happened < record.at ? record.more->happened : record.at;
 }
 
 // Takes the records of one run, in order. An implementation copies what it wants to keep.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "core/detect/failure_detector.hpp"
 #include "core/detect/phi.hpp"
 
 namespace sim {
@@ -27,9 +26,14 @@ Members meant_by(const Target& target, const Members& struck, Member leader) {
 
 Conditions::Conditions(const Scenario& scenario) : scenario_{scenario}, network_{scenario, 0}, devices_{scenario} {
   const core::Timing& timing = scenario.group.timing;
-  const std::int64_t deviations = core::deviations_at(timing.phi_threshold_milli);
-  suspicion_timeout_ = core::bound_of(core::Arrivals{timing.heartbeat_interval}, timing, deviations);
-  longest_suspicion_timeout_ = core::longest_bound(timing, deviations);
+  suspicion_timeout_ = longest_suspicion_timeout_ = timing.fixed_timeout;
+  if (timing.detector == core::DetectorKind::phi) {
+    // What the settings promise, computed without the detector: a more patient one must not loosen the judge.
+    const Duration deviation = std::max(timing.heartbeat_interval / 4, timing.phi_min_stddev);
+    const Duration spread{deviation.ns / 1'000 * core::deviations_at(timing.phi_threshold_milli) / 1'000};
+    suspicion_timeout_ = timing.heartbeat_interval + timing.phi_acceptable_pause + spread;
+    longest_suspicion_timeout_ = suspicion_timeout_ / 4 * 5;
+  }
   if (scenario.disk_latency) usual_sync_.emplace(*scenario.disk_latency);
 }
 

@@ -1,49 +1,93 @@
-// Which members a group may pass over when it chooses its leader, although they are the highest. `bully` excuses
-//  - a late member: a quorum of the others waits more than half of `heartbeat_interval` for its answer and sync, and
-//    needs at most half of that time for a round trip and a sync among themselves;
-//  - a member with a slow disk, if the leader's is quick, even where no quorum can do without the member;
-//  - a member that lacks much of the log: it has not delivered what another one had delivered two
-//    heartbeat intervals before. Once it has caught up, it gets `settle` to take over.
-// Such a member may lead as well. Nothing here depends on what the nodes say about each other.
+// All reasons for which time does not count against `progress`, `liveness` and `bully`. The other invariants have no
+// deadlines, and so no exemptions.
+//
+// An exemption is an interval that begins at the present and has a bound. It stops the clock of a deadline: it never
+// sets that clock back, and a deadline that has passed stays missed.
 #pragma once
 
-#include <vector>
+#include <array>
+#include <cstdint>
+#include <string_view>
 
-#include "sim/check/history.hpp"
-#include "sim/check/well_quorum.hpp"
+#include "core/base/time.hpp"
 
 namespace sim {
 
-class Exemptions {
- public:
-  // REQUIRES: everything given outlives it.
-  Exemptions(const WellQuorumFinder::Sources& sources, const History& history);
+// Where several apply, the time is booked to the first.
+enum class Exemption : std::uint8_t {
+  no_quorum,
+  bad_link,
+  settling,
+  election,
+  slow_node,
+  catching_up,
+  lost_message,
+  lost_cause,
+  transfer,
+};
+constexpr std::size_t kExemptions = 9;
 
-  void on_state(const core::Record& record);  // deliver, snapshot; after the history knows it
+struct ExemptionRule {
+  std::string_view name, invariants, when, bound;
+};
 
-  [[nodiscard]] bool is_late(Member member);
-  // A sync takes it more than half of `heartbeat_interval`, and the leader half as long at most.
-  [[nodiscard]] bool has_slower_disk(Member member, Member leader) const;
-  // How long an event waits for the member's disk before it is delivered there: up to four syncs, one after the other.
-  [[nodiscard]] Duration writing_time(Member member) const { return conditions_.sync(member) * 4; }
-  // Each snapshot waits for the member's disk before the next entries are delivered: after a burst on a slow disk that
-  // can take long. Returns the last event, up to `last`, before which all snapshots can be written by then.
-  [[nodiscard]] EventIndex deliverable(Member member, core::Instant by, EventIndex last) const;
-  // How long the largest event of the scenario is on its way: to the leader and from there to all, each with a repeat.
-  [[nodiscard]] Duration transfer_time() const { return transfer_time_; }
-  // The last time at which the member lacked much of the log; `now` if it still does.
-  [[nodiscard]] core::Instant lagged_at(Member member, core::Instant now) const;
+// By Exemption. The reference of the scenario format prints this table.
+constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
+    {"no_quorum", "all three",
+     "No quorum is well (`progress`) or connected (the others), or the group has halted because a quorum lost its "
+     "memory. With `quorum: none`, no quorum is ever well.",
+     "Until the faults end. A halt is final."},
+    {"bad_link", "all three",
+     "Messages that a `link` fault delayed are still in transit. For `liveness` and `bully` also: a `link` fault is in "
+     "force, or a connected group is not fully connected.",
+     "Until the fault ends and the next message on that link arrives; after a quorum becomes quicker, eight times the "
+     "difference."},
+    {"settling", "`liveness`, `bully`", "The run starts, a fault begins or ends, or the voters change.",
+     "`expect.settle`."},
+    {"election", "all three",
+     "A fault takes the leader or a candidate, or a quorum forms. For `liveness` and `bully`: the lead is handed over "
+     "because of a slow disk, or to a member that has caught up.",
+     "The election time, and only until four round trips after the member has a leader in the well quorum. With "
+     "`takeover: eager`, also the transfer time of what a candidate lacks. A hand-over: `answer_timeout` and "
+     "four syncs, or `expect.settle` if the leader's disk hangs."},
+    {"slow_node", "`progress`, `bully`",
+     "The leader runs, but its disk or links are slow. For `bully`: a higher member is passed over for that reason.",
+     "The election time, 20 heartbeat intervals and the time for 256 KiB on its thinnest link, counted from two "
+     "election timeouts into its term. It gets one more term; with links too thin for the load, one whenever another "
+     "node "
+     "has led for `election_timeout`. For `bully`: while it is slow."},
+    {"catching_up", "`progress`, `bully`", "A member lacks entries when it returns, or when another one fails.",
+     "Until it has them; at most the election time, two repeats and the transfer time of what it lacks."},
+    {"lost_message", "`progress`",
+     "Links lose messages, `messages:` drops or delays one, or a member or its link to the leader was away.",
+     "Lossy links: the repeats after which the chance of failure is below 1 in 10,000,000. Otherwise at most two "
+     "repeats, or the detection time for a link that stays closed."},
+    {"lost_cause", "`progress`", "A member's oldest event waits for a cause that is not decided.",
+     "`hold_timeout` for each such event and leader."},
+    {"transfer", "`progress`", "The event, and those ahead of it, occupy links and disks.",
+     "Eight round trips and syncs, and their transfer time."},
+}};
 
- private:
-  const Scenario& scenario_;
-  Conditions& conditions_;
-  const History& history_;
-  WellQuorumFinder finder_;
-  Duration transfer_time_;
-  std::vector<core::Instant> lagged_;  // by member: when it was last seen to lag
-  core::Instant ticked_;               // at least two heartbeat intervals lie between two ticks
-  core::Seq delivered_ = 0;            // by any node: so far, at the last tick, and at the one before
-  core::Seq at_tick_ = 0, before_tick_ = 0;
+constexpr std::string_view name_of(Exemption exemption) {
+  return kExemptionRules[static_cast<std::size_t>(exemption)].name;
+}
+
+// How much of a run counted against one invariant. Time in which only some members of the well quorum were exempt is
+// booked in proportion.
+struct JudgedTime {
+  std::string_view invariant;
+  core::Duration total{};
+  std::array<core::Duration, kExemptions> exempt{};
+
+  void book(Exemption exemption, core::Duration time) {
+    core::Duration& sum = exempt[static_cast<std::size_t>(exemption)];
+    sum = sum + time;
+  }
+  [[nodiscard]] core::Duration judged() const {
+    core::Duration left = total;
+    for (const core::Duration time : exempt) left = left - time;
+    return left < core::Duration{} ? core::Duration{} : left;
+  }
 };
 
 }  // namespace sim

@@ -65,6 +65,12 @@ std::uint64_t Findings::count(std::string_view invariant) const {
   return found == counts_.end() ? 0 : found->second;
 }
 
+bool Findings::only_allowed(const Expect& expect) const {
+  return std::ranges::all_of(counts_, [&](const auto& entry) {
+    return contains(expect.violations, entry.first) || contains(expect.tolerated, entry.first);
+  });
+}
+
 void Findings::add_to_count(std::string_view invariant) {
   ++total_;
   const auto found = counts_.find(invariant);

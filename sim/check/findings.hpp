@@ -78,7 +78,8 @@ class Findings {
   [[nodiscard]] std::uint64_t count(std::string_view invariant) const;            // number of violations
   [[nodiscard]] std::uint64_t total() const { return total_; }
   [[nodiscard]] const std::vector<Violation>& kept() const { return kept_; }
-  [[nodiscard]] const std::map<std::string, std::uint64_t, std::less<>>& counts() const { return counts_; }
+  // Each violation is expected or tolerated.
+  [[nodiscard]] bool only_allowed(const Expect& expect) const;
 
  private:
   void add_to_count(std::string_view invariant);

@@ -1,6 +1,7 @@
 #include "sim/check/held_up_links.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sim {
 
@@ -54,11 +55,12 @@ bool HeldUpLinks::on(const core::Record& record) {
   return late;
 }
 
-bool HeldUpLinks::any() const {
-  return std::any_of(links_.begin(), links_.end(), [&](const HeldUp& held) {
+bool HeldUpLinks::update() {
+  const bool any = std::any_of(links_.begin(), links_.end(), [&](const HeldUp& held) {
     return held.message != 0 && connectivity_->live(held.link.from) && connectivity_->live(held.link.to) &&
            connectivity_->open(held.link);
   });
+  return std::exchange(any_, any) != any;
 }
 
 }  // namespace sim

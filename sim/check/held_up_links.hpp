@@ -20,7 +20,9 @@ class HeldUpLinks {
   bool on(const core::Record& record);
   [[nodiscard]] bool empty() const { return links_.empty(); }
   // A message between two live nodes is held up.
-  [[nodiscard]] bool any() const;
+  [[nodiscard]] bool any() const { return any_; }
+  // To be called after each record about messages, nodes or links. Returns true if any() has changed.
+  bool update();
 
  private:
   void on_end(const std::vector<core::Member>& nodes);
@@ -35,6 +37,7 @@ class HeldUpLinks {
   const Connectivity* connectivity_;
   std::vector<std::vector<core::Member>> faults_;  // the nodes of each link fault in force
   std::vector<HeldUp> links_;
+  bool any_ = false;
 };
 
 }  // namespace sim

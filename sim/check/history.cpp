@@ -85,7 +85,10 @@ void History::submit(const core::Record& record, EventIndex event) {
   if (record.event != nullptr) facts.causes = fingerprint(record.event->depends_on);
 }
 
-void History::deliver(core::Member node, core::Seq seq, EventIndex event) {
+void History::deliver(const core::Record& record, EventIndex event) {
+  const core::Member node = record.node;
+  const core::Seq seq = record.seq;
+  backlog_.on_deliver(record);
   EventIndex& first = order_.at(seq);
   if (first == 0) first = event;
   if (facts_[event].seq == 0) facts_[event].seq = seq;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/check/backlog.hpp"
 #include "sim/check/bit_set.hpp"
 
 namespace sim {
@@ -63,8 +64,10 @@ class History {
   // The events of `due` that are not decided at the node.
   [[nodiscard]] std::vector<EventIndex> undecided(core::Member node, const BitSet& due) const;
 
+  [[nodiscard]] const Backlog& backlog() const { return backlog_; }
+
   void submit(const core::Record& record, EventIndex event);
-  void deliver(core::Member node, core::Seq seq, EventIndex event);
+  void deliver(const core::Record& record, EventIndex event);
   // The node has lost its memory, and with it those of its own events that were neither acknowledged nor decided there.
   void forget(core::Member node);
   // The node's state is now that after number `applied`: at each number what the node delivered itself, or else what
@@ -88,6 +91,7 @@ class History {
   std::map<std::uint64_t, std::uint32_t> more_origins_;  // number of the origins that are not a member's first one
   GrowingTable<EventIndex> order_;                       // the total order: event by number
   std::vector<Node> nodes_;
+  Backlog backlog_;
 };
 
 }  // namespace sim

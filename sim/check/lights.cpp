@@ -16,7 +16,7 @@ LightsChecker::LightsChecker(const Sources& sources, Findings& findings)
       electorate_{&sources.electorate},
       connectivity_{&sources.connectivity},
       liveness_{&sources.liveness},
-      exemptions_{&sources.exemptions},
+      fitness_{&sources.fitness},
       findings_{&findings},
       shown_(std::size_t{plan_->intersections} * plan_->approaches) {}
 
@@ -101,7 +101,7 @@ void LightsChecker::check_wait(LampName lamp, const Shown& shown, Instant until)
 // The lease of a green begins when the lamp is ready. Enough of it must be left when that and the green itself, two
 // events one after the other, have passed the disk of the node.
 bool LightsChecker::is_quick_enough(core::Member keeper) const {
-  return exemptions_->writing_time(keeper) * 2 < plan_->min_green;
+  return fitness_->writing_time(keeper) * 2 < plan_->min_green;
 }
 
 bool LightsChecker::in_majority_component(core::Member keeper) const {

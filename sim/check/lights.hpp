@@ -19,7 +19,7 @@ class LightsChecker {
     const Electorate& electorate;
     const Connectivity& connectivity;
     const LivenessChecker& liveness;
-    const Exemptions& exemptions;
+    const Fitness& fitness;
   };
   LightsChecker(const Sources& sources, Findings& findings);
 
@@ -53,7 +53,7 @@ class LightsChecker {
   const Electorate* electorate_;
   const Connectivity* connectivity_;
   const LivenessChecker* liveness_;
-  const Exemptions* exemptions_;
+  const Fitness* fitness_;
   Findings* findings_;
   std::vector<Shown> shown_;        // by intersection, then approach
   core::Instant components_since_;  // the last time that the components changed

@@ -1,6 +1,7 @@
 #include "sim/check/liveness.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sim {
 
@@ -9,38 +10,45 @@ using core::kNobody;
 using core::Member;
 
 LivenessChecker::LivenessChecker(const Sources& sources, Findings& findings)
-    : scenario_{&sources.scenario},
-      electorate_{&sources.electorate},
-      connectivity_{&sources.connectivity},
-      leadership_{&sources.leadership},
-      history_{&sources.history},
-      exemptions_{&sources.exemptions},
-      held_up_{&sources.held_up},
-      findings_{&findings},
-      names_{sources.scenario.group} {}
+    : sources_{sources}, findings_{&findings}, names_{sources.scenario.group} {}
 
 void LivenessChecker::end_period(Instant at) {
   if (!settled(at)) return;
   any_settled_ = true;
-  if (electorate_->halted()) return;
-  const std::vector<Component>& components = connectivity_->components();
+  if (sources_.electorate.halted()) return;
+  const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i) {
     if (!components[i].majority) continue;
     findings_->exercised(Invariant::liveness);
     findings_->exercised(Invariant::bully);
-    if (!is_handing_over(components[i], tenures_[i], at)) check_leader(components[i], tenures_[i], at);
+    end_tenure(components[i], tenures_[i], is_handing_over(components[i], tenures_[i], at), at);
     check_deliveries(components[i], at);
   }
 }
 
 void LivenessChecker::begin_period(Instant at) {
+  book_time(at);
+  sources_.fitness.begin_period();
   disturbed_ = at;
-  tenures_.assign(connectivity_->components().size(), Tenure{kNobody, at});
+  tenures_.assign(sources_.connectivity.components().size(), Tenure{kNobody, at});
   leadership_changed(at);
 }
 
+void LivenessChecker::book_time(Instant at) {
+  const Instant from = std::exchange(booked_until_, at);
+  const Duration exempt = (exempt_ ? at : std::clamp(settled_from(), from, std::max(from, at))) - from;
+  for (JudgedTime* times : {&liveness_times_, &bully_times_}) {
+    times->total = at - Instant{};
+    times->book(exempt_.value_or(Exemption::settling), exempt);
+  }
+  exempt_.reset();
+  if (has_bad_link()) exempt_ = Exemption::bad_link;
+  if (sources_.electorate.halted() || !sources_.connectivity.any_majority()) exempt_ = Exemption::no_quorum;
+}
+
 void LivenessChecker::leadership_changed(Instant at) {
-  const std::vector<Component>& components = connectivity_->components();
+  book_time(at);
+  const std::vector<Component>& components = sources_.connectivity.components();
   bool leaderless = false;
   for (std::size_t i = 0; i < components.size(); ++i) {
     if (!components[i].majority) {
@@ -48,11 +56,11 @@ void LivenessChecker::leadership_changed(Instant at) {
       continue;
     }
     any_majority_ = true;
-    const Member leader = leadership_->of(components[i], *connectivity_);
+    const Member leader = sources_.leadership.of(components[i], sources_.connectivity);
     leaderless = leaderless || leader == kNobody;
     if (leader == tenures_[i].leader) continue;
-    const bool judged = settled(at) && !electorate_->halted() && !hands_over(tenures_[i], leader, at);
-    if (judged) check_leader(components[i], tenures_[i], at);
+    if (settled(at) && !sources_.electorate.halted())
+      end_tenure(components[i], tenures_[i], hands_over(tenures_[i], leader, at), at);
     tenures_[i] = {leader, at, tenures_[i].leader, tenures_[i].since};
   }
   set_leaderless(leaderless, at);
@@ -65,18 +73,18 @@ void LivenessChecker::leadership_changed(Instant at) {
 // late that comes: then the group has the same time as after a pause of the leader.
 bool LivenessChecker::hands_over(const Tenure& gap, Member next, Instant at) const {
   if (gap.leader != kNobody || gap.before == kNobody || next == kNobody) return false;
-  const bool relieved = gap.before_since <= settled_from() && exemptions_->has_slower_disk(gap.before, next);
-  if (relieved && !connectivity_->live(gap.before)) return at - gap.since <= scenario_->expect.settle;
-  if (!relieved && !exemptions_->has_slower_disk(next, gap.before) && !has_caught_up(next, gap)) return false;
-  const Duration writing = exemptions_->writing_time(next);
-  return writing < Duration::forever() && at - gap.since <= scenario_->group.timing.answer_timeout + writing;
+  const bool relieved = gap.before_since <= settled_from() && sources_.fitness.has_slower_disk(gap.before, next);
+  if (relieved && !sources_.connectivity.live(gap.before)) return at - gap.since <= sources_.scenario.expect.settle;
+  if (!relieved && !sources_.fitness.has_slower_disk(next, gap.before) && !has_caught_up(next, gap)) return false;
+  const Duration writing = sources_.fitness.writing_time(next);
+  return writing < Duration::forever() && at - gap.since <= sources_.scenario.group.timing.answer_timeout + writing;
 }
 
 // `next` outranks the last leader, and when that stepped down, it still had time to take over.
 bool LivenessChecker::has_caught_up(Member next, const Tenure& gap) const {
-  const core::Config& group = scenario_->group;
+  const core::Config& group = sources_.scenario.group;
   return group.takeover != core::Takeover::never && group.outranks(next, gap.before) &&
-         exemptions_->lagged_at(next, gap.since) + scenario_->expect.settle >= gap.since;
+         sources_.fitness.lagged_at(next, settled_from(), gap.since) + sources_.scenario.expect.settle >= gap.since;
 }
 
 // The period ends when nobody leads. Some member may be about to.
@@ -84,31 +92,33 @@ bool LivenessChecker::is_handing_over(const Component& component, const Tenure& 
   bool any = false;
   component.members.each([&](std::size_t i) {
     const auto next = static_cast<Member>(i);
-    any = any || (electorate_->may_lead(next) && hands_over(gap, next, at));
+    any = any || (sources_.electorate.may_lead(next) && hands_over(gap, next, at));
   });
   return any;
 }
 
 void LivenessChecker::end(Instant at) {
+  book_time(at);
   ended_settled_ = settled(at);
   end_period(at);
   set_leaderless(false, at);
 }
 
 bool LivenessChecker::at_rest() const {
-  const std::vector<Component>& components = connectivity_->components();
+  const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i)
     if (components[i].majority && !is_at_rest(components[i], tenures_[i])) return false;
-  return !held_up_->any();
+  return !sources_.held_up.any();
 }
 
 bool LivenessChecker::is_at_rest(const Component& component, const Tenure& tenure) const {
-  const bool any_will_do = scenario_->group.takeover == core::Takeover::never && tenure.leader != kNobody;
+  const bool any_will_do = sources_.scenario.group.takeover == core::Takeover::never && tenure.leader != kNobody;
   if (tenure.leader != component.highest && !any_will_do) return false;
-  const BitSet due = history_->accepted(Instant::never() - Duration{1}, component.members);
+  const BitSet due = sources_.history.accepted(Instant::never() - Duration{1}, component.members);
   bool decided = true;
-  component.members.each(
-      [&](std::size_t member) { decided = decided && history_->undecided(static_cast<Member>(member), due).empty(); });
+  component.members.each([&](std::size_t member) {
+    decided = decided && sources_.history.undecided(static_cast<Member>(member), due).empty();
+  });
   return decided;
 }
 
@@ -128,9 +138,13 @@ void LivenessChecker::set_leaderless(bool leaderless, Instant at) {
 
 // REQUIRES: settled(until). Only the part of the tenure within the settled period counts. If all members of the
 // component are about to leave, it needs no leader.
-void LivenessChecker::check_leader(const Component& component, const Tenure& tenure, Instant until) {
+void LivenessChecker::end_tenure(const Component& component, const Tenure& tenure, bool hand_over, Instant until) {
   const Instant from = std::max(tenure.since, settled_from());
   if (from >= until || component.highest == kNobody) return;
+  if (hand_over) {
+    liveness_times_.book(Exemption::election, until - from);
+    return bully_times_.book(Exemption::election, until - from);
+  }
   const auto span = [&] { return " from " + in_seconds(from) + " to " + in_seconds(until) + since_disturbance(); };
   if (tenure.leader == kNobody) {
     findings_->violated(Invariant::liveness, until,
@@ -141,21 +155,25 @@ void LivenessChecker::check_leader(const Component& component, const Tenure& ten
 
 // No member that outranks the leader may have been fit to lead.
 void LivenessChecker::check_bully(const Component& component, const Tenure& tenure, Instant until) {
-  const core::Config& group = scenario_->group;
+  const core::Config& group = sources_.scenario.group;
   if (tenure.leader == component.highest) return;
   if (group.takeover == core::Takeover::never && tenure.leader != kNobody) return;
-  const bool may_lead = tenure.leader != kNobody && electorate_->may_lead(tenure.leader);
+  const bool may_lead = tenure.leader != kNobody && sources_.electorate.may_lead(tenure.leader);
   Member passed_over = kNobody;
+  const Instant begin = std::max(tenure.since, settled_from());
   Instant since;
+  std::optional<Exemption> exempt;
   component.members.each([&](std::size_t i) {
     const auto member = static_cast<Member>(i);
-    if (!electorate_->may_lead(member) || (may_lead && !group.outranks(member, tenure.leader))) return;
+    if (!sources_.electorate.may_lead(member) || (may_lead && !group.outranks(member, tenure.leader))) return;
     if (passed_over != kNobody && !group.outranks(member, passed_over)) return;
-    const Instant caught_up = exemptions_->lagged_at(member, until);
-    const Instant from = std::max({tenure.since, settled_from(), caught_up + scenario_->expect.settle});
-    const bool excused = exemptions_->is_late(member) || exemptions_->has_slower_disk(member, tenure.leader);
-    if (from < until && !excused) passed_over = member, since = from;
+    const Instant caught_up = sources_.fitness.lagged_at(member, settled_from(), until);
+    const Instant from = std::max(begin, caught_up + sources_.scenario.expect.settle);
+    const bool slow = sources_.fitness.is_late(member) || sources_.fitness.has_slower_disk(member, tenure.leader);
+    exempt = slow ? Exemption::slow_node : Exemption::catching_up;
+    if (from < until && !slow) passed_over = member, since = from;
   });
+  if (exempt) bully_times_.book(*exempt, (passed_over == kNobody ? until : since) - begin);
   if (passed_over == kNobody) return;
   findings_->violated(Invariant::bully, until, [&] {
     return names_.of(component.members) + " were led by " + names_.of(tenure.leader) + " from " + in_seconds(since) +
@@ -164,22 +182,22 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
 }
 
 void LivenessChecker::check_deliveries(const Component& component, Instant until) {
-  const core::Timing& timing = scenario_->group.timing;
-  const Instant latest = until - (timing.election_timeout + timing.hold_timeout + exemptions_->transfer_time());
-  const BitSet due = history_->accepted(latest, component.members);
+  const core::Timing& timing = sources_.scenario.group.timing;
+  const Instant latest = until - (timing.election_timeout + timing.hold_timeout + sources_.fitness.transfer_time());
+  const BitSet due = sources_.history.accepted(latest, component.members);
   component.members.each([&](std::size_t member) {
     const auto node = static_cast<Member>(member);
-    std::vector<EventIndex> open = history_->undecided(node, due);
-    if (const Duration writing = exemptions_->writing_time(node); !open.empty() && writing > Duration{}) {
+    std::vector<EventIndex> open = sources_.history.undecided(node, due);
+    if (const Duration writing = sources_.fitness.writing_time(node); !open.empty() && writing > Duration{}) {
       const Instant by = latest - writing;
-      open = history_->undecided(node, history_->accepted(by, component.members));
+      open = sources_.history.undecided(node, sources_.history.accepted(by, component.members));
       if (open.empty()) return;
-      const EventIndex last = exemptions_->deliverable(node, by, std::ranges::max(open));
+      const EventIndex last = sources_.fitness.deliverable(node, by, std::ranges::max(open));
       std::erase_if(open, [&](EventIndex event) { return event > last; });
     }
     if (open.empty()) return;
     findings_->violated(Invariant::liveness, until, [&] {
-      const EventFacts& event = history_->facts(open.front());
+      const EventFacts& event = sources_.history.facts(open.front());
       return names_.of(node) + " has neither delivered nor seen rejected " + names_.of(event.id) + ", accepted at " +
              names_.of(event.by) + " at " + in_seconds(event.submitted) + " (in all " + counted(open.size(), "event") +
              " accepted by " + in_seconds(latest) + "), by " + in_seconds(until) + since_disturbance();

@@ -4,13 +4,14 @@
 // A disturbance is a fault, a crash, a restart, a change of the voters and the like. A period between two disturbances
 // counts as settled when the scenario's `expect.settle` has passed, unless a link fault is in force or some links are
 // open in one direction only. Only settled periods are judged, and nothing after the group has halted by design.
+// All other time is booked to an exemption (sim/check/exemptions.hpp).
 #pragma once
 
 #include <vector>
 
 #include "sim/check/connectivity.hpp"
-#include "sim/check/exemptions.hpp"
 #include "sim/check/findings.hpp"
+#include "sim/check/fitness.hpp"
 #include "sim/check/held_up_links.hpp"
 #include "sim/check/history.hpp"
 #include "sim/check/leadership.hpp"
@@ -28,7 +29,7 @@ class LivenessChecker {
     const Connectivity& connectivity;
     const Leadership& leadership;
     const History& history;
-    Exemptions& exemptions;
+    Fitness& fitness;
     const HeldUpLinks& held_up;
   };
   LivenessChecker(const Sources& sources, Findings& findings);
@@ -39,15 +40,15 @@ class LivenessChecker {
   void begin_period(core::Instant at);
   // A node began or ceased to lead, or a component became a majority, without a disturbance.
   void leadership_changed(core::Instant at);
+  // Books the time up to now. To be called when a link begins or ceases to hold up messages.
+  void book_time(core::Instant at);
   void end(core::Instant at);
 
   // The instant `at`, which must be the present one, lies in a settled period.
-  [[nodiscard]] bool settled(core::Instant at) const {
-    return at > settled_from() && connectivity_->clean() && !held_up_->any();
-  }
+  [[nodiscard]] bool settled(core::Instant at) const { return at > settled_from() && !has_bad_link(); }
   // Nothing is missing that a settled period would demand.
   [[nodiscard]] bool at_rest() const;
-  [[nodiscard]] core::Instant settled_from() const { return disturbed_ + scenario_->expect.settle; }
+  [[nodiscard]] core::Instant settled_from() const { return disturbed_ + sources_.scenario.expect.settle; }
   [[nodiscard]] bool any_settled() const { return any_settled_; }
   [[nodiscard]] bool ended_settled() const { return ended_settled_; }  // REQUIRES: end() was called
   [[nodiscard]] bool any_majority() const { return any_majority_; }    // a connected majority existed at some time
@@ -56,6 +57,10 @@ class LivenessChecker {
   // The length of the longest of them, and when it began.
   [[nodiscard]] Duration longest_leaderless() const { return longest_; }
   [[nodiscard]] core::Instant longest_from() const { return longest_from_; }
+  // Of `liveness` or `bully`. REQUIRES: end() was called.
+  [[nodiscard]] const JudgedTime& times(Invariant of) const {
+    return of == Invariant::bully ? bully_times_ : liveness_times_;
+  }
 
  private:
   struct Tenure {  // the leader of a component, and since when it has led in this period
@@ -67,7 +72,8 @@ class LivenessChecker {
 
   [[nodiscard]] bool is_at_rest(const Component& component, const Tenure& tenure) const;
   void check_bully(const Component& component, const Tenure& tenure, core::Instant until);
-  void check_leader(const Component& component, const Tenure& tenure, core::Instant until);
+  [[nodiscard]] bool has_bad_link() const { return !sources_.connectivity.clean() || sources_.held_up.any(); }
+  void end_tenure(const Component& component, const Tenure& tenure, bool hand_over, core::Instant until);
   [[nodiscard]] bool hands_over(const Tenure& gap, core::Member next, core::Instant at) const;
   [[nodiscard]] bool has_caught_up(core::Member next, const Tenure& gap) const;
   [[nodiscard]] bool is_handing_over(const Component& component, const Tenure& gap, core::Instant at) const;
@@ -75,13 +81,7 @@ class LivenessChecker {
   void set_leaderless(bool leaderless, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;
 
-  const Scenario* scenario_;
-  const Electorate* electorate_;
-  const Connectivity* connectivity_;
-  const Leadership* leadership_;
-  const History* history_;
-  Exemptions* exemptions_;
-  const HeldUpLinks* held_up_;
+  Sources sources_;
   Findings* findings_;
   Names names_;
 
@@ -92,6 +92,9 @@ class LivenessChecker {
   bool leaderless_ = false;
   core::Instant leaderless_since_, longest_from_;
   Duration longest_;
+  JudgedTime liveness_times_{name_of(Invariant::liveness)}, bully_times_{name_of(Invariant::bully)};
+  core::Instant booked_until_;
+  std::optional<Exemption> exempt_;  // since then, whether the group has settled or not
 };
 
 }  // namespace sim

@@ -2,20 +2,14 @@
 
 #include <algorithm>
 
-#include "core/base/backoff.hpp"
-#include "core/node/disk_delay.hpp"
-#include "core/order/outbox.hpp"
-
 namespace sim {
-
-using core::kNobody;
 
 namespace {
 
-constexpr Duration kSlack = Duration::s(1);
 constexpr std::int64_t kPaces = 8;
 constexpr std::uint64_t kTransfers = 4;     // SUBMIT and ORDER, each with a repeat
 constexpr std::uint64_t kPiece = 32 << 10;  // bytes of a piece of a large message
+constexpr std::int64_t kNoticeHang = 2;     // detection times for which a leader may wait for its disk
 constexpr std::int64_t kNoticeSlow = 20;    // heartbeat intervals until a slow leader is noticed
 
 // Repeats until the chance that each of them was lost, or its answer, is less than one in ten million.
@@ -27,37 +21,41 @@ Duration repeats(std::uint32_t loss_ppm, Duration first) {
     chance = chance * failure_ppm / 1'000'000;
     if (chance < negligible) break;
     total = total + next;
-    next = std::min(next * 2, core::Backoff::kMost);
+    next = std::min(next * 2, TimeLimits::kLongestRepeat);
   }
   return total;
 }
 
 }  // namespace
 
-Duration TimeLimits::of_event(const WellQuorum& quorum) const {
-  return kSlack + quorum.pace * kPaces + repeats(quorum.loss_ppm, scenario_.group.timing.retransmit);
+Duration TimeLimits::of_event(const WellQuorum& quorum) {
+  return kBound + quorum.pace * kPaces;
 }
 
-// It works, but not well enough.
-bool TimeLimits::is_slow(Member member) const {
-  const Connectivity& connectivity = connectivity_;
-  if (!connectivity.runs(member) || never_syncs(member)) return false;
-  return !connectivity.live(member) || connectivity.reaches_quorum(member);
+Duration TimeLimits::of_repeats(const WellQuorum& quorum) const {
+  return repeats(quorum.loss_ppm, scenario_.group.timing.retransmit);
 }
 
-// It leads until it has waited for its disk for a while: see heartbeat_waits_for in core/node/leadership.cpp.
-bool TimeLimits::never_syncs(Member member) const {
-  return connectivity_.runs(member) && conditions_.sync(member) >= Duration::forever();
+// Two repeats: of the event to the leader, and of its entry from there.
+Duration TimeLimits::of_repeat_after(Duration silence) const {
+  const Duration first = scenario_.group.timing.retransmit;
+  return std::min(silence + first, std::max(first, kLongestRepeat)) * 2;
+}
+
+Duration TimeLimits::of_catching_up(const WellQuorum& quorum, Volume lacking) const {
+  return of_election() + of_repeat_after(kLongestRepeat) + of_transfer(quorum, lacking);
 }
 
 // Until the silence of a leader is noticed, and others know that too; then an election.
-Duration TimeLimits::of_replacement(Member failed) const {
+Duration TimeLimits::of_election() const {
   const core::Timing& timing = scenario_.group.timing;
-  Duration time = conditions_.longest_suspicion_timeout() + timing.heartbeat_interval + timing.answer_timeout * 2;
-  if (failed != kNobody && never_syncs(failed)) time = time + conditions_.suspicion_timeout() * core::DiskDelay::kSyncs;
-  if (failed != kNobody && is_slow(failed))
-    time = time + timing.heartbeat_interval * kNoticeSlow + queueing_time(failed);
-  return time;
+  return conditions_.longest_suspicion_timeout() + timing.heartbeat_interval + timing.answer_timeout * 2;
+}
+
+Duration TimeLimits::of_replacement(Member slow) const {
+  if (conditions_.sync(slow) >= Duration::forever())
+    return of_election() + conditions_.suspicion_timeout() * kNoticeHang;
+  return of_election() + scenario_.group.timing.heartbeat_interval * kNoticeSlow + queueing_time(slow);
 }
 
 // Until the silence is noticed, and a heartbeat of another node tells what is missing.
@@ -71,19 +69,18 @@ Duration TimeLimits::queueing_time(Member leader) const {
   std::uint64_t thinnest = UINT64_MAX;
   for (std::size_t i = 0; i < scenario_.group.size(); ++i)
     if (i != leader) thinnest = std::min(thinnest, conditions_.between(leader, static_cast<Member>(i)).bits_per_second);
-  constexpr std::uint64_t kWindowBits = core::kWindowBytes * 8;  // std::size_t has 32 bits in the playground
-  return Duration::us(static_cast<std::int64_t>(kWindowBits * 1'000'000 / std::max<std::uint64_t>(thinnest, 1)));
+  return Duration::us(static_cast<std::int64_t>(kWindow.bytes * 8'000'000 / std::max<std::uint64_t>(thinnest, 1)));
 }
 
 // SUBMIT and ORDER, each with a repeat. A large message goes in pieces, each of which may wait for an answer.
-Duration TimeLimits::of_transfer(const WellQuorum& quorum, std::uint64_t bytes) const {
+Duration TimeLimits::of_transfer(const WellQuorum& quorum, Volume volume) const {
   if (quorum.bits_per_second == 0) return {};
   const std::uint64_t rate = std::max<std::uint64_t>(quorum.bits_per_second / kTransfers, 1);
-  const auto pieces = static_cast<std::int64_t>(bytes / kPiece);
+  const auto pieces = static_cast<std::int64_t>(volume.bytes / kPiece);
   // Each snapshot waits for the disk before the next entries are delivered. 0: there are none.
   const auto every = static_cast<std::int64_t>(scenario_.group.snapshot_every);
-  return Duration{static_cast<std::int64_t>(bytes * 8'000'000'000 / rate)} + quorum.pace * (pieces * 2) +
-         (every > 0 ? quorum.pace / every : Duration{});
+  return Duration::us(static_cast<std::int64_t>(volume.bytes * 8'000'000 / rate)) + quorum.pace * (pieces * 2) +
+         (every > 0 ? quorum.pace / every * static_cast<std::int64_t>(volume.events) : Duration{});
 }
 
 }  // namespace sim

@@ -44,8 +44,8 @@ bool WellQuorumFinder::quorum_within(Duration pace, const BitSet& candidates) {
   return find_within({pace, kHeartbeatBits}, well_among(candidates), core::kNobody).has_value();
 }
 
-std::optional<WellQuorum> WellQuorumFinder::find(const BitSet& candidates, Member leader) {
-  const BitSet well = well_among(candidates);
+std::optional<WellQuorum> WellQuorumFinder::find(Member leader) {
+  const BitSet well = well_among(sources_.electorate.remembering());
   if (!sources_.electorate.is_quorum(well)) return std::nullopt;
   const core::Timing& timing = sources_.scenario.group.timing;
   for (Duration pace = timing.heartbeat_interval; pace <= timing.election_timeout; pace = pace * 2)
@@ -97,7 +97,15 @@ std::optional<WellQuorum> WellQuorumFinder::quorum_among(Members members, const 
 }
 
 bool WellQuorumFinder::well_connected(Member a, Member b, const Need& need) {
-  if (!sources_.connectivity.open({a, b}) || !sources_.connectivity.open({b, a})) return false;
+  return sources_.connectivity.open({a, b}) && sources_.connectivity.open({b, a}) && fast_enough(a, b, need);
+}
+
+bool WellQuorumFinder::are_quick(Member a, Member b) const {
+  return fast_enough(a, b,
+                     {sources_.scenario.group.timing.heartbeat_interval, kHeartbeatBits + load_ * kSpareBandwidth});
+}
+
+bool WellQuorumFinder::fast_enough(Member a, Member b, const Need& need) const {
   const Conditions::LinkQuality link = sources_.conditions.between(a, b);
   const Duration sync = std::max(sources_.conditions.sync(a), sources_.conditions.sync(b));
   return link.round_trip + sync <= need.pace && link.loss_ppm <= kMostLoss &&

@@ -1,4 +1,4 @@
-// Finds a quorum that is well: voters that run, have their memory and the whole log, reach each other directly in both
+// Finds a quorum that is well: voters that run, have their memory, reach each other directly in both
 // directions, and whose disks and links are fast enough.
 //
 // "Fast enough" has steps: a round trip and a sync together take at most a heartbeat interval, two of them, four and so
@@ -8,13 +8,12 @@
 
 #include <optional>
 
+#include "sim/check/backlog.hpp"
 #include "sim/check/bit_set.hpp"
 #include "sim/check/conditions.hpp"
 #include "sim/check/connectivity.hpp"
 
 namespace sim {
-
-constexpr std::uint64_t kEventOverhead = 200;  // bytes of an event on its way, beside its payload
 
 struct WellQuorum {
   BitSet members;
@@ -34,13 +33,15 @@ class WellQuorumFinder {
   // REQUIRES: all sources outlive it.
   explicit WellQuorumFinder(const Sources& sources);
 
-  // `candidates`: members that have the whole log. If there is a well quorum with the leader, it is that one.
-  [[nodiscard]] std::optional<WellQuorum> find(const BitSet& candidates, Member leader);
+  // If there is a well quorum with the leader, it is that one.
+  [[nodiscard]] std::optional<WellQuorum> find(Member leader);
 
   // Some of these members are a well quorum at this pace.
   [[nodiscard]] bool quorum_within(Duration pace, const BitSet& candidates);
   // The member itself is well, whatever its links are.
   [[nodiscard]] bool is_well(Member member) const;
+  // Their disks and their link, if it is open, would do for the quickest quorum.
+  [[nodiscard]] bool are_quick(Member a, Member b) const;
   // The workload of the scenario, without repeats.
   [[nodiscard]] std::uint64_t load_bits_per_second() const { return load_; }
 
@@ -54,6 +55,7 @@ class WellQuorumFinder {
   [[nodiscard]] std::optional<WellQuorum> find_within(const Need& need, BitSet candidates, Member leader);
   [[nodiscard]] std::optional<WellQuorum> quorum_among(Members members, const Need& need);
   [[nodiscard]] bool well_connected(Member a, Member b, const Need& need);
+  [[nodiscard]] bool fast_enough(Member a, Member b, const Need& need) const;
   [[nodiscard]] WellQuorum measured(BitSet members, bool alike);
 
   Sources sources_;

@@ -85,9 +85,7 @@ void draw_timing(Random& random, core::Timing& timing, Duration slowest, const S
   timing.phi_acceptable_pause = beats(16, 28);
   timing.fixed_timeout = beats(25, 40) + slowest;
   timing.answer_timeout = beats(4, 10) + slowest * 2;
-  const Duration suspicion = timing.detector == core::DetectorKind::fixed
-                                 ? timing.fixed_timeout
-                                 : beat + timing.phi_acceptable_pause + timing.phi_min_stddev * 6;
+  const Duration suspicion = rough_detection_time(timing);
   const Duration least = suspicion + timing.answer_timeout;
   timing.election_timeout = random.span(std::max(least, Duration::s(2)), std::max(least * 2, Duration::s(3)));
   timing.hold_timeout = random.span(Duration::s(2), Duration::s(6));
@@ -267,6 +265,11 @@ void draw_liar(std::uint64_t seed, Scenario& out, Duration begin, Duration calm,
   out.faults.push_back(liar);
 }
 
+bool is_strained(std::uint64_t seed) {
+  constexpr std::uint64_t kStrained = 12;  // the stream's key
+  return Random{core::Rng::stream(seed, core::Purpose::fault, {kStrained})}.one_in(8);
+}
+
 // How long the links need for all that is submitted until then. When the faults end, as much may still wait.
 Duration backlog(const Scenario& scenario, Duration until) {
   std::uint64_t bits = 0;
@@ -278,6 +281,11 @@ Duration backlog(const Scenario& scenario, Duration until) {
 }
 
 }  // namespace
+
+Duration rough_detection_time(const core::Timing& timing) {
+  if (timing.detector == core::DetectorKind::fixed) return timing.fixed_timeout;
+  return timing.heartbeat_interval + timing.phi_acceptable_pause + timing.phi_min_stddev * 6;
+}
 
 Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   Random random{core::Rng::stream(seed, core::Purpose::fault, {})};
@@ -294,6 +302,11 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   out.expect.settle = timing.election_timeout * 3;
   const Duration calm = random.ms(scale.first_calm_ms, scale.last_calm_ms);
   out.duration = calm + out.expect.settle + timing.election_timeout + timing.hold_timeout + random.ms(1'000, 5'000);
+  if (out.group.size() > 2 && calm >= Duration::s(12) && !bulk && is_strained(seed)) {
+    draw_strain(random, out, calm);
+    core::seal(out.group);
+    return out;
+  }
   bulk ? draw_bulk(random, out, calm) : draw_loads(random, out, calm, scale.haste);
   draw_events(random, out, calm);
   const Duration begin = draw_silence(random, out, scale.haste);

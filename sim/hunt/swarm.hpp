@@ -3,6 +3,7 @@
 // Testing", ISSTA 2012).
 #pragma once
 
+#include "sim/hunt/program_timeout.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
@@ -16,9 +17,18 @@ Scenario swarm(std::uint64_t seed);
 // (Yuan and others: "Simple Testing Can Prevent Most Critical Failures", OSDI 2014).
 Scenario small_swarm(std::uint64_t seed);
 
+// What random tests know of their programs.
+struct ProgramTraits {
+  Duration timeout = kUsualTimeout;  // the unit of all times
+  std::size_t nodes = 0;             // 0: they can be any number
+};
+
 // A random test of programs. `programs` names them and what the clients do; its group, network and faults are replaced.
 // Nodes crash only if they do so in `programs`. REQUIRES: it has a `test`.
-Scenario swarm(const Scenario& programs, std::uint64_t seed);
+Scenario swarm(const Scenario& programs, std::uint64_t seed, const ProgramTraits& traits = {});
+
+// n0, n1 and so on, as with Maelstrom's --node-count.
+std::vector<core::MemberInfo> numbered_from_zero(std::size_t count);
 
 // The given scenario with its network, workload and faults changed at random. Of its expectations only the invariants
 // remain, since the others describe the one run of the original file. Invariants that the file declares as violated or

@@ -46,12 +46,16 @@ void draw_pattern_when(Random& random, Scenario& scenario, const When& when);
 // longer. Uses a random stream of its own, so the rest of the scenario is the same with and without them.
 void draw_gray_failures(std::uint64_t seed, Scenario& scenario, Duration begin, Duration end);
 
+// Gives the scenario a load, one kind of trouble until `end`, and a calm. REQUIRES: it has three nodes or more, and
+// neither faults nor events; end >= 10 s.
+void draw_strain(Random& random, Scenario& scenario, Duration end);
+
+// About the silence after which a node is suspected.
+Duration rough_detection_time(const core::Timing& timing);
+
 // Appends faults that right programs survive. Crashes are among them if `given` has some. All end before the clients
 // stop. REQUIRES: the group and the test of `out` are complete.
 void draw_program_faults(Random& random, const Scenario& given, Scenario& out);
-
-// Shortens faults that would outlast the test.
-void end_in_test(Scenario& out);
 
 // The latency of a bad link or a bad network.
 Latency draw_latency(Random& random, Duration slowest);

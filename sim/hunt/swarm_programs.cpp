@@ -1,6 +1,9 @@
 // Random tests of programs. A right program must pass them all: it has to survive lost, late and overtaken messages,
 // partitions, pauses and wrong clocks, and crashes if the given scenario has some. All of that ends before the clients
 // stop, so that they get answers, and then time to read what the programs have kept.
+//
+// Deep mistakes need several faults in a row, each before the nodes have got over the last one. So faults come back to
+// back under load, and last about as long as the programs need to notice them. Each run has only a few kinds.
 #include <algorithm>
 #include <array>
 
@@ -15,16 +18,20 @@ namespace {
 // Without faults at the beginning and at the end of the test: some operations must succeed.
 constexpr Duration kCalmBefore = Duration::s(2), kCalmAfter = Duration::s(3);
 
-// One node, or several that are less than half of all.
-Target draw_few(Random& random, std::size_t nodes) {
+Target draw_nodes(Random& random, std::size_t nodes, std::size_t most) {
   std::vector<Member> members(nodes);
   for (std::size_t i = 0; i < nodes; ++i) members[i] = static_cast<Member>(i);
   for (std::size_t i = nodes; i > 1; --i) std::swap(members[i - 1], members[random.below(i)]);
-  members.resize(1 + random.below(std::max<std::size_t>(1, (nodes - 1) / 2)));
+  members.resize(1 + random.below(most));
   std::sort(members.begin(), members.end());
   Target out;
   for (const Member member : members) out.push_back({.who = Atom::Who::member, .member = member});
   return out;
+}
+
+// One node, or several that are less than half of all.
+Target draw_few(Random& random, std::size_t nodes) {
+  return draw_nodes(random, nodes, std::max<std::size_t>(1, (nodes - 1) / 2));
 }
 
 struct Ends {
@@ -84,10 +91,64 @@ bool is_crash(const Fault& fault) {
   return std::holds_alternative<Crash>(fault.action) || std::holds_alternative<RollingRestart>(fault.action);
 }
 
-void draw_network(Random& random, LinkModel& network) {
-  if (random.one_in(2)) network.latency = draw_latency(random, Duration::ms(50));
-  network.loss_ppm = random.one_in(2) ? 0 : random.ppm(30'000);
-  if (random.one_in(4)) network.reorder_ppm = random.ppm(300'000);
+// On a slow network messages overtake each other, a few come when all has changed, and several nodes time out before
+// they hear of one another.
+void draw_network(Random& random, LinkModel& network, Duration timeout) {
+  network.loss_ppm = random.one_in(4) ? random.ppm(30'000) : 0;
+  if (random.below(5) < 2) return;
+  network.latency = {
+      Latency::Shape::exponential, std::min(random.span(timeout / 10, timeout / 4), Duration::ms(400)), {}};
+  network.reorder_ppm = 1'000'000;
+}
+
+std::vector<Trouble> draw_kinds(Random& random, std::size_t nodes) {
+  using enum Trouble;
+  if (nodes < 2) return {pause, drift, step};
+  const std::array<std::vector<Trouble>, 8> mixes{{{isolate},
+                                                   {isolate},
+                                                   {isolate},
+                                                   {isolate},
+                                                   {cut},
+                                                   {isolate, cut, pause},
+                                                   {cut},
+                                                   {isolate, partition, cut, link, pause, drift, step}}};
+  return random.pick(mixes);
+}
+
+bool isolate_the_same(const Action& a, const Action& b) {
+  const auto *one = std::get_if<Isolate>(&a), *other = std::get_if<Isolate>(&b);
+  return one != nullptr && other != nullptr && one->who.front().member == other->who.front().member;
+}
+
+// One fault ends as the next begins. A wrong clock matters beside another fault, and so takes no turn of its own.
+void draw_fault_chain(Random& random, Scenario& out, Duration timeout, Duration until) {
+  constexpr Duration kLongestPause = Duration::s(8);  // a node that has just started has 10 s to answer
+  const std::vector<Trouble> kinds = draw_kinds(random, out.group.size());
+  for (Duration at = random.span(Duration::ms(200), Duration::ms(200) + timeout); at < until;) {
+    const Trouble trouble = kinds[random.below(kinds.size())];
+    Duration lasts = std::min(random.span(timeout * 9 / 10, timeout * 2), until - at);
+    if (trouble == Trouble::pause) lasts = std::min(lasts, kLongestPause);
+    Action action = draw_action(random, trouble, out.group.size());
+    while (!out.faults.empty() && isolate_the_same(action, out.faults.back().action))
+      action = draw_action(random, trouble, out.group.size());
+    out.faults.push_back({.trigger = At{at}, .action = std::move(action), .lasts = lasts});
+    if (trouble == Trouble::pause) at = at + Duration::ms(50);  // else it might never run between two pauses
+    if ((trouble != Trouble::drift && trouble != Trouble::step) || out.group.size() < 2) at = at + lasts;
+  }
+}
+
+// Of any nodes, even all. Most are over before the others notice.
+void draw_crashes(Random& random, Scenario& out, Duration timeout, Duration until) {
+  const std::size_t nodes = out.group.size();
+  const Duration gap = timeout * random.pick(std::array{4, 12, 20});
+  for (Duration at = Duration::ms(300) + random.span({}, std::min(gap, until / 2)); at < until;
+       at = at + random.span(Duration::ms(100), gap)) {
+    const Duration lasts =
+        std::min(random.one_in(5) ? random.span(timeout, timeout * 2) : Duration::ms(20), until - at);
+    const Target who = draw_nodes(random, nodes, random.one_in(3) ? 1 : nodes);
+    out.faults.push_back({.trigger = At{at}, .action = Crash{who}, .lasts = lasts});
+    at = at + lasts;
+  }
 }
 
 }  // namespace
@@ -109,28 +170,33 @@ void draw_program_faults(Random& random, const Scenario& given, Scenario& out) {
   }
 }
 
-void end_in_test(Scenario& out) {
-  for (Fault& fault : out.faults) {
-    const auto* at = std::get_if<At>(&fault.trigger);
-    if (at == nullptr || !fault.lasts || at->at >= out.test->stop) continue;
-    fault.lasts = std::min(*fault.lasts, out.test->stop - at->at);
-  }
+std::vector<core::MemberInfo> numbered_from_zero(std::size_t count) {
+  std::vector<core::MemberInfo> members = plain_members(count);
+  for (std::size_t i = 0; i < count; ++i) members[i].name = "n" + std::to_string(i);
+  return members;
 }
 
-Scenario swarm(const Scenario& programs, std::uint64_t seed) {
+Scenario swarm(const Scenario& programs, std::uint64_t seed, const ProgramTraits& traits) {
   constexpr std::uint64_t kPrograms = 5;  // the stream's key
-  constexpr std::array<std::size_t, 8> sizes{2, 3, 3, 3, 3, 4, 5, 5};
+  constexpr std::array<std::size_t, 12> sizes{2, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5};
   Random random{core::Rng::stream(seed, core::Purpose::fault, {kPrograms})};
   Scenario out = programs;
   out.name = programs.test->test + "-" + std::to_string(seed);
   out.seed = seed;
   out.faults.clear();
-  out.group.members = plain_members(random.pick(sizes));
-  draw_network(random, out.network);
-  out.test->interval = random.ms(50, 200);
-  out.test->stop = Duration::s(random.between(8, 14));
-  out.duration = out.test->stop + out.expect.settle;
-  draw_program_faults(random, programs, out);
+  out.group.members = numbered_from_zero(traits.nodes > 0 ? traits.nodes : random.pick(sizes));
+  const Duration timeout = traits.timeout;
+  TestLoad& test = *out.test;
+  // What only the final reads show needs no long chain of faults, but time to recover.
+  const bool recovers = reads_at_end(test.test) || judges_order(test);
+  draw_network(random, out.network, recovers ? std::min(timeout, Duration::ms(400)) : timeout);
+  const Duration until = random.span(timeout * (recovers ? 8 : 20), timeout * (recovers ? 12 : 28));
+  test.interval = Duration::ms(timeout.ns / 1'000'000 / random.pick(std::array{4, 8, 12}));
+  test.concurrency = static_cast<std::uint32_t>(out.group.size()) * 4;  // some wait in vain, and the load must go on
+  test.stop = until + random.span(timeout * 2, timeout * 3);
+  out.duration = test.stop + (recovers ? out.expect.settle : Duration::s(1));
+  draw_fault_chain(random, out, timeout, until);
+  if (std::ranges::any_of(programs.faults, is_crash)) draw_crashes(random, out, timeout, until);
   core::seal(out.group);
   return out;
 }

@@ -3,6 +3,7 @@
 
 #include "sim/hunt/swarm.hpp"
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/scenario/late_faults.hpp"
 
 namespace sim {
 namespace {

@@ -42,7 +42,8 @@ class Network {
   // lost message has used bandwidth; a message to a closed link has not. If the scenario prescribes the fate of the
   // message (found by its type), that replaces the random one, and later messages do not wait for its arrival.
   // REQUIRES: on each link, `now` never goes back.
-  Fate send(core::Instant now, Member from, Member to, std::size_t bytes, core::MessageType type = {});
+  Fate send(core::Instant now, Member from, Member to, std::size_t bytes, core::MessageType type = {},
+            std::string_view called = {});
 
   // No fault in force closes the link. A node always reaches itself.
   [[nodiscard]] bool open(Member from, Member to) const { return closed_[from].empty() || !closed_[from][to]; }

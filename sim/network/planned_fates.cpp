@@ -29,22 +29,25 @@ PlannedFates::PlannedFates(const std::vector<MessageFate>& fates) {
   std::vector<const MessageFate*> sorted;
   for (const MessageFate& fate : fates) sorted.push_back(&fate);
   std::sort(sorted.begin(), sorted.end(), [](const MessageFate* a, const MessageFate* b) {
-    return std::tuple{key_of(*a), a->nth} < std::tuple{key_of(*b), b->nth};
+    return std::tuple{key_of(*a), a->called, a->nth} < std::tuple{key_of(*b), b->called, b->nth};
   });
   for (const MessageFate* fate : sorted) {
-    const bool new_lane = lanes_.empty() || lanes_.back().key != key_of(*fate);
-    if (new_lane) lanes_.push_back({.key = key_of(*fate), .sent = 0, .next = planned_.size(), .end = planned_.size()});
+    const bool new_lane = lanes_.empty() || lanes_.back().key != key_of(*fate) || lanes_.back().called != fate->called;
+    if (new_lane)
+      lanes_.push_back(
+          {.key = key_of(*fate), .called = fate->called, .sent = 0, .next = planned_.size(), .end = planned_.size()});
     if (new_lane || planned_.back().nth != fate->nth) planned_.push_back({.nth = fate->nth, .fate = {}});
     add(*fate, planned_.back().fate);
     lanes_.back().end = planned_.size();
   }
 }
 
-const PlannedFate* PlannedFates::next(core::Link link, std::optional<core::MessageType> type) {
+const PlannedFate* PlannedFates::next(core::Link link, std::optional<core::MessageType> type, std::string_view called) {
   const std::uint64_t key = key_of(link, type);
-  const auto lane = std::lower_bound(lanes_.begin(), lanes_.end(), key,
-                                     [](const Lane& known, std::uint64_t wanted) { return known.key < wanted; });
-  if (lane == lanes_.end() || lane->key != key) return nullptr;
+  const auto lane = std::lower_bound(lanes_.begin(), lanes_.end(), key, [&](const Lane& known, std::uint64_t wanted) {
+    return known.key != wanted ? known.key < wanted : known.called < called;
+  });
+  if (lane == lanes_.end() || lane->key != key || lane->called != called) return nullptr;
   ++lane->sent;
   if (lane->next == lane->end || planned_[lane->next].nth != lane->sent) return nullptr;
   return &planned_[lane->next++].fate;

@@ -25,8 +25,8 @@ class PlannedFates {
   [[nodiscard]] bool empty() const { return lanes_.empty(); }
 
   // To be called exactly once for each message that is sent, and (without a type) for each notice of a broken
-  // connection. Null: the scenario prescribes nothing for it. Valid as long as this object.
-  const PlannedFate* next(core::Link link, std::optional<core::MessageType> type);
+  // connection. Null: the scenario prescribes nothing for it. Valid as long as this object. `called`: see MessageFate.
+  const PlannedFate* next(core::Link link, std::optional<core::MessageType> type, std::string_view called = {});
 
  private:
   struct Planned {
@@ -35,7 +35,8 @@ class PlannedFates {
   };
   // The messages of one type on one link.
   struct Lane {
-    std::uint64_t key = 0;          // see key_of()
+    std::uint64_t key = 0;  // see key_of()
+    std::string called;
     std::uint64_t sent = 0;         // messages so far
     std::size_t next = 0, end = 0;  // range in planned_ of the fates that are still to come
   };

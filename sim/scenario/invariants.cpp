@@ -19,13 +19,13 @@ const std::vector<InvariantRule>& invariants() {
       {"monotone", "The epoch of a node never goes back, and neither does its commit number while it runs."},
       {"bully",
        "When there has been no disturbance for a while, the leader is the highest running node of the side that has a "
-       "quorum."},
+       "quorum, unless that node is slow or still catching up."},
       {"liveness",
        "When there has been no disturbance for a while, a connected majority has a leader and delivers every event "
        "that was submitted to it."},
       {"progress",
        "While a quorum of voters is well (running, connected, with disks and links that are fast enough), the events "
-       "that its members accept are acknowledged within a bound, whatever happens to the other nodes."},
+       "that its members accept are acknowledged within a second, not counting exempt time."},
       {"no_double_dispatch", "An ambulance serves one crash at a time, in the view of every node."},
       {"beds", "A hospital never promises more beds than it has."},
       {"workflow_order",

@@ -22,6 +22,29 @@ bool ends(const Action& action, const Action& other) {
 
 }  // namespace
 
+Duration default_stop(const Scenario& scenario) {
+  const TestLoad& test = *scenario.test;
+  const Duration latest = scenario.duration - scenario.expect.settle / 3;
+  Duration stop = std::max(test.start, scenario.duration - scenario.expect.settle);
+  if (!scenario.events.empty()) return stop;
+  const bool must_recover = reads_at_end(test.test) || judges_order(test);
+  for (const Fault& fault : scenario.faults) {
+    const std::optional<Duration> last = last_strike(fault.trigger, scenario.duration);
+    if (!last) continue;
+    const Duration end = *last + fault.lasts.value_or(can_end(fault.action) ? Duration::s(1) : Duration{});
+    if (end <= latest || !must_recover) stop = std::max(stop, std::min(end, latest));
+  }
+  return stop;
+}
+
+void end_in_test(Scenario& out) {
+  for (Fault& fault : out.faults) {
+    const auto* at = std::get_if<At>(&fault.trigger);
+    if (at == nullptr || !fault.lasts || at->at >= out.test->stop) continue;
+    fault.lasts = std::min(*fault.lasts, out.test->stop - at->at);
+  }
+}
+
 bool in_force(const Scenario& scenario, const Fault& fault, Duration at) {
   const std::optional<Duration> from = last_strike(fault.trigger, at);
   if (!from || (fault.lasts && *from + *fault.lasts <= at)) return false;

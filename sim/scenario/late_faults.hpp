@@ -8,4 +8,11 @@ namespace sim {
 // The fault is in force at that time, as far as the file alone tells. Faults that wait for a record never are.
 bool in_force(const Scenario& scenario, const Fault& fault, Duration at);
 
+// When the clients of a test stop if the file does not say it: `settle` before the end of the run, or later, when the
+// last fault ends. But they leave a third of `settle`, so that right programs can answer and recover.
+Duration default_stop(const Scenario& scenario);
+
+// Shortens faults that would outlast the test.
+void end_in_test(Scenario& out);
+
 }  // namespace sim

@@ -237,7 +237,7 @@ struct TestLoad {
   std::uint32_t concurrency = 0;                          // clients; 0: one for each node
   std::string topology = "grid";                          // broadcast: which nodes are neighbours
   bool total_availability = false;                        // each operation must succeed
-  std::string consistency_model = "strict-serializable";  // of transactions
+  std::string consistency_model = "strict-serializable";  // of transactions; several have commas between them
   std::uint32_t key_count = 10;                           // transactions and logs: keys in use at a time
   std::uint32_t max_txn_length = 4;                       // operations
   std::uint32_t max_writes_per_key = 16;                  // then a new key replaces it
@@ -265,7 +265,8 @@ struct MessageFate {
   std::optional<core::MessageType> type = core::MessageType{};
   std::uint64_t nth = 1;  // which message of this type on this link, counted from 1
   enum class What : std::uint8_t { drop, arrive, copy } what = What::drop;
-  Duration at;  // arrive: when, in order or not; copy: when it arrives again. Never before it is sent.
+  Duration at;           // arrive: when, in order or not; copy: when it arrives again. Never before it is sent.
+  std::string called{};  // with MessageType::program: the type that the programs give it; "": any
 };
 
 // A node joins the group or leaves it. A node that joins and has not left before does not run until then.

@@ -130,8 +130,11 @@ TEST_CASE("a highest member that lacks much of the log may be passed over until 
   log.start_all().lead(n4, 1).at_s(2).submit(a1).submit(a2).submit(a3);
   log.deliver({n1, n2, n3, n4}, 1, a1).at_s(10).deliver({n1, n2, n3, n4}, 2, a2);
   log.at_s(20).deliver({n1, n2, n3, n4}, 3, a3);
-  SECTION("it never does: then only that is wrong") {
-    CHECK(log.at_s(40).broken() == kLiveness);
+  SECTION("it never does: at first only that is wrong") {
+    CHECK(log.at_s(38).broken() == kLiveness);
+  }
+  SECTION("but it does not have for ever") {
+    CHECK(log.at_s(45).broken() == kBoth);
   }
   SECTION("it takes over in time") {
     log.deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(30).lead(n5, 2).at_s(60);

@@ -89,11 +89,11 @@ TEST_CASE("progress: what a leader misses in a short silence is repeated when it
   CAPTURE(silent_ms);
   SECTION("an event from before") {
     log.submit(EventId::of(n1, 900)), back();
-    CHECK(log.at_s(16).ack(EventId::of(n1, 900), 1).broken() == (silent_ms == 1'400 ? kNone : kProgress));
+    CHECK(log.at_s(15).ack(EventId::of(n1, 900), 1).broken() == (silent_ms == 1'400 ? kNone : kProgress));
   }
-  SECTION("a later one of a node that has nothing to repeat") {
+  SECTION("a later one when the repeats are through") {
     back();
-    CHECK(event(log, 14'100, 1'100).broken() == kProgress);
+    CHECK(event(log, silent_ms == 1'400 ? 14'600 : 18'000, 1'100).broken() == kProgress);
   }
 }
 
@@ -236,11 +236,11 @@ TEST_CASE("progress: a member that has lost its memory counts when it has recove
   }
 }
 
-TEST_CASE("progress is not judged without quorums, nor if single messages have a prescribed fate") {
+TEST_CASE("progress is not judged without quorums; that single messages have a prescribed fate changes nothing") {
   sim::Scenario scenario = quick();
   const bool quorums = GENERATE(true, false), messages = GENERATE(true, false);
   if (!quorums) scenario.group.quorum = core::Quorum::none;
   if (messages) scenario.messages.resize(1);
   Led log{scenario};
-  CHECK(event(log, 20'000, 9'000).broken().contains("progress") == (quorums && !messages));
+  CHECK(event(log, 20'000, 9'000).broken().contains("progress") == quorums);
 }

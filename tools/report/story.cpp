@@ -5,6 +5,7 @@
 #include "tools/report/detector.hpp"
 #include "tools/report/excerpt.hpp"
 #include "tools/report/findings.hpp"
+#include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
 #include "tools/trace/group_text.hpp"
 
@@ -69,7 +70,7 @@ std::vector<Figure> figures_of(const sim::Scenario& scenario, const sim::Outcome
   std::string leader = "none";
   if (judgement.leader != core::kNobody)
     leader = scenario.group.members[judgement.leader].name + ", in epoch " + std::to_string(judgement.epoch);
-  return {
+  std::vector<Figure> figures{
       {"final leader", leader},
       {"availability",
        "a connected majority was without a leader for at most " + sim::in_seconds(judgement.longest_leaderless)},
@@ -78,6 +79,9 @@ std::vector<Figure> figures_of(const sim::Scenario& scenario, const sim::Outcome
                      sim::counted(scenario.group.size(), "node")},
       {"failure detector", detector_text(judgement.detector)},
       {"messages", count(Kind::send) + " sent, " + count(Kind::recv) + " received, " + count(Kind::drop) + " lost"}};
+  for (const sim::JudgedTime& time : judgement.judged)
+    figures.push_back({std::string{time.invariant} + " judged", judged_text(time)});
+  return figures;
 }
 
 std::string Story::figures(const sim::Outcome& outcome) const {
@@ -92,7 +96,8 @@ std::string Story::verdict(const Result& result, const Style& style) const {
   std::string out = findings(result, style, "  ");
   for (const sim::Expectation& expectation : judgement.expectations)
     if (expectation.held) out += "  " + style.mark(true) + " " + expectation.name + ": " + expectation.detail + "\n";
-  for (const std::string& note : judgement.notes) out += "  " + style.faint("· " + note) + "\n";
+  for (const std::string& note : judgement.notes)
+    out += "  " + (note.starts_with(sim::kUntested) ? style.yellow("! " + note) : style.faint("· " + note)) + "\n";
   const std::string word = judgement.passed ? style.green("passed") : style.red("failed");
   const std::vector<std::string> expected = expected_violations();
   const bool demonstrates = judgement.passed && !expected.empty();

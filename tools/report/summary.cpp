@@ -6,6 +6,7 @@
 #include "sim/check/names.hpp"
 #include "tools/cli/terminal.hpp"
 #include "tools/report/findings.hpp"
+#include "tools/report/judged_time.hpp"
 
 namespace tools {
 namespace {
@@ -33,6 +34,11 @@ void Summary::add(const Result& result) {
   }
   file_.programs = result.job.scenario->test.has_value();
   file_.detector.add(judgement.detector);
+  for (const sim::JudgedTime& time : judgement.judged)
+    if (time.invariant == "progress" && (!file_.least_judged || time.judged() < file_.least_judged->judged()))
+      file_.least_judged = time;
+  for (const std::string& note : judgement.notes)
+    if (note.starts_with(sim::kUntested)) ++file_.untested[note];
   ++(judgement.passed ? file_.passed : file_.failed);
   ++(judgement.passed ? passed_ : failed_);
   if (!judgement.passed && file_.failures.size() < kFailuresInFull)
@@ -51,7 +57,10 @@ void Summary::print_file(const std::string& name) {
   if (!file_.programs) text << "; without a leader for at most " << sim::in_seconds(file_.leaderless);
   if (!file_.programs && jobs_.per_scenario() > 1) text << " (seed " << file_.leaderless_seed << ')';
   if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;
+  if (file_.least_judged) text << "; progress judged at least " << judged_share_text(*file_.least_judged);
   text << '\n';
+  for (const auto& [note, runs] : file_.untested)
+    text << "    " << style_.yellow("! " + note) << " (" << sim::counted(runs, "run") << ")\n";
   for (const std::string& failure : file_.failures) text << failure;
   if (file_.failed > file_.failures.size()) {
     text << "    … " << file_.failed - file_.failures.size() << " more: seeds";

@@ -1,6 +1,8 @@
 // Many runs as text: one line for each file, the first failures in full, and commands that repeat them.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <vector>
@@ -25,8 +27,10 @@ class Summary {
     DetectorTable detector;
     core::Duration leaderless;  // the worst
     std::uint64_t leaderless_seed = 0;
-    std::vector<std::string> failures;  // the first few, as text
-    std::vector<std::uint64_t> more;    // seeds of the next few
+    std::optional<sim::JudgedTime> least_judged;  // by `progress`
+    std::map<std::string, std::size_t> untested;  // runs with each such note
+    std::vector<std::string> failures;            // the first few, as text
+    std::vector<std::uint64_t> more;              // seeds of the next few
   };
 
   void print_file(const std::string& name);

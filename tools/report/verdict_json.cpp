@@ -1,5 +1,6 @@
 #include "tools/report/verdict_json.hpp"
 
+#include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
 #include "tools/trace/json.hpp"
 
@@ -66,6 +67,7 @@ Json verdict_json(const Result& result) {
             {"violations", violations(judgement)},
             {"expectations", expectations_json(judgement)},
             {"detector", detector(judgement.detector)},
+            {"judged", judged_json(judgement.judged)},
             {"notes", judgement.notes}};
   if (!scenario.overrides.empty()) json["set"] = scenario.overrides;
   if (scenario.test) {

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "sim/check/exemptions.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "tools/scenario/write/schema.hpp"
@@ -106,6 +107,27 @@ class Reference {
   std::map<std::string, std::string> seen_;  // the path of each map, by keys_of()
 };
 
+constexpr const char* kAboutExemptions = R"(
+### Exemptions
+
+`progress`, `liveness` and `bully` have deadlines. An exemption stops the clock of a deadline for a bounded time. It
+never sets that clock back, and a missed deadline stays missed. The verdict gives the share of the run that each of the
+three has judged, and the time of each exemption; `--json` has them under `judged`.
+
+- A quorum is *well* if its members run, have their memory and right clocks, and are fully connected. Their links lose
+  at most 10% and carry four times the load; a round trip and a sync take at most `election_timeout`. The quickest such
+  quorum counts. Events of other nodes are judged only by `liveness`, which allows them `election_timeout`,
+  `hold_timeout` and their time on links and disks.
+- The *detection time* is `fixed_timeout`, or a quarter more than the silence at which phi reaches its threshold.
+- The *election time* is the detection time, `heartbeat_interval` and twice `answer_timeout`.
+- A *repeat* comes after `retransmit`, and then after waits that double up to 2 s.
+- The *transfer time* is four times what the thinnest link needs, two round trips for each 32 KiB, and a sync for each
+  snapshot.
+
+| exemption | from | when | bound |
+| --- | --- | --- | --- |
+)";
+
 constexpr const char* kValues = R"(| value | written as |
 | --- | --- |
 | duration | `60s`, `1.5ms`; units `ns us ms s m h` |
@@ -128,6 +150,10 @@ std::string scenario_reference() {
   text += "\n### Invariants\n\n| invariant | what holds |\n| --- | --- |\n";
   for (const sim::InvariantRule& invariant : sim::invariants())
     text += "| `" + invariant.name + "` | " + invariant.rule + " |\n";
+  text += kAboutExemptions;
+  for (const sim::ExemptionRule& rule : sim::kExemptionRules)
+    text += "| `" + std::string{rule.name} + "` | " + std::string{rule.invariants} + " | " + std::string{rule.when} +
+            " | " + std::string{rule.bound} + " |\n";
   text +=
       "\n### Rules of tests\n\n`violations` and `tolerated` can name them, too.\n\n| rule | what holds |\n| --- | --- "
       "|\n";

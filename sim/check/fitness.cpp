@@ -1,4 +1,4 @@
-#include "sim/check/exemptions.hpp"
+#include "sim/check/fitness.hpp"
 
 #include <algorithm>
 
@@ -13,15 +13,17 @@ Duration longest_transfer(const Scenario& scenario) {
 
 }  // namespace
 
-Exemptions::Exemptions(const WellQuorumFinder::Sources& sources, const History& history)
+Fitness::Fitness(const WellQuorumFinder::Sources& sources, const History& history)
     : scenario_{sources.scenario},
       conditions_{sources.conditions},
       history_{history},
       finder_{sources},
+      limits_{sources.scenario, sources.conditions},
       transfer_time_{longest_transfer(sources.scenario)},
+      next_at_first_(sources.scenario.group.size(), 1),
       lagged_(sources.scenario.group.size()) {}
 
-void Exemptions::on_state(const core::Record& record) {
+void Fitness::on_state(const core::Record& record) {
   if (record.at >= ticked_ + scenario_.group.timing.heartbeat_interval * 2) {
     before_tick_ = at_tick_, at_tick_ = delivered_;
     ticked_ = record.at;
@@ -30,7 +32,7 @@ void Exemptions::on_state(const core::Record& record) {
   if (record.seq <= before_tick_) lagged_[record.node] = record.at;
 }
 
-EventIndex Exemptions::deliverable(Member member, core::Instant by, EventIndex last) const {
+EventIndex Fitness::deliverable(Member member, core::Instant by, EventIndex last) const {
   const auto every = static_cast<std::int64_t>(scenario_.group.snapshot_every);
   if (every == 0) return last;
   const Duration share = conditions_.sync(member) / every;
@@ -42,17 +44,30 @@ EventIndex Exemptions::deliverable(Member member, core::Instant by, EventIndex l
   return last;
 }
 
-core::Instant Exemptions::lagged_at(Member member, core::Instant now) const {
-  return history_.next(member) <= before_tick_ ? now : lagged_[member];
+void Fitness::begin_period() {
+  for (std::size_t i = 0; i < next_at_first_.size(); ++i) next_at_first_[i] = history_.next(static_cast<Member>(i));
 }
 
-bool Exemptions::has_slower_disk(Member member, Member leader) const {
+core::Instant Fitness::lagged_at(Member member, core::Instant settled, core::Instant now) const {
+  const core::Instant last = history_.next(member) <= before_tick_ ? now : lagged_[member];
+  if (last <= settled || conditions_.sync(member) >= Duration::forever()) return last;
+  WellQuorum worst{.members = {}, .pace = {}, .loss_ppm = 0, .bits_per_second = UINT64_MAX};  // of its links
+  for (std::size_t i = 0; i < scenario_.group.size(); ++i) {
+    if (i == member) continue;
+    const Conditions::LinkQuality link = conditions_.between(member, static_cast<Member>(i));
+    worst.pace = std::max(worst.pace, link.round_trip + conditions_.sync(member));
+    worst.bits_per_second = std::min(worst.bits_per_second, link.bits_per_second);
+  }
+  return std::min(last, settled + limits_.of_catching_up(worst, history_.backlog().from(next_at_first_[member])));
+}
+
+bool Fitness::has_slower_disk(Member member, Member leader) const {
   const Duration sync = conditions_.sync(member);
   return leader != core::kNobody && sync > scenario_.group.timing.heartbeat_interval / 2 &&
          conditions_.sync(leader) <= sync / 2;
 }
 
-bool Exemptions::is_late(Member member) {
+bool Fitness::is_late(Member member) {
   const Duration interval = scenario_.group.timing.heartbeat_interval;
   Duration least = Duration::forever();
   BitSet others;

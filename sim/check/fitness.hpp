@@ -1,0 +1,55 @@
+// Which members a group may pass over when it chooses its leader, although they are the highest. `bully` excuses
+//  - a late member: a quorum of the others waits more than half of `heartbeat_interval` for its answer and sync, and
+//    needs at most half of that time for a round trip and a sync among themselves;
+//  - a member with a slow disk, if the leader's is quick, even where no quorum can do without the member;
+//  - a member that lacks much of the log: it has not delivered what another one had delivered two
+//    heartbeat intervals before. Once it has caught up, it gets `settle` to take over.
+// Such a member may lead as well. Nothing here depends on what the nodes say about each other.
+#pragma once
+
+#include <vector>
+
+#include "sim/check/history.hpp"
+#include "sim/check/time_limits.hpp"
+#include "sim/check/well_quorum.hpp"
+
+namespace sim {
+
+class Fitness {
+ public:
+  // REQUIRES: everything given outlives it.
+  Fitness(const WellQuorumFinder::Sources& sources, const History& history);
+
+  void on_state(const core::Record& record);  // deliver, snapshot; after the history knows it
+
+  void begin_period();
+
+  [[nodiscard]] bool is_late(Member member);
+  // A sync takes it more than half of `heartbeat_interval`, and the leader half as long at most.
+  [[nodiscard]] bool has_slower_disk(Member member, Member leader) const;
+  // How long an event waits for the member's disk before it is delivered there: up to four syncs, one after the other.
+  [[nodiscard]] Duration writing_time(Member member) const { return conditions_.sync(member) * 4; }
+  // Each snapshot waits for the member's disk before the next entries are delivered: after a burst on a slow disk that
+  // can take long. Returns the last event, up to `last`, before which all snapshots can be written by then.
+  [[nodiscard]] EventIndex deliverable(Member member, core::Instant by, EventIndex last) const;
+  // How long the largest event of the scenario is on its way: to the leader and from there to all, each with a repeat.
+  [[nodiscard]] Duration transfer_time() const { return transfer_time_; }
+  // The last time at which the member lacked much of the log; `now` if it still does. But no later than it must have
+  // caught up, in a period that has been settled since `settled`.
+  [[nodiscard]] core::Instant lagged_at(Member member, core::Instant settled, core::Instant now) const;
+
+ private:
+  const Scenario& scenario_;
+  Conditions& conditions_;
+  const History& history_;
+  WellQuorumFinder finder_;
+  TimeLimits limits_;
+  Duration transfer_time_;
+  std::vector<core::Seq> next_at_first_;  // by member: what it had to deliver next when the period began
+  std::vector<core::Instant> lagged_;     // by member: when it was last seen to lag
+  core::Instant ticked_;                  // at least two heartbeat intervals lie between two ticks
+  core::Seq delivered_ = 0;               // by any node: so far, at the last tick, and at the one before
+  core::Seq at_tick_ = 0, before_tick_ = 0;
+};
+
+}  // namespace sim

@@ -1,0 +1,59 @@
+#include "sim/hunt/program_timeout.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "core/group/settings.hpp"
+#include "sim/hunt/failure.hpp"
+
+namespace sim {
+namespace {
+
+class SilenceMeter final : public core::RecordSink {
+ public:
+  void on(const core::Record& record) override {
+    constexpr Duration kReaction = Duration::ms(20);  // to an input, perhaps by way of a service
+    Node& node = nodes_[record.node];
+    if (record.kind == core::Kind::send && record.at > std::max(node.asked, node.talked) + kReaction)
+      silences_[std::string{type_of_message(record)}].push_back(record.at - node.talked);
+    if (record.kind == core::Kind::request) node.asked = record.at;
+    if (record.kind == core::Kind::recv) node.talked = record.at;
+    // To pass a request on does not reset a timer.
+    if (record.kind == core::Kind::send && record.at > node.asked + kReaction) node.talked = record.at;
+  }
+
+  // Of all types of message, the longest median.
+  Duration longest() {
+    Duration most;
+    for (auto& [type, silences] : silences_) {
+      std::ranges::sort(silences);
+      most = std::max(most, silences[silences.size() / 2]);
+    }
+    return silences_.empty() ? kUsualTimeout : most;
+  }
+
+ private:
+  struct Node {
+    core::Instant asked, talked;
+  };
+  std::map<Member, Node> nodes_;
+  std::map<std::string, std::vector<Duration>> silences_;  // before a message, by its type
+};
+
+}  // namespace
+
+Duration measure_timeout(const Scenario& programs) {
+  constexpr Duration kLongest = Duration::s(10);
+  Scenario probe = without_trouble(programs);
+  probe.test->stop = Duration::s(8);
+  probe.duration = kLongest * 3;
+  probe.faults.push_back({.trigger = At{Duration::s(5)}, .action = Isolate{{{.who = Atom::Who::all}}}, .lasts = {}});
+  core::seal(probe.group);
+  SilenceMeter meter;
+  try_out(probe, 1, nullptr, std::array<core::RecordSink*, 1>{&meter});
+  constexpr Duration kStep = Duration::ms(50);  // so that a small change of the program changes no test
+  return std::clamp(kStep * ((meter.longest() + kStep / 2).ns / kStep.ns), kStep * 2, kLongest);
+}
+
+}  // namespace sim

@@ -1,0 +1,40 @@
+#include "tools/report/judged_time.hpp"
+
+#include "sim/check/names.hpp"
+
+namespace tools {
+namespace {
+
+double ratio_of(core::Duration part, core::Duration whole) {
+  return whole.ns <= 0 ? 0 : static_cast<double>(part.ns) / static_cast<double>(whole.ns);
+}
+
+}  // namespace
+
+std::string judged_share_text(const sim::JudgedTime& time) {
+  return std::to_string(static_cast<int>(ratio_of(time.judged(), time.total / 100))) + "%";
+}
+
+std::string judged_text(const sim::JudgedTime& time) {
+  std::string exempt;
+  for (std::size_t i = 0; i < sim::kExemptions; ++i) {
+    if (time.exempt[i] < core::Duration::ms(1)) continue;
+    exempt += exempt.empty() ? "; exempt: " : ", ";
+    exempt.append(sim::kExemptionRules[i].name).append(" ").append(sim::in_seconds(time.exempt[i]));
+  }
+  return judged_share_text(time) + " of the time" + exempt;
+}
+
+Json judged_json(const std::vector<sim::JudgedTime>& times) {
+  constexpr core::Duration second = core::Duration::s(1);
+  Json all = Json::object();
+  for (const sim::JudgedTime& time : times) {
+    Json& one = all[std::string{time.invariant}];
+    one = {{"share", ratio_of(time.judged(), time.total)}, {"judged_s", ratio_of(time.judged(), second)}};
+    for (std::size_t i = 0; i < sim::kExemptions; ++i)
+      one["exempt_s"][std::string{sim::kExemptionRules[i].name}] = ratio_of(time.exempt[i], second);
+  }
+  return all;
+}
+
+}  // namespace tools
