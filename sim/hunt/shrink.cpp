@@ -117,6 +117,7 @@ Shrunk shrink(Scenario failing, TestOracle& oracle, Effort effort) {
     for (const Pass pass : kRough) pass(search);
     return {named(search.best()), search.tried(), false};
   }
+  if (search.best().test) stop_at_failure(search);
   run_passes(search);
   search.adopt_equal(sorted(search.best()));
   search.allow_more();

@@ -104,9 +104,10 @@ bool has_valid_times(const Scenario& scenario) {
 
 // A file may decide each fate of a message once.
 bool has_each_fate_once(const std::vector<MessageFate>& fates) {
-  std::set<std::tuple<core::Link, std::optional<core::MessageType>, std::uint64_t, MessageFate::What>> seen;
+  std::set<std::tuple<core::Link, std::optional<core::MessageType>, std::string, std::uint64_t, MessageFate::What>>
+      seen;
   return std::all_of(fates.begin(), fates.end(), [&](const MessageFate& fate) {
-    return seen.insert({fate.link, fate.type, fate.nth, fate.what}).second;
+    return seen.insert({fate.link, fate.type, fate.called, fate.nth, fate.what}).second;
   });
 }
 

@@ -114,7 +114,7 @@ void expect_no_more(ShrinkSearch& search) {
 
 void simplify_group(ShrinkSearch& search) {
   search.begin("settings");
-  if (!plain(search.best())) search.adopt_equal(with_plain_members(search.best()));
+  if (!search.best().test && !plain(search.best())) search.adopt_equal(with_plain_members(search.best()));
   change(search, [](Scenario& scenario) { scenario.seed = 1; });
   change(search, [](Scenario& scenario) { scenario.own_settings.clear(); });
   const std::map<Member, core::Config> own = search.best().own_settings;

@@ -63,12 +63,12 @@ struct Renumber {
 // If two links become one, messages keep the fates that they had on the first of the two.
 std::vector<MessageFate> renumbered(const std::vector<MessageFate>& fates, const Become& become) {
   std::vector<MessageFate> out;
-  std::map<std::tuple<core::Link, std::optional<core::MessageType>, std::uint64_t>, core::Link> owners;
+  std::map<std::tuple<core::Link, std::optional<core::MessageType>, std::string, std::uint64_t>, core::Link> owners;
   for (MessageFate fate : fates) {
     const core::Link old = fate.link;
     fate.link = {become[old.from], become[old.to]};
     if (fate.link.from == core::kNobody || fate.link.to == core::kNobody || fate.link.from == fate.link.to) continue;
-    const auto [owner, fresh] = owners.try_emplace({fate.link, fate.type, fate.nth}, old);
+    const auto [owner, fresh] = owners.try_emplace({fate.link, fate.type, fate.called, fate.nth}, old);
     if (owner->second == old) out.push_back(fate);
   }
   return out;
@@ -123,8 +123,7 @@ Scenario renumbered(const Scenario& scenario, const Become& become) {
   for (const auto& [member, own] : scenario.own_settings)
     if (become[member] != core::kNobody) out.own_settings.emplace(become[member], own);
   renumber_leaders(out.expect, become);
-  if (scenario.test && scenario.test->program.size() > 1)
-    out.test->program = survivors(scenario.test->program, become);
+  if (scenario.test && scenario.test->program.size() > 1) out.test->program = survivors(scenario.test->program, become);
   return out;
 }
 

@@ -22,6 +22,7 @@ void simplify_network(ShrinkSearch& search);
 void simplify_faults(ShrinkSearch& search);  // fewer targets, fewer keys, simpler kinds
 void join_faults(ShrinkSearch& search);      // two faults that can be written as one
 void simplify_events(ShrinkSearch& search);  // sizes, causes
+void stop_at_failure(ShrinkSearch& search);  // clients ask nothing after the wrong answer
 void list_requests(ShrinkSearch& search);    // to programs: single ones in place of random ones
 void thin_test(ShrinkSearch& search);        // fewer random requests to programs
 void shorten_gaps(ShrinkSearch& search);     // less time between two events

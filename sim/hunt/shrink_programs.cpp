@@ -106,8 +106,22 @@ Recovery recovery_in(const Scenario& scenario) {
                                    [&](const Fault& fault) { return outlasts_test(scenario, fault); })};
 }
 
-void list_requests(ShrinkSearch& search) {
+void stop_at_failure(ShrinkSearch& search) {
   if (!search.best().events.empty()) return;
+  search.begin("an earlier end");
+  const std::optional<Failure> failure = try_out(search.best(), search.best().seed);
+  if (!failure) return;
+  const Duration stop = kSecond * (failure->at.ns / kSecond.ns + 1), before = search.best().test->stop;
+  if (stop >= before || stop <= search.best().test->start) return;
+  Scenario out = cut_to(search.best(), stop - Duration{1});
+  out.test->stop = stop;
+  out.duration = stop + (search.best().duration - before);
+  end_in_test(out);
+  search.adopt_one_of({out});
+}
+
+void list_requests(ShrinkSearch& search) {
+  if (!search.best().events.empty() || search.over()) return;
   search.begin("single requests");
   const Observed run = observe(search.best());
   for (const auto& [rule, which] : run.report.contradictions) {

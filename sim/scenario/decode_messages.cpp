@@ -21,17 +21,17 @@ void decode_result(Fields& fields, MessageFate& fate, Context& context) {
   if (fields.duration("copy", fate.at, {}, end)) fate.what = What::copy;
 }
 
-using Fates = std::set<std::tuple<core::Link, std::optional<core::MessageType>, std::uint64_t, What>>;
+using Fates = std::set<std::tuple<core::Link, std::optional<core::MessageType>, std::string, std::uint64_t, What>>;
 
 // A message has each fate once at most, and one that is dropped has no other.
 void check_others(const yaml::Node& item, const MessageFate& fate, Fates& fates, Problems& problems) {
-  const auto has = [&](What what) { return fates.contains({fate.link, fate.type, fate.nth, what}); };
+  const auto has = [&](What what) { return fates.contains({fate.link, fate.type, fate.called, fate.nth, what}); };
   if (has(fate.what)) {
     problems.add(item, "messages: another item does the same to this message; keep one");
   } else if (has(What::drop) || (fate.what == What::drop && (has(What::arrive) || has(What::copy)))) {
     problems.add(item, "messages: another item drops this message or lets it arrive; keep one of them");
   }
-  fates.insert({fate.link, fate.type, fate.nth, fate.what});
+  fates.insert({fate.link, fate.type, fate.called, fate.nth, fate.what});
 }
 
 void decode_fate(const yaml::Node& item, Fates& fates, Context& context) {
@@ -39,7 +39,9 @@ void decode_fate(const yaml::Node& item, Fates& fates, Context& context) {
   const std::size_t before = problems.count();
   MessageFate fate{.link = {core::kNobody, core::kNobody}, .at = {}};
   Fields fields(item, "messages", problems);
-  format::message_keys(fate, KeyReader{fields, context});
+  format::message_keys(fate, KeyReader{fields, context}, context.programs);
+  if (context.programs) fate.type = core::MessageType::program;
+  if (fate.called == name_of(core::MessageType::program)) fate.called.clear();
   decode_result(fields, fate, context);
   fields.finish();
   const auto [from, to] = fate.link;

@@ -6,6 +6,7 @@
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/key_reader.hpp"
+#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/program_names.hpp"
 
 namespace sim {
@@ -85,9 +86,7 @@ void check_fault(const Fault& fault, const yaml::Node& item, Problems& problems)
 
 // Or "".
 std::string taken_name_problem(std::string_view name) {
-  constexpr std::array<std::string_view, 5> services{"lin-kv", "seq-kv", "lww-kv", "lin-tso", "judge"};
-  const bool client = name.size() > 1 && name[0] == 'c' && std::all_of(name.begin() + 1, name.end(), is_digit);
-  if (!client && std::find(services.begin(), services.end(), name) == services.end()) return "";
+  if (!is_client_or_service(name)) return "";
   return quoted(name) + " is the name of a client or service of the test; choose another";
 }
 
@@ -98,6 +97,12 @@ void check_names(const yaml::Node& root, Context& context) {
 }
 
 }  // namespace
+
+bool is_client_or_service(std::string_view name) {
+  constexpr std::array<std::string_view, 5> services{"lin-kv", "seq-kv", "lww-kv", "lin-tso", "judge"};
+  const bool client = name.size() > 1 && name[0] == 'c' && std::all_of(name.begin() + 1, name.end(), is_digit);
+  return client || std::find(services.begin(), services.end(), name) != services.end();
+}
 
 std::string program_name_problem(std::string_view name) {
   const std::string problem = name_problem(name);
@@ -141,6 +146,9 @@ void check_programs(const yaml::Node& root, Context& context) {
     return context.problems.add(value_in(root, "program"),
                                 "program: there is no test; add one to the workload, as in {test: broadcast}");
   scenario.expect.delivered_all = judges_order(*scenario.test);
+  for (const yaml::Node& item : value_in(root, "workload").items)
+    if (&value_in(item, "test") != &item && &value_in(item, "stop") == &item && context.problems.none())
+      scenario.test->stop = default_stop(scenario);
   check_loads(root, context.problems);
   check_requests(context);
   check_expect(root, *scenario.test, context.problems);

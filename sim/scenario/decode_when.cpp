@@ -57,7 +57,8 @@ std::optional<When> decode_when(const yaml::Node& node, Context& context) {
   if (record.has("node") && !belongs_to_node(when.kind))
     context.problems.add(record.key("node"),
                          "node: `" + std::string{name_of(when.kind)} + "` records belong to no node; leave it out");
-  const bool of_program = context.programs && core::is_about_message(when.kind);  // programs choose the types
+  const bool has_body = core::is_about_message(when.kind) || when.kind == Kind::request || when.kind == Kind::answer;
+  const bool of_program = context.programs && has_body;  // programs choose the types
   if (!when.type.empty() && !of_program) check_type(record, when, context.problems);
   return when;
 }

@@ -66,6 +66,11 @@ struct OneOf {
   std::span<const std::string_view> names;
 };
 
+// One or a list of a few names. The member has them with commas between.
+struct SomeOf {
+  std::span<const std::string_view> names;
+};
+
 // One of a few words, each with its value.
 template <class T>
 struct Word {

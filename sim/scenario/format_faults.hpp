@@ -29,7 +29,8 @@ void record_keys(auto&& when, auto&& key) {
   key("node", when.node, OneNode{},
       {"Only records of this node count; a `drop` belongs to the node that does not get the message.", "n2"});
   key("type", when.type, Text{},
-      {"Only records of this type count: the type of a message, or of the entry that is submitted or delivered.",
+      {"Only records of this type count: the type of a message, or of the entry that is submitted or delivered. Of "
+       "programs: the `type` in the body of a message, request or answer.",
        "voters_changed, message, rejected"});
 }
 

@@ -28,10 +28,14 @@ inline constexpr auto kSentNames = [] {
 }();
 
 // Which message; but for what becomes of it.
-void message_keys(auto&& fate, auto&& key) {
+void message_keys(auto&& fate, auto&& key, bool of_programs) {
   key("from", fate.link.from, OneNode{}, {.text = "The sender.", .examples = "n1", .needed = true});
   key("to", fate.link.to, OneNode{}, {.text = "The receiver.", .examples = "n2", .needed = true});
-  key("type", fate.type, kSentTypes, {.text = "The type of the message, as in traces.", .needed = true});
+  const About type{
+      .text = "The type of the message, as in traces. Of programs: the `type` in its body, or PROGRAM for any.",
+      .examples = "PROMISE",
+      .needed = true};
+  of_programs ? key("type", fate.called, Text{}, type) : key("type", fate.type, kSentTypes, type);
   nth_keys(fate, key);
 }
 

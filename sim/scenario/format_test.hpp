@@ -13,8 +13,24 @@ inline constexpr std::array<Names, 11> kTests{
     "echo",   "unique-ids", "broadcast",       "g-set",           "g-counter",  "pn-counter",
     "lin-kv", "kafka",      "txn-list-append", "txn-rw-register", "total-order"};
 inline constexpr std::array<Names, 7> kTopologies{"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
-inline constexpr std::array<Names, 5> kConsistencyModels{"read-uncommitted", "read-committed", "snapshot-isolation",
-                                                         "serializable", "strict-serializable"};
+inline constexpr std::array<Names, 18> kConsistencyModels{"read-uncommitted",
+                                                          "read-committed",
+                                                          "snapshot-isolation",
+                                                          "serializable",
+                                                          "strict-serializable",
+                                                          "monotonic-atomic-view",
+                                                          "cursor-stability",
+                                                          "read-atomic",
+                                                          "update-atomic",
+                                                          "repeatable-read",
+                                                          "strong-session-read-uncommitted",
+                                                          "strong-session-read-committed",
+                                                          "strong-session-snapshot-isolation",
+                                                          "strong-session-serializable",
+                                                          "strong-read-uncommitted",
+                                                          "strong-read-committed",
+                                                          "strong-snapshot-isolation",
+                                                          "strong-serializable"};
 inline constexpr std::array kTotal{Word{"total", true}};
 
 void test_keys(auto&& load, auto&& key) {
@@ -26,12 +42,13 @@ void test_keys(auto&& load, auto&& key) {
   key("stop", load.stop, WithinRun{},
       {"When they make their last request. After that the nodes have up to 10 s to recover; then the clients read once "
        "more what should be there.",
-       "50s", "duration - settle"});
+       "50s", "duration - settle, or later if the faults last longer"});
   key("concurrency", load.concurrency, Whole{1, 10'000},
       {"How many clients; each has one request at a time.", "10", "one for each node"});
   key("topology", load.topology, OneOf{kTopologies}, {"For broadcast: which nodes are said to be neighbours."});
   key("availability", load.total_availability, kTotal, {"Each operation must succeed, whatever the faults."});
-  key("consistency_models", load.consistency_model, OneOf{kConsistencyModels}, {"What transactions promise."});
+  key("consistency_models", load.consistency_model, SomeOf{kConsistencyModels},
+      {"What transactions promise, by Elle's names.", "serializable"});
   key("key_count", load.key_count, some, {"For transactions and kafka: keys in use at a time."});
   key("max_txn_length", load.max_txn_length, Whole{1, 1'000}, {"The most operations of a transaction."});
   key("max_writes_per_key", load.max_writes_per_key, some, {"So many writes to a key; then a new one replaces it."});

@@ -55,6 +55,9 @@ class KeyReader {
     for (const std::string_view name : one.names) words.push_back({name, std::string{name}});
     fields_.choice(key, out, words);
   }
+  void read(std::string_view key, std::string& out, format::SomeOf some) const {
+    fields_.choices(key, out, {some.names.begin(), some.names.end()});
+  }
   template <class T, std::size_t n>
   void read(std::string_view key, T& out, const std::array<format::Word<T>, n>& words) const {
     fields_.choice(key, out, words);

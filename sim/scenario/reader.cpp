@@ -184,6 +184,18 @@ bool Fields::out_of_range(std::string_view name, const std::string& shown, const
   return false;
 }
 
+void Fields::choices(std::string_view name, std::string& out, const Words& words) {
+  const yaml::Node* node = find(name);
+  if (node == nullptr) return;
+  std::string all;
+  for (const yaml::Node& item : node->list() && !node->items.empty() ? node->items : std::vector{*node}) {
+    if (!item.scalar() || std::find(words.begin(), words.end(), item.text) == words.end())
+      return wrong_word(item, name, words);
+    all += (all.empty() ? "" : ",") + item.text;
+  }
+  out = all;
+}
+
 void Fields::wrong_word(const yaml::Node& node, std::string_view name, const Words& words) {
   if (node.scalar()) {
     problems_.add(node, std::string{name} + ": unknown value " + quoted(node.text) + hint(node.text, words));

@@ -112,6 +112,8 @@ class Fields {
     wrong_word(*node, name, format::texts_of(words));
     return false;
   }
+  // One of the words, or a list of them. `out` gets them with commas between.
+  void choices(std::string_view name, std::string& out, const Words& words);
 
  private:
   std::optional<std::uint64_t> whole(const yaml::Node& node, std::string_view name);

@@ -37,8 +37,10 @@ class Outside {
   // Something that must not happen. `rule` is its name for people and programs, such as "lost-broadcast".
   struct Problem {
     std::string rule;
-    std::string detail;     // a sentence that names the operations and nodes
-    core::Member node = 0;  // at which it shows
+    std::string detail;                         // a sentence that names the operations and nodes
+    core::Member node = 0;                      // at which it shows
+    core::Instant at = core::Instant::never();  // never(): it shows only at the end of the run
+    std::vector<core::EventId> requests{};      // that contradict each other
   };
 
   // A process of this node has started; it knows nothing yet.

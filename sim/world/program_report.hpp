@@ -22,6 +22,7 @@ struct OperationStats {
   struct Count {
     std::string type;
     std::size_t ok = 0, failed = 0, unknown = 0;
+    std::size_t unclear = 0;  // of the unknown ones: answered by an error that leaves the result open
   };
   std::vector<Count> counts;  // by type, in the order of their first request
   LatencyStats answers;       // from request to answer, of operations that are ok
@@ -42,8 +43,8 @@ struct PrintedLine {
 struct ClientRequest {
   core::Member node = core::kNobody;  // that was asked
   core::Instant begin, end;           // end: Instant::never() if there was no clear answer in time
-  std::string body, answer;  // JSON objects; answer: "" if there was none. Kept only of those in `contradictions`.
-  bool last = false;         // one of the reads after the test, which show what the programs have kept
+  std::string body;                   // a JSON object
+  bool last = false;                  // one of the reads after the test, which show what the programs have kept
 };
 
 struct ProgramReport {
@@ -54,6 +55,7 @@ struct ProgramReport {
   // several violations, the first.
   std::map<std::string, std::vector<std::size_t>> contradictions;
   std::vector<std::string> warnings;  // what could not be repeated or simulated, each a sentence
+  std::vector<std::string> notes{};   // for the verdict
   std::vector<PrintedLine> printed;   // all, in order
 };
 

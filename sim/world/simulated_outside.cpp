@@ -29,7 +29,8 @@ std::string SimulatedOutside::take_report(const Due& due) {
 
 void SimulatedOutside::end() {
   for (const Outside::Problem& problem : outside_.end(timeline_.now())) {
-    const core::Details details{.text = problem.rule, .detail = problem.detail, .nodes = {}, .closed = {}, .fact = {}};
+    const core::Details details{
+        .text = problem.rule, .detail = problem.detail, .happened = problem.at, .requests = problem.requests};
     core::Record record;
     record.kind = core::Kind::violation;
     record.node = problem.node;

@@ -27,6 +27,7 @@ FILES = {
     "matrix.yaml": "include: pass.yaml\nmatrix: {group: [{quorum: majority}, {quorum: none, takeover: never}]}\n",
     "live.yaml": "version: 1\nduration: 200ms\nnodes: 1\n",
     "test.yaml": "version: 1\nduration: 1s\nnodes: 1\nworkload: [{test: echo, start: 0s, stop: 1s}]\n",
+    "ops.json": '{"type": "ok", "value": [["w", 1, 1]]}\n',
     "rubric.yml": "[{scenario: test.yaml, seeds: 1..1, points: 1}]\n",
 }
 
@@ -37,6 +38,7 @@ INPUTS = [
     ("logs {}", "run.jsonl"), ("view {}", "run.jsonl"), ("view --compare run.jsonl {} -o -", "run.jsonl"),
     ("diff run.jsonl {}", "run.jsonl"), ("export {} --to perfetto", "run.jsonl"),
     ("export {} --to mermaid --around n1:1", "run.jsonl"), ("compare runs.csv {}", "runs.csv"),
+    ("history {} -w rw-register", "ops.json"),
 ]
 # These cannot be pipes.
 FILE_INPUTS = ["replay {}", "grade {} wrong", "maelstrom test -w echo --bin ./{}", "node --config {}",
@@ -52,10 +54,12 @@ OUTPUTS = [
     ("check fails.yaml -o {}", "fails.yaml", YAML), ("view run.jsonl -o {}", "run.jsonl", PAGE),
     ("export run.jsonl --to perfetto -o {}", "run.jsonl", r"[{[].*[]}]\n"), ("replay kept -o {}", "kept/trace.jsonl", YAML),
     ("maelstrom test -w echo --time-limit 1 --node-count 1 --bin ./wrong --trace {}", "wrong", TRACE),
+    ("maelstrom test -w echo --time-limit 1 --node-count 1 --bin ./wrong --junit {}", "wrong", XML),
     ("grade rubric.yml wrong --junit {}", "test.yaml", XML), ("grade rubric.yml wrong --report {}", "wrong", PAGE),
 ]
 # Folders, and files that cannot be pipes.
 PLACES = ["fuzz --runs 9999999 --out {}", "live live.yaml --keep {}", "manual -o {}", "keygen -o {}",
+          "run test.yaml --program ./wrong --store {}",
           "node --expect 1 --data {}", "node --expect 1 --data data --record {}", "tail --to 127.0.0.1:1 --cursor {}"]
 ONLY_STDOUT = ["", "--version", "schema", "manual", "completion zsh", "bench --filter queue/pending/1000 --min-time 0.01"]
 NEED_TMPDIR = ["live live.yaml", "city", "maelstrom test -w echo --bin ./wrong"]

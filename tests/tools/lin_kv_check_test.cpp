@@ -27,6 +27,7 @@ Operation random_kv_operation(Dice& dice) {
   if (type < 2 && result == 0) return refused({{"type", "read"}, {"key", 3}}, 20, span);
   if (type < 2) return kv_read(from == 0 && result == 1 ? Json() : Json(from), span);
   const Json request = type == 4 ? kv_cas(from, to) : kv_write(to);
+  if (type == 4 && dice.percent(40)) return refused(request, dice.percent(80) ? 22 : 20, span);
   if (result == 0) return refused(request, 22, span);
   if (result < 4) return asked(request, span);
   return answered(request, type == 4 ? kCasOk : kWriteOk, span);
@@ -36,13 +37,16 @@ Operation random_kv_operation(Dice& dice) {
 // applies them in this order gives the same answers. -1: the key does not exist.
 bool has_linear_order(const History& history, std::uint32_t done, int value) {
   const auto is_done = [&](std::size_t i) { return (done >> i & 1) != 0; };
-  const auto certain = [&](std::size_t i) { return history[i].result == Operation::Result::ok; };
+  const auto refuses = [&](std::size_t i) {
+    return history[i].result == Operation::Result::failed && history[i].request["type"] == "cas";
+  };
+  const auto certain = [&](std::size_t i) { return history[i].result == Operation::Result::ok || refuses(i); };
   bool all = true;
   for (std::size_t i = 0; i < history.size(); ++i) all = all && (is_done(i) || !certain(i));
   if (all) return true;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const Operation& each = history[i];
-    if (is_done(i) || each.result == Operation::Result::failed) continue;
+    if (is_done(i) || (each.result == Operation::Result::failed && !refuses(i))) continue;
     bool first = true;
     for (std::size_t k = 0; k < history.size(); ++k)
       first = first && (is_done(k) || !certain(k) || !(history[k].end < each.begin));
@@ -54,6 +58,8 @@ bool has_linear_order(const History& history, std::uint32_t done, int value) {
       if ((seen.is_null() ? -1 : seen.get<int>()) != value) continue;
     } else if (request["type"] == "write") {
       after = request["value"].get<int>();
+    } else if (refuses(i)) {
+      if (each.answer["code"] == 20 ? value != -1 : request["from"] == value) continue;
     } else {
       if (request["from"] != value) continue;
       after = request["to"].get<int>();

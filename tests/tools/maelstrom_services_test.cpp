@@ -69,8 +69,8 @@ TEST_CASE("nodes use services by name, and msg_id comes back as it was") {
     if (msg_id == "none") body.erase("msg_id");
     clients.on_line({}, 0, tests::message_line("n0", "lin-tso", body), out);
   }
-  REQUIRE(out.lines.size() == 4);
-  CHECK(clients.service_messages() == 5 + 4);
+  REQUIRE(out.lines.size() == 5);
+  CHECK(clients.service_messages() == 5 + 5);
   CHECK(out.lines[0].text == R"({"id":0,"src":"lin-tso","dest":"n0","body":{"type":"ts_ok","ts":0,"in_reply_to":0}})");
   CHECK(Json::parse(out.lines[1].text)["body"]["in_reply_to"] == "5d1c-uuid");
   CHECK(Json::parse(out.lines[2].text)["body"]["in_reply_to"] == 1.5);

@@ -42,6 +42,7 @@ TEST_CASE("every test that a scenario can name has a checker") {
 TEST_CASE("every rule that a program can violate is described") {
   Names known = names_in(sim::format::kTests);
   for (const auto& [service, ignored] : tools::make_services(1)) known.insert(service);
+  known.insert({"node-logs", "key-does-not-exist", "precondition-failed"});  // a folder, and errors in histories
   known.merge(names_in(sim::format::kConsistencyModels));
   for (const sim::InvariantRule& rule : sim::test_rules()) known.insert(rule.name);
   std::size_t rules = 0;

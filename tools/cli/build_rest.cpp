@@ -38,7 +38,8 @@ void build_when_called(CLI::App& command, Invocation& invocation) {
 
 }  // namespace
 
-void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation& invocation) {
+void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation& invocation,
+                   const std::string& /*store*/) {
   const auto any = [&](auto&& is) { return std::any_of(scenarios.begin(), scenarios.end(), is); };
   if (!program.empty() || any([](const sim::Scenario& one) { return one.test.has_value(); }))
     build_and_start("what tests programs", invocation.arguments);
@@ -74,6 +75,9 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }
 void add_grade(CLI::App& command, Invocation& invocation) {
+  build_when_called(command, invocation);
+}
+void add_history(CLI::App& command, Invocation& invocation) {
   build_when_called(command, invocation);
 }
 void add_tail(CLI::App& command, Invocation& invocation) {

@@ -37,8 +37,9 @@ Jobs::Jobs(const std::vector<sim::Scenario>& scenarios, const RunOptions& option
 
 Job Jobs::at(std::size_t index) const {
   const sim::Scenario& scenario = scenarios_.at(index / per_scenario_);
-  if (options_.seeds) return {&scenario, options_.seeds->first + index % per_scenario_, options_.mode, options_.tested};
-  return {&scenario, options_.seed.value_or(scenario.seed), options_.mode, options_.tested};
+  if (options_.seeds)
+    return {&scenario, options_.seeds->first + index % per_scenario_, options_.mode, options_.tested, options_.front};
+  return {&scenario, options_.seed.value_or(scenario.seed), options_.mode, options_.tested, options_.front};
 }
 
 std::optional<Result> run_job(const Job& job, std::span<core::RecordSink* const> sinks) {

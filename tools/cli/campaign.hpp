@@ -17,7 +17,7 @@ struct Job {
   const sim::Scenario* scenario = nullptr;
   std::uint64_t seed = 1;
   Mode mode = Mode::sim;
-  std::string tested{};  // see RunOptions
+  std::string tested{}, front{};  // see RunOptions
 };
 
 struct RunTimes;
@@ -27,6 +27,7 @@ struct Result {
   sim::Outcome outcome;
   double wall_s = 0;
   std::shared_ptr<const RunTimes> times{};  // null: not measured (tools/statistics/run_times.hpp)
+  std::optional<bool> repeatable{};         // no value: the job ran only once
 };
 
 // The jobs of a command: each scenario with its own seed, with the given one, or with each of a range.

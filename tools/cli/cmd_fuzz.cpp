@@ -11,6 +11,7 @@
 #include "tools/cli/flags.hpp"
 #include "tools/cli/heap.hpp"
 #include "tools/cli/interrupt.hpp"
+#include "tools/cli/maelstrom_flags.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/terminal.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
@@ -93,12 +94,22 @@ std::string progress_text(const CampaignStats& stats, double seconds) {
   return out;
 }
 
+sim::ProgramTraits traits_of(const sim::Scenario* base, const FuzzOptions& options) try {
+  if (base == nullptr || !base->test || !base->file.empty()) return {};
+  const core::Duration timeout = sim::measure_timeout(*base);
+  std::cerr << "faults are scaled to a timeout of " << sim::show(timeout) << '\n';
+  return {timeout, options.nodes};
+} catch (const CutShort&) {
+  return {};
+}
+
 // Adds up the results; after Ctrl-C those of the first runs, without a gap.
 void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const sim::Scenario* base,
              CampaignStats& stats) {
   const std::chrono::steady_clock::time_point end =
       options.time ? std::chrono::steady_clock::now() + std::chrono::nanoseconds(options.time->ns)
                    : std::chrono::steady_clock::time_point::max();
+  const sim::ProgramTraits traits = traits_of(base, options);
   StatusLine line(std::chrono::seconds(10));
   const auto tell = [&] { line.show(progress_text(stats, line.seconds())); };
   const auto save = [&](const FuzzRun& run) {
@@ -117,7 +128,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
-    return run_drawn(learner ? learner->draw(seed) : Drawn{scenario_of(base, seed)}, seed, place == 0);
+    return run_drawn(learner ? learner->draw(seed) : Drawn{scenario_of(base, seed, traits)}, seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
     stats.add(run);
@@ -138,15 +149,20 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
 // Names the program and its test; the rest of each run is random. Throws BadInput if the flags contradict each other.
 std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
   if (options.tested.empty() || !options.file.empty()) {
-    const std::string flag = options.crashes ? "--crashes" : "-w";
-    if (!options.crashes && options.workload.empty()) return {};
+    std::string flag;
+    if (options.nodes != 0) flag = "--node-count";
+    if (!options.models.empty()) flag = "--consistency-models";
+    if (!options.workload.empty()) flag = "-w";
+    if (options.crashes) flag = "--crashes";
+    if (flag.empty()) return {};
     throw BadInput(flag + (options.file.empty() ? ": names a test of programs; say which one, with --program"
                                                 : ": " + options.file + " says that itself; leave the flag out"));
   }
   sim::Scenario test;
-  test.group.members = {{"n1", {0, 1}, 0}};
+  test.group.members = sim::numbered_from_zero(options.nodes > 0 ? options.nodes : 3);
   test.test.emplace();
   if (!options.workload.empty()) test.test->test = options.workload;
+  if (!options.models.empty()) test.test->consistency_model = options.models;
   test.test->program = {options.tested};
   test.expect.settle = test.group.timing.election_timeout * 3;  // the default
   if (options.crashes) test.faults.push_back({.trigger = sim::At{}, .action = sim::Crash{}, .lasts = {}});
@@ -206,6 +222,8 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       ->type_name("CMD");
   add_choice(command, "-w,--workload", options->workload, named_itself(sim::format::kTests),
              "With --program: what clients do; broadcast if left out");
+  add_number(command, "--node-count", options->nodes, {1, 1'000}, "With --program: n0, n1, ...; 2 to 5 if left out");
+  add_consistency_models(command, options->models);
   command.add_flag("--crashes", options->crashes,
                    "With --program: nodes crash and restart, too, which costs them their memory but not their files");
   command.footer(

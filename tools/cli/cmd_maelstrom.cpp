@@ -1,18 +1,19 @@
-// `maelstrom test`: tests a program of others by Maelstrom's protocol, in virtual time.
+// `maelstrom test`: tests a program of others by Maelstrom's protocol, in virtual time. It makes a scenario of
+// Maelstrom's flags and gives that to `run`.
+#include <future>
 #include <iostream>
 #include <memory>
 #include <optional>
 
 #include "sim/check/names.hpp"
-#include "tools/cli/campaign.hpp"
+#include "tools/cli/cmd_run.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/cli/interrupt.hpp"
 #include "tools/cli/maelstrom_flags.hpp"
 #include "tools/cli/output_place.hpp"
 #include "tools/cli/run_options.hpp"
 #include "tools/cli/terminal.hpp"
-#include "tools/fuzz/in_order.hpp"
+#include "tools/maelstrom/nemesis.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 #include "tools/maelstrom/test_result.hpp"
 #include "tools/trace/jsonl_trace.hpp"
@@ -26,9 +27,8 @@ struct MaelstromOptions {
   MaelstromFlags test;
   SeedRange seeds;
   std::uint64_t test_count = 1;
-  unsigned threads = 0;
-  std::string trace;
-  bool json = false;
+  RunOptions run;
+  std::string trace;  // of the last run
   bool log_stderr = false, log_sent = false, log_received = false;
 
   [[nodiscard]] bool logs() const { return log_stderr || log_sent || log_received; }
@@ -60,62 +60,75 @@ class LogPrinter final : public core::RecordSink {
   RecordText sentences_;
 };
 
-// The first seed runs twice, as the first two runs: whatever differs then was not under control.
-constexpr std::size_t kRepetition = 1;
-
-std::optional<TestResult> test_once(const MaelstromOptions& options, std::size_t run) {
-  const std::uint64_t seed = options.seeds.first + (run < kRepetition ? run : run - 1);
+// One scenario. Its faults depend on the seed.
+std::vector<sim::Scenario> test_with(const MaelstromOptions& options, std::uint64_t seed, const std::string& store) {
   std::vector<sim::Scenario> scenarios{scenario_of(options.test, seed)};
-  attach_programs(scenarios);
-  const Job job{&scenarios.front(), seed};
-  std::unique_ptr<OutputFile> file;
+  attach_programs(scenarios, "",
+                  {.store = store, .availability = options.test.availability, .each_type_succeeds = true});
+  return scenarios;
+}
+
+// That a random fault finds its nodes stopped already is no mistake of the program.
+void excuse_idle_faults(sim::Judgement& judgement) {
+  std::erase_if(judgement.expectations, [](const sim::Expectation& one) { return one.name == "faults"; });
+  judgement.passed =
+      judgement.violation_count == 0 && std::ranges::all_of(judgement.expectations, &sim::Expectation::held);
+}
+
+// The first seed runs twice: whatever differs then was not under control.
+std::optional<Result> test_once(const MaelstromOptions& options, const Job& job, std::vector<core::RecordSink*> sinks) {
+  const sim::Scenario scenario = test_with(options, job.seed, options.run.store).front();
+  std::future<std::optional<Result>> again;
+  if (job.seed == options.seeds.first)
+    again = std::async(
+        options.run.threads == 1 || options.seeds.size() > 1 ? std::launch::deferred : std::launch::async, [&] {
+          return run_job({test_with(options, job.seed, "").data(), job.seed});
+        });
+  std::optional<OutputFile> file;
   std::optional<JsonlTrace> trace;
-  std::vector<core::RecordSink*> sinks;
-  if (!options.trace.empty() && seed == options.seeds.last && run != kRepetition) {
-    file = std::make_unique<OutputFile>(options.trace);
-    sinks.push_back(&trace.emplace(*file, *job.scenario, seed, Mode::sim));
-  }
-  LogPrinter log{options, *job.scenario};
-  if (options.logs() && run != kRepetition) sinks.push_back(&log);
-  std::optional<Result> result = run_job(job, sinks);
+  if (!options.trace.empty() && job.seed == options.seeds.last)
+    sinks.push_back(&trace.emplace(file.emplace(options.trace), scenario, job.seed, Mode::sim));
+  LogPrinter log{options, scenario};
+  if (options.logs()) sinks.push_back(&log);
+  NemesisWatch nemesis;
+  sinks.push_back(&nemesis);
+  std::optional<Result> result = run_job({&scenario, job.seed}, sinks);
   if (!result) return std::nullopt;
+  result->job = job;
+  excuse_idle_faults(result->outcome.judgement);
+  nemesis.add_notes(options.test, result->outcome.judgement.notes);
   if (trace) trace->end(result->outcome);
-  return TestResult{.seed = seed, .outcome = std::move(result->outcome), .availability = options.test.availability};
+  if (const auto second = again.valid() ? again.get() : std::nullopt) compare(*result, second->outcome);
+  return result;
 }
 
 ExitCode run_maelstrom(const MaelstromOptions& options) {
+  const RunOptions& run = options.run;
   Inputs inputs{"the program", options.test.arguments};
   inputs.paths.push_back(options.test.program);
-  prepare_outputs({{"--trace", options.trace}}, inputs, options.json);
-  catch_interrupts();
-  bool valid = true;
-  const auto show = [&](const TestResult& result) {
-    valid = valid && result.valid();
-    if (options.json)
-      std::cout << json_of(result).dump() << '\n';
+  prepare_outputs({{"--trace", options.trace}, {"--report", run.report}, {"--junit", run.junit}, {"--csv", run.csv}},
+                  inputs, run.json);
+  const auto runner = [&](const Job& job, std::span<core::RecordSink* const> sinks) {
+    return test_once(options, job, {sinks.begin(), sinks.end()});
+  };
+  return run_scenarios(test_with(options, options.seeds.first, run.store), run, runner, [&](const Result& result) {
+    if (run.json)
+      std::cout << json_text(json_of(result)) << '\n';
     else
       print_text(std::cout, text_of(result, Style::of_stdout()));
     std::cout.flush();
-  };
-  std::optional<TestResult> first;  // until its repetition has ended
-  std::size_t shown = 0;
-  Work<TestResult> work;
-  work.job = [&](std::size_t run) { return test_once(options, run); };
-  work.use = [&](TestResult result) {
-    if (shown++ == 0) {
-      first = std::move(result);
-    } else if (first) {
-      compare(*first, result.outcome, scenario_of(options.test, first->seed).group);
-      show(*first);
-      first.reset();
-    } else {
-      show(result);
-    }
-    return true;
-  };
-  const unsigned threads = options.logs() ? 1 : options.threads;  // the lines of one run after those of another
-  if (!in_order(options.seeds.size() + 1, threads, work)) return ExitCode::interrupted;
-  return valid ? ExitCode::held : ExitCode::failed;
+  });
+}
+
+// As they were given, for the command that repeats a run.
+std::string arguments_of(const std::vector<CLI::Option*>& flags, const MaelstromFlags& test) {
+  std::vector<std::string> words;
+  for (const CLI::Option* flag : flags)
+    for (const std::string& value : flag->results())
+      if (flag->nonpositional() && !flag->get_group().empty()) words.insert(words.end(), {flag->get_name(), value});
+  if (!test.arguments.empty()) words.emplace_back("--");
+  words.insert(words.end(), test.arguments.begin(), test.arguments.end());
+  return command_line(words);
 }
 
 void add_seeds(CLI::App& command, MaelstromOptions& options) {
@@ -128,21 +141,24 @@ void add_seeds(CLI::App& command, MaelstromOptions& options) {
       [&options](const std::string& flag, const std::string& text) { options.seeds = seed_range(flag, text); });
   add_number(command, "--test-count", options.test_count, {1, 10'000'000}, "So many runs, each with the next seed")
       ->excludes(range);
-  add_threads(command, options.threads);
+  add_threads(command, options.run.threads);
 }
 
 void add_output(CLI::App& command, MaelstromOptions& options) {
   command.add_option("--trace", options.trace, "Write the records of the last run to this file, for `view` and `logs`");
+  add_result_flags(command, options.run);
+  add_store_flag(command, options.run);
   command.add_flag("--log-stderr", options.log_stderr, "Print what the nodes write to stderr, with the virtual time");
   command.add_flag("--log-net-send", options.log_sent, "Print each message that a node sends");
   command.add_flag("--log-net-recv", options.log_received, "Print each message that a node gets");
-  command.add_flag("--json", options.json, "Print one JSON document for each seed");
+  command.add_flag("--json", options.run.json, "Print one JSON document for each seed");
 }
 
 }  // namespace
 
-void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation&) {
-  attach_programs(scenarios, program);
+void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation&,
+                   const std::string& store) {
+  attach_programs(scenarios, program, {.store = store});
 }
 
 void add_maelstrom(CLI::App& command, Invocation& invocation) {
@@ -150,6 +166,7 @@ void add_maelstrom(CLI::App& command, Invocation& invocation) {
   CLI::App& test = *command.add_subcommand("test", "Test a program");
   command.require_subcommand(1);
   add_maelstrom_flags(test, options->test);
+  const std::vector<CLI::Option*> flags = test.get_options();
   add_seeds(test, *options);
   add_output(test, *options);
   test.footer(
@@ -162,9 +179,14 @@ void add_maelstrom(CLI::App& command, Invocation& invocation) {
       "Examples:\n"
       "  bellwether maelstrom test -w echo --bin ./echo.py --node-count 1 --time-limit 10\n"
       "  bellwether maelstrom test -w broadcast --bin ./node --nemesis partition --seeds 1..20\n"
+      "  bellwether maelstrom test --bin ./raft --nemesis partition,pause --report run.html --store store\n"
       "Exit codes: 0 everything looks good, 1 something is wrong, 2 it could not run.");
-  test.callback([options, &invocation] {
+  test.callback([options, flags, &invocation] {
     options->seeds.last += options->test_count - 1;
+    options->run.seeds = options->seeds;
+    options->run.program = invocation.program;
+    options->run.front = arguments_of(flags, options->test);
+    if (options->logs()) options->run.threads = 1;  // the lines of one run after those of another
     invocation.exit_code = run_maelstrom(*options);
   });
 }

@@ -50,6 +50,11 @@ class Reporter : public ResultListener {
   bool held_ = true;
 };
 
+struct EachResult {
+  const ResultPrinter& add;
+  void end(bool /*complete*/) const {}
+};
+
 ExitCode exit_code(bool complete, bool held) {
   if (!complete) return ExitCode::interrupted;
   return held ? ExitCode::held : ExitCode::failed;
@@ -92,7 +97,8 @@ class LiveStory : public core::RecordSink {
 };
 
 // One run, with everything that reads its records.
-ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner, ResultFiles& files) {
+ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner, ResultFiles& files,
+                 const ResultPrinter& print) {
   std::optional<OutputFile> trace_file;
   std::optional<ReportFile> report_file;
   std::optional<LiveStory> meanwhile;
@@ -100,7 +106,7 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   std::optional<JsonlTrace> trace;
   std::optional<RunPage> page;
   std::vector<core::RecordSink*> sinks;
-  if (!options.json) sinks.push_back(&story);
+  if (!options.json && !print) sinks.push_back(&story);
   if (!options.json && job.mode == Mode::live) sinks.push_back(&meanwhile.emplace(*job.scenario));
   if (!options.trace.empty())
     sinks.push_back(&trace.emplace(trace_file.emplace(options.trace), *job.scenario, job.seed, job.mode));
@@ -110,7 +116,9 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   if (trace && result) trace->end(result->outcome);
   if (page && result) page->end(result->outcome, options.program);
   if (result) files.add(*result);
-  if (options.json) {
+  if (print) {
+    if (result) print(*result);
+  } else if (options.json) {
     VerdictDocument document(std::cout);
     if (result) document.add(*result);
     document.end(result.has_value());
@@ -120,8 +128,10 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   return exit_code(result.has_value(), result && result->outcome.judgement.passed);
 }
 
-ExitCode run_and_print(const Jobs& jobs, const RunOptions& options, const Runner& runner, ResultFiles& files) {
-  if (jobs.size() == 1) return run_one(jobs.at(0), options, runner, files);
+ExitCode run_and_print(const Jobs& jobs, const RunOptions& options, const Runner& runner, ResultFiles& files,
+                       const ResultPrinter& print) {
+  if (jobs.size() == 1) return run_one(jobs.at(0), options, runner, files, print);
+  if (print) return run_many(jobs, options.threads, runner, files, EachResult{print});
   if (options.json) return run_many(jobs, options.threads, runner, files, VerdictDocument(std::cout));
   return run_many(jobs, options.threads, runner, files, Summary(jobs, std::cout, Style::of_stdout(), options.program));
 }
@@ -137,14 +147,24 @@ void add_scenario_flags(CLI::App& command, RunOptions& options) {
       ->excludes(seed);
   command.add_option("--trace", options.trace, "Write every record as JSON Lines; needs exactly one run")
       ->type_name("OUT");
+  add_result_flags(command, options);
+  add_set_flag(command, options.overrides);
+  command.add_flag("--json", options.json, "Print the verdicts as one JSON document");
+}
+
+void add_result_flags(CLI::App& command, RunOptions& options) {
   command
       .add_option("--report", options.report,
                   "Write an HTML page that shows the run; of several runs, their statistics")
       ->type_name("OUT.html");
   command.add_option("--junit", options.junit, "Write the results as JUnit XML, for CI")->type_name("FILE");
   command.add_option("--csv", options.csv, "Write a row for each run, for plots and for `compare`")->type_name("FILE");
-  add_set_flag(command, options.overrides);
-  command.add_flag("--json", options.json, "Print the verdicts as one JSON document");
+}
+
+void add_store_flag(CLI::App& command, RunOptions& options) {
+  command
+      .add_option("--store", options.store, "Write the logs of the programs and the history of each run to this folder")
+      ->type_name("DIR");
 }
 
 std::vector<sim::Scenario> load_to_run(const RunOptions& options) {
@@ -154,7 +174,8 @@ std::vector<sim::Scenario> load_to_run(const RunOptions& options) {
   return scenarios;
 }
 
-ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, const Runner& runner) {
+ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, const Runner& runner,
+                       const ResultPrinter& print) {
   const Jobs jobs(scenarios, options);
   for (const sim::Scenario& scenario : scenarios)
     for (const std::string& assignment : scenario.overrides)
@@ -168,7 +189,7 @@ ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOpt
   ResultFiles files(scenarios, options, jobs.size() > 1);
   catch_interrupts();
   keep_freed_memory();
-  const ExitCode code = run_and_print(jobs, options, files.need_times() ? with_times(runner) : runner, files);
+  const ExitCode code = run_and_print(jobs, options, files.need_times() ? with_times(runner) : runner, files, print);
   if (code == ExitCode::interrupted) return code;
   files.end();
   if (!options.report.empty() && options.report != "-" && !options.json)
@@ -182,6 +203,7 @@ void add_run(CLI::App& command, Invocation& invocation) {
   add_scenario_flags(command, *options);
   add_threads(command, options->threads);
   add_program_flag(command, options->tested);
+  add_store_flag(command, *options);
   command.footer(
       "Examples:\n"
       "  bellwether run scenarios/leader-crash.yaml                     one run, told as a story\n"
@@ -195,7 +217,10 @@ void add_run(CLI::App& command, Invocation& invocation) {
       "Exit codes: 0 all held, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
   command.callback([options, &invocation] {
     std::vector<sim::Scenario> scenarios = load_to_run(*options);
-    load_programs(scenarios, options->tested, invocation);
+    if (!options->store.empty() &&
+        std::ranges::none_of(scenarios, [](const auto& one) { return one.test.has_value(); }))
+      wrong_usage("--store keeps the logs and histories of programs, and no scenario tests one; use --trace");
+    load_programs(scenarios, options->tested, invocation, options->store);
     invocation.exit_code = run_scenarios(scenarios, *options, run_job);
   });
 }

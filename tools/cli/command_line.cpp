@@ -31,6 +31,7 @@ constexpr Command kCommands[] = {
     {"check", "Explore everything that can happen to a small group", add_check},
     {"shrink", "Make a failing scenario as small as possible", add_shrink},
     {"maelstrom", "Test your own program, in any language, by Maelstrom's protocol", add_maelstrom},
+    {"history", "Judge a history of requests and answers from any system", add_history},
     {"grade", "Grade the programs of students by scenarios and points", add_grade},
     {"logs", "Print a trace as text, on request with one column for each node", add_logs},
     {"view", "Make an HTML page that shows a trace", add_view},
@@ -118,6 +119,9 @@ std::string describe(const CLI::ParseError& error, const CLI::App& app, const st
     return (flag ? "unknown flag " : "unknown command ") + sim::quoted(name) +
            sim::hint(name, flag ? flag_names(app) : commands);
   }
+  if (name == "maelstrom" && arguments.size() > 2 && arguments[2] == "serve")
+    return "there is no `maelstrom serve`: results are files. `maelstrom test --report run.html` writes a page, "
+           "--store DIR the logs of the nodes and the history, and --trace FILE what `bellwether view` and `logs` show";
   const CLI::App* command = app.get_subcommand(name);
   std::string words = name;
   while (!command->get_subcommands().empty()) {  // `maelstrom test`

@@ -36,6 +36,7 @@ void add_explain(CLI::App& command, Invocation& invocation);
 void add_export(CLI::App& command, Invocation& invocation);
 void add_fuzz(CLI::App& command, Invocation& invocation);
 void add_grade(CLI::App& command, Invocation& invocation);
+void add_history(CLI::App& command, Invocation& invocation);
 void add_tail(CLI::App& command, Invocation& invocation);
 void add_keygen(CLI::App& command, Invocation& invocation);
 void add_live(CLI::App& command, Invocation& invocation);
@@ -55,8 +56,9 @@ void add_view(CLI::App& command, Invocation& invocation);
 
 // Lets the programs run that scenarios test (tools/maelstrom/test_programs.hpp). `program`: a command line in place of
 // theirs; "": none. The first build, which lacks all that and cannot replay `steps:`, builds the rest and starts the
-// whole program in its place. Throws BadInput.
-void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation& invocation);
+// whole program in its place. `store`: the folder for their logs and histories. Throws BadInput.
+void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation& invocation,
+                   const std::string& store = "");
 
 // For a command that does not read its arguments here: `callback` runs whatever they are.
 void pass_arguments_on(CLI::App& command, std::function<void()> callback);

@@ -13,6 +13,7 @@
 
 #include "sim/scenario/suggest.hpp"
 #include "sim/scenario/units.hpp"
+#include "sim/scenario/word_list.hpp"
 #include "tools/cli/flag_values.hpp"
 
 namespace tools {
@@ -102,6 +103,26 @@ CLI::Option* add_choice(CLI::App& command, const std::string& names, Value& valu
     wrong_usage(flag + ": unknown value " + sim::quoted(text) + sim::hint(text, words));
   };
   return add_flag_with(command, names, type.c_str(), help, read);
+}
+
+// Some of these words, with commas between them; the flag may be repeated. `value` gets them so, too.
+inline CLI::Option* add_choices(CLI::App& command, const std::string& name, std::string& value,
+                                std::span<const std::string_view> choices, const char* help) {
+  const auto read = [&value, name, known = sim::Words(choices.begin(), choices.end())](const CLI::results_t& texts) {
+    value.clear();
+    for (const std::string& text : texts) {
+      const std::vector<std::string> words = sim::listed_words(text);
+      for (const std::string& word : words.empty() ? std::vector{text} : words) {
+        if (std::ranges::count(known, word) == 0)
+          wrong_usage(name + ": unknown value " + sim::quoted(word) + sim::hint(word, known));
+        value += (value.empty() ? "" : ",") + word;
+      }
+    }
+    return true;
+  };
+  std::string type;
+  for (const std::string_view word : choices) type.append(type.empty() ? "" : "|").append(word);
+  return command.add_option(name, read, help)->type_name(type)->take_all();
 }
 
 // Choices for add_choice() whose values are the words themselves.

@@ -12,6 +12,7 @@ namespace {
 std::atomic<bool> asked{false};
 // Of a TimeLimit. It must reach the same places as the signal.
 thread_local std::optional<std::chrono::steady_clock::time_point> thread_ends_at;
+thread_local bool thread_finishes = false;
 
 }  // namespace
 
@@ -26,9 +27,21 @@ void catch_interrupts() {
   if (before.sa_handler != SIG_IGN) sigaction(SIGHUP, &action, nullptr);  // `nohup` has it ignored
 }
 
+bool interrupt_asked() {
+  return asked.load(std::memory_order_relaxed);
+}
+
 bool interrupted() {
-  return asked.load(std::memory_order_relaxed) ||
+  return (interrupt_asked() && !thread_finishes) ||
          (thread_ends_at && std::chrono::steady_clock::now() >= *thread_ends_at);
+}
+
+Uninterrupted::Uninterrupted() {
+  thread_finishes = true;
+}
+
+Uninterrupted::~Uninterrupted() {
+  thread_finishes = false;
 }
 
 TimeLimit::TimeLimit(core::Duration real_time) {

@@ -10,6 +10,7 @@ namespace tools {
 void catch_interrupts();
 
 [[nodiscard]] bool interrupted();
+[[nodiscard]] bool interrupt_asked();  // even if this thread is Uninterrupted
 
 // While it lives, interrupted() is also true for this thread once the time is over. For a run that may never end.
 class TimeLimit {
@@ -18,6 +19,15 @@ class TimeLimit {
   ~TimeLimit();
   TimeLimit(const TimeLimit&) = delete;
   TimeLimit& operator=(const TimeLimit&) = delete;
+};
+
+// While it lives, Ctrl-C does not reach this thread. For the few runs that it takes to save a result.
+class Uninterrupted {
+ public:
+  Uninterrupted();
+  ~Uninterrupted();
+  Uninterrupted(const Uninterrupted&) = delete;
+  Uninterrupted& operator=(const Uninterrupted&) = delete;
 };
 
 struct CutShort {};

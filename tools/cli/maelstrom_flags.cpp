@@ -9,6 +9,7 @@
 
 #include "sim/scenario/format_test.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/maelstrom/nemesis.hpp"
 
 namespace tools {
 namespace {
@@ -21,15 +22,8 @@ void add_seconds(CLI::App& command, const char* names, core::Duration& value, do
   });
 }
 
-// Words with commas or white space between them.
-void append_names(std::string text, std::vector<std::string>& names) {
-  std::ranges::replace_if(
-      text, [](char c) { return std::string_view{", \t\r\n"}.find(c) != std::string_view::npos; }, ' ');
-  std::size_t end = 0;
-  for (std::size_t at = 0; (at = text.find_first_not_of(' ', end)) != std::string::npos;) {
-    end = std::min(text.find(' ', at), text.size());
-    names.push_back(text.substr(at, end - at));
-  }
+void append_names(const std::string& text, std::vector<std::string>& names) {
+  for (std::string& name : sim::listed_words(text)) names.push_back(std::move(name));
 }
 
 // Names of all three flags make one list, as in Maelstrom.
@@ -83,15 +77,15 @@ void add_faults(CLI::App& command, MaelstromFlags& test) {
                 });
   add_choice(command, "--latency-dist", test.latency_shape, named_itself(kLatencyShapes),
              "How latencies are spread; constant if left out");
-  add_choice(command, "--nemesis", test.partitions, {{"partition", true}}, "Faults: partitions come and go");
-  add_seconds(command, "--nemesis-interval", test.nemesis_interval, 0.01, "Seconds between faults; 10 if left out");
+  add_choices(command, "--nemesis", test.nemeses, kNemeses, "Faults that come and go; several with commas between");
+  add_seconds(command, "--nemesis-interval", test.nemesis_interval, 0.01,
+              "Mean seconds between faults; 10 if left out");
   add_flag_with(
       command, "--availability", "A", "The part of the operations that must succeed: 0.9, or total",
       [&test](const std::string& flag, const std::string& text) {
         test.availability = text == "total" ? 1 : decimal_number(flag, text, "successes per operation", {0, 1});
       });
-  add_choice(command, "--consistency-models", test.consistency_model, named_itself(sim::format::kConsistencyModels),
-             "What transactions promise; strict-serializable");
+  add_consistency_models(command, test.consistency_model);
 }
 
 struct IdleFlag {
@@ -123,6 +117,11 @@ void add_idle_flags(CLI::App& command) {
 }
 
 }  // namespace
+
+void add_consistency_models(CLI::App& command, std::string& models) {
+  add_choices(command, "--consistency-models", models, sim::format::kConsistencyModels,
+              "What transactions promise, with commas between; strict-serializable if left out");
+}
 
 void add_maelstrom_flags(CLI::App& command, MaelstromFlags& test) {
   add_workload(command, test);

@@ -10,4 +10,7 @@ namespace tools {
 // REQUIRES: `test` outlives `command`.
 void add_maelstrom_flags(CLI::App& command, MaelstromFlags& test);
 
+// `models` gets their names with commas between them.
+void add_consistency_models(CLI::App& command, std::string& models);
+
 }  // namespace tools

@@ -97,7 +97,8 @@ class BranchFinder {
   [[nodiscard]] Branch disturbances() const {
     Branch branch{"What has disturbed the programs", kNoRecord, {}};
     for (RecordIndex index = 0; index < violation_; ++index)
-      if (disturbs(graph_.at(index))) branch.records.insert(index);
+      if (disturbs(graph_.at(index)) && graph_.at(index).at <= happened_at(graph_.at(violation_)))
+        branch.records.insert(index);
     return branch;
   }
 

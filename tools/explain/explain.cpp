@@ -51,17 +51,13 @@ ExplanationThread thread_for(const Branch& branch, const CausalGraph& graph, con
   return thread;
 }
 
-// `report`: of the programs; null: there are none, or only their records are known.
-Explanation explained(const CausalGraph& graph, RecordIndex violation, const sim::Scenario& scenario,
-                      const sim::ProgramReport* report) {
+Explanation explained(const CausalGraph& graph, RecordIndex violation, const sim::Scenario& scenario) {
   const core::Record& record = graph.at(violation);
-  Explanation out{record.more->text, record.at, rule_of(record.more->text), record.more->detail, {}, false};
+  Explanation out{record.more->text, happened_at(record), rule_of(record.more->text), record.more->detail, {}, false};
   const StepText text{graph, scenario};
+  if (auto thread = thread_of_requests(graph, violation, scenario)) out.threads.push_back(std::move(*thread));
   for (const Branch& branch : branches_to(graph, violation, scenario))
     out.threads.push_back(thread_for(branch, graph, text));
-  if (report != nullptr)
-    if (auto thread = thread_of_requests(graph, out.invariant, scenario, *report))
-      out.threads.push_back(std::move(*thread));
   out.declared = declares(scenario.expect, out.invariant);
   return out;
 }
@@ -81,26 +77,21 @@ void wrap(std::vector<std::string>& lines, std::string text, const std::string& 
   lines.push_back(text);
 }
 
-std::vector<Explanation> explain_violations(const CausalGraph& graph, const sim::Scenario& scenario,
-                                            const sim::ProgramReport* report) {
+}  // namespace
+
+std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& scenario) {
   std::vector<Explanation> out;
   std::set<std::string> seen;
   for (RecordIndex index = 0; index < graph.size(); ++index) {
     const core::Record& record = graph.at(index);
     if (record.kind == core::Kind::violation && seen.insert(record.more->text).second)
-      out.push_back(explained(graph, index, scenario, report));
+      out.push_back(explained(graph, index, scenario));
   }
   return out;
 }
 
-}  // namespace
-
-std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& scenario) {
-  return explain_violations(graph, scenario, nullptr);
-}
-
 std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& scenario, const sim::Outcome& outcome) {
-  std::vector<Explanation> out = explain_violations(graph, scenario, scenario.test ? &outcome.programs : nullptr);
+  std::vector<Explanation> out = explain(graph, scenario);
   const bool explained_failure = std::any_of(out.begin(), out.end(), [](const Explanation& e) { return !e.declared; });
   if (outcome.judgement.passed || explained_failure) return out;
   for (const sim::Expectation& expectation : outcome.judgement.expectations) {

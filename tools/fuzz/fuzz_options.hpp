@@ -26,6 +26,8 @@ struct FuzzOptions {
   std::string program;    // as it was called, for the command that repeats a run
   std::string tested;     // a command line: random tests of this program, or it replaces that of the file; "": none
   std::string workload;   // without a file: what its clients do; "": broadcast
+  std::string models;     // without a file: what its transactions promise; "": the default
+  std::size_t nodes = 0;  // without a file: how many; 0: drawn for each run
   bool crashes = false;   // without a file: its nodes crash, too
 };
 

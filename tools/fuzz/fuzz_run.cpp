@@ -60,9 +60,12 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
       "the same scenario and seed gave the digests " + outcome.digest.hex() + " and " + again.digest.hex()};
 }
 
-// If it is only for the faults that no operation succeeds, the run says nothing about the programs.
+// If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
+// about the programs.
 bool says_nothing(const sim::Scenario& scenario, const FuzzRun& run) {
-  return run.failure && run.failure->signature == "nothing-answered" &&
+  if (!run.failure || !scenario.test) return false;
+  const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
+  return (undecided || run.failure->signature == "nothing-answered") &&
          !sim::try_out(sim::without_trouble(scenario), scenario.seed);
 }
 
@@ -77,9 +80,9 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
 
 }  // namespace
 
-sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed) {
+sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed, const sim::ProgramTraits& traits) {
   if (base == nullptr) return sim::swarm(seed);
-  sim::Scenario scenario = base->test && base->file.empty() ? sim::swarm(*base, seed) : sim::vary(*base, seed);
+  sim::Scenario scenario = base->test && base->file.empty() ? sim::swarm(*base, seed, traits) : sim::vary(*base, seed);
   scenario.seed = seed;
   return scenario;
 }
@@ -106,7 +109,10 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
     }
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    if (says_nothing(scenario, run)) run.failure.reset();
+    if (says_nothing(scenario, run)) {
+      run.warnings.insert(sim::untested("in some runs the faults left too few answers to judge"));
+      run.failure.reset();
+    }
   } catch (const CutShort&) {
     return std::nullopt;
   }

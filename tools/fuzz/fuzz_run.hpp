@@ -10,6 +10,7 @@
 #include <string>
 
 #include "sim/hunt/failure.hpp"
+#include "sim/hunt/swarm.hpp"
 #include "tools/fuzz/coverage.hpp"
 
 namespace tools {
@@ -42,7 +43,7 @@ constexpr const char* kNotDeterministic = "determinism";
 
 // The scenario of a run: a random one for this seed; a random test of the programs that `base` names, if that comes
 // from no file; or a random variation of `base`.
-sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed);
+sim::Scenario scenario_of(const sim::Scenario* base, std::uint64_t seed, const sim::ProgramTraits& traits = {});
 
 // Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only the `first` of
 // the campaign. nullopt: interrupted by Ctrl-C.

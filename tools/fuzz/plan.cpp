@@ -12,7 +12,9 @@ constexpr std::uint64_t kRuns = 1'000, kProgramRuns = 100;  // when neither runs
 std::string program_flags(const FuzzOptions& options) {
   if (options.tested.empty()) return "";
   return "--program " + shell_word(options.tested) + (options.workload.empty() ? "" : " -w " + options.workload) +
-         (options.crashes ? " --crashes" : "");
+         (options.crashes ? " --crashes" : "") +
+         (options.nodes == 0 ? "" : " --node-count " + std::to_string(options.nodes)) +
+         (options.models.empty() ? "" : " --consistency-models " + options.models);
 }
 
 }  // namespace

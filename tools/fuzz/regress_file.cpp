@@ -5,6 +5,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "tools/cli/exit_code.hpp"
+#include "tools/cli/interrupt.hpp"
 #include "tools/explain/explain.hpp"
 #include "tools/fuzz/program_paths.hpp"
 #include "tools/report/style.hpp"
@@ -84,6 +85,7 @@ std::string regress_file(const ShrinkResult& result, const std::string& program,
 }
 
 void write_regress_file(const ShrinkResult& result, const std::string& program, const std::string& path) {
+  const Uninterrupted finishing;
   const std::string text = regress_file(result, program, path);
   check_fails_again(text, path, result);
   OutputFile file(path);

@@ -52,7 +52,7 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
 }
 
 bool ReplayOracle::cancelled() const {
-  return interrupted() || (end_ && Clock::now() >= *end_);
+  return interrupt_asked() || (end_ && Clock::now() >= *end_);
 }
 
 ReplayOracle::Fingerprint ReplayOracle::fingerprint(const sim::Scenario& scenario) {

@@ -31,7 +31,7 @@ std::optional<SavedFailure> write_shrunk(const sim::Scenario& scenario, std::uin
                                          const fs::path& path) {
   try {
     const auto result = shrink_failure({&scenario, scenario.seed, options.threads, true});
-    if (!result || interrupted()) return std::nullopt;
+    if (!result) return std::nullopt;
     write_regress_file(*result, options.program, path.string());
     const sim::Shrunk& shrunk = result->shrunk;
     return SavedFailure{path.filename().string(), size_in_words(shrunk.scenario) + "; " + minimality_in_words(shrunk)};

@@ -2,6 +2,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/hunt/concrete.hpp"
+#include "tools/cli/interrupt.hpp"
 #include "tools/fuzz/replay_oracle.hpp"
 
 namespace tools {
@@ -48,6 +49,7 @@ std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
   ShrinkRequest own = request;
   own.scenario = &scenario;
   ReplayOracle bench(*before, own);
+  const Uninterrupted finishing;  // the oracle notices Ctrl-C, and tries its candidates in other threads
   ShrinkResult result{*before, shrink_from_simplest(scenario, *before, bench), *before};
   const std::optional<sim::Failure> after = sim::try_out(result.shrunk.scenario, result.shrunk.scenario.seed);
   core::check(after && is_same(*before, *after), "a shrunk scenario fails in the same way");

@@ -25,8 +25,8 @@ struct ShrinkResult {
 };
 
 // nullopt: the scenario passes. Without `time` the result does not depend on the number of threads. After Ctrl-C, or
-// when the time is up, it is the smallest scenario so far, and `one_minimal` is false. Programs cannot run any more
-// after Ctrl-C: then it throws CutShort.
+// when the time is up, it is the smallest scenario so far, and `one_minimal` is false. Throws CutShort if Ctrl-C
+// comes during the first run of programs.
 std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request);
 
 }  // namespace tools

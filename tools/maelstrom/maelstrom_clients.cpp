@@ -7,7 +7,7 @@
 #include "core/base/check.hpp"
 #include "sim/check/names.hpp"
 #include "tools/maelstrom/answers.hpp"
-#include "tools/trace/group_text.hpp"
+#include "tools/maelstrom/history_problems.hpp"
 
 namespace tools {
 namespace {
@@ -29,55 +29,6 @@ std::optional<std::uint32_t> client_number(std::string_view name) {
     number = number * 10 + static_cast<std::uint32_t>(digit - '0');
   }
   return number;
-}
-
-// Of operations of which none succeeded. `which`: "no operation succeeded, so the test says nothing".
-sim::Outside::Problem nothing_answered(const std::string& which, const Operation& first) {
-  return {"nothing-answered",
-          which + "; the first one, " + body_text(first.request) + " at " + sim::in_seconds(first.begin) + ", got " +
-              (first.answer.is_null() ? "no answer" : body_text(first.answer)),
-          first.node};
-}
-
-// A store may refuse what asks for a key or a value that it does not have.
-bool is_right_refusal(const Operation& operation) {
-  const Json code = operation.answer.is_object() ? operation.answer.value("code", Json()) : Json();
-  const Json& type = operation.request["type"];
-  return (code == 20 && (type == "read" || type == "cas")) || (code == 22 && type == "cas");
-}
-
-// As in Maelstrom, some request of each type must succeed: otherwise the test says nothing about that type. In a plan,
-// the only request of a type may be one that a fault is there to prevent.
-std::vector<sim::Outside::Problem> unanswered_types(const History& history, bool planned) {
-  const auto succeeded = [](const Operation& operation) { return operation.result == Operation::Result::ok; };
-  if (history.empty()) return {};
-  if (std::none_of(history.begin(), history.end(), succeeded))
-    return {nothing_answered("no operation succeeded, so the test says nothing", history.front())};
-  if (planned) return {};
-  std::map<std::string, const Operation*> first;  // by type; null: the type has an answer
-  for (const Operation& each : history) {
-    const Operation*& unanswered = first.try_emplace(type_in(each.request), &each).first->second;
-    if (succeeded(each) || is_right_refusal(each)) unanswered = nullptr;
-  }
-  std::vector<sim::Outside::Problem> problems;
-  for (const auto& [type, operation] : first)
-    if (operation != nullptr)
-      problems.push_back(
-          nothing_answered("no \"" + type + "\" succeeded, so the test says nothing about it", *operation));
-  return problems;
-}
-
-// Where a contradiction shows: at the node that was asked last.
-core::Member node_of(const Contradiction& contradiction, const History& history) {
-  return contradiction.operations.empty() ? 0 : history.at(contradiction.operations.back()).node;
-}
-
-// With the names that its requests have in the trace: "... (requests c1:3 and c2:9)".
-std::string detail_of(const Contradiction& contradiction, const History& history) {
-  std::vector<std::string> names;
-  for (const std::size_t index : contradiction.operations) names.push_back(history.at(index).name());
-  if (names.empty()) return contradiction.detail;
-  return contradiction.detail + (names.size() == 1 ? " (request " : " (requests ") + list_text(names) + ")";
 }
 
 // `body`: null if there was no answer in time.
@@ -236,6 +187,8 @@ void MaelstromClients::on_answer(core::Instant now, core::Member from, const Wir
     return report(now, from, "unknown-destination",
                   "sent a message to " + excerpt_of(message.dest) + ", which is no node, service or client: " + text);
   const Json in_reply_to = message.body.value("in_reply_to", Json());
+  const std::string type = type_in(message.body);
+  if (in_reply_to.is_null() && !type.ends_with("_ok") && type != "error") return;  // no answer, and not meant as one
   if (!requests_.sent(*client, in_reply_to))
     return report(now, from, "unasked-answer",
                   "sent " + message.dest + " a message whose in_reply_to is " + body_text(in_reply_to) +
@@ -297,11 +250,9 @@ void MaelstromClients::on_service_request(core::Instant now, core::Member from, 
   const bool to_judge = message.dest == kJudge;
   Json answer = to_judge ? on_delivery(now, from, message.body, out)
                          : services_.at(message.dest)->handle(message.src, message.body);
-  const auto msg_id = message.body.find("msg_id");
-  const bool answers = msg_id != message.body.end();  // else the sender does not want to know
-  if (!to_judge) service_messages_ += answers ? 2 : 1;
-  if (!answers) return;
-  answer["in_reply_to"] = *msg_id;
+  if (to_judge && !message.body.contains("msg_id")) return;  // the sender does not want to know
+  if (!to_judge) service_messages_ += 2;
+  answer["in_reply_to"] = message.body.value("msg_id", Json());
   const core::Member sender = member_of(message.src);
   send(sender == core::kNobody ? from : sender, message.dest, answer, plan_.latency * 2 + short_delay(), out);
 }
@@ -343,18 +294,22 @@ core::Member MaelstromClients::member_of(std::string_view name) const {
 void MaelstromClients::report(core::Instant now, core::Member node, const std::string& rule,
                               const std::string& detail) {
   if (reported_.emplace(node, rule).second)
-    problems_.push_back({rule, plan_.node_names[node] + " (" + sim::in_seconds(now) + ") " + detail, node});
+    problems_.push_back({rule, plan_.node_names[node] + " (" + sim::in_seconds(now) + ") " + detail, node, now});
 }
 
 std::vector<sim::Outside::Problem> MaelstromClients::end(core::Instant now) {
   for (core::Member node = 0; node < has_printed_.size(); ++node)
     if (setup_.waits(node) && !has_printed_[node]) report(now, node, "no-init-answer", std::string(kSilent));
-  std::vector<Problem> unanswered = unanswered_types(history_, !plan_.requests.empty());
+  std::vector<Problem> unanswered = unanswered_types(history_, plan_).problems;
   if (unanswered.empty() && events_ && !history_.empty() && !events_->any_delivered())
     problems_.push_back({"nothing-delivered", "no node has told the service `judge` of an event that it delivers"});
-  std::move(unanswered.begin(), unanswered.end(), std::back_inserter(problems_));
+  std::vector<Problem> wrong;
   for (const Contradiction& contradiction : check_(plan_.workload, history_))
-    problems_.push_back({contradiction.rule, detail_of(contradiction, history_), node_of(contradiction, history_)});
+    (contradiction.operations.empty() || contradiction.rule == "not-available" ? unanswered : wrong)
+        .push_back(problem_of(contradiction, history_));
+  // A run is named after its first problem, and a wrong answer says more than a missing one.
+  std::move(wrong.begin(), wrong.end(), std::back_inserter(problems_));
+  std::move(unanswered.begin(), unanswered.end(), std::back_inserter(problems_));
   return std::move(problems_);
 }
 

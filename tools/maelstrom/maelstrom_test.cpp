@@ -4,8 +4,8 @@
 #include <array>
 #include <filesystem>
 
-#include "core/base/rng.hpp"
 #include "tools/cli/flag_values.hpp"
+#include "tools/maelstrom/nemesis.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace tools {
@@ -24,20 +24,6 @@ sim::Latency latency_of(const MaelstromFlags& flags) {
   if (flags.latency_shape == "uniform") return {Shape::uniform, {}, flags.latency * 2};
   if (flags.latency_shape == "exponential") return {Shape::exponential, flags.latency, {}};
   return {Shape::fixed, flags.latency, {}};
-}
-
-// As Maelstrom's nemesis: a partition begins, ends, another one begins, and so on. After the time limit all is healed.
-std::vector<sim::Fault> partitions_of(const MaelstromFlags& flags, std::size_t nodes, std::uint64_t seed) {
-  constexpr std::array shapes{sim::Shape::halves, sim::Shape::one, sim::Shape::ring, sim::Shape::bridge};
-  core::Rng random = core::Rng::stream(seed, core::Purpose::fault, {0});
-  std::vector<sim::Fault> faults;
-  for (Duration at = flags.nemesis_interval; at < flags.time_limit; at = at + flags.nemesis_interval * 2) {
-    const sim::Shape shape = shapes[random.below(nodes < 5 ? 2 : shapes.size())];
-    faults.push_back({.trigger = sim::At{at},
-                      .action = sim::ShapedPartition{shape},
-                      .lasts = std::min(flags.nemesis_interval, flags.time_limit - at)});
-  }
-  return faults;
 }
 
 std::vector<std::string> node_names(const MaelstromFlags& flags) {
@@ -87,7 +73,7 @@ sim::Scenario scenario_of(const MaelstromFlags& flags, std::uint64_t seed) {
                    .max_writes_per_key = static_cast<std::uint32_t>(flags.max_writes_per_key)};
   scenario.network = {.latency = latency_of(flags), .loss_ppm = 0};
   scenario.expect.settle = scenario.group.timing.election_timeout * 3;
-  if (flags.partitions) scenario.faults = partitions_of(flags, nodes.size(), seed);
+  scenario.faults = nemesis_faults(flags, nodes.size(), seed);
   scenario.duration = flags.time_limit + Duration::s(25);  // Maelstrom's time for the last reads
   scenario.duration = plan_of(scenario).run_length();      // less if there are none
   scenario.expect.delivered_all = sim::judges_order(*scenario.test);

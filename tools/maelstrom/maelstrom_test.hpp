@@ -21,9 +21,9 @@ struct MaelstromFlags {
   core::Duration latency{};                // between nodes
   std::string latency_shape = "constant";  // constant, uniform, exponential
   std::string topology = "grid";
-  bool partitions = false;  // --nemesis partition
+  std::string nemeses;  // of kNemeses, with commas between them
   core::Duration nemesis_interval =
-      core::Duration::s(10);  // between the beginning of a partition and its end, and so on
+      core::Duration::s(10);  // mean time from a fault to its end, and from there to the next
   double availability = 0;    // the part of the operations that must succeed, from 0 to 1
   std::string consistency_model = "strict-serializable";
   std::uint64_t key_count = 10, max_txn_length = 4, max_writes_per_key = 16;

@@ -35,6 +35,8 @@ struct TestPlan {
   std::uint32_t max_txn_length = 4;       // micro-operations, > 0
   std::uint32_t max_writes_per_key = 16;  // then a new key replaces it, > 0
 
+  bool each_type_succeeds = false;  // as in Maelstrom, where even true refusals do not count
+
   // What makes the plan unusable, as a sentence; empty: nothing.
   [[nodiscard]] std::string problem() const;
   [[nodiscard]] bool has_final_reads() const;

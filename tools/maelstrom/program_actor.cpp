@@ -7,6 +7,7 @@
 
 #include "core/group/names.hpp"
 #include "sim/check/names.hpp"
+#include "sim/scenario/program_names.hpp"
 #include "tools/cli/exit_code.hpp"
 #include "tools/cli/interrupt.hpp"
 #include "tools/maelstrom/wire.hpp"
@@ -62,14 +63,13 @@ void ProgramActor::set_wall_clock(core::Duration ahead) {
 }
 
 void ProgramActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
-  if (const auto* foreign = std::get_if<core::ProgramMessage>(&message.body))
-    write_message(message.from, foreign->body);
+  if (const auto* foreign = std::get_if<core::ProgramMessage>(&message.body)) write_message(message.from, *foreign);
   run(now, out);
 }
 
 void ProgramActor::on_timers(core::Instant now, core::Effects& out) {
   if (own_due_ <= now) {
-    for (const std::string& body : std::exchange(own_messages_, {})) write_message(self_, body);
+    for (const core::ProgramMessage& own : std::exchange(own_messages_, {})) write_message(self_, own);
     own_due_ = core::Instant::never();
   }
   run(now, out);
@@ -89,9 +89,10 @@ void ProgramActor::write_line(std::string line) {
   process_->write_line(std::move(line));
 }
 
-void ProgramActor::write_message(core::Member from, const std::string& body) {
-  write_line("{\"id\":" + std::to_string(kFirstId + ++lines_) + ",\"src\":\"" + group_.members[from].name +
-             "\",\"dest\":\"" + group_.members[self_].name + "\",\"body\":" + body + "}");
+void ProgramActor::write_message(core::Member from, const core::ProgramMessage& message) {
+  const std::string& source = message.source.empty() ? group_.members[from].name : message.source;
+  write_line("{\"id\":" + std::to_string(kFirstId + ++lines_) + ",\"src\":\"" + source + "\",\"dest\":\"" +
+             group_.members[self_].name + "\",\"body\":" + message.body + "}");
 }
 
 void ProgramActor::run(core::Instant now, core::Effects& out) {
@@ -122,12 +123,15 @@ void ProgramActor::pass_on(const std::string& line, core::Instant now, core::Eff
       read.message ? core::member_named(group_, read.message->dest).value_or(core::kNobody) : core::kNobody;
   if (to == core::kNobody || !read.rule.empty()) out.command({line});
   if (to == core::kNobody) return;
-  std::string body = body_text(read.message->body);
+  core::ProgramMessage message{type_in(read.message->body), body_text(read.message->body)};
+  // A node may pass on the message of another, so that the answer goes straight there.
+  const std::string& source = read.message->src;
+  if (core::member_named(group_, source) || sim::is_client_or_service(source)) message.source = source;
   if (to == self_) {
-    own_messages_.push_back(std::move(body));
+    own_messages_.push_back(std::move(message));
     own_due_ = std::min(own_due_, now + kToItself);
   } else {
-    out.send(to, out.make(self_, core::ProgramMessage{type_in(read.message->body), std::move(body)}, now));
+    out.send(to, out.make(self_, std::move(message), now));
   }
 }
 

@@ -33,7 +33,7 @@ class ProgramActor final : public sim::Actor {
 
  private:
   void write_line(std::string line);
-  void write_message(core::Member from, const std::string& body);
+  void write_message(core::Member from, const core::ProgramMessage& message);
   void run(core::Instant now, core::Effects& out);
   void pass_on(const std::string& line, core::Instant now, core::Effects& out);
   void report_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out) const;
@@ -47,9 +47,9 @@ class ProgramActor final : public sim::Actor {
   ProgramOutput& output_;
   std::optional<VirtualProcess> process_;
   core::Duration wall_clock_ahead_;
-  std::uint64_t lines_ = 0;               // from other nodes
-  std::string last_line_;                 // that it was given
-  std::deque<std::string> own_messages_;  // bodies that it has sent to itself
+  std::uint64_t lines_ = 0;                        // from other nodes
+  std::string last_line_;                          // that it was given
+  std::deque<core::ProgramMessage> own_messages_;  // that it has sent to itself
   core::Instant own_due_ = core::Instant::never();
 };
 

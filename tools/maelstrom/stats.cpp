@@ -92,6 +92,7 @@ OperationStats stats_of(const History& history) {
         break;
       case Operation::Result::unknown:
         ++count.unknown;
+        if (!operation.answer.is_null()) ++count.unclear;
         break;
     }
   }

@@ -12,8 +12,10 @@
 #include "tools/cli/exit_code.hpp"
 #include "tools/cli/run_folder.hpp"
 #include "tools/maelstrom/check/check.hpp"
+#include "tools/maelstrom/history_problems.hpp"
 #include "tools/maelstrom/maelstrom_clients.hpp"
 #include "tools/maelstrom/program_actor.hpp"
+#include "tools/maelstrom/store_folder.hpp"
 #include "tools/maelstrom/wire.hpp"
 #include "tools/report/style.hpp"
 
@@ -22,15 +24,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// One contradiction for all operations that had no success: `availability: total` allows none.
-void check_availability(const History& history, std::vector<Contradiction>& found) {
+// One contradiction for all operations that had no success, if fewer than the `wanted` part have succeeded.
+void check_availability(const History& history, double wanted, std::vector<Contradiction>& found) {
   std::vector<std::size_t> without;
   for (std::size_t i = 0; i < history.size(); ++i)
     if (history[i].result != Operation::Result::ok) without.push_back(i);
-  if (without.empty()) return;
+  const auto all = static_cast<double>(history.size());
+  if (all - static_cast<double>(without.size()) >= wanted * all) return;
   const Operation& first = history[without.front()];
   std::string detail = std::to_string(without.size()) + " of " + std::to_string(history.size()) +
-                       " operations did not succeed; the first one is " + body_text(first.request);
+                       " operations did not succeed" +
+                       (wanted < 1 ? ", which is more than --availability allows" : "") + "; the first one is " +
+                       body_text(first.request);
   without.resize(std::min<std::size_t>(without.size(), 5));
   found.push_back({"not-available", std::move(detail), std::move(without)});
 }
@@ -45,30 +50,28 @@ bool nodes_always_answer(const sim::Scenario& scenario) {
          scenario.test->stop + plan_of(scenario).request_timeout() <= scenario.duration;
 }
 
-HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes) {
+HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes, double availability) {
   const sim::TestLoad& test = *scenario.test;
-  const HistoryRules rules{.model = consistency_model(test.consistency_model).value(), .nodes = nodes};
+  HistoryRules rules{.nodes = nodes};
+  rules.set_models(test.consistency_model);
   // In Maelstrom, an echo without an answer is a wrong one.
   const bool total = test.total_availability || (test.test == "echo" && nodes_always_answer(scenario));
-  return [rules, total](const std::string& workload, const History& history) {
+  return [rules, total, availability](const std::string& workload, const History& history) {
     std::vector<Contradiction> found = check_history(workload, history, rules);
-    if (total) check_availability(history, found);
+    if (total) check_availability(history, 1, found);
+    if (availability < 1) check_availability(history, availability, found);
     return found;
   };
 }
 
-std::vector<sim::ClientRequest> requests_in(const History& history, const std::vector<Contradiction>& contradictions) {
+std::vector<sim::ClientRequest> requests_in(const History& history) {
   std::vector<sim::ClientRequest> requests;
   for (const Operation& operation : history)
     requests.push_back({.node = operation.node,
                         .begin = operation.begin,
                         .end = operation.end,
                         .body = body_text(operation.request),
-                        .answer = {},
                         .last = operation.last});
-  for (const Contradiction& contradiction : contradictions)
-    for (const std::size_t i : contradiction.operations)
-      if (!history[i].answer.is_null()) requests[i].answer = body_text(history[i].answer);
   return requests;
 }
 
@@ -85,10 +88,12 @@ core::Duration mean_of(const sim::Latency& latency) {
 
 class TestPrograms final : public sim::Programs {
  public:
-  TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed)
-      : group_{scenario.group},
+  TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options)
+      : scenario_{scenario},
+        plan_{plan},
+        store_{options.store},
         seed_{seed},
-        check_{checker_for(scenario, plan.node_names)},
+        check_{checker_for(scenario, plan.node_names, options.availability)},
         clients_{plan, seed, [this](const std::string& workload, const History& history) {
                    return contradictions_ = check_(workload, history);
                  }} {
@@ -100,25 +105,29 @@ class TestPrograms final : public sim::Programs {
   std::unique_ptr<sim::Actor> start(core::Member member, std::uint64_t incarnation, bool forgot) override {
     core::Rng random = core::Rng::stream(seed_, core::Purpose::node, {member, incarnation});
     ProgramOptions options{.command = commands_[commands_.size() == 1 ? 0 : member],
-                           .name = group_.members[member].name,
+                           .name = scenario_.group.members[member].name,
                            .seed = random.next(),
                            .folder = folder_.path() / std::to_string(member + 1)};
     std::error_code ignored;
     if (forgot) fs::remove_all(options.folder, ignored);
-    return std::make_unique<ProgramActor>(group_, member, std::move(options), output_);
+    return std::make_unique<ProgramActor>(scenario_.group, member, std::move(options), output_);
   }
   sim::Outside& outside() override { return clients_; }
   sim::ProgramReport report() override {
+    if (!store_.empty()) write_store(store_, {scenario_, seed_, clients_.history(), output_});
     return {.operations = clients_.stats(),
             .service_messages = clients_.service_messages(),
-            .requests = requests_in(clients_.history(), contradictions_),
+            .requests = requests_in(clients_.history()),
             .contradictions = by_rule(contradictions_),
             .warnings = std::move(output_.warnings),
+            .notes = unanswered_types(clients_.history(), plan_).notes,
             .printed = std::move(output_.printed)};
   }
 
  private:
-  const core::Config& group_;
+  const sim::Scenario& scenario_;
+  TestPlan plan_;
+  std::string store_;
   std::uint64_t seed_;
   std::vector<std::vector<std::string>> commands_;  // one for all, or by member
   HistoryChecker check_;
@@ -131,9 +140,15 @@ class TestPrograms final : public sim::Programs {
 // All that a run needs is in its scenario, which may have changed since the programs were attached.
 class TestLauncher final : public sim::ProgramLauncher {
  public:
+  explicit TestLauncher(TestOptions options) : options_{std::move(options)} {}
   [[nodiscard]] std::unique_ptr<sim::Programs> begin(const sim::Scenario& scenario, std::uint64_t seed) const override {
-    return std::make_unique<TestPrograms>(scenario, plan_of(scenario), seed);
+    TestPlan plan = plan_of(scenario);
+    plan.each_type_succeeds = options_.each_type_succeeds;
+    return std::make_unique<TestPrograms>(scenario, plan, seed, options_);
   }
+
+ private:
+  TestOptions options_;
 };
 
 // A word that names a file becomes its whole path, since each node works in a folder of its own. A program without a
@@ -162,7 +177,6 @@ void attach(sim::Scenario& scenario, const std::string& program) {
     for (std::string& word : *words.value) word = whole_path(word, &word == &words.value->front(), folder);
     command = command_line(*words.value);
   }
-  scenario.test->launcher = std::make_shared<TestLauncher>();
 }
 
 }  // namespace
@@ -196,18 +210,20 @@ std::string command_line(const std::vector<std::string>& words) {
   return line;
 }
 
-void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program) {
+void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const TestOptions& options) {
   bool any = false;
   for (sim::Scenario& scenario : scenarios) {
     if (!scenario.test && program.empty()) continue;
     any = true;
     try {
       attach(scenario, program);
+      scenario.test->launcher = std::make_shared<TestLauncher>(options);
     } catch (const BadInput& problem) {
       throw BadInput((scenario.file.empty() ? "bellwether" : scenario.file) + ": " + problem.what());
     }
   }
   if (!any) return;
+  if (!options.store.empty()) make_store(options.store);
   if (const std::string problem = virtual_time_problem(); !problem.empty()) throw BadInput("bellwether: " + problem);
 }
 

@@ -15,9 +15,17 @@ TestPlan plan_of(const sim::Scenario& scenario);
 // A command line that means these words.
 std::string command_line(const std::vector<std::string>& words);
 
+// What flags add to a test, and no scenario can say.
+struct TestOptions {
+  std::string store{};              // the folder for logs and histories (store_folder.hpp); "": none
+  double availability = 0;          // the part of the operations that must succeed, from 0 to 1
+  bool each_type_succeeds = false;  // see TestPlan
+};
+
 // Gives each scenario with a test what starts its programs, for whoever replays it. `program`: a command line in place
 // of those in the files; "": none. Relative paths become whole ones: those in a file count from its folder, those in
 // `program` from the present one. Throws BadInput.
-void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program = "");
+void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program = "",
+                     const TestOptions& options = {});
 
 }  // namespace tools

@@ -9,39 +9,29 @@
 namespace tools {
 namespace {
 
+std::vector<sim::Violation> problems_of(const Result& result) {
+  std::vector<sim::Violation> problems = result.outcome.judgement.violations;
+  for (const sim::Expectation& expectation : result.outcome.judgement.expectations)
+    if (!expectation.held) problems.push_back({expectation.name, result.outcome.end, expectation.detail});
+  return problems;
+}
+
 // Where two nodes part, all that follows differs too: the first few problems of a kind say enough.
-std::string problems_text(const TestResult& result, const Style& style) {
+std::string problems_text(const Result& result, const Style& style) {
   constexpr std::size_t kShown = 5;
   const sim::Judgement& judgement = result.outcome.judgement;
   std::uint64_t others = judgement.violation_count - judgement.violations.size();
   std::map<std::string, std::size_t> seen;
   std::string text;
-  for (const TestResult::Problem& problem : result.problems())
-    if (++seen[problem.what] <= kShown)
-      text += "  " + style.bold(problem.what) + ": " + problem.detail + "\n";
+  for (const sim::Violation& problem : problems_of(result))
+    if (++seen[problem.invariant] <= kShown)
+      text += "  " + style.bold(problem.invariant) + ": " + problem.detail + "\n";
     else
       ++others;
   return others == 0 ? text : text + "  and " + sim::counted(others, "other") + " of these kinds\n";
 }
 
 }  // namespace
-
-std::vector<TestResult::Problem> TestResult::problems() const {
-  std::vector<Problem> problems;
-  for (const sim::Violation& violation : outcome.judgement.violations)
-    problems.push_back({violation.invariant, violation.detail});
-  for (const sim::Expectation& expectation : outcome.judgement.expectations)
-    if (!expectation.held && expectation.name == "delivered")
-      problems.push_back({expectation.name, expectation.detail});
-  std::size_t ok = 0, all = 0;
-  for (const sim::OperationStats::Count& count : outcome.programs.operations.counts)
-    ok += count.ok, all += count.ok + count.failed + count.unknown;
-  // If all must succeed, the run itself has told.
-  if (availability < 1 && static_cast<double>(ok) < availability * static_cast<double>(all))
-    problems.push_back({"not-available", std::to_string(ok) + " of " + sim::counted(all, "operation") +
-                                             " succeeded, which is less than --availability asks for"});
-  return problems;
-}
 
 core::Digest digest_of(const sim::Outcome& outcome) {
   core::Hasher all;
@@ -51,7 +41,8 @@ core::Digest digest_of(const sim::Outcome& outcome) {
   return all.digest();
 }
 
-void compare(TestResult& result, const sim::Outcome& again, const core::Config& group) {
+void compare(Result& result, const sim::Outcome& again) {
+  const core::Config& group = result.job.scenario->group;
   sim::ProgramReport& report = result.outcome.programs;
   result.repeatable = digest_of(again) == digest_of(result.outcome);
   for (const std::string& warning : again.programs.warnings)
@@ -63,23 +54,25 @@ void compare(TestResult& result, const sim::Outcome& again, const core::Config& 
                             group.members[line.node].name + " printed something else or at another time");
 }
 
-Json json_of(const TestResult& result) {
+Json json_of(const Result& result) {
   Json problems = Json::array();
-  for (const TestResult::Problem& problem : result.problems())
-    problems.push_back({{"what", problem.what}, {"detail", problem.detail}});
-  Json json{{"valid", result.valid()},
+  for (const sim::Violation& problem : problems_of(result))
+    problems.push_back({{"what", problem.invariant}, {"detail", problem.detail}, {"at", problem.at.ns}});
+  Json json{{"valid", result.outcome.judgement.passed},
             {"repeatable", result.repeatable ? Json(*result.repeatable) : Json()},
             {"digest", digest_of(result.outcome).hex()},
-            {"seed", result.seed},
+            {"seed", result.job.seed},
             {"problems", std::move(problems)},
             {"stats", program_stats_json(result.outcome)}};
   if (!result.outcome.programs.warnings.empty()) json["warnings"] = result.outcome.programs.warnings;
+  if (!result.outcome.judgement.notes.empty()) json["notes"] = result.outcome.judgement.notes;
   return json;
 }
 
-std::string text_of(const TestResult& result, const Style& style) {
-  std::string text = style.mark(result.valid()) + " seed " + std::to_string(result.seed) + ": " +
-                     (result.valid() ? "everything looks good" : "wrong") + "\n";
+std::string text_of(const Result& result, const Style& style) {
+  std::string text = style.mark(result.outcome.judgement.passed) + " seed " + std::to_string(result.job.seed) + ": " +
+                     (result.outcome.judgement.passed ? "everything looks good" : "wrong") + "\n";
+  for (const std::string& note : result.outcome.judgement.notes) text += "  " + style.yellow("! " + note) + "\n";
   text += problems_text(result, style) + program_stats_text(result.outcome);
   if (result.repeatable)
     text += *result.repeatable

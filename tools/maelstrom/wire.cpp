@@ -21,17 +21,6 @@ std::size_t end_of_text(std::string_view line, std::size_t at) {
   return std::min(at + 1, line.size());
 }
 
-bool is_nested_too_deeply(std::string_view line) {
-  std::size_t depth = 0;
-  for (std::size_t at = 0; at < line.size() && depth <= kMaxNesting;) {
-    const char c = line[at];
-    at = c == '"' ? end_of_text(line, at) : at + 1;
-    if (c == '[' || c == '{') ++depth;
-    if ((c == ']' || c == '}') && depth > 0) --depth;
-  }
-  return depth > kMaxNesting;
-}
-
 bool fits_into_64_bits(std::string_view integer) {
   const auto is_read_into = [&](auto number) {
     return std::from_chars(integer.data(), integer.data() + integer.size(), number).ec == std::errc{};
@@ -52,8 +41,18 @@ std::string unexpected_key(const Json& message) {
 
 }  // namespace
 
+std::optional<std::size_t> size_of_value(std::string_view text) {
+  for (std::size_t at = 0, depth = 0; at < text.size();) {
+    const char c = text[at];
+    at = c == '"' ? end_of_text(text, at) : at + 1;
+    if ((c == '[' || c == '{') && ++depth > kMaxNesting) return std::nullopt;
+    if ((c == ']' || c == '}') && depth-- <= 1) return at;
+  }
+  return text.size();
+}
+
 NodeLine read_line(std::string_view line) {
-  if (is_nested_too_deeply(line))
+  if (!size_of_value(line))
     return {{},
             "malformed-message",
             "a line whose lists and objects are nested more than " + std::to_string(kMaxNesting) +

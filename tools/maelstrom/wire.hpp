@@ -26,6 +26,9 @@ struct NodeLine {
 // A line for a node, without a line end. The same arguments give the same bytes.
 [[nodiscard]] std::string write_line(std::uint64_t id, std::string_view src, std::string_view dest, const Json& body);
 
+// The bytes up to the end of the first list or object, or all if it has none. No value: it is nested too deeply.
+[[nodiscard]] std::optional<std::size_t> size_of_value(std::string_view text);
+
 // Json rounds integers above 64 bits. Marked, they are texts in it, and so stay as they were printed. That is how the
 // bodies of all requests and answers have them.
 [[nodiscard]] std::string mark_long_integers(std::string_view line);

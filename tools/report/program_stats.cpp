@@ -49,7 +49,9 @@ std::string program_stats_text(const sim::Outcome& outcome) {
   for (const sim::OperationStats::Count& count : operations.counts) {
     text += "  " + count.type + ": " + std::to_string(count.ok) + " ok";
     if (count.failed > 0) text += ", " + std::to_string(count.failed) + " failed";
-    if (count.unknown > 0) text += ", " + std::to_string(count.unknown) + " without an answer";
+    if (count.unclear > 0) text += ", " + std::to_string(count.unclear) + " with an indefinite error";
+    if (count.unknown > count.unclear)
+      text += ", " + std::to_string(count.unknown - count.unclear) + " without an answer";
     text += "\n";
   }
   text += latency_text("answers", operations.answers);

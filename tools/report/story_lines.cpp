@@ -128,7 +128,9 @@ void StoryLines::flush_group() {
 
 void StoryLines::add_line(const Record& record, std::string text) {
   flush_group();
-  lines_.push_back({record.at, record.kind, record.node, std::move(text)});
+  const core::Instant at = happened_at(record);
+  const auto place = at < record.at ? std::ranges::upper_bound(lines_, at, {}, &Line::at) : lines_.end();
+  lines_.insert(place, {at, record.kind, record.node, std::move(text)});
 }
 
 const std::vector<StoryLines::Line>& StoryLines::end() {

@@ -52,6 +52,8 @@ std::string shell_word(const std::string& word) {
 }
 
 std::string repeat_command(const std::string& program, const Job& job) {
+  if (!job.front.empty())
+    return shell_word(program) + " maelstrom test --seed " + std::to_string(job.seed) + " " + job.front;
   return command(program, job.mode == Mode::sim ? "run" : "live", job);
 }
 

@@ -128,7 +128,7 @@ void Timeline::on(const Record& record) {
       return faults_.on(record);
     case Kind::violation:
       if (violated_.empty()) first_violated_ = record.more->text;
-      violated_.push_back(record.at);
+      violated_.insert(std::ranges::upper_bound(violated_, happened_at(record)), happened_at(record));
       return;
     default:
       return;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "sim/scenario/format.hpp"
+#include "sim/scenario/word_list.hpp"
 #include "tools/scenario/scenario_json_parts.hpp"
 #include "tools/trace/json.hpp"
 
@@ -40,6 +41,9 @@ class KeyWriter {
   Json json(const std::string& value, sim::format::Name) const { return value; }
   Json json(const std::string& value, sim::format::Body) const { return value.empty() ? Json() : parse_json(value); }
   Json json(const std::string& value, sim::format::OneOf) const { return value; }
+  Json json(const std::string& value, sim::format::SomeOf) const {
+    return value.find(',') == std::string::npos ? Json(value) : Json(sim::listed_words(value));
+  }
   Json json(bool value, sim::format::Truth) const { return value; }
   Json json(core::Member value, sim::format::OneNode) const {
     return value == core::kNobody ? Json() : Json(group_.members.at(value).name);

@@ -134,7 +134,7 @@ Json lights_json(const sim::LightsLoad& load, const core::LightsPlan& plan) {
 
 Json message_json(const sim::MessageFate& fate, const core::Config& group) {
   using What = sim::MessageFate::What;
-  Json json = keys_json(group, [&](auto&& key) { sim::format::message_keys(fate, key); });
+  Json json = keys_json(group, [&](auto&& key) { sim::format::message_keys(fate, key, !fate.called.empty()); });
   if (fate.what == What::drop) json["drop"] = true;
   if (fate.what == What::arrive) json["at"] = sim::show(fate.at);
   if (fate.what == What::copy) json["copy"] = sim::show(fate.at);

@@ -105,6 +105,9 @@ void RecordJson::fields(JsonLine& line, const Record& record) const {
       return;
     case Kind::violation:
       line.text("invariant", record.more->text).text("detail", record.more->detail);
+      if (happened_at(record) < record.at) line.number("happened", happened_at(record).ns);
+      if (!record.more->requests.empty())
+        line.raw("requests", json_list(record.more->requests, [&](core::EventId id) { return event_id(id); }));
       return;
   }
 }

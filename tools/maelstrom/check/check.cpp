@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/scenario/format_test.hpp"
 #include "tools/maelstrom/check/answers.hpp"
 #include "tools/maelstrom/check/checkers.hpp"
 
@@ -49,14 +48,6 @@ History without_answers(History history, const std::vector<std::size_t>& malform
 
 }  // namespace
 
-std::optional<ConsistencyModel> consistency_model(std::string_view name) {
-  constexpr auto& kNames = sim::format::kConsistencyModels;
-  static_assert(kNames.size() == static_cast<std::size_t>(ConsistencyModel::strict_serializable) + 1);
-  const auto* found = std::find(kNames.begin(), kNames.end(), name);
-  if (found == kNames.end()) return std::nullopt;
-  return static_cast<ConsistencyModel>(found - kNames.begin());
-}
-
 bool is_workload(std::string_view name) {
   return find_checker(name) != nullptr;
 }
@@ -72,7 +63,12 @@ std::vector<Contradiction> check_history(const std::string& workload, const Hist
   } else {
     checker->check(without_answers(history, malformed), options, found);
   }
-  return found.take();
+  std::vector<Contradiction> all = found.take();
+  if (!all.empty() || options.further_models.empty() || !workload.starts_with("txn")) return all;
+  HistoryRules next = options;
+  next.model = next.further_models.back();
+  next.further_models.pop_back();
+  return check_history(workload, history, next);
 }
 
 }  // namespace tools

@@ -9,26 +9,26 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/maelstrom/check/consistency_model.hpp"
 #include "tools/maelstrom/operation.hpp"
 
 namespace tools {
 
-// What a transaction workload promises. Each model forbids all that those before it forbid. The order is that of
-// sim::format::kConsistencyModels.
-enum class ConsistencyModel : std::uint8_t {
-  read_uncommitted,
-  read_committed,
-  snapshot_isolation,
-  serializable,
-  strict_serializable,
-};
-
-// By its name in Maelstrom: "strict-serializable". Nothing if the name is unknown.
-std::optional<ConsistencyModel> consistency_model(std::string_view name);
-
 struct HistoryRules {
   ConsistencyModel model = ConsistencyModel::strict_serializable;
-  std::vector<std::string> nodes{};  // names by member. One that has none here is n1, n2, ...
+  std::vector<std::string> nodes{};                // names by member. One that has none here is n1, n2, ...
+  std::vector<ConsistencyModel> further_models{};  // that must hold, too
+  // Of a history from a file:
+  std::vector<std::string> clients{};  // their names, in place of the nodes, which are not known
+  bool timed = true;                   // false: a time is the number of an entry, in nanoseconds
+  Json initial{};                      // lin-kv: the value of each key at first; null: it has none
+
+  // `names`: with commas between them. REQUIRES: one is known.
+  void set_models(std::string_view names) {
+    further_models = consistency_models(names);
+    model = further_models.at(0);
+    further_models.erase(further_models.begin());
+  }
 };
 
 // The rule of a "contradiction" that says: it could not be found out whether the history is right. So the history is

@@ -26,7 +26,12 @@ std::vector<Contradiction> Contradictions::take() {
   return std::exchange(kept_, {});
 }
 
+std::string Contradictions::time(core::Instant at) const {
+  return options_->timed ? sim::in_seconds(at) : "entry " + std::to_string(at.ns);
+}
+
 std::string Contradictions::node(const Operation& operation) const {
+  if (operation.client < options_->clients.size()) return options_->clients[operation.client];
   if (operation.node < options_->nodes.size()) return options_->nodes[operation.node];
   return operation.node == core::kNobody ? "a node" : "n" + std::to_string(operation.node + 1);
 }

@@ -18,7 +18,7 @@ struct CycleKind {
   bool real_time = false;  // dependencies that need it are allowed
 };
 
-// The worst first. Each model forbids the kinds up to one of them, and that one includes all before.
+// The worst first: by Forbidden::Level, without real time and with it. Each includes those of lower levels.
 constexpr std::array<CycleKind, 8> kCycleKinds{{{"G0", Type::write_write},
                                                 {"G1c", Type::write_read},
                                                 {"G-nonadjacent", Type::read_write, true},
@@ -27,10 +27,6 @@ constexpr std::array<CycleKind, 8> kCycleKinds{{{"G0", Type::write_write},
                                                 {"G1c-realtime", Type::write_read, false, true},
                                                 {"G-nonadjacent-realtime", Type::read_write, true, true},
                                                 {"G2-realtime", Type::read_write, false, true}}};
-
-std::size_t last_forbidden(ConsistencyModel model) {
-  return model == ConsistencyModel::strict_serializable ? kCycleKinds.size() - 1 : static_cast<std::size_t>(model);
-}
 
 bool is_read_write(const Dependency& dependency) {
   return dependency.type == Type::read_write || dependency.type == Type::overlooked;
@@ -162,14 +158,32 @@ void DependencyGraph::add(const Dependency& dependency) {
   ++size_;
 }
 
-DependencyCycle DependencyGraph::forbidden_cycle(ConsistencyModel model) const {
-  const std::size_t last = last_forbidden(model);
-  if (!CycleSearch{from_, kCycleKinds[last]}.has_cycle()) return {};
+// A transaction has seen one write of another, and missed a second one.
+DependencyCycle DependencyGraph::fractured_read() const {
+  for (const Dependencies& of_writer : from_)
+    for (const Dependency& seen : of_writer)
+      if (seen.type == Type::write_read)
+        for (const Dependency& missed : from_[seen.to])
+          if (missed.type == Type::read_write && missed.to == seen.from) return {"G-single", {seen, missed}};
+  return {};
+}
+
+DependencyCycle DependencyGraph::forbidden_cycle(const Forbidden& forbidden) const {
+  constexpr std::size_t kLevels = kCycleKinds.size() / 2;
+  const auto level = static_cast<std::size_t>(forbidden.level);
+  const std::size_t last = forbidden.order == Forbidden::Order::none ? level : kLevels + level;
+  if (!CycleSearch{from_, kCycleKinds[last]}.has_cycle())
+    return forbidden.fractured_reads && forbidden.level < Forbidden::Level::broken_snapshots ? fractured_read()
+                                                                                             : DependencyCycle{};
   for (std::size_t i = 0; i <= last; ++i) {
+    if (i % kLevels > level) continue;
     CycleSearch search{from_, kCycleKinds[i]};
     if (!search.has_cycle()) continue;
     const Dependencies cycle = without_detours(search.shortest());
-    return {anomaly_name(kCycleKinds[i], cycle), cycle};
+    std::string name = anomaly_name(kCycleKinds[i], cycle);
+    if (i >= kLevels && forbidden.order == Forbidden::Order::session)
+      name = name.substr(0, name.rfind('-')) + "-process";
+    return {name, cycle};
   }
   return {};
 }

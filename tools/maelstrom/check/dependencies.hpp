@@ -26,7 +26,7 @@ struct Dependency {
 };
 
 struct DependencyCycle {
-  std::string anomaly{};  // "G-single"; "-realtime" is added if the cycle exists only because of real time
+  std::string anomaly{};  // "G-single"; "-realtime" or "-process" is added if the cycle needs that order
   std::vector<Dependency> dependencies{};  // each begins where the one before ends. None: there is no such cycle
 };
 
@@ -39,9 +39,11 @@ class DependencyGraph {
   // Dependencies may be missing. Only histories that contradict themselves everywhere have so many.
   [[nodiscard]] bool full() const { return size_ == kMost; }
   // A short cycle of the worst kind that the model forbids.
-  [[nodiscard]] DependencyCycle forbidden_cycle(ConsistencyModel model) const;
+  [[nodiscard]] DependencyCycle forbidden_cycle(const Forbidden& forbidden) const;
 
  private:
+  [[nodiscard]] DependencyCycle fractured_read() const;
+
   static constexpr std::size_t kMost = 10'000'000;  // 160 MB
 
   std::vector<std::vector<Dependency>> from_;  // by transaction

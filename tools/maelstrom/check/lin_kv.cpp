@@ -1,5 +1,6 @@
-// Checks `lin-kv`: the operations on each key are linearizable (linearizer.hpp). A read that is answered with the error
-// "key does not exist" has seen that, and so does a read of null. Other errors mean that nothing happened.
+// Checks `lin-kv`: the operations on each key are linearizable (linearizer.hpp). A read or a cas that is answered with
+// the error "key does not exist" has seen that, and so does a read of null. A cas with the error "precondition failed"
+// has seen another value. Other errors mean that nothing happened.
 #include <algorithm>
 #include <map>
 
@@ -11,33 +12,37 @@ namespace tools {
 
 namespace {
 
-constexpr int kKeyDoesNotExist = 20;
+constexpr int kKeyDoesNotExist = 20, kPreconditionFailed = 22;
 
 struct KeyHistory {
   std::vector<RegisterOperation> operations;
   std::vector<std::size_t> places;  // of these, in the history
 };
 
-bool says_missing(const Operation& operation) {
+bool has_error(const Operation& operation, int code) {
   return operation.answer.is_object() && operation.answer.value("type", "") == "error" &&
-         operation.answer.value("code", 0) == kKeyDoesNotExist;
+         operation.answer.value("code", 0) == code;
 }
 
 class KvChecker {
  public:
-  KvChecker(const History& history, Contradictions& found) : history_{history}, found_{found} {
-    values_.number(nullptr);  // 0: the key does not exist
+  KvChecker(const History& history, const Json& initial, Contradictions& found) : history_{history}, found_{found} {
+    values_.number(initial);  // 0, with which registers begin
+    missing_ = values_.number(nullptr);
     for (std::size_t i = 0; i < history.size(); ++i) add(i);
   }
 
   void check() {
+    std::multimap<core::Instant, std::pair<std::string, Linearization>> wrong;  // the earliest is told first
     for (const auto& [key, of_key] : keys_) {
       const Linearization result = linearize(of_key.operations);
       if (result.verdict == Linearization::Verdict::not_decided)
         found_.add_not_decided("the operations on key " + shortened(key) +
                                " can have taken effect in too many orders to try them all");
-      if (result.verdict == Linearization::Verdict::contradiction) report(key, of_key, result);
+      if (result.verdict == Linearization::Verdict::contradiction)
+        wrong.insert({of_key.operations[result.operation].end, {key, result}});
     }
+    for (const auto& [at, one] : wrong) report(one.first, keys_.at(one.first), one.second);
   }
 
  private:
@@ -45,19 +50,21 @@ class KvChecker {
     const Operation& each = history_[i];
     const Json& request = each.request;
     const bool read = request.at("type") == "read";
-    const bool missing = read && says_missing(each);
-    if (each.result == Operation::Result::failed && !missing) return;
+    const bool cas = request.at("type") == "cas";
+    const bool missing = (read || cas) && has_error(each, kKeyDoesNotExist);
+    const bool refused = cas && has_error(each, kPreconditionFailed);
+    if (each.result == Operation::Result::failed && !missing && !refused) return;
     RegisterOperation operation;
     operation.begin = each.begin;
     operation.end = each.result == Operation::Result::unknown ? core::Instant::never() : each.end;
-    if (read) {
+    if (read || missing) {
       if (each.result == Operation::Result::unknown) return;
-      if (!missing) operation.from = values_.number(each.answer.at("value"));
+      operation.from = missing ? missing_ : values_.number(each.answer.at("value"));
     } else if (request.at("type") == "write") {
       operation.type = RegisterOperation::Type::write;
       operation.to = values_.number(request.at("value"));
     } else {
-      operation.type = RegisterOperation::Type::compare_and_set;
+      operation.type = refused ? RegisterOperation::Type::refusal : RegisterOperation::Type::compare_and_set;
       operation.from = values_.number(request.at("from"));
       operation.to = values_.number(request.at("to"));
     }
@@ -67,13 +74,17 @@ class KvChecker {
   }
 
   [[nodiscard]] std::string value_text(std::uint32_t value) const {
-    return value == 0 ? "no value" : values_.text(value);
+    return value == missing_ ? "no value" : values_.text(value);
   }
 
   [[nodiscard]] std::string describe(const std::string& key, std::size_t place,
                                      const RegisterOperation& operation) const {
     const Operation& each = history_[place];
-    const std::string at = " at " + in_seconds(each.end);
+    const std::string at = " at " + found_.time(each.end);
+    if (each.request.at("type") == "cas" && !operation.writes())
+      return found_.node(each) + " refused a cas of key " + shortened(key) + at + " as if it had " +
+             (operation.type == RegisterOperation::Type::read ? "" : "another value than ") +
+             value_text(operation.from);
     if (operation.type == RegisterOperation::Type::read)
       return found_.node(each) + " answered a read of key " + shortened(key) + " with " + value_text(operation.from) +
              at;
@@ -86,7 +97,7 @@ class KvChecker {
     std::size_t last = operation;  // none
     for (std::size_t i = 0; i < of_key.operations.size(); ++i) {
       const RegisterOperation& each = of_key.operations[i];
-      if (each.type == RegisterOperation::Type::read || !(each.end < of_key.operations[operation].begin)) continue;
+      if (!each.writes() || !(each.end < of_key.operations[operation].begin)) continue;
       if (last == operation || each.begin > of_key.operations[last].begin) last = i;
     }
     return last;
@@ -95,8 +106,7 @@ class KvChecker {
   // Something can have written the value after `since` and before `until`.
   static bool written_between(const KeyHistory& of_key, std::uint32_t value, core::Instant since, core::Instant until) {
     return std::any_of(of_key.operations.begin(), of_key.operations.end(), [&](const RegisterOperation& each) {
-      return each.type != RegisterOperation::Type::read && each.to == value && !(each.end < since) &&
-             !(until < each.begin);
+      return each.writes() && each.to == value && !(each.end < since) && !(until < each.begin);
     });
   }
 
@@ -107,14 +117,16 @@ class KvChecker {
     std::string reason;
     std::vector<std::size_t> operations{of_key.places[result.operation]};
     if (overwritten) operations.push_back(of_key.places[last]);
-    if (wrong.from != 0 && !written_between(of_key, wrong.from, core::Instant{}, wrong.end)) {
+    if (wrong.type == RegisterOperation::Type::refusal) {
+      reason = "though every order of the operations before leaves that value";
+    } else if (wrong.from != 0 && !written_between(of_key, wrong.from, core::Instant{}, wrong.end)) {
       reason = "though nobody had written " + value_text(wrong.from);
       operations.resize(1);
     } else if (overwritten && of_key.operations[last].to != wrong.from &&
                !written_between(of_key, wrong.from, of_key.operations[last].begin, wrong.end)) {
       reason = "though " + value_text(of_key.operations[last].to) + " had been written and acknowledged at " +
-               in_seconds(of_key.operations[last].end) +
-               (wrong.from == 0 ? "" : " and nothing wrote " + value_text(wrong.from) + " since");
+               found_.time(of_key.operations[last].end) +
+               (wrong.from == missing_ ? "" : " and nothing wrote " + value_text(wrong.from) + " since");
     } else {
       reason = "but no order of the operations before explains that: those that were answered leave " +
                any_of(result.possible);
@@ -134,13 +146,14 @@ class KvChecker {
   const History& history_;
   Contradictions& found_;
   Numbering values_;
+  std::uint32_t missing_ = 0;  // the value of a key that does not exist
   std::map<std::string, KeyHistory> keys_;
 };
 
 }  // namespace
 
-void check_lin_kv(const History& history, const HistoryRules& /*options*/, Contradictions& found) {
-  KvChecker{history, found}.check();
+void check_lin_kv(const History& history, const HistoryRules& options, Contradictions& found) {
+  KvChecker{history, options.initial, found}.check();
 }
 
 }  // namespace tools

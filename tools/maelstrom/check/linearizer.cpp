@@ -107,7 +107,7 @@ class Linearizer {
   void on_begin(Index i) {
     if (operations_[i].end < core::Instant::never()) {
       open_.push_back(i);
-    } else if (operations_[i].type != RegisterAccess::read) {
+    } else if (operations_[i].writes()) {
       add_unknown({operations_[i].type, operations_[i].from, operations_[i].to});
     }
   }
@@ -168,6 +168,8 @@ class Linearizer {
   // An operation of unknown result matters only if one that can take effect now needs the value that it leaves.
   void find_useful_kinds() {
     std::vector<std::uint32_t> wanted;
+    const bool any_will_do =
+        std::ranges::any_of(open_, [&](Index i) { return operations_[i].type == RegisterAccess::refusal; });
     for (const Index i : open_) {
       if (operations_[i].type != RegisterAccess::write) wanted.push_back(operations_[i].from);
     }
@@ -177,7 +179,7 @@ class Linearizer {
     std::sort(wanted.begin(), wanted.end());
     useful_.clear();
     for (std::size_t k = 0; k < kinds_.size(); ++k) {
-      if (std::binary_search(wanted.begin(), wanted.end(), kinds_[k].to)) useful_.push_back(k);
+      if (any_will_do || std::binary_search(wanted.begin(), wanted.end(), kinds_[k].to)) useful_.push_back(k);
     }
   }
 
@@ -187,9 +189,11 @@ class Linearizer {
 
   void on_state(RegisterState state) {
     work_ += 1 + open_.size() / 4;
-    // Reads that return the present value take effect at once: nothing is gained if they wait.
+    // Reads and refusals that fit the present value take effect at once: nothing is gained if they wait.
     for (const Index i : open_) {
-      if (operations_[i].type != RegisterAccess::read || operations_[i].from != state.value) continue;
+      if (operations_[i].writes() ||
+          (operations_[i].from == state.value) != (operations_[i].type == RegisterAccess::read))
+        continue;
       if (std::binary_search(state.done.begin(), state.done.end(), i)) continue;
       mark_done(state, i);
       state.unseen = false;

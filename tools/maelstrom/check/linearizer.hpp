@@ -15,12 +15,14 @@
 namespace tools {
 
 struct RegisterOperation {
-  enum class Type : std::uint8_t { read, write, compare_and_set };
+  enum class Type : std::uint8_t { read, write, compare_and_set, refusal };  // refusal: the value is not `from`
 
   Type type = Type::read;
   std::uint32_t from = 0;    // what a read returned or a compare-and-set expected
   std::uint32_t to = 0;      // what a write or a compare-and-set left
   core::Instant begin, end;  // end: Instant::never() if it takes effect at any later time or never
+
+  [[nodiscard]] bool writes() const { return type == Type::write || type == Type::compare_and_set; }
 };
 
 struct Linearization {

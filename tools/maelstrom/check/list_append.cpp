@@ -33,7 +33,7 @@ class AppendChecker {
     });
     for (const auto& [key, order] : orders_) check_elements(order.reader, key, order.values);
     each_read([&](std::uint32_t reader, const Access& read) { check_read(reader, read); });
-    if (rules_.forbids(ConsistencyModel::snapshot_isolation)) {
+    if (rules_.forbidden().fractured_reads) {
       for (std::uint32_t i = 0; i < transactions_.all().size(); ++i) check_internal(i);
     }
     find_later_appends();
@@ -73,7 +73,7 @@ class AppendChecker {
     const KeyOrder& order = orders_[read.key];
     if (!begins_with(order.values, read.values)) {
       check_elements(reader, read.key, read.values);
-      if (rules_.forbids(ConsistencyModel::read_committed))
+      if (rules_.forbidden().dirty_reads())
         rules_.report(
             "incompatible-order", reader,
             "read a list of key " + transactions_.key(read.key) + " that is not the beginning of the one read by",

@@ -76,7 +76,7 @@ class RegisterChecker {
   }
 
   void report_internal(std::uint32_t transaction, std::uint32_t key) {
-    if (!rules_.forbids(ConsistencyModel::snapshot_isolation)) return;
+    if (!rules_.forbidden().fractured_reads) return;
     rules_.report(
         "internal", transaction,
         "read a value of key " + transactions_.key(key) + " that does not fit its own operations on that key before");

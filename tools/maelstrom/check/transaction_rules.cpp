@@ -1,7 +1,9 @@
 #include "tools/maelstrom/check/transaction_rules.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <utility>
 
 namespace tools {
 
@@ -11,7 +13,7 @@ void TransactionRules::on_read(std::uint32_t reader, std::uint32_t key, std::uin
   if (write == nullptr)
     return report("unwritten-value", reader,
                   read() + ", which nobody had written; a key without a value reads as null");
-  if (write->by == reader || !forbids(ConsistencyModel::read_committed)) return;
+  if (write->by == reader || !forbidden().dirty_reads()) return;
   transactions_.on_read_by_other(write->by);
   if (transactions_[write->by].result == Operation::Result::failed) {
     report("G1a", reader, read() + ", but the one that wrote it had failed:", write->by);
@@ -35,6 +37,7 @@ void TransactionRules::report(const std::string& rule, std::uint32_t transaction
 }
 
 void TransactionRules::add(const Dependency& dependency) {
+  if (dependency.type == Dependency::Type::overlooked && forbidden_.order != Forbidden::Order::real_time) return;
   if (transactions_[dependency.from].committed && transactions_[dependency.to].committed) graph_.add(dependency);
 }
 
@@ -66,10 +69,55 @@ void TransactionRules::add_real_time() {
   }
 }
 
+void TransactionRules::add_sessions() {
+  std::map<std::uint32_t, std::uint32_t> last;  // that was acknowledged, by client
+  for (std::uint32_t i = 0; i < transactions_.all().size(); ++i) {
+    const std::uint32_t client = history_[transactions_[i].operation].client;
+    if (const auto before = last.find(client); before != last.end())
+      add({before->second, i, Dependency::Type::real_time});
+    if (transactions_[i].result == Operation::Result::ok) last[client] = i;
+  }
+}
+
+void TransactionRules::check_future_reads() {
+  for (std::uint32_t i = 0; i < transactions_.all().size(); ++i) {
+    const std::vector<Access>& all = transactions_[i].accesses;
+    for (auto write = all.begin(); write != all.end(); ++write) {
+      const auto foresees = [&](const Access& read) {
+        return !read.write && read.key == write->key && std::ranges::count(read.values, write->values.front()) > 0;
+      };
+      if (write->write && std::any_of(all.begin(), write, foresees))
+        report("future-read", i,
+               "read " + transactions_.value(write->values.front()) + " from key " + transactions_.key(write->key) +
+                   " before it wrote that itself");
+    }
+  }
+}
+
+// Whichever of the two wrote first, the other one has missed that. No cycle shows it while their order is unknown.
+void TransactionRules::check_lost_updates() {
+  std::map<std::pair<std::uint32_t, std::vector<std::uint32_t>>, std::uint32_t> replaced_by;  // by key and version
+  for (std::uint32_t i = 0; i < transactions_.all().size(); ++i) {
+    std::map<std::uint32_t, const Access*> read;  // by key; null: it has written the key
+    for (const Access& each : transactions_[i].accesses) {
+      const Access*& before = read.try_emplace(each.key, each.write ? nullptr : &each).first->second;
+      if (before == nullptr) continue;
+      const Access& version = *std::exchange(before, each.write ? nullptr : &each);
+      if (!each.write) continue;
+      if (const auto [other, first] = replaced_by.try_emplace({each.key, version.values}, i); !first)
+        report("lost-update", i, "read and replaced the same version of key " + transactions_.key(each.key) + " as",
+               other->second);
+    }
+  }
+}
+
 void TransactionRules::check_cycles() {
-  if (forbids(ConsistencyModel::strict_serializable)) add_real_time();
-  const DependencyCycle cycle = graph_.forbidden_cycle(model_);
+  if (forbidden_.dirty_reads() && !forbidden_.fractured_reads) check_future_reads();  // else they are `internal`
+  if (forbidden_.order == Forbidden::Order::real_time) add_real_time();
+  if (forbidden_.order == Forbidden::Order::session) add_sessions();
+  const DependencyCycle cycle = graph_.forbidden_cycle(forbidden_);
   if (cycle.dependencies.empty()) {
+    if (forbidden_.lost_updates) check_lost_updates();
     if (graph_.full()) found_.add_not_decided("the transactions have too many dependencies");
     return;
   }

@@ -2,6 +2,7 @@
 // dependencies form a cycle. Names of anomalies are Adya's and Elle's:
 //  - G1a: a value was read that a failed transaction wrote;
 //  - G1b: a value was read that the writing transaction itself replaced;
+//  - future-read, lost-update: see sim/scenario/test_rules.cpp;
 //  - cycles: see dependencies.hpp.
 #pragma once
 
@@ -17,12 +18,12 @@ class TransactionRules {
   // REQUIRES: all that is given outlives it.
   TransactionRules(const History& history, ConsistencyModel model, Transactions& transactions, Contradictions& found)
       : history_{history},
-        model_{model},
+        forbidden_{forbidden_by(model)},
         transactions_{transactions},
         found_{found},
         graph_{transactions.all().size()} {}
 
-  [[nodiscard]] bool forbids(ConsistencyModel since) const { return model_ >= since; }
+  [[nodiscard]] const Forbidden& forbidden() const { return forbidden_; }
 
   // A transaction has read this value. `newest`: it is what the last write to the key had left.
   void on_read(std::uint32_t reader, std::uint32_t key, std::uint32_t value, bool newest);
@@ -36,12 +37,15 @@ class TransactionRules {
 
  private:
   void add_real_time();
+  void add_sessions();
+  void check_future_reads();
+  void check_lost_updates();
   [[nodiscard]] std::string describe(const DependencyCycle& cycle) const;
   [[nodiscard]] std::string describe(const Dependency& dependency, const std::string& from,
                                      const std::string& to) const;
 
   const History& history_;
-  ConsistencyModel model_;
+  Forbidden forbidden_;
   Transactions& transactions_;
   Contradictions& found_;
   DependencyGraph graph_;

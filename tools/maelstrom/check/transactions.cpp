@@ -3,6 +3,9 @@
 namespace tools {
 
 Transactions::Transactions(const History& history) {
+  for (const Operation& each : history)
+    if (const auto steps = each.request.find("txn"); steps != each.request.end())
+      for (const Json& step : *steps) writes_zero_ = writes_zero_ || (step[0] != "r" && step[2] == 0);
   for (std::size_t i = 0; i < history.size(); ++i) {
     const Operation& each = history[i];
     if (each.request.at("type") != "txn") continue;
@@ -20,7 +23,7 @@ Transactions::Transactions(const History& history) {
 // lets them.
 Access Transactions::access(const Json& step, bool answered) {
   Access made{step[0] != "r", keys_.number(step[1])};
-  if (made.write || (answered && !step[2].is_null() && !step[2].is_array() && step[2] != 0)) {
+  if (made.write || (answered && !step[2].is_null() && !step[2].is_array() && (step[2] != 0 || writes_zero_))) {
     made.values.push_back(values_.number(step[2]));
   } else if (step[2].is_array()) {
     for (const Json& each : step[2]) made.values.push_back(values_.number(each));
@@ -50,7 +53,7 @@ void Transactions::on_read_by_other(std::uint32_t writer) {
 
 std::string transaction_text(const History& history, const Contradictions& found, std::size_t operation) {
   return "transaction " + std::to_string(operation) + " (" + found.node(history[operation]) + ", " +
-         in_seconds(history[operation].begin) + ")";
+         found.time(history[operation].begin) + ")";
 }
 
 }  // namespace tools

@@ -52,6 +52,7 @@ class Transactions {
   std::map<std::pair<std::uint32_t, std::uint32_t>, ValueWrite> writes_;  // by key and value
   Numbering keys_, values_;
   bool ambiguous_ = false;
+  bool writes_zero_ = false;  // as histories from elsewhere may
 };
 
 // "transaction 12 (n1, 2.310 s)": its place in the history, and when it began.

@@ -9,6 +9,7 @@
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/format_workload.hpp"
+#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/text_check.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/scenario/key_writer.hpp"
@@ -59,7 +60,7 @@ void shorten_load(Json& item, const sim::Scenario& scenario, core::Duration star
 
 void shorten_test(Json& item, const sim::Scenario& scenario) {
   sim::TestLoad test;
-  test.stop = std::max(scenario.test->start, scenario.duration - scenario.expect.settle);
+  test.stop = sim::default_stop(scenario);
   Json standard = keys_json({}, [&](auto&& key) { sim::format::test_keys(test, key); });
   standard.erase("test");
   leave_out(item, standard);

@@ -124,7 +124,8 @@ Json workload() {
 
 Json messages() {
   MapSchema keys;
-  format::message_keys(sim::MessageFate{}, keys);
+  format::message_keys(sim::MessageFate{}, keys, false);
+  keys.also("type", schema_of(format::Text{}));  // programs choose their own
   keys.add("drop", value("It is lost.", {{"const", true}}, "true"))
       .add("at", value("When it arrives, even if that is out of order.", kSomeDuration, "12.31s"))
       .add("copy", value("When it arrives once more.", kSomeDuration, "12.5s"))

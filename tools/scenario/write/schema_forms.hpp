@@ -38,6 +38,10 @@ struct SchemaOf {
   Json operator()(sim::format::OneOf one) const {
     return {{"enum", Json(std::vector<Text>(one.names.begin(), one.names.end()))}};
   }
+  Json operator()(sim::format::SomeOf some) const {
+    const Json one = (*this)(sim::format::OneOf{some.names});
+    return {{"anyOf", Json::array({one, {{"type", "array"}, {"items", one}, {"minItems", 1}}})}};
+  }
   // Draft 7 ignores what stands beside a $ref, so each has an anyOf around it.
   Json operator()(sim::format::Nodes) const { return {{"anyOf", {{{"$ref", "#/definitions/nodes"}}}}}; }
   Json operator()(sim::format::Groups) const {
@@ -73,6 +77,13 @@ class MapSchema {
   }
   // A key that is in no table.
   MapSchema& add(const Text& key, const Json& schema, bool needed = false);
+  // A key that takes one of some words may also have a value with these rules.
+  void also(const Text& key, const Json& rules) {
+    Json& schema = properties_[key];
+    const Json words{{"enum", schema["enum"]}};
+    schema.erase("enum");
+    schema["anyOf"] = Json::array({words, rules});
+  }
   // The keys that follow go with this one, and mean nothing in items without it. "": they go with any.
   MapSchema& with(const Text& key) { return with_ = key, *this; }
   // Exactly one of these keys must be there.

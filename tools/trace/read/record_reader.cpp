@@ -114,9 +114,14 @@ void RecordReader::read(const Json& line) {
       details_ = {.text = text(line, "operation"), .detail = text(line, "result")}, record_.more = &details_;
       return;
     case Kind::violation:
-      details_ = {.text = text(line, "invariant"), .detail = text(line, "detail")}, record_.more = &details_;
-      return;
+      return read_violation(line);
   }
+}
+
+void RecordReader::read_violation(const Json& line) {
+  details_ = {.text = text(line, "invariant"), .detail = text(line, "detail")}, record_.more = &details_;
+  if (line.contains("happened")) details_.happened = {static_cast<std::int64_t>(number(line, "happened"))};
+  for (const Json& request : line.value("requests", Json::array())) details_.requests.push_back(event_id(request));
 }
 
 void RecordReader::read_message(const Json& line) {

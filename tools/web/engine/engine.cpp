@@ -22,6 +22,11 @@ extern "C" {
 
 namespace tools {
 
+Uninterrupted::Uninterrupted() = default;
+Uninterrupted::~Uninterrupted() = default;
+bool interrupt_asked() {
+  return false;
+}
 bool interrupted() {
   return false;  // the page ends the whole worker
 }

@@ -1,0 +1,121 @@
+// `history`: files as Jepsen and others write them.
+#include <catch2/catch.hpp>
+
+#include "tests/tools/folder.hpp"
+#include "tests/tools/text.hpp"
+
+namespace {
+
+using tests::has;
+
+std::string entry(int process, const std::string& type, const std::string& f, const std::string& value) {
+  return R"({"process": )" + std::to_string(process) + R"(, "type": ")" + type + R"(", "f": ")" + f +
+         R"(", "value": )" + value + "}\n";
+}
+
+std::string operation(const std::string& f, const std::string& asked, const std::string& answered,
+                      const std::string& type = "ok") {
+  return entry(0, "invoke", f, asked) + entry(0, type, f, answered);
+}
+
+struct Judged : tests::Folder {
+  Judged(const std::string& text, const std::string& flags) : Folder{"history"} {
+    write("h.json", text);
+    code = call("history h.json -w " + flags);
+  }
+  int code;
+};
+
+}  // namespace
+
+TEST_CASE("history: a register, with and without keys") {
+  const std::string written = operation("write", "1", "1") + operation("cas", "[1, 2]", "[1, 2]");
+  CHECK(Judged{written + operation("read", "null", "2"), "lin-kv"}.code == 0);
+  CHECK(has(Judged{written + operation("read", "null", "1"), "lin-kv"}.read("out"),
+            "process 0 answered a read of key 0 with 1 at entry 5"));
+  CHECK(Judged{written + operation("read", "null", "null"), "lin-kv"}.code == 1);
+  CHECK(Judged{written + operation("read", "null", "null"), "cas-register"}.code == 0);
+  CHECK(Judged{operation("read", "null", "0"), "lin-kv"}.code == 1);
+  CHECK(Judged{operation("read", "null", "0"), "lin-kv --initial 0"}.code == 0);
+  const std::string keyed = operation("write", R"(["x", 1])", R"(["x", 1])");
+  CHECK(Judged{keyed + operation("read", R"(["y", null])", R"(["y", null])"), "lin-kv"}.code == 0);
+  CHECK(Judged{keyed + operation("read", R"(["x", null])", R"(["x", null])"), "lin-kv"}.code == 1);
+}
+
+TEST_CASE("history: fail had no effect, info may have one, and a named refusal is an answer") {
+  const std::string read = operation("read", "null", "1");
+  CHECK(Judged{operation("write", "1", "1", "fail") + read, "lin-kv"}.code == 1);
+  CHECK(Judged{operation("write", "1", "\"timed-out\"", "info") + read, "lin-kv"}.code == 0);
+  CHECK(Judged{entry(7, "invoke", "write", "1") + read, "lin-kv"}.code == 0);
+  CHECK(Judged{read + operation("cas", "[1, 2]", "[1, 2]", "fail"), "lin-kv --initial 1"}.code == 0);
+  const std::string refusal = R"([1, 2], "error": ["precondition-failed", "it is 3"])";
+  CHECK(Judged{read + operation("cas", "[1, 2]", refusal, "fail"), "lin-kv --initial 1"}.code == 1);
+  CHECK(has(Judged{operation("write", "1", "1", "fail"), "lin-kv"}.read("out"), "nothing-answered"));
+}
+
+TEST_CASE("history: each consistency model forbids its own anomalies") {
+  const auto txn = [](int process, const std::string& steps) {
+    return entry(process, "invoke", "txn", steps) + entry(process, "ok", "txn", steps);
+  };
+  const std::string lost =
+      txn(0, R"([["w",1,0]])") + txn(1, R"([["r",1,0],["w",1,2]])") + txn(2, R"([["r",1,0],["w",1,3]])");
+  const std::string unread = txn(1, R"([["r",1,[]],["append",1,2]])") + txn(2, R"([["r",1,null],["append",1,3]])");
+  const std::string part = txn(0, R"([["w",1,1],["w",2,1]])") + txn(1, R"([["r",1,1],["r",2,null]])");
+  const std::string skew = txn(0, R"([["r",1,null],["w",2,1]])") + txn(1, R"([["r",2,null],["w",1,1]])");
+  const std::string written = txn(0, R"([["w",1,1]])"), stale = R"([["r",1,null]])";
+  const std::vector<std::array<std::string, 5>> cases{
+      {"rw-register", lost, "read-atomic", "snapshot-isolation", "lost-update"},
+      {"list-append", unread, "read-committed", "cursor-stability", "lost-update"},
+      {"list-append", txn(0, R"([["r",1,[1]],["append",1,1]])"), "read-uncommitted", "read-committed", "future-read"},
+      {"rw-register", txn(0, R"([["r",1,1],["w",1,1]])"), "read-uncommitted", "read-committed", "future-read"},
+      {"rw-register", part, "cursor-stability", "read-atomic", "G-single"},
+      {"rw-register", skew, "snapshot-isolation", "repeatable-read", "G2"},
+      {"rw-register", written + txn(0, stale), "serializable", "strong-session-serializable", "G-single-process"},
+      {"rw-register", written + txn(1, stale), "strong-session-serializable", "strong-snapshot-isolation",
+       "G-single-realtime"}};
+  for (const auto& [workload, text, allows, forbids, anomaly] : cases) {
+    INFO(text);
+    std::string flags = workload;
+    CHECK(Judged{text, flags.append(" --consistency-models ").append(allows)}.code == 0);
+    CHECK(has(Judged{text, flags.append(",").append(forbids)}.read("out"), anomaly + ":"));
+  }
+}
+
+TEST_CASE("history: the last reads of a set are final") {
+  const std::string added = operation("add", "1", "1") + operation("read", "null", "[]");
+  CHECK(Judged{added + operation("read", "null", "[1]"), "g-set"}.code == 0);
+  CHECK(has(Judged{added, "g-set"}.read("out"), "lost-add"));
+  CHECK(has(Judged{added + operation("add", "2", "2"), "g-set"}.read("out"), "not decided"));
+}
+
+TEST_CASE("history: a file reads the same however it was saved") {
+  const std::string first = entry(0, ":invoke", ":read", "null"), second = entry(0, ":ok", ":read", "5");
+  const std::string nemesis = R"({"process": "nemesis", "type": "info", "f": "start"})";
+  std::string wide = "\xFF\xFE";
+  for (const char c : first + second) wide += {c, '\0'};
+  const std::array texts{"\xEF\xBB\xBF[\r\n" + first + ",\t" + second + "]", first + nemesis + "\n\n" + second, wide};
+  for (const std::string& text : texts) CHECK(has(Judged{text, "lin-kv"}.read("out"), "nobody had written 5"));
+}
+
+TEST_CASE("history: a bad file is refused with its line") {
+  const std::string read = entry(0, "invoke", "read", "null");
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"[]", "has no operation"},
+      {"[{:type :ok}]", "h.json:1: this is EDN"},
+      {"[" + read, "was the file cut off"},
+      {read + "{\"type\": ", "h.json:2: this entry is not JSON"},
+      {read + "7", "h.json:2: an entry such as"},
+      {read + read, "h.json:2: entry 1: process 0 has no result yet"},
+      {entry(0, "ok", "read", "1"), "no `invoke` before"},
+      {read + entry(0, "ok", "write", "1"), "has invoked a \"read\""},
+      {entry(0, "done", "read", "1"), "`type` must be"},
+      {entry(0, "invoke", "add", "1"), "lin-kv has read, write, cas"},
+      {entry(0, "invoke", "cas", "1"), "[old, new]"},
+      {"{\"value\": " + std::string(100'000, '['), "nested too deeply"}};
+  for (const auto& [text, message] : cases) {
+    const Judged judged{text, "lin-kv"};
+    INFO(judged.read("err"));
+    CHECK(judged.code == 2);
+    CHECK(has(judged.read("err"), message));
+  }
+}
