@@ -43,8 +43,12 @@ export function readViolations(trace: Trace): Violation[] {
   const found: Violation[] = [];
   for (const [place, fields] of trace.rare)
     if (trace.kind[place] === KIND.violation)
-      found.push({ place, invariant: fields.invariant as string, detail: fields.detail as string });
-  return found;
+      found.push({
+        place: trace.happenedAt(place),
+        invariant: fields.invariant as string,
+        detail: fields.detail as string,
+      });
+  return found.sort((a, b) => a.place - b.place);
 }
 
 /** Faults that overlap in time get different rows; if there are too many, they share the last row. */

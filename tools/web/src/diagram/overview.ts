@@ -1,5 +1,6 @@
 // An overview of the whole run below the diagram: activity, leaders, faults, violations,
 // and the window, which can be moved, redrawn and resized.
+import { KIND } from '../trace/kinds';
 import { axis, shown, trace, view } from '../report/state';
 import type { Colours } from './colours';
 import type { Model } from './model';
@@ -32,14 +33,14 @@ export function drawOverview(pen: Pen, model: Model, colours: Colours): void {
       if (pen.width(name, 9, true) + 6 < room) pen.text(x(span.from) + 3, LEADERS.top + 4, name, look);
     }
   for (const { place } of model.violations) pen.rect(x(place) - 1, 2, 2, OVERVIEW - 4, colours.of.bad);
-  drawTitles(pen, left, colours);
+  drawTitles(pen, left, colours, model.kinds.has(KIND.role));
   drawWindow(pen, now, left, right, colours);
 }
 
-function drawTitles(pen: Pen, left: number, colours: Colours): void {
+function drawTitles(pen: Pen, left: number, colours: Colours, led: boolean): void {
   const small = { colour: colours.of.quiet, align: 'right', size: 10 } as const;
   pen.text(left - 14, 27, 'whole run', small);
-  pen.text(left - 14, LEADERS.top + 3, 'leader', small);
+  if (led) pen.text(left - 14, LEADERS.top + 3, 'leader', small);
 }
 
 /** The pixels of the columns do not change while the window moves. */

@@ -9,7 +9,7 @@ import { NOBODY, NOWHERE, type Trace } from '../trace/trace';
 import { clock, nameOf, sentence, span } from '../trace/words';
 import { byId, why } from '../report/commands';
 import { zoomToRecords, select } from '../report/look';
-import { causes, chain, onlyMatches, pinned, places, query, selected, trace } from '../report/state';
+import { causes, chain, ofPrograms, onlyMatches, pinned, places, query, selected, trace } from '../report/state';
 import { Icon } from './icon';
 
 export function Details() {
@@ -41,7 +41,7 @@ function Chosen({ trace: all, place }: { trace: Trace; place: number }) {
       <Causes />
       {origin !== '' && <p class="origin"><b>Why?</b> {origin}</p>}
       <Chain trace={all} place={place} />
-      <State trace={all} place={place} />
+      {!ofPrograms.value && <State trace={all} place={place} />}
       <FieldList trace={all} place={place} />
     </>
   );

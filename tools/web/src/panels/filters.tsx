@@ -1,5 +1,5 @@
 // The search box, the filters for heartbeats and nodes, and a list of the active filters.
-import { hiddenNodes, onlyMatches, parsed, places, query, showHeartbeats, trace } from '../report/state';
+import { hiddenNodes, ofPrograms, onlyMatches, parsed, places, query, showHeartbeats, trace } from '../report/state';
 import { byId } from '../report/commands';
 import { Icon } from './icon';
 import { Menu } from './menu';
@@ -28,9 +28,11 @@ export function Filters() {
           onKeyDown={onKey}
         />
       </label>
-      <Chip on={showHeartbeats.value} act={() => (showHeartbeats.value = !showHeartbeats.value)}>
-        Heartbeats
-      </Chip>
+      {(!ofPrograms.value || trace.value!.labels.includes('HEARTBEAT')) && (
+        <Chip on={showHeartbeats.value} act={() => (showHeartbeats.value = !showHeartbeats.value)}>
+          Heartbeats
+        </Chip>
+      )}
       <Nodes />
       {query.value !== '' && (
         <Chip on={onlyMatches.value} act={() => (onlyMatches.value = !onlyMatches.value)}>

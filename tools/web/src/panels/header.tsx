@@ -1,10 +1,11 @@
 // The scenario, its verdict and its main figures.
 import type { ComponentChildren } from 'preact';
+import { operations } from '../operations/state';
 import { KIND } from '../trace/kinds';
 import { leadersOf } from '../trace/outcome';
 import type { Trace } from '../trace/trace';
 import { span } from '../trace/words';
-import { accounts, current, trace, traces } from '../report/state';
+import { accounts, current, ofPrograms, shownAccount, trace, traces } from '../report/state';
 import { stories } from '../report/stories';
 import { switchToTrace } from '../report/look';
 import { Copy } from './copy';
@@ -17,6 +18,9 @@ export function Header({ children }: { children: ComponentChildren }) {
       <div class="title">
         <h1>{all.header.scenario}</h1>
         <Badge trace={all} />
+        {shownAccount.value?.notes?.filter((note) => note.startsWith('not tested')).map((note) => (
+          <span key={note} class="badge untested" title={note}>{note.split(';')[0]}</span>
+        ))}
         {traces.value.length > 1 && <Switch />}
         {children}
       </div>
@@ -57,10 +61,11 @@ function Figures({ trace: all }: { trace: Trace }) {
     ['nodes', all.nodes.length],
     ['duration', config.duration ?? span(all.until)],
     ['records', all.size.toLocaleString('en')],
-    ['deliveries', count(all, KIND.deliver).toLocaleString('en')],
-    ['elections', leadersOf(all).length],
-    ['epochs', highestEpoch(all)],
   ];
+  const deliveries = count(all, KIND.deliver);
+  if (ofPrograms.value) figures.push(['operations', operations.value.length.toLocaleString('en')]);
+  if (!ofPrograms.value || deliveries > 0) figures.push(['deliveries', deliveries.toLocaleString('en')]);
+  if (!ofPrograms.value) figures.push(['elections', leadersOf(all).length], ['epochs', highestEpoch(all)]);
   const digest = all.end?.digest ?? '';
   return (
     <dl class="figures">

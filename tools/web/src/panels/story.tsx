@@ -11,7 +11,7 @@ const AT_FIRST = 16; // lines
 function placeOf(all: Trace, { at, kind, node }: StoryLine): number {
   for (let place = all.first(at); place < all.size && all.at[place] === at; ++place)
     if (all.kindOf(place) === kind && all.node[place] === all.lane(node)) return place;
-  return NOWHERE;
+  return kind === 'violation' ? all.first(at + 1) - 1 : NOWHERE;
 }
 
 function goTo(place: number): void {

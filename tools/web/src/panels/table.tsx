@@ -8,7 +8,7 @@ import { NOWHERE, type Trace } from '../trace/trace';
 import { clock, nameOf, what } from '../trace/words';
 import { select } from '../report/look';
 import { rank } from '../report/rank';
-import { causes, chain, places, selected, trace } from '../report/state';
+import { causes, chain, ofPrograms, places, selected, trace } from '../report/state';
 
 const ROW = 22; // px, as in the style sheet
 const TALLEST = 4e6; // px; above this, browsers place rows inexactly
@@ -60,7 +60,7 @@ function Head() {
   return (
     <div role="rowgroup" class="head">
       <div role="row" aria-rowindex={1}>
-        {['time', 'node', 'kind', 'what', 'number', 'epoch'].map((name) => (
+        {['time', 'node', 'kind', 'what', 'number', ...(ofPrograms.value ? [] : ['epoch'])].map((name) => (
           <span key={name} role="columnheader" class={name}>
             {name}
           </span>
@@ -90,7 +90,7 @@ function Row({ trace: all, place, row }: { trace: Trace; place: number; row: num
       <span role="gridcell" class="kind" style={{ color: `var(--${hueOf(kind)})` }}>{all.kindOf(place)}</span>
       <span role="gridcell" class="what">{what(all, place)}</span>
       <span role="gridcell" class="number">{all.seq[place] || ''}</span>
-      <span role="gridcell" class="epoch">{all.epoch[place] || ''}</span>
+      {!ofPrograms.value && <span role="gridcell" class="epoch">{all.epoch[place] || ''}</span>}
     </div>
   );
 }

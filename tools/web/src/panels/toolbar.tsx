@@ -1,6 +1,6 @@
 // The most important commands as buttons; the help dialog lists all.
 import { byId } from '../report/commands';
-import { axis, pinned, playing, selected, speed } from '../report/state';
+import { axis, ofPrograms, pinned, playing, selected, speed, trace } from '../report/state';
 import { NOWHERE } from '../trace/trace';
 import { copy } from './copy';
 import { ExportMenu } from './export';
@@ -18,6 +18,7 @@ function Act({ id, sign, pressed, text }: { id: string; sign: Sign; pressed?: bo
 }
 
 export function Toolbar() {
+  const delivers = !ofPrograms.value || trace.value!.end?.counts.deliver !== undefined;
   return (
     <div class="toolbar" role="group" aria-label="Commands">
       <div class="group">
@@ -35,7 +36,7 @@ export function Toolbar() {
       <div class="group" role="group" aria-label="Jump to the next">
         <Act id="violation" sign="violation" text="Violation" />
         <Act id="fault" sign="fault" text="Fault" />
-        <Act id="delivery" sign="delivery" text="Delivery" />
+        {delivers && <Act id="delivery" sign="delivery" text="Delivery" />}
       </div>
       <div class="group">
         <Act id="message" sign="message" />

@@ -10,6 +10,7 @@ import { Help } from '../panels/help';
 import { Tabs } from '../panels/tabs';
 import { Toolbar } from '../panels/toolbar';
 import { Verdict } from '../panels/verdict';
+import { ofPrograms } from './state';
 
 /** `action` stands beside the title, `bar` above the diagram. */
 export function App({ action, bar }: { action: ComponentChildren; bar: ComponentChildren }) {
@@ -21,7 +22,10 @@ export function App({ action, bar }: { action: ComponentChildren; bar: Component
         <Filters />
         {bar}
       </section>
-      <main style={upper.value === null ? undefined : { '--upper': `${upper.value}%` }}>
+      <main
+        class={ofPrograms.value ? 'programs' : undefined}
+        style={upper.value === null ? undefined : { '--upper': `${upper.value}%` }}
+      >
         <section class="picture" aria-label="Space-time diagram">
           <Diagram />
         </section>

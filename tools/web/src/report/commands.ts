@@ -73,7 +73,7 @@ function jump(kinds: number[], name: string): void {
     return;
   }
   selected.value = place;
-  zoomTo(place);
+  zoomTo(all.happenedAt(place));
 }
 
 function hit(way: Direction): void {

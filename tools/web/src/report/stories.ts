@@ -8,7 +8,7 @@ import { ordersAround, type Order } from '../trace/orders';
 import { NOWHERE, type Trace } from '../trace/trace';
 import type { Explanation, Thread } from './account';
 import { zoomToRecords, select } from './look';
-import { chain, openCard, shownAccount, trace, view } from './state';
+import { chain, ofPrograms, openCard, selected, shownAccount, trace, view } from './state';
 
 export interface Story extends Explanation {
   /** The place of the violation's record; NOWHERE if it was found after the end of the run. */
@@ -38,7 +38,8 @@ function violations(all: Trace): Found[] {
     if (all.kind[place] !== KIND.violation) continue;
     const invariant = fields.invariant as string;
     const breach = fields.detail as string;
-    const told = { invariant, at: fields.at, breach, declared: declared.includes(invariant) };
+    const at = (fields.happened as number | undefined) ?? fields.at;
+    const told = { invariant, at, breach, declared: declared.includes(invariant) };
     out.push({ ...told, rule: '', threads: [], place });
   }
   return out;
@@ -84,6 +85,7 @@ export function open(number: number): void {
   const one = stories.value[number];
   if (one === undefined) return;
   openCard.value = number;
+  if (ofPrograms.value && one.place !== NOWHERE && showOperations(one)) return;
   const at = witnessOf(one);
   const around = chainOf(trace.value!, one);
   const near = around.filter((place) => trace.value!.at[place]! > one.at - NEAR);
@@ -92,6 +94,23 @@ export function open(number: number): void {
   const { from, to } = view.value;
   view.value = inside(scale.value!, { from, to: to + (to - from) * AFTER });
   if (at !== NOWHERE) select(at);
+}
+
+/** All operations that contradict each other, and the messages that led there. False: it is about none. */
+function showOperations(one: Story): boolean {
+  const all = trace.value!;
+  const { requests, happened } = all.rare.get(one.place)!;
+  if (requests === undefined && happened === undefined) return false;
+  const steps = (requests === undefined ? [] : (one.threads[0]?.steps ?? [])).filter(({ place }) => place !== null);
+  const near = steps.filter(({ witness, place, at }) => witness || (!all.rare.has(place!) && at > one.at - NEAR));
+  const last = happened === undefined ? witnessOf(one) : all.happenedAt(one.place);
+  const messages = steps.flatMap(({ place }) => [place!, all.partner[place!]!]).filter((place) => place !== NOWHERE);
+  chain.value = [...new Set([...messages, last])].sort((a, b) => a - b);
+  selected.value = NOWHERE;
+  zoomToRecords([...near.map(({ place }) => place!), last]);
+  const { from, to } = view.value;
+  view.value = inside(scale.value!, { from, to: to + ((to - from) * AFTER) / 2 });
+  return true;
 }
 
 const AFTER = 0.3; // of the window is added behind a violation, to show what comes of it

@@ -112,6 +112,12 @@ export class Trace {
     return low;
   }
 
+  /** A test of programs reports a violation at the end of the run. This is the last record of when it happened. */
+  happenedAt(violation: number): number {
+    const happened = this.rare.get(violation)?.happened as number | undefined;
+    return happened === undefined ? violation : Math.max(0, this.first(happened + 1) - 1);
+  }
+
   /** Adds one line of the file after the header. */
   add(text: string): void {
     const record = JSON.parse(text) as Fields;

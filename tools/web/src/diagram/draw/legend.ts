@@ -1,4 +1,5 @@
 // The legend: every colour and shape that the picture of this trace can have, in as many rows as that takes.
+import { testsPrograms } from '../../operations/history';
 import { KIND, type KindName } from '../../trace/kinds';
 import type { Colours, Hue } from '../colours';
 import { TOPICS, type Model, type Topic } from '../model';
@@ -47,6 +48,7 @@ function entriesOf({ kinds, sent, trace }: Model, single: boolean, cones: boolea
   const given = (kind: KindName, ...entries: Entry[]) => (kinds.has(KIND[kind]) ? entries : []);
   const dense = [band('traffic', 'messages'), band('text', 'other messages'), band('good', 'what a node did')];
   const arrows = [...TOPICS.filter((_, i) => sent.has(i)).map(arrow), ...given('drop', arrow('lost'))];
+  if (testsPrograms(trace) && sent.size === 1) arrows[0]!.text = 'message';
   const marks = (Object.keys(MARKS) as KindName[]).flatMap((kind) => given(kind, mark(kind)));
   const voteless = ['learner', 'recovering'].filter((role) => trace.labels.includes(role));
   return [

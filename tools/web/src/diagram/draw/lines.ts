@@ -1,4 +1,5 @@
 // The grid of the axis, and the titles to the left of the lanes.
+import { testsPrograms } from '../../operations/history';
 import type { Axis } from '../../report/state';
 import { middle, type Row } from '../layout';
 import type { Pen } from '../pen';
@@ -80,7 +81,7 @@ function drawNodeTitle(pen: Pen, scene: Scene, row: Row): void {
   const tall = row.height >= 40;
   const y = scene.y(middle(layout, row.index));
   const size = row.height >= 24 ? 13 : 11;
-  const small = tall && layout.left > 100;
+  const small = tall && layout.left > 100 && !testsPrograms(model.trace);
   const name = cut(pen, row.title, size, right - 8);
   const at = small ? y - 6 : y;
   pen.text(right, at, name, { colour: colours.of.text, align: 'right', bold: true, size });
