@@ -9,12 +9,12 @@
 version: 1
 name: overload
 description: A node that is cut off accepts events until its buffer is full; it loses none of them.
-duration: 50s
+duration: 55s
 
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: n1, start: 2s, stop: 25s, size: 200000}
+  - {submit: 20/s, from: n1, start: 2s, stop: 30s, size: 200000}
 
 faults:
   - {at: 5s, isolate: n1, for: 15s}

@@ -24,4 +24,4 @@ faults:
 
 expect:
   violations: [prefix_agreement, durability, liveness]
-  tolerated: [no_gap, integrity, fifo, causal, monotone, bully]
+  tolerated: [no_gap, integrity, fifo, causal, monotone, bully, epoch_leader]   # without a quorum, two nodes can win one epoch

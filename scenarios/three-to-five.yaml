@@ -12,7 +12,8 @@ duration: 60s
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: [n2, n3, n4, n5], start: 2s, stop: 42s, chain: 3}
+  - {submit: 20/s, from: [n2, n3, n4, n5], start: 2s, stop: 28s, chain: 3}   # what only n2 has at its crash is lost
+  - {submit: 20/s, from: [n3, n4, n5], start: 28s, stop: 42s, chain: 3}
   - {join: n4, at: 8s}
   - {join: n5, at: 12s}
 
