@@ -25,16 +25,17 @@ sim::Action nemesis_action(sim::Random& random, std::size_t kind, std::size_t no
 
 }  // namespace
 
-// The first partition comes at once. Nodes are stopped only when they have had time to start and to do something. No
-// fault is shorter than a fifth of the interval: it would hardly meet a request.
+// The first partition comes as soon as the nodes are set up. Nodes are stopped only when they have had time to do
+// something. No fault is shorter than a fifth of the interval: it would hardly meet a request.
 std::vector<sim::Fault> nemesis_faults(const MaelstromFlags& flags, std::size_t nodes, std::uint64_t seed) {
   const core::Duration longest = flags.nemesis_interval * 2, shortest = flags.nemesis_interval / 5;
   const core::Duration first_step = std::clamp(longest, core::Duration::s(1), flags.time_limit);
+  const core::Duration set_up = std::min(core::Duration::ms(10) + flags.latency * 4, first_step / 2);
   std::vector<sim::Fault> faults;
   for (std::size_t kind = 0; kind < kNemeses.size(); ++kind) {
     if (!is_requested(flags, kind) || (kind == kPartitions && nodes < 2)) continue;
     sim::Random random{core::Rng::stream(seed, core::Purpose::fault, {kind})};
-    core::Duration at = kind == kPartitions ? core::Duration{} : random.span(first_step / 4, first_step / 2);
+    core::Duration at = kind == kPartitions ? set_up : random.span(first_step / 4, first_step / 2);
     while (at < flags.time_limit) {
       const core::Duration lasts = std::min(random.span(shortest, longest), flags.time_limit - at);
       faults.push_back({.trigger = sim::At{at}, .action = nemesis_action(random, kind, nodes), .lasts = lasts});
