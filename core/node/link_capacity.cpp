@@ -65,7 +65,9 @@ bool LinkCapacity::on_probe_ack(const Context& c, Member from, const ProbeAck& m
   if (thin_rate_ != kUnanswered) {
     if (m.bytes == 0) return empty_.emplace(from, c.now), false;
     const auto empty = empty_.find(from);
-    if (empty == empty_.end() || c.now > empty->second + c.config.timing.heartbeat_interval / 2) return false;
+    // If the empty probe was lost or overtaken, the whole round trip counts: the transfer cannot have taken longer.
+    const Instant began = empty == empty_.end() ? probed_ : empty->second;
+    if (c.now > began + c.config.timing.heartbeat_interval / 2) return false;
   }
   taken_.insert(from);
   if (taken_.count() + 1 != quorum) return false;

@@ -5,7 +5,7 @@
 version: 1
 name: lost-at-once
 description: Many events are lost on their way to the leader, which asks for all of them at once.
-duration: 40s
+duration: 42s
 nodes: 5
 network:
   default: {latency: 50ms..100ms, loss: 20%}

@@ -43,6 +43,9 @@ struct Group : Watched {
   void ask(Member leader, Member from) {
     cluster.receive(leader, {from, Body{cluster.node(leader).epoch()}});
   }
+  void ask_to_remove(Member leader, Member member) {
+    cluster.receive(leader, {member, core::Leave{.epoch = cluster.node(leader).epoch(), .removed = member}});
+  }
 };
 
 core::EventRef voters_entry(core::Epoch epoch, std::uint64_t number, std::string voters) {
@@ -75,18 +78,24 @@ TEST_CASE("who asks twice is given one vote") {
   CHECK(group.changes_in_log(2) == before);
 }
 
+TEST_CASE("a LEAVE does not count if the heartbeats of its sender say that it stays") {
+  Group group{4};
+  group.ask<core::Leave>(3, 0);
+  CHECK(group.changes_in_log(3) == 0);
+}
+
 TEST_CASE("no change of the voters before the one before it is committed") {
   Group group{4, 1};
   group.lose_orders();
-  group.ask<core::Leave>(3, 0);
+  group.ask_to_remove(3, 0);
   CHECK(group.changes_in_log(3) == 1);
   CHECK(group.cluster.node(3).voters().count() == 3);
-  group.ask<core::Leave>(3, 1);
+  group.ask_to_remove(3, 1);
   group.ask<core::Join>(3, 4);
   CHECK(group.changes_in_log(3) == 1);
   group.heal();
   REQUIRE(group.cluster.run_until(Duration::s(5), [&] { return group.ledger.voter_changes() == 1; }));
-  group.ask<core::Leave>(3, 1);
+  group.ask_to_remove(3, 1);
   CHECK(group.changes_in_log(3) == 2);
 }
 
@@ -110,14 +119,14 @@ TEST_CASE("no change of the voters before an entry of the leader's own epoch is 
     return Duration::ms(1);
   };
   REQUIRE(group.cluster.run_until(Duration::s(5), [&] { return group.cluster.node(2).role() == core::Role::leader; }));
-  group.ask<core::Leave>(2, 3);
+  group.ask_to_remove(2, 3);
   CHECK(group.changes_in_log(2) == 0);
   group.cut_off({3, 4});
   REQUIRE(group.cluster.run_until(Duration::s(1), [&] {
     const core::Node& leader = group.cluster.node(2);
     return leader.log().point_at(leader.commit()).epoch == leader.epoch();
   }));
-  group.ask<core::Leave>(2, 3);
+  group.ask_to_remove(2, 3);
   CHECK(group.changes_in_log(2) == 1);
   group.cut_off({1, 2});
   group.cluster.run(Duration::s(5));
@@ -130,7 +139,7 @@ TEST_CASE("no change of the voters before an entry of the leader's own epoch is 
 TEST_CASE("a change that is cut from the log counts no more") {
   Group group{4};
   group.lose_orders();
-  group.ask<core::Leave>(3, 0);
+  group.ask_to_remove(3, 0);
   REQUIRE(group.cluster.node(3).voters().count() == 3);
   group.cut_off({3});
   REQUIRE(group.cluster.run_until(Duration::s(10), [&] { return group.cluster.node(2).role() == core::Role::leader; }));
@@ -146,7 +155,7 @@ TEST_CASE("a removed member that has not heard of it leads nobody, whatever it c
   group.cut_off({3});
   REQUIRE(group.cluster.run_until(Duration::s(10), [&] { return group.cluster.node(2).role() == core::Role::leader; }));
   group.cluster.run(Duration::s(1));
-  group.ask<core::Leave>(2, 3);
+  group.ask_to_remove(2, 3);
   REQUIRE(group.cluster.run_until(Duration::s(5), [&] { return group.ledger.voter_changes() == 1; }));
   group.cluster.route = [](const Flight& flight) -> std::optional<Duration> {
     if (flight.to == 3 && flight.message.type() == MessageType::order) return std::nullopt;

@@ -1,0 +1,41 @@
+# yaml-language-server: $schema=../schema.json
+#
+# n3 is relieved for its thin links. When they are good again, it tries them with pairs of an empty and a full PROBE.
+# The empty ones never arrive first, as can happen for a long time on links that reorder. A quick answer to the full one
+# must be enough.
+version: 1
+name: empty-probe-lost
+description: A trial of good links succeeds without its empty probe.
+duration: 40s
+nodes: 3
+timing: {heartbeat_interval: 500ms}
+network:
+  default: {latency: 2ms, loss: 0%}
+workload:
+  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 12s, size: 5000}
+faults:
+  - {at: 2s, link: {from: n3, to: all, bandwidth: 256kbit}, for: 10s}
+messages:
+  - {from: n3, to: n1, type: PROBE, nth: 1, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 3, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 5, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 7, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 9, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 11, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 13, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 15, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 17, drop: true}
+  - {from: n3, to: n1, type: PROBE, nth: 19, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 1, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 3, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 5, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 7, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 9, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 11, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 13, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 15, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 17, drop: true}
+  - {from: n3, to: n2, type: PROBE, nth: 19, drop: true}
+expect:
+  at_least: {leader: 9}   # three terms
+  final_leader: n3
