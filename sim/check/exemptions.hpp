@@ -35,7 +35,8 @@ struct ExemptionRule {
 constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
     {"no_quorum", "all three",
      "No quorum is well (`progress`) or connected (the others), or the group has halted because a quorum lost its "
-     "memory. With `quorum: none`, no quorum is ever well.",
+     "memory. With `quorum: none`, no quorum is ever well. For `progress` also: events wait at a node outside "
+     "the well quorum.",
      "Until the faults end. A halt is final."},
     {"bad_link", "all three",
      "Messages that a `link` fault delayed are still in transit. For `liveness` and `bully` also: a `link` fault is in "
@@ -54,8 +55,7 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "The leader runs, but its disk or links are slow. For `bully`: a higher member is passed over for that reason.",
      "The election time, 20 heartbeat intervals and the time for 256 KiB on its thinnest link, counted from two "
      "election timeouts into its term. It gets one more term; with links too thin for the load, one whenever another "
-     "node "
-     "has led for `election_timeout`. For `bully`: while it is slow."},
+     "node has led for `election_timeout`. For `bully`: while it is slow."},
     {"catching_up", "`progress`, `bully`", "A member lacks entries when it returns, or when another one fails.",
      "Until it has them; at most the election time, two repeats and the transfer time of what it lacks."},
     {"lost_message", "`progress`",

@@ -41,6 +41,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
       nodes_[i].events.on_overtaken(time, i == record.node ? own : Instant{});
   }
   nodes_[record.node].events.add(std::move(added));
+  update_outsider(record.node, record.at);
 }
 
 void ProgressChecker::on_decided(const Record& record, EventIndex event) {
@@ -48,6 +49,7 @@ void ProgressChecker::on_decided(const Record& record, EventIndex event) {
   judge(record.node, record.at);
   if (nodes_[record.node].events.remove(event) && quorum_.has(record.node) && !exempt_.of(record.node))
     findings_->exercised(Invariant::progress);
+  update_outsider(record.node, record.at);
 }
 
 void ProgressChecker::on_role(const Record& record) {
@@ -74,6 +76,7 @@ void ProgressChecker::on_state(const Record& record) {
   if (record.kind == Kind::snapshot) {
     judge(record.node, record.at);
     nodes_[record.node].events.remove_decided(record.node);
+    update_outsider(record.node, record.at);
   }
   if (exempt_.on_state(record.node)) on_leader(record);
   if (record.seq <= delivered_) return;
@@ -149,9 +152,11 @@ void ProgressChecker::judge_all(Instant until) {
 void ProgressChecker::judge(Member member, Instant until) {
   Node& node = nodes_[member];
   const Duration time = until - std::exchange(node.judged_until, until);
+  const std::int64_t members = quorum_.size() + outsiders_;
+  if (node.waits_outside) times_.book(Exemption::no_quorum, time / members);
   if (!quorum_.has(member)) return;
-  if (const auto exemption = exempt_.of(member)) return times_.book(*exemption, time / quorum_.size());
-  node.events.run(time, times_, quorum_.size());
+  if (const auto exemption = exempt_.of(member)) return times_.book(*exemption, time / members);
+  node.events.run(time, times_, members);
   if (const WaitingEvent* overdue = node.events.take_overdue()) report(member, *overdue, until);
 }
 
@@ -179,6 +184,17 @@ void ProgressChecker::update_quorum(Instant at) {
   busy_until_ = std::max(busy_until_, at + quorum_.limits().of_transfer(quorum_.speed(), stranded));
   const Volume all = waiting();
   quorum_.members().each([&](std::size_t i) { nodes_[i].events.on_new_quorum(allowances_at(i, all)); });
+  for (std::size_t i = 0; i < nodes_.size(); ++i) update_outsider(static_cast<Member>(i), at);
+}
+
+// Events outside the well quorum have no deadline, so the time for which they wait must not count as judged.
+void ProgressChecker::update_outsider(Member member, Instant at) {
+  Node& node = nodes_[member];
+  const bool waits = quorum_.exists() && !quorum_.has(member) && !node.events.empty();
+  if (waits == node.waits_outside) return;
+  judge_all(at);
+  node.waits_outside = waits;
+  outsiders_ += waits ? 1 : -1;
 }
 
 // At all nodes that can send their events to the quorum.

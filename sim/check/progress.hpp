@@ -46,6 +46,7 @@ class ProgressChecker {
   struct Node {
     WaitingEvents events;
     core::Instant judged_until;
+    bool waits_outside = false;  // it has events, but there is a well quorum without it
   };
 
   void end_exemptions(core::Instant at);
@@ -53,6 +54,7 @@ class ProgressChecker {
   void judge(Member member, core::Instant until);
   void report(Member member, const WaitingEvent& overdue, core::Instant at);
   void update_quorum(core::Instant at);
+  void update_outsider(Member member, core::Instant at);
   [[nodiscard]] Volume waiting() const;
   [[nodiscard]] Allowances allowances_at(std::size_t member, Volume waiting) const;
 
@@ -63,7 +65,8 @@ class ProgressChecker {
   ExemptMembers exempt_;
   PlannedFates fates_;
   std::vector<Node> nodes_;
-  core::Seq delivered_ = 0;  // the highest number that any node has delivered
+  std::int64_t outsiders_ = 0;  // nodes with `waits_outside`
+  core::Seq delivered_ = 0;     // the highest number that any node has delivered
   core::Instant judged_until_;
   core::Instant busy_until_;  // the links, with events for which no member waits
   JudgedTime times_{name_of(Invariant::progress)};

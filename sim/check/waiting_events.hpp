@@ -73,6 +73,7 @@ class WaitingEvents {
   const WaitingEvent* take_overdue();
 
   [[nodiscard]] core::Duration waited(const WaitingEvent& event) const { return clock_ - event.began; }
+  [[nodiscard]] bool empty() const { return events_.empty(); }
   [[nodiscard]] bool lacks_cause() const { return lacking_ > 0; }
   [[nodiscard]] Volume volume() const { return volume_; }
   // Of the undecided events, those that the member can have sent ahead.

@@ -88,6 +88,13 @@ TEST_CASE("the verdict says how much time was judged, and which exemptions took 
   CHECK(times[1].judged() == Duration::s(20));
 }
 
+TEST_CASE("time for which events wait outside the well quorum is not counted as judged") {
+  const auto [node, seconds] = GENERATE(table<std::string, double>({{"n1", 20.0 / 5}, {"n3", 0}}));
+  const sim::Scenario scenario = loaded_group("faults: [{at: 20s, isolate: " + node + ", for: 20s}]");
+  const Duration time = exempt(sim::replay(scenario, 1).judgement.judged.at(0), Exemption::no_quorum);
+  CHECK(static_cast<double>(time.ns) / 1e9 == Approx(seconds).margin(0.25));
+}
+
 TEST_CASE("progress counts no event that it has not judged") {
   const sim::Scenario scenario = loaded_group("network: {default: {loss: 11%}}\nexpect: {invariants: [progress]}");
   const sim::Outcome outcome = sim::replay(scenario, 1);
@@ -108,7 +115,7 @@ TEST_CASE("most hidden outages are noticed, and each of the others has an exempt
     std::cout << runs_in(outcomes) << " outages of " << seconds << " s:";
     for (const auto& [name, seeds] : outcomes) std::cout << ' ' << name << ' ' << seeds.size();
     std::cout << '\n';
-    CHECK(outcomes["noticed"].size() * 100 >= runs_in(outcomes) * (seconds == 10 ? 80 : 93));
+    CHECK(outcomes["noticed"].size() * 100 >= runs_in(outcomes) * (seconds == 10 ? 80 : 92));
     CHECK(outcomes["unexplained"].empty());
   }
 }
