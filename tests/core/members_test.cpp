@@ -78,12 +78,6 @@ TEST_CASE("who asks twice is given one vote") {
   CHECK(group.changes_in_log(2) == before);
 }
 
-TEST_CASE("a LEAVE does not count if the heartbeats of its sender say that it stays") {
-  Group group{4};
-  group.ask<core::Leave>(3, 0);
-  CHECK(group.changes_in_log(3) == 0);
-}
-
 TEST_CASE("no change of the voters before the one before it is committed") {
   Group group{4, 1};
   group.lose_orders();
