@@ -1,8 +1,6 @@
 find_package(Catch2 REQUIRED)  # version 2 or 3
 find_package(OpenSSL REQUIRED)  # the other side of TLS connections: not the library that the program uses
 
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)  # what the tests of a folder share is compiled as one
-
 # Sixteen test files compiled as one take a third of the time. Who works on a test may prefer 1. They use the same names for
 # different things, so each is in a namespace of its own.
 set(TESTS_TOGETHER 16 CACHE STRING "Compile up to so many test files as one")
@@ -41,7 +39,8 @@ if(Catch2_VERSION VERSION_GREATER_EQUAL 3)  # it has the main function, and othe
   target_include_directories(catch_main INTERFACE catch3)
 else()
   add_library(catch_main STATIC main.cpp)
-  target_link_libraries(catch_main PUBLIC Catch2::Catch2 edge)
+  target_link_libraries(catch_main PUBLIC Catch2::Catch2)
+  tune(catch_main REST)
 endif()
 
 # One test program per folder, so that a change in one part rebuilds only its own tests.
@@ -56,7 +55,9 @@ function(folder_tests name)
   tests_together(tests ${name} ${tests})
   add_executable(${name}_tests ${sources} ${tests})
   set_source_files_properties(${tests} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  target_link_libraries(${name}_tests PRIVATE catch_main house edge ${ARGN})
+  target_link_libraries(${name}_tests PRIVATE catch_main ${ARGN})
+  target_include_directories(${name}_tests PRIVATE ${PROJECT_SOURCE_DIR})
+  tune(${name}_tests REST)
   # It alone takes longer than most tests. Precompiled, the standard library is no system header to g++ 12 any more, which
   # then warns of what it is wrong about (GCC bug 105651, in other words).
   if(name STREQUAL core)
@@ -76,10 +77,15 @@ function(folder_tests name)
   add_test(NAME ${name} COMMAND ${name}_tests ${units} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-folder_tests(core core)  # first: the others use its precompiled header
-folder_tests(sim fuzz)
-folder_tests(net service OpenSSL::SSL)
-folder_tests(tools other_commands)
+foreach(top core sim net)
+  get_property(${top}_folders GLOBAL PROPERTY bellwether_folders_${top})
+endforeach()
+folder_tests(core ${core_folders})  # first: the others use its precompiled header
+folder_tests(sim ${sim_folders})
+target_sources(sim_tests PRIVATE ../tools/check/worker_threads.cpp)  # one source, not all of tools/
+set_source_files_properties(../tools/check/worker_threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+folder_tests(net ${net_folders} OpenSSL::SSL)
+folder_tests(tools bellwether_tools_cli)
 folder_tests(house)
 # Under a sanitizer, these take minutes.
 add_test(NAME core_long COMMAND core_tests [long] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -89,12 +95,12 @@ add_test(NAME programs COMMAND tools_tests [programs] WORKING_DIRECTORY ${PROJEC
 # Real nodes: they run alone.
 add_test(NAME live_groups COMMAND tools_tests [live] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 if(TARGET house_tests)
-  add_dependencies(house_tests core node city)  # it reads the symbols of the libraries
+  add_dependencies(house_tests ${core_folders})  # it reads the symbols of the libraries
 endif()
 if(TARGET tools_tests)
   add_dependencies(tools_tests bellwether)  # they run it
-  target_sources(tools_tests PRIVATE bench/live_group.cpp)
-  set_source_files_properties(bench/live_group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_sources(tools_tests PRIVATE ../tools/bench/suites/live_group.cpp)
+  set_source_files_properties(../tools/bench/suites/live_group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
 # The program itself, as a user has it; under sanitizers too.
@@ -131,8 +137,9 @@ set_tests_properties(operations PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
-add_executable(fuzzers ${sources} core/cluster.cpp ../tools/node/tail_feed.cpp)  # one source, not all of `live`
-target_link_libraries(fuzzers PRIVATE exports service edge)
+add_executable(fuzzers ${sources} core/cluster.cpp)
+target_link_libraries(fuzzers PRIVATE ${net_folders} bellwether_tools_export bellwether_sim_scenario_write)
+tune(fuzzers REST)
 if(LIBFUZZER)
   target_compile_definitions(fuzzers PRIVATE WITH_LIBFUZZER)
   target_link_options(fuzzers PRIVATE -fsanitize=fuzzer)

@@ -9,9 +9,10 @@
 #include <iostream>
 
 #include "core/base/check.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/cli/command_line.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/cli/terminal.hpp"
+#include "tools/cli/commands.hpp"
 
 namespace {
 
@@ -30,6 +31,9 @@ int report_exception() {
     std::cerr << "bellwether: internal error, please report it: the program was terminated\n";
   } catch (const tools::BadInput& error) {
     tools::print_text(std::cerr, std::string{error.what()} + '\n');
+  } catch (const tools::NotBuilt& missing) {
+    std::cerr << "bellwether: " << missing.what() << '\n';
+    return tools::NotBuilt::kExitCode;
   } catch (const tools::CutShort&) {
     return static_cast<int>(ExitCode::interrupted);
   } catch (const core::CheckFailed& failed) {

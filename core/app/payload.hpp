@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/codec.hpp"
-#include "core/node/submission.hpp"
+#include "core/event/submission.hpp"
 #include "core/trace/record.hpp"
 
 namespace core {

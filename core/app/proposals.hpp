@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "core/node/submission.hpp"
+#include "core/event/submission.hpp"
 
 namespace core {
 

@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "core/app/city/plan.hpp"
+#include "core/apps/city/plan.hpp"
 
 namespace core {
 

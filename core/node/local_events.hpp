@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/event/submission.hpp"
 #include "core/node/context.hpp"
-#include "core/node/submission.hpp"
 #include "core/order/client_table.hpp"
 #include "core/order/outbox.hpp"
 

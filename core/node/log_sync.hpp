@@ -5,9 +5,9 @@
 #include <optional>
 
 #include "core/node/context.hpp"
+#include "core/node/follower_progress.hpp"
 #include "core/node/replicated_log.hpp"
-#include "core/order/follower_progress.hpp"
-#include "core/order/snapshot_receiver.hpp"
+#include "core/node/snapshot_receiver.hpp"
 
 namespace core {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "net/discovery/json_fields.hpp"
 #include "net/discovery/membership.hpp"
 #include "net/wire/json.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 namespace {

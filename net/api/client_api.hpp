@@ -38,7 +38,7 @@
 #include "core/node/causes.hpp"
 #include "core/node/node.hpp"
 #include "net/discovery/peer.hpp"
-#include "net/mesh/line_handler.hpp"
+#include "net/port/line_handler.hpp"
 #include "net/wire/limits.hpp"
 
 namespace net {

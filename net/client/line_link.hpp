@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 
 namespace net {
 

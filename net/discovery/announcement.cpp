@@ -1,7 +1,7 @@
 #include "net/discovery/announcement.hpp"
 
-#include "net/discovery/json_fields.hpp"
 #include "net/wire/hex.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 
 namespace net {
 

@@ -2,10 +2,10 @@
 
 #include <chrono>
 
+#include "net/client/line_call.hpp"
 #include "net/discovery/endpoints.hpp"
-#include "net/discovery/line_call.hpp"
 #include "net/mesh/endpoint_text.hpp"
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
 
 namespace net {

@@ -10,7 +10,7 @@
 
 #include "net/discovery/announcement.hpp"
 #include "net/discovery/datagram_channel.hpp"
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 #include "net/secure/credentials.hpp"
 
 namespace net {

@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "core/order/snapshot.hpp"
-#include "net/discovery/json_fields.hpp"
 #include "net/wire/hex.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 namespace {

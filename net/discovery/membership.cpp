@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "net/discovery/json_fields.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 

@@ -8,8 +8,8 @@
 #include <random>
 
 #include "core/group/settings.hpp"
-#include "net/discovery/json_fields.hpp"
 #include "net/wire/hex.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 namespace {

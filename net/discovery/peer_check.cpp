@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "net/discovery/json_fields.hpp"
 #include "net/wire/hex.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "net/mesh/incoming_connection.hpp"
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 #include "net/secure/datagram_seal.hpp"
 
 namespace net {

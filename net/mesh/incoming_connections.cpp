@@ -6,7 +6,7 @@
 #include <chrono>
 
 #include <boost/asio/post.hpp>
-#include "net/runtime/client_turn.hpp"
+#include "net/port/client_turn.hpp"
 
 namespace net {
 

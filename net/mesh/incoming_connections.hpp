@@ -7,7 +7,7 @@
 
 #include <deque>
 #include "net/mesh/incoming_connection.hpp"
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 
 namespace net {
 

@@ -6,7 +6,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <functional>
 
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 
 namespace net {
 

@@ -2,8 +2,8 @@
 
 #include <array>
 
-#include "core/app/city/events.hpp"
-#include "core/app/city/names.hpp"
+#include "core/apps/city/events.hpp"
+#include "core/apps/city/names.hpp"
 #include "core/group/names.hpp"
 
 namespace net {

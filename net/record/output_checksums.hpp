@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "core/group/config.hpp"
 #include "core/node/effects.hpp"
 #include "net/record/hash64.hpp"

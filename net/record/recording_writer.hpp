@@ -11,10 +11,10 @@
 #include <optional>
 #include <string>
 
+#include "net/port/clock.hpp"
 #include "net/record/initial_state.hpp"
 #include "net/record/output_checksums.hpp"
 #include "net/record/recording_file.hpp"
-#include "net/runtime/clock.hpp"
 #include "net/runtime/engine_observer.hpp"
 
 namespace net {

@@ -3,7 +3,7 @@
 #include <deque>
 #include <utility>
 
-#include "core/app/city/events.hpp"
+#include "core/apps/city/events.hpp"
 #include "core/base/check.hpp"
 #include "net/record/describe.hpp"
 #include "net/wire/message_codec.hpp"

@@ -9,7 +9,7 @@
 #include <span>
 #include <utility>
 
-#include "net/store/stable_storage.hpp"
+#include "net/port/stable_storage.hpp"
 
 namespace net {
 

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "core/app/city/events.hpp"
+#include "core/apps/city/events.hpp"
 
 namespace net {
 

@@ -13,14 +13,14 @@
 #include <vector>
 
 #include "core/node/node.hpp"
-#include "net/mesh/message_handler.hpp"
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
+#include "net/port/lamp_transport.hpp"
+#include "net/port/lifetime_token.hpp"
+#include "net/port/message_handler.hpp"
+#include "net/port/stable_storage.hpp"
+#include "net/port/transport.hpp"
 #include "net/runtime/disk_thread.hpp"
 #include "net/runtime/engine_observer.hpp"
-#include "net/runtime/lamp_transport.hpp"
-#include "net/runtime/lifetime_token.hpp"
-#include "net/runtime/transport.hpp"
-#include "net/store/stable_storage.hpp"
 #include "net/wire/message_codec.hpp"
 
 namespace net {

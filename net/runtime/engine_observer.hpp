@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "core/node/effects.hpp"
 #include "net/runtime/input.hpp"
 

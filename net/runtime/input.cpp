@@ -1,6 +1,6 @@
 #include "net/runtime/input.hpp"
 
-#include "core/app/city/events.hpp"
+#include "core/apps/city/events.hpp"
 
 namespace net {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <variant>
 
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "core/node/node.hpp"
 
 namespace net {

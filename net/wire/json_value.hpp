@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/base/hash.hpp"
+#include "core/event/hash.hpp"
 #include "core/group/names.hpp"
 #include "core/message/message.hpp"
 #include "net/wire/json_type.hpp"

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/machine/active_faults.hpp"
 #include "sim/network/network.hpp"
-#include "sim/world/active_faults.hpp"
 
 namespace sim {
 

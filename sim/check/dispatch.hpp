@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "core/app/city/facts.hpp"
+#include "core/apps/city/facts.hpp"
 #include "core/trace/record.hpp"
 #include "sim/check/findings.hpp"
 #include "sim/check/names.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/app/city/names.hpp"
+#include "core/apps/city/names.hpp"
 
 namespace sim {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "core/app/city/facts.hpp"
+#include "core/apps/city/facts.hpp"
 #include "sim/check/connectivity.hpp"
 #include "sim/check/findings.hpp"
 #include "sim/check/liveness.hpp"

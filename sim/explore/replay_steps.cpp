@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/explore/model.hpp"
-#include "sim/world/recorder.hpp"
+#include "sim/record/recorder.hpp"
 
 namespace sim {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "sim/world/replay.hpp"
+#include "sim/record/outcome.hpp"
 
 namespace sim {
 

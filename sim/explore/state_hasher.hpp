@@ -11,12 +11,12 @@
 #include <string_view>
 
 #include "core/base/backoff.hpp"
-#include "core/base/hash.hpp"
 #include "core/base/rng.hpp"
 #include "core/detect/arrivals.hpp"
+#include "core/event/hash.hpp"
 #include "core/message/message.hpp"
+#include "core/node/follower_progress.hpp"
 #include "core/node/timers.hpp"
-#include "core/order/follower_progress.hpp"
 #include "sim/scenario/step.hpp"
 
 namespace sim {

@@ -1,7 +1,7 @@
 // workload, `event`: a single event and the events that it depends on.
 #include <algorithm>
 
-#include "core/app/key_value.hpp"
+#include "core/apps/key_value/key_value.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/key_reader.hpp"
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/app/city/city.hpp"
+#include "core/apps/city/city.hpp"
 #include "core/node/node.hpp"
 
 namespace sim {

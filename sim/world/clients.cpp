@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "core/app/city/events.hpp"
+#include "core/apps/city/events.hpp"
 
 namespace sim {
 

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/app/city/dispatch.hpp"
-#include "core/node/submission.hpp"
+#include "core/apps/city/dispatch.hpp"
+#include "core/event/submission.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {

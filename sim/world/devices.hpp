@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/app/application.hpp"
-#include "sim/world/timeline.hpp"
+#include "sim/record/timeline.hpp"
 
 namespace sim {
 

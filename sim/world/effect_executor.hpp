@@ -2,9 +2,9 @@
 // waits until all writes before it are safe, unless it rests on none of them.
 #pragma once
 
+#include "sim/record/recorder.hpp"
 #include "sim/world/devices.hpp"
 #include "sim/world/effect_batch.hpp"
-#include "sim/world/recorder.hpp"
 #include "sim/world/simulated_host.hpp"
 #include "sim/world/transport.hpp"
 

@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
+#include "sim/machine/active_faults.hpp"
 #include "sim/network/network.hpp"
-#include "sim/world/active_faults.hpp"
+#include "sim/record/recorder.hpp"
+#include "sim/record/timeline.hpp"
 #include "sim/world/decision_log.hpp"
 #include "sim/world/machines.hpp"
-#include "sim/world/recorder.hpp"
 #include "sim/world/resolved_fault.hpp"
 #include "sim/world/rolling_restart.hpp"
-#include "sim/world/timeline.hpp"
 
 namespace sim {
 

@@ -6,10 +6,10 @@
 #include <optional>
 #include <vector>
 
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "core/trace/record.hpp"
+#include "sim/machine/clock.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/world/clock.hpp"
 
 namespace sim {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/node/node.hpp"
+#include "sim/machine/disk.hpp"
 #include "sim/network/network.hpp"
-#include "sim/world/disk.hpp"
 #include "sim/world/target_resolver.hpp"
 
 namespace sim {

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/record/timeline.hpp"
 #include "sim/world/decision_log.hpp"
 #include "sim/world/machines.hpp"
-#include "sim/world/timeline.hpp"
 
 namespace sim {
 

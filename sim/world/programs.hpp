@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <memory>
 
+#include "sim/record/program_report.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/world/actor.hpp"
 #include "sim/world/outside.hpp"
-#include "sim/world/program_report.hpp"
 
 namespace sim {
 

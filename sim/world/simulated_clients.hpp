@@ -7,9 +7,9 @@
 #include <variant>
 #include <vector>
 
+#include "sim/record/timeline.hpp"
 #include "sim/world/clients.hpp"
 #include "sim/world/cluster.hpp"
-#include "sim/world/timeline.hpp"
 
 namespace sim {
 

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "core/base/prefetch.hpp"
+#include "sim/machine/clock.hpp"
+#include "sim/machine/disk.hpp"
+#include "sim/record/timeline.hpp"
 #include "sim/world/actor.hpp"
-#include "sim/world/clock.hpp"
-#include "sim/world/disk.hpp"
 #include "sim/world/effect_batch.hpp"
 #include "sim/world/target_resolver.hpp"
-#include "sim/world/timeline.hpp"
 
 namespace sim {
 

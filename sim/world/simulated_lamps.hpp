@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/record/timeline.hpp"
 #include "sim/world/devices.hpp"
 #include "sim/world/lamp_emulator.hpp"
-#include "sim/world/timeline.hpp"
 
 namespace sim {
 

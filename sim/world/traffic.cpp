@@ -1,7 +1,7 @@
 #include "sim/world/traffic.hpp"
 
-#include "core/app/city/events.hpp"
-#include "core/app/city/lights.hpp"
+#include "core/apps/city/events.hpp"
+#include "core/apps/city/lights.hpp"
 #include "core/base/rng.hpp"
 
 namespace sim {

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
+#include "sim/record/timeline.hpp"
 #include "sim/world/machines.hpp"
-#include "sim/world/timeline.hpp"
 
 namespace sim {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "core/base/hash.hpp"
+#include "core/event/hash.hpp"
 
 namespace tests {
 

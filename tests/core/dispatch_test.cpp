@@ -1,9 +1,9 @@
-#include "core/app/city/dispatch.hpp"
+#include "core/apps/city/dispatch.hpp"
 
 #include <catch2/catch.hpp>
 
 #include "core/app/applications.hpp"
-#include "core/app/city/city.hpp"
+#include "core/apps/city/city.hpp"
 #include "core/base/rng.hpp"
 #include "tests/core/dispatching.hpp"
 

@@ -1,4 +1,4 @@
-#include "core/app/city/dispatcher.hpp"
+#include "core/apps/city/dispatcher.hpp"
 
 #include <catch2/catch.hpp>
 

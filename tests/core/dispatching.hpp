@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/app/city/dispatch.hpp"
-#include "core/app/city/dispatcher.hpp"
-#include "core/app/city/events.hpp"
+#include "core/apps/city/dispatch.hpp"
+#include "core/apps/city/dispatcher.hpp"
+#include "core/apps/city/events.hpp"
 
 namespace tests {
 

@@ -1,7 +1,7 @@
 // Which members the lamps are attached to, in groups where some members join later.
 #include <catch2/catch.hpp>
 
-#include "core/app/city/city.hpp"
+#include "core/apps/city/city.hpp"
 #include "core/group/settings.hpp"
 
 TEST_CASE("lamps are attached to the first `keepers` members only") {

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/app/applications.hpp"
-#include "core/app/key_value.hpp"
+#include "core/apps/key_value/key_value.hpp"
 #include "core/base/rng.hpp"
 
 namespace {

@@ -1,5 +1,5 @@
 // A single lamp: which commands it follows, and what it does when none come.
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 
 #include <catch2/catch.hpp>
 

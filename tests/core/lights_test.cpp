@@ -1,11 +1,11 @@
 // The replicated state of the traffic lights, and what a leader proposes for them.
-#include "core/app/city/lights.hpp"
+#include "core/apps/city/lights.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 
-#include "core/app/city/events.hpp"
-#include "core/app/city/lights_controller.hpp"
+#include "core/apps/city/events.hpp"
+#include "core/apps/city/lights_controller.hpp"
 #include "core/base/rng.hpp"
 
 using core::Duration;

@@ -14,7 +14,7 @@
 #include "tests/core/cluster.hpp"
 #include "tests/core/logs.hpp"
 #include "tests/fuzzers/targets.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/trace/read/record_reader.hpp"
 #include "tools/trace/record_text.hpp"
 

@@ -3,18 +3,18 @@
 #include <sstream>
 
 #include "core/base/check.hpp"
+#include "net/city/lamps.hpp"
+#include "net/city/original_lights.hpp"
 #include "net/discovery/bootstrap.hpp"
-#include "net/gateway/lamps.hpp"
-#include "net/gateway/original_lights.hpp"
 #include "net/http/server.hpp"
 #include "net/secure/datagram_seal.hpp"
 #include "net/secure/token.hpp"
+#include "net/status/tail_feed.hpp"
 #include "net/wire/message_codec.hpp"
 #include "tests/fuzzers/targets.hpp"
 #include "tests/net/gateway_fixture.hpp"
 #include "tests/net/peers.hpp"
 #include "tests/net/test_node.hpp"
-#include "tools/node/tail_feed.hpp"
 
 namespace fuzzers {
 

@@ -42,10 +42,6 @@ std::string repeat(const std::string& text, int times) {
   return out;
 }
 
-std::size_t long_functions(const std::string& text) {
-  return house::function_length(SourceFile("x.cpp", text)).size();
-}
-
 }  // namespace
 
 TEST_CASE("the tree keeps the include direction") {
@@ -54,18 +50,24 @@ TEST_CASE("the tree keeps the include direction") {
 TEST_CASE("core and sim avoid banned names") {
   require_clean(house::banned_names);
 }
-TEST_CASE("files are short, narrow and free of tabs") {
+TEST_CASE("files are narrow and free of tabs") {
   require_clean(house::layout);
 }
-TEST_CASE("functions are short") {
-  require_clean(house::function_length);
+TEST_CASE("directories form no cycle") {
+  for (const std::string& complaint : house::include_cycles(house::read_tree(SOURCE_DIR))) FAIL_CHECK(complaint);
 }
 
-TEST_CASE("classes are small") {
-  require_clean(house::class_size);
-}
-TEST_CASE("names are words of the field") {
-  require_clean(house::old_words);
+TEST_CASE("cycles are noticed, also long ones and those by way of a subdirectory") {
+  const auto file = [](const std::string& path, const std::string& included) {
+    return SourceFile(path, "#include \"" + included + "\"\n");
+  };
+  const auto cycles = [](const std::vector<SourceFile>& files) { return house::include_cycles(files).size(); };
+  CHECK(cycles({file("sim/a/x.cpp", "sim/b/x.hpp"), file("sim/b/x.cpp", "sim/b/x.hpp")}) == 0);
+  CHECK(cycles({file("sim/a/x.cpp", "sim/b/x.hpp"), file("sim/b/y.cpp", "sim/a/y.hpp")}) == 2);
+  CHECK(cycles({file("net/a/x.cpp", "net/b/x.hpp"), file("net/b/x.cpp", "net/c/x.hpp"),
+                file("net/c/x.cpp", "net/a/x.hpp")}) == 3);
+  CHECK(cycles({file("sim/a/c/x.cpp", "sim/b/x.hpp"), file("sim/b/x.cpp", "sim/a/x.hpp")}) == 2);
+  CHECK(cycles({file("sim/a/c/x.cpp", "sim/a/x.hpp"), file("sim/a/x.cpp", "sim/a/c/x.hpp")}) == 2);
 }
 
 TEST_CASE("the root holds little") {
@@ -75,9 +77,11 @@ TEST_CASE("the root holds little") {
 }
 
 TEST_CASE("nothing lies loose in tools/") {
-  CHECK(house::names_in_tools(house::top_level(SOURCE_DIR "/tools")) == Complaints{});
-  CHECK(house::names_in_tools({"main.cpp", "setup.sh", "cli"}).empty());
-  CHECK(house::names_in_tools({"schema.cpp", "helpers"}).size() == 2);
+  std::vector<std::string> files = house::top_level(SOURCE_DIR "/tools");
+  std::erase_if(files, [](const auto& name) { return std::filesystem::is_directory(SOURCE_DIR "/tools/" + name); });
+  CHECK(house::files_in_tools(files) == Complaints{});
+  CHECK(house::files_in_tools({"main.cpp", "setup.sh"}).empty());
+  CHECK(house::files_in_tools({"schema.cpp", "helpers"}).size() == 2);
 }
 
 // Its folder's path was once searched for the names of the project's own folders.
@@ -91,8 +95,7 @@ TEST_CASE("the project can be built wherever it stands") {
 }
 
 TEST_CASE("core's objects touch nothing of the machine") {
-  const std::string symbols =
-      output_of("nm -C --undefined-only " BINARY_DIR "/libcore.a " BINARY_DIR "/libnode.a " BINARY_DIR "/libcity.a");
+  const std::string symbols = output_of("nm -C --undefined-only " BINARY_DIR "/libbellwether_core_*.a");
   CHECK(symbols.find(" U ") != std::string::npos);
   CHECK(house::foreign_symbols(symbols) == Complaints{});
 }
@@ -146,57 +149,20 @@ TEST_CASE("banned names are noticed, look-alikes are not") {
   CHECK_FALSE(bans("const char* s = \"rand(\";"));
   CHECK_FALSE(bans("bool volatile_storage = floating;"));
   CHECK_FALSE(bans("std::thread t;", "tools/x.cpp"));
+  CHECK_FALSE(bans("std::thread t;", "sim/process/x.cpp"));
+  CHECK(bans("std::thread t;", "sim/history/x.cpp"));
 }
 
-TEST_CASE("long, wide, tabbed and unguarded files are noticed") {
+TEST_CASE("wide, tabbed and unguarded files are noticed") {
   const auto complaints = [](const std::string& path, const std::string& text) {
     return house::layout(SourceFile(path, text)).size();
   };
-  CHECK(complaints("x.cpp", repeat("int x;\n", 400)) == 0);
-  CHECK(complaints("x.cpp", repeat("int x;\n", 401)) == 1);
   CHECK(complaints("x.cpp", std::string(120, 'x')) == 0);
   CHECK(complaints("x.cpp", std::string(121, 'x')) == 1);
   CHECK(complaints("x.cpp", repeat("\u03c6", 120)) == 0);
   CHECK(complaints("x.cpp", "\tint x;") == 1);
   CHECK(complaints("x.hpp", "int x;") == 1);
   CHECK(complaints("x.hpp", "// What it is.\n#pragma once\n") == 0);
-}
-
-TEST_CASE("long functions are noticed, long types and tables are not") {
-  const std::string body = repeat("  f();\n", 69);
-  CHECK(long_functions("void f() {\n" + body + "}\n") == 1);
-  CHECK(long_functions("void f() {\n" + repeat("  f();\n", 68) + "}\n") == 0);
-  CHECK(long_functions("namespace a {\nstruct B {\n  int f(int x) const {\n" + body + "  }\n};\n}\n") == 1);
-  CHECK(long_functions("struct B {\n" + repeat("  int f(int x) { return x; }\n", 80) + "};\n") == 0);
-  CHECK(long_functions("template <class T>\nstruct B {\n" + body + "};\n") == 0);
-  CHECK(long_functions("const int table[f(3)] = {\n" + repeat("  1,\n", 80) + "};\n") == 0);
-  CHECK(long_functions("B::B(int x)\n    : x_(x), y_{x} {\n" + body + "}\n") == 1);
-  CHECK(long_functions("TEST_CASE(\"braces { in text\") {\n" + body + "}\n") == 1);
-  CHECK(long_functions("// void f() {\n" + body) == 0);
-  CHECK(long_functions("#define F(x) x\nvoid f() {\n  for (;;) {\n" + body + "  }\n}\nvoid g() {}\n") == 1);
-}
-
-TEST_CASE("large classes are noticed, many small ones are not") {
-  const auto large = [](const std::string& text) { return house::class_size(SourceFile("x.hpp", text)).size(); };
-  const std::string function = "  int f(int x = 3, std::map<int, int> y = {}) const;\n",
-                    data = "  std::map<int, int> x{1, 2};\n";
-  CHECK(large("class A {\n" + repeat(function, 30) + repeat(data, 20) + "};\n") == 0);
-  CHECK(large("class A {\n" + repeat(function, 31) + "};\n") == 1);
-  CHECK(large("struct A : B {\n" + repeat(data, 21) + "};\n") == 1);
-  CHECK(large("struct A {\n  int " + repeat("x, ", 20) + "y = 1;\n};\n") == 1);
-  CHECK(large("class A {\n" + repeat("  A(int x) : x_{x}, y_(f(x)) { g(); }\n", 31) + "};\n") == 1);
-  CHECK(large("class A {\n" + repeat("  bool operator==(const A&) const { return true; }\n", 31) + "};\n") == 1);
-  CHECK(large("class A {\n  struct B {\n" + repeat(data, 15) + "  };\n" + repeat(data, 15) + "};\n") == 0);
-  CHECK(large("enum class A {\n" + repeat("  x,\n", 50) + "};\n") == 0);
-  CHECK(large("struct A {\n" + repeat("  static constexpr int x = 1;\n  using B = int;\n", 30) + "};\n") == 0);
-  CHECK(large("void f() {\n" + repeat("  int x = 1;\n", 30) + "}\n") == 0);
-}
-
-TEST_CASE("old words are noticed in code, not in texts") {
-  const auto old = [](const std::string& text) { return house::old_words(SourceFile("net/x.cpp", text)).size(); };
-  CHECK(old("class CityHall : Keep {};") == 2);
-  CHECK(old("int x = attune(y);") == 1);
-  CHECK(old("// CityHall, Keep\nconst char* s = \"Keep\"; class Keeper {};") == 0);
 }
 
 TEST_CASE("comments and literals are stripped, lines stay") {

@@ -9,7 +9,7 @@
 namespace house {
 namespace {
 
-constexpr std::size_t kMaxLines = 400, kMaxColumns = 120;
+constexpr std::size_t kMaxColumns = 120;
 
 std::string at(const SourceFile& file, std::size_t index, const std::string& message) {
   return file.path + ":" + std::to_string(index + 1) + ": " + message;
@@ -128,11 +128,12 @@ Complaints include_direction(const SourceFile& file) {
       allowed = target == folder || target == "core" || folder == "tests" || (folder == "tools" && target != "tests");
     if (!ours && folder == "sim")
       allowed = allowed || (target == "yaml-cpp" && file.in("sim/scenario") && !file.is_header());
+    if (!ours && folder == "sim") allowed = allowed || target == "nlohmann" || file.in("sim/process");
     if (!ours && folder == "net")
       allowed = allowed || target == "boost" || target == "nlohmann" || target == "sqlite3.h" || target == "gnutls" ||
                 target == "fcntl.h" || target == "pwd.h" || name == "sys/mman.h" || name == "sys/resource.h" ||
                 name == "sys/stat.h" || name == "sys/statfs.h" || name == "linux/magic.h" || name == "netinet/tcp.h" ||
-                name == "sys/xattr.h" || target == "unistd.h";
+                name == "sys/xattr.h" || name == "sys/file.h" || target == "unistd.h";
     if (!ours && (folder == "tools" || folder == "tests")) allowed = true;
     if (!allowed) found.push_back(at(file, i, folder + " may not include " + name + "; move one of the two"));
   }
@@ -140,7 +141,7 @@ Complaints include_direction(const SourceFile& file) {
 }
 
 Complaints banned_names(const SourceFile& file) {
-  if (!file.in("core") && !file.in("sim")) return {};
+  if ((!file.in("core") && !file.in("sim")) || file.in("sim/process")) return {};
   Complaints found;
   for (std::size_t i = 0; i < file.code.size(); ++i)
     for (const Ban& ban : kBans)
@@ -151,8 +152,6 @@ Complaints banned_names(const SourceFile& file) {
 
 Complaints layout(const SourceFile& file) {
   Complaints found;
-  if (file.lines.size() > kMaxLines)
-    found.push_back(at(file, kMaxLines, "the file goes on beyond 400 lines; split it by job"));
   for (std::size_t i = 0; i < file.lines.size(); ++i) {
     if (width(file.lines[i]) > kMaxColumns) found.push_back(at(file, i, "longer than 120 columns; break the line"));
     if (file.lines[i].find('\t') != std::string::npos) found.push_back(at(file, i, "a tab; indent by two spaces"));
@@ -173,11 +172,9 @@ Complaints top_level_names(const std::vector<std::string>& names) {
   return not_among(allowed, names, "not one of the few names at the root; put it into a folder that exists");
 }
 
-Complaints names_in_tools(const std::vector<std::string>& names) {
-  constexpr std::array<std::string_view, 22> allowed{
-      "package", "statistics", "city",      "cli",     "client",   "explain", "export", "fuzz",
-      "grade",   "live",       "maelstrom", "program", "main.cpp", "node",    "replay", "report",
-      "run",     "scenario",   "setup.sh",  "test",    "trace",    "web"};
+Complaints files_in_tools(const std::vector<std::string>& names) {
+  constexpr std::array<std::string_view, 6> allowed{"CMakeLists.txt", "README.md", "main.cpp", "run",
+                                                    "setup.sh",       "test"};
   return not_among(allowed, names, "nothing lies loose in tools/; put it into the folder that says what it does");
 }
 

@@ -10,8 +10,8 @@
 #include <map>
 #include <mutex>
 
+#include "net/mesh/sockets.hpp"
 #include "net/runtime/engine.hpp"
-#include "net/runtime/sockets.hpp"
 #include "net/store/store.hpp"
 #include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"

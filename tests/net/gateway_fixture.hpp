@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <deque>
 
-#include "core/app/city/events.hpp"
-#include "net/gateway/gateway.hpp"
+#include "core/apps/city/events.hpp"
+#include "net/city/gateway.hpp"
 
 namespace tests {
 

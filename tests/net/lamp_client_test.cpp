@@ -8,8 +8,8 @@
 #include <chrono>
 #include <istream>
 
-#include "net/client/lamp_client.hpp"
-#include "net/gateway/lamps.hpp"
+#include "net/city/client/lamp_client.hpp"
+#include "net/city/lamps.hpp"
 #include "tests/net/until.hpp"
 
 namespace asio = boost::asio;

@@ -1,7 +1,7 @@
 // Callbacks that outlive the object that started them.
 #include <catch2/catch.hpp>
 
-#include "net/runtime/lifetime_token.hpp"
+#include "net/port/lifetime_token.hpp"
 
 TEST_CASE("a guarded callback runs only while its owner exists") {
   int sum = 0;

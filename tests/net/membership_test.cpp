@@ -1,8 +1,8 @@
 // Members get their places by the order of events, also at nodes that have missed some events.
 #include <catch2/catch.hpp>
 
-#include "net/discovery/json_fields.hpp"
 #include "net/discovery/membership.hpp"
+#include "net/wire/json_fields.hpp"
 #include "tests/net/peers.hpp"
 
 namespace {

@@ -9,7 +9,7 @@
 #include <functional>
 
 #include "net/mesh/mesh.hpp"
-#include "net/runtime/sockets.hpp"
+#include "net/mesh/sockets.hpp"
 #include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/until.hpp"

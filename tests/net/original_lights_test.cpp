@@ -2,7 +2,7 @@
 // and its faults.
 #include <catch2/catch.hpp>
 
-#include "net/gateway/original_lights.hpp"
+#include "net/city/original_lights.hpp"
 
 namespace {
 

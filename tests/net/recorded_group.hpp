@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "net/mesh/sockets.hpp"
 #include "net/record/recording_writer.hpp"
 #include "net/runtime/engine.hpp"
-#include "net/runtime/sockets.hpp"
 #include "net/store/store.hpp"
 #include "tests/net/addresses.hpp"
 #include "tests/net/quick_group.hpp"

@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 #include <variant>
 
-#include "core/app/city/events.hpp"
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/events.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "net/record/replay.hpp"
 #include "tests/net/recorded_group.hpp"
 #include "tests/net/recorded_node.hpp"

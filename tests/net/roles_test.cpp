@@ -1,7 +1,7 @@
 // The behaviour of cars, ambulances and hospitals, without sockets.
 #include <catch2/catch.hpp>
 
-#include "net/client/role.hpp"
+#include "net/city/client/role.hpp"
 
 using core::Duration;
 using core::Instant;

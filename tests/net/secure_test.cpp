@@ -10,7 +10,7 @@
 #include <catch2/catch.hpp>
 #include <fstream>
 
-#include "net/discovery/line_call.hpp"
+#include "net/client/line_call.hpp"
 #include "net/mesh/datagrams.hpp"
 #include "net/mesh/mesh.hpp"
 #include "net/secure/credentials.hpp"

@@ -1,7 +1,7 @@
 // The lamps of a node as its page shows them.
 #include <catch2/catch.hpp>
 
-#include "net/gateway/lamps.hpp"
+#include "net/city/lamps.hpp"
 #include "net/wire/json_value.hpp"
 #include "tests/net/messages.hpp"
 

@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "core/app/city/events.hpp"
+#include "core/apps/city/events.hpp"
 #include "tests/sim/records.hpp"
 
 using namespace records;

@@ -1,7 +1,7 @@
 // The judge must accept any sequence of records, since a faulty group can write any.
 #include <catch2/catch.hpp>
 
-#include "core/app/city/facts.hpp"
+#include "core/apps/city/facts.hpp"
 #include "core/base/rng.hpp"
 #include "tests/sim/records.hpp"
 

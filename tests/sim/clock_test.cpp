@@ -1,5 +1,5 @@
 // Clocks: exact, never going back, and convertible to true time.
-#include "sim/world/clock.hpp"
+#include "sim/machine/clock.hpp"
 
 #include <catch2/catch.hpp>
 

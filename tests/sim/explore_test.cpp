@@ -5,7 +5,7 @@
 #include <map>
 
 #include "sim/explore/search.hpp"
-#include "tools/fuzz/worker_threads.hpp"
+#include "tools/check/worker_threads.hpp"
 
 namespace {
 

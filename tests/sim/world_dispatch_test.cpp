@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "core/app/city/facts.hpp"
+#include "core/apps/city/facts.hpp"
 #include "core/group/settings.hpp"
 #include "tests/sim/world_support.hpp"
 

@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "core/app/city/facts.hpp"
+#include "core/apps/city/facts.hpp"
 #include "core/base/rng.hpp"
 #include "core/group/settings.hpp"
 #include "tests/sim/world_support.hpp"

@@ -1,10 +1,10 @@
 // A node asks a member to admit it.
 #include <catch2/catch.hpp>
 
+#include "net/member/admission_client.hpp"
 #include "tests/net/peers.hpp"
 #include "tests/net/until.hpp"
 #include "tests/tools/line_server.hpp"
-#include "tools/node/admission_client.hpp"
 
 namespace {
 

@@ -3,9 +3,9 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "tests/bench/live_group.hpp"
 #include "tests/tools/folder.hpp"
-#include "tools/cli/bench_compare.hpp"
+#include "tools/bench/bench_compare.hpp"
+#include "tools/bench/suites/live_group.hpp"
 
 namespace {
 

@@ -11,8 +11,8 @@
 
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/fuzz/check_plan.hpp"
-#include "tools/fuzz/check_report.hpp"
+#include "tools/check/check_plan.hpp"
+#include "tools/check/check_report.hpp"
 
 using tests::has;
 

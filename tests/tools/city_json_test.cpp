@@ -1,8 +1,8 @@
 // The city as a page is told of it.
 #include <catch2/catch.hpp>
 
-#include "core/app/city/events.hpp"
-#include "tools/node/city_json.hpp"
+#include "core/apps/city/events.hpp"
+#include "net/status/city_json.hpp"
 
 namespace {
 

@@ -10,7 +10,7 @@
 #include <sstream>
 
 #include "tests/tools/text.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/report/diff_report.hpp"
 #include "tools/report/difference_text.hpp"
 

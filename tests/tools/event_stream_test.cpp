@@ -1,8 +1,8 @@
 // The events of the live page: what is sent, and what a listener gets that reconnects.
 #include <catch2/catch.hpp>
 
-#include "core/app/city/facts.hpp"
-#include "tools/node/event_stream.hpp"
+#include "core/apps/city/facts.hpp"
+#include "net/status/event_stream.hpp"
 
 namespace {
 

@@ -8,10 +8,10 @@
 #include "sim/world/replay.hpp"
 #include "tests/sim/records.hpp"
 #include "tests/tools/text.hpp"
+#include "tools/base/scenario_files.hpp"
 #include "tools/explain/branches.hpp"
 #include "tools/explain/explain_report.hpp"
 #include "tools/explain/rules.hpp"
-#include "tools/scenario/scenario_files.hpp"
 
 namespace {
 

@@ -6,7 +6,7 @@
 
 #include "tests/tools/exports.hpp"
 #include "tests/tools/records.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/export/mermaid.hpp"
 
 namespace {

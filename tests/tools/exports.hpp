@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "sim/world/replay.hpp"
+#include "tools/base/scenario_files.hpp"
 #include "tools/explain/causal_graph.hpp"
 #include "tools/export/export.hpp"
-#include "tools/scenario/scenario_files.hpp"
 #include "tools/trace/read/selection.hpp"
 
 namespace tests {

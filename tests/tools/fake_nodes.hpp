@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
+#include "sim/text/json.hpp"
+#include "sim/workload/plan.hpp"
 #include "sim/world/outside.hpp"
-#include "tools/maelstrom/plan.hpp"
-#include "tools/trace/json.hpp"
 
 namespace tests {
 

@@ -7,7 +7,7 @@
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/grade/rubric.hpp"
 #include "tools/grade/submissions.hpp"
 

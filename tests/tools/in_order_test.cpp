@@ -1,5 +1,5 @@
 // Jobs in many threads, results in order.
-#include "tools/fuzz/in_order.hpp"
+#include "tools/base/in_order.hpp"
 
 #include <atomic>
 #include <catch2/catch.hpp>

@@ -1,6 +1,6 @@
 #include "tools/trace/jsonl_trace.hpp"
-#include "core/app/city/facts.hpp"
-#include "tools/trace/output_file.hpp"
+#include "core/apps/city/facts.hpp"
+#include "tools/base/output_file.hpp"
 
 #include <unistd.h>
 
@@ -11,7 +11,7 @@
 #include <sstream>
 
 #include "tests/tools/records.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 
 namespace {
 

@@ -5,7 +5,7 @@
 
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/decode.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
 
 namespace {
 

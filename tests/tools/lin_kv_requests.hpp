@@ -1,7 +1,7 @@
 // Requests of Maelstrom's workload `lin-kv`.
 #pragma once
 
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 namespace tests {
 

@@ -9,7 +9,7 @@
 #include <catch2/catch.hpp>
 #include <functional>
 
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
 #include "sim/scenario/decode.hpp"
 #include "tests/tools/folder.hpp"
 #include "tools/live/child_process.hpp"

@@ -2,11 +2,11 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
+#include "sim/text/excerpt.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/export/text_log.hpp"
-#include "tools/report/excerpt.hpp"
 
 using tests::has;
 

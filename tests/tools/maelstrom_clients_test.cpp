@@ -2,11 +2,11 @@
 #include <catch2/catch.hpp>
 #include <set>
 
+#include "sim/history/check.hpp"
 #include "sim/scenario/format_test.hpp"
+#include "sim/workload/maelstrom_clients.hpp"
+#include "sim/workload/topology.hpp"
 #include "tests/tools/fake_nodes.hpp"
-#include "tools/maelstrom/check/check.hpp"
-#include "tools/maelstrom/maelstrom_clients.hpp"
-#include "tools/maelstrom/topology.hpp"
 
 using tests::FakeGroup;
 using tests::FakeNode;

@@ -2,9 +2,9 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
+#include "sim/process/program_output.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
-#include "tools/maelstrom/program_output.hpp"
 
 namespace {
 

@@ -1,9 +1,9 @@
 #include <catch2/catch.hpp>
 #include <set>
 
+#include "sim/workload/maelstrom_clients.hpp"
 #include "tests/tools/fake_nodes.hpp"
 #include "tests/tools/lin_kv_requests.hpp"
-#include "tools/maelstrom/maelstrom_clients.hpp"
 
 using tests::cas_of, tests::read_of, tests::write_of;
 using tools::Json;

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 #include <vector>
 
-#include "tools/node/node_log.hpp"
+#include "net/member/node_log.hpp"
 
 TEST_CASE("of many different complaints, a node logs a few") {
   std::vector<std::string> texts;

@@ -1,7 +1,7 @@
 // What Prometheus is told of a member: before it takes part, and of what has happened.
 #include <catch2/catch.hpp>
 
-#include "tools/node/node_metrics.hpp"
+#include "net/status/node_metrics.hpp"
 
 namespace {
 

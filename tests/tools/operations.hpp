@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/maelstrom/check/check.hpp"
+#include "sim/history/check.hpp"
 
 namespace operations {
 

@@ -1,5 +1,5 @@
 // The workload `total-order`: histories that are right, and one that is wrong for each rule.
-#include "tools/maelstrom/ordered_events.hpp"
+#include "sim/workload/ordered_events.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,11 +1,11 @@
 // The status of the other members, and of one that does not answer.
 #include <catch2/catch.hpp>
 
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
+#include "net/status/peer_poller.hpp"
 #include "tests/net/peers.hpp"
 #include "tests/net/until.hpp"
 #include "tests/tools/line_server.hpp"
-#include "tools/node/peer_poller.hpp"
 
 namespace {
 

@@ -1,9 +1,9 @@
 // Programs as nodes of a simulated group.
 #include <catch2/catch.hpp>
 
+#include "sim/process/program_actor.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/virtual_program.hpp"
-#include "tools/maelstrom/program_actor.hpp"
 
 TEST_CASE("other programs get integers above 64 bits as they were printed", "[programs]") {
   if (!tests::can_run("sh")) return;

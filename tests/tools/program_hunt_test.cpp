@@ -6,11 +6,11 @@
 #include "sim/hunt/shrink.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/fuzz/program_paths.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
 
 using tests::has;
 

@@ -1,10 +1,10 @@
 // The verdict on programs: no pass without a test, no failure for what Maelstrom allows, and what a run leaves behind.
 #include <catch2/catch.hpp>
 
+#include "sim/text/json.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/trace/json.hpp"
 
 namespace {
 

@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "tools/program/virtual_process.hpp"
+#include "sim/process/virtual_process.hpp"
 
 namespace tests {
 

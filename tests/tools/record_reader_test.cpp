@@ -5,9 +5,9 @@
 #include <sstream>
 
 #include "tests/tools/folder.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/output_file.hpp"
 #include "tools/trace/jsonl_trace.hpp"
-#include "tools/trace/output_file.hpp"
 
 namespace {
 

@@ -9,13 +9,13 @@
 
 #include "sim/hunt/failure.hpp"
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
 #include "tests/net/recorded_group.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/fuzz/shrink_failure.hpp"
 #include "tools/replay/rebuild_scenario.hpp"
 #include "tools/replay/similarity.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
 
 using tests::has;
 

@@ -1,11 +1,11 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
+#include "sim/text/group_text.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/report/story.hpp"
 #include "tools/report/summary.hpp"
-#include "tools/trace/group_text.hpp"
 
 using tests::has;
 

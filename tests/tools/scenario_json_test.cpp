@@ -1,10 +1,10 @@
-#include "tools/scenario/scenario_json.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
 
 #include <catch2/catch.hpp>
 
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/json/scenario_json_parts.hpp"
 #include "tests/tools/records.hpp"
-#include "tools/scenario/scenario_json_parts.hpp"
 
 namespace {
 

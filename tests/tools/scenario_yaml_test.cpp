@@ -1,16 +1,16 @@
 // A scenario written as a file: short, in the words of those that people wrote, and the same scenario again.
-#include "tools/scenario/write/scenario_yaml.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
 
 #include <catch2/catch.hpp>
 #include <filesystem>
 
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "sim/scenario/write/yaml_text.hpp"
 #include "sim/world/replay.hpp"
 #include "tests/tools/records.hpp"
-#include "tools/scenario/scenario_files.hpp"
-#include "tools/scenario/scenario_json.hpp"
-#include "tools/scenario/write/yaml_text.hpp"
+#include "tools/base/scenario_files.hpp"
 
 namespace {
 

@@ -12,10 +12,10 @@
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/scenario/yaml_tree.hpp"
-#include "tools/scenario/scenario_json.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
-#include "tools/scenario/write/schema.hpp"
+#include "tools/schema/schema.hpp"
 
 namespace {
 

@@ -1,8 +1,5 @@
 // tools/setup.sh and tools/run, in a folder without sources. Nothing is built or installed.
 #include <catch2/catch.hpp>
-#include <fstream>
-#include <regex>
-#include <sstream>
 
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
@@ -28,6 +25,14 @@ struct Project {
     const std::string all = "cd " + folder.path.string() + " && PATH=$PWD/bin:/usr/local/bin:/usr/bin:/bin " + command;
     return WEXITSTATUS(std::system((all + " >out 2>err").c_str()));
   }
+  // As the first build leaves it. `first`: what its program does; `setup`: what tools/setup.sh does.
+  void add_launcher(const std::string& first, const std::string& setup) const {
+    std::filesystem::copy_file(SOURCE_DIR "/tools/cli/launcher", folder.path / "bin/bellwether");
+    folder.write("bin/CMakeCache.txt", "bellwether_SOURCE_DIR:STATIC=" + folder.path.string() + "\n");
+    folder.write("tools/setup.sh", "#!/usr/bin/env bash\n" + setup + "\n");
+    add_program("bellwether-first", first);
+    add_program("whole", "echo whole \"$@\"; exit 1");
+  }
 
  private:
   void add_program(const std::string& name, const std::string& does) const {
@@ -35,12 +40,6 @@ struct Project {
     std::filesystem::permissions(folder.path / "bin" / name, std::filesystem::perms::owner_all);
   }
 };
-
-std::string text_of(const std::string& file) {
-  std::ostringstream text;
-  text << std::ifstream(std::filesystem::path(SOURCE_DIR) / file).rdbuf();
-  return text.str();
-}
 
 }  // namespace
 
@@ -57,21 +56,36 @@ TEST_CASE("setup: a folder that is not there yet is configured") {
   CHECK(has(project.folder.read("calls"), "--preset release -B " + (project.folder.path / "new").string() + " "));
 }
 
-TEST_CASE("setup: the first build knows every command") {
-  const std::string commands = text_of("tools/cli/commands.hpp"), rest = text_of("tools/cli/build_rest.cpp");
-  const std::regex declared("void (add_([a-z]+))\\(CLI::App& command, Invocation& invocation\\)");
-  std::size_t count = 0;
-  for (std::sregex_iterator one(commands.begin(), commands.end(), declared), end; one != end; ++one, ++count) {
-    INFO((*one)[1]);
-    const bool first = has(text_of("CMakeLists.txt"), "set(first_commands run explain diff validate)") &&
-                       has(" run explain diff validate ", " " + (*one)[2].str() + " ");
-    CHECK(first != has(rest, "void " + (*one)[1].str() + "("));
-  }
-  CHECK(count > 20);
-}
-
 TEST_CASE("tools/run: a build that fails is no run that fails") {
   const Project project("setup_exit");
   CHECK(project.call("tools/run any.yaml") == 2);
   CHECK(has(project.folder.read("calls"), "--build "));
+}
+
+TEST_CASE("launcher: a command of the first build gets its input, and builds nothing") {
+  const Project project("launcher_first");
+  project.add_launcher("cat; echo \"$2\"; exit 1", "echo built >&2");
+  CHECK(project.call("sh -c 'echo input | bellwether run \"a b\"'") == 1);
+  CHECK(project.folder.read("out") == "input\na b\n");
+  CHECK(project.folder.read("err").empty());
+}
+
+TEST_CASE("launcher: another command builds the whole program, and starts that") {
+  const Project project("launcher_whole");
+  project.add_launcher("exit 75", "mv \"$1/whole\" \"$1/bellwether\"");
+  CHECK(project.call("bellwether fuzz --runs 1") == 1);
+  CHECK(project.folder.read("out") == "whole fuzz --runs 1\n");
+}
+
+TEST_CASE("launcher: a build that fails says how to try again") {
+  const Project project("launcher_fails");
+  project.add_launcher("exit 75", "exit 1");
+  CHECK(project.call("bellwether fuzz") == 2);
+  CHECK(has(project.folder.read("err"), "tools/setup.sh"));
+}
+
+TEST_CASE("launcher: a signal reaches the program, whose exit code counts") {
+  const Project project("launcher_signal");
+  project.add_launcher("trap 'exit 130' TERM; kill $PPID; for _ in {1..100}; do sleep 0.1; done", "exit 1");
+  CHECK(project.call("bellwether run") == 130);
 }

@@ -1,11 +1,11 @@
 // Which part of a campaign a process does.
-#include "tools/fuzz/shard.hpp"
+#include "tools/base/shard.hpp"
 
 #include <catch2/catch.hpp>
 #include <map>
 #include <set>
 
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 
 namespace {
 

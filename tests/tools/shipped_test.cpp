@@ -8,8 +8,8 @@
 #include <string>
 
 #include "sim/scenario/decode.hpp"
-#include "tools/scenario/write/reference.hpp"
-#include "tools/scenario/write/schema.hpp"
+#include "tools/schema/reference.hpp"
+#include "tools/schema/schema.hpp"
 
 namespace {
 

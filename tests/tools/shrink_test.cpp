@@ -10,11 +10,11 @@
 #include <sstream>
 
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/fuzz/shrink_failure.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
 
 using tests::has;
 

@@ -1,7 +1,7 @@
 // `node --stdio`: the key-value store as a program for Maelstrom's workload `lin-kv`.
 #include <catch2/catch.hpp>
 
-#include "core/app/key_value.hpp"
+#include "core/apps/key_value/key_value.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/lin_kv_requests.hpp"
 #include "tests/tools/programs.hpp"

@@ -6,10 +6,10 @@
 #include <set>
 #include <sstream>
 
+#include "sim/history/check.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/invariants.hpp"
-#include "tools/maelstrom/check/check.hpp"
-#include "tools/maelstrom/service.hpp"
+#include "sim/workload/service.hpp"
 
 namespace {
 

@@ -3,9 +3,9 @@
 #include <sstream>
 
 #include "tests/tools/records.hpp"
+#include "tools/base/scenario_files.hpp"
 #include "tools/report/strip.hpp"
 #include "tools/report/timeline.hpp"
-#include "tools/scenario/scenario_files.hpp"
 
 namespace {
 

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/folder.hpp"
-#include "tools/web/packed_text.hpp"
-#include "tools/web/pages.hpp"
+#include "tools/page/packed_text.hpp"
+#include "tools/page/pages.hpp"
 
 namespace {
 

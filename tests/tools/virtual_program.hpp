@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/process/virtual_process.hpp"
 #include "tests/tools/folder.hpp"
-#include "tools/program/virtual_process.hpp"
 
 namespace tests {
 

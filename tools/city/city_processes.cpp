@@ -8,12 +8,12 @@
 #include <iterator>
 #include <sstream>
 
-#include "net/discovery/line_call.hpp"
+#include "net/client/line_call.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/wire/json_value.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/scenario/scenario_files.hpp"
-#include "tools/trace/output_file.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/output_file.hpp"
+#include "tools/base/scenario_files.hpp"
 
 namespace tools {
 namespace {

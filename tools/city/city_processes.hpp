@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/run_folder.hpp"
+#include "tools/base/run_folder.hpp"
 #include "tools/live/child_process.hpp"
 #include "tools/live/ports.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "tools/cli/flags.hpp"
-#include "tools/node/addresses.hpp"
+#include "tools/remote/addresses.hpp"
 
 namespace tools {
 

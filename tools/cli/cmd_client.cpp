@@ -4,7 +4,7 @@
 #include <cmath>
 #include <memory>
 
-#include "core/app/city/names.hpp"
+#include "core/apps/city/names.hpp"
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/discovery_flags.hpp"

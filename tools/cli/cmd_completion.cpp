@@ -3,10 +3,10 @@
 #include <iostream>
 #include <memory>
 
+#include "tools/base/style.hpp"
 #include "tools/cli/command_tree.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/report/style.hpp"
 
 namespace tools {
 namespace {

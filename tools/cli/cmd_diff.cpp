@@ -2,11 +2,11 @@
 #include <iostream>
 #include <memory>
 
+#include "sim/text/json.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/cli/terminal.hpp"
 #include "tools/report/diff_report.hpp"
-#include "tools/trace/json.hpp"
 
 namespace tools {
 namespace {

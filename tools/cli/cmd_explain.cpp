@@ -4,15 +4,16 @@
 #include <memory>
 
 #include "sim/scenario/invariants.hpp"
+#include "sim/text/json.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/scenario_files.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/cli/help_list.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/cli/terminal.hpp"
 #include "tools/explain/explain_report.hpp"
+#include "tools/maelstrom/test_programs.hpp"
 #include "tools/report/diff_report.hpp"
-#include "tools/scenario/scenario_files.hpp"
-#include "tools/trace/json.hpp"
 
 namespace tools {
 
@@ -27,9 +28,9 @@ struct ExplainOptions {
   std::string tested;   // in place of the scenario's `program`; "": none
 };
 
-ExitCode explain_failure(const ExplainOptions& options, const Invocation& invocation) {
+ExitCode explain_failure(const ExplainOptions& options) {
   std::vector<sim::Scenario> scenarios{load_scenario(options.file, options.overrides)};
-  load_programs(scenarios, options.tested, invocation);
+  attach_programs(scenarios, options.tested);
   if (scenarios.front().test) catch_interrupts();  // else the programs would leave their files behind
   const Job job{&scenarios.front(), options.seed.value_or(scenarios.front().seed), Mode::sim, options.tested};
   const std::vector<Explanation> explanations = explain(*job.scenario, job.seed);
@@ -64,7 +65,7 @@ void add_explain(CLI::App& command, Invocation& invocation) {
   });
   command.callback([options, &invocation] {
     try {
-      invocation.exit_code = explain_failure(*options, invocation);
+      invocation.exit_code = explain_failure(*options);
     } catch (const CutShort&) {
       invocation.exit_code = ExitCode::interrupted;
     }

@@ -1,201 +1,13 @@
-// `fuzz`: runs random scenarios and saves those that fail.
-#include <atomic>
-#include <cstdio>
-#include <cstdlib>
-#include <filesystem>
-#include <iostream>
+// The flags of `fuzz`.
 #include <memory>
 
 #include "sim/scenario/format_test.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/cli/heap.hpp"
-#include "tools/cli/interrupt.hpp"
 #include "tools/cli/maelstrom_flags.hpp"
-#include "tools/cli/output_place.hpp"
-#include "tools/cli/terminal.hpp"
-#include "tools/fuzz/fuzz_report.hpp"
-#include "tools/fuzz/in_order.hpp"
-#include "tools/fuzz/learner.hpp"
-#include "tools/fuzz/saved_failures.hpp"
-#include "tools/fuzz/shard_files.hpp"
-#include "tools/report/status_line.hpp"
-#include "tools/scenario/scenario_files.hpp"
-#include "tools/trace/json.hpp"
+#include "tools/fuzz/fuzz.hpp"
 
 namespace tools {
-namespace {
-
-constexpr std::uint64_t kNoEnd = 1'000'000'000;  // runs, when only the time is limited
-
-ExitCode exit_code(const CampaignStats& stats, bool complete) {
-  if (!complete) return ExitCode::interrupted;
-  return stats.failures.empty() ? ExitCode::held : ExitCode::failed;
-}
-
-void print(const Campaign& campaign, bool json) {
-  if (json)
-    std::cout << json_text(fuzz_json(campaign), 2) << '\n';
-  else
-    print_text(std::cout, fuzz_text(campaign, Style::of_stdout()));
-}
-
-ExitCode merge(const FuzzOptions& options) {
-  if (!options.file.empty() || options.runs || options.time || !options.shard.empty())
-    throw BadInput("bellwether: --merge reads results and runs nothing; leave out FILE, --runs, --time and --shard");
-  const Merged merged = merge_shards(options.merge, options.program);
-  print({merged.plan, merged.stats, options.merge, options.program}, options.json);
-  return exit_code(merged.stats, true);
-}
-
-// The folder for the results, made before the first run. If nothing has failed, it is removed again.
-class ResultFolder {
- public:
-  explicit ResultFolder(const std::string& folder) : folder_{folder} {
-    std::error_code ignored;
-    if (folder == "-") throw BadInput("--out: the results are several files; name a folder");
-    made_ = !std::filesystem::exists(folder, ignored);
-    if (!made_ && !std::filesystem::is_directory(folder, ignored))
-      throw BadInput("--out: " + folder + " is there and no folder");
-    make_folder(folder);
-    check_writable((folder_ / "result").string());
-  }
-  ~ResultFolder() {
-    std::error_code ignored;
-    if (made_) std::filesystem::remove(folder_, ignored);  // fails if there is something in it
-  }
-  ResultFolder(const ResultFolder&) = delete;
-  ResultFolder& operator=(const ResultFolder&) = delete;
-
- private:
-  std::filesystem::path folder_;
-  bool made_;
-};
-
-// The runs of a shard must not depend on the speed of the machine.
-Shard checked_shard(const ShardChoice& choice, const FuzzOptions& options) {
-  if (!choice.shard) return {};
-  if (options.time)
-    throw BadInput("--time: what a shard does would depend on its machine; say --runs, of all shards together");
-  if (!choice.from.empty())
-    std::cerr << "bellwether: shard " << choice.shard->index << " of " << choice.shard->count << ", as " << choice.from
-              << " says\n";
-  return *choice.shard;
-}
-
-std::string progress_text(const CampaignStats& stats, double seconds) {
-  char text[200];
-  std::snprintf(text, sizeof text, "%llu runs, %.0f/s, %.0f s of virtual time, %zu features, %llu failed",
-                static_cast<unsigned long long>(stats.runs), static_cast<double>(stats.runs) / seconds,
-                static_cast<double>(stats.simulated.ns) / 1e9, stats.features.count(),
-                static_cast<unsigned long long>(stats.failed()));
-  std::string out = text;
-  for (const auto& [signature, same] : stats.failures) out += ", " + signature + " " + std::to_string(same.count);
-  return out;
-}
-
-sim::ProgramTraits traits_of(const sim::Scenario* base, const FuzzOptions& options) try {
-  if (base == nullptr || !base->test || !base->file.empty()) return {};
-  const core::Duration timeout = sim::measure_timeout(*base);
-  std::cerr << "faults are scaled to a timeout of " << sim::show(timeout) << '\n';
-  return {timeout, options.nodes};
-} catch (const CutShort&) {
-  return {};
-}
-
-// Adds up the results; after Ctrl-C those of the first runs, without a gap.
-void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const sim::Scenario* base,
-             CampaignStats& stats) {
-  const std::chrono::steady_clock::time_point end =
-      options.time ? std::chrono::steady_clock::now() + std::chrono::nanoseconds(options.time->ns)
-                   : std::chrono::steady_clock::time_point::max();
-  const sim::ProgramTraits traits = traits_of(base, options);
-  StatusLine line(std::chrono::seconds(10));
-  const auto tell = [&] { line.show(progress_text(stats, line.seconds())); };
-  const auto save = [&](const FuzzRun& run) {
-    try {
-      save_drawn(plan, {options.out, options.program, options.threads}, run, stats);
-    } catch (const BadInput& full) {  // the report names the seed
-      line.hide();
-      std::cerr << full.what() << '\n';
-    }
-  };
-  std::atomic<bool> enough = false;
-  std::optional<Learner> learner;
-  if (plan.learn) learner.emplace(base);
-  std::uint64_t done = 0;  // in earlier rounds
-  Work<FuzzRun> work;
-  work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
-    if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
-    const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
-    return run_drawn(learner ? learner->draw(seed) : Drawn{scenario_of(base, seed, traits)}, seed, place == 0);
-  };
-  work.use = [&](FuzzRun run) {
-    stats.add(run);
-    // A wrong program fails again and again, and each run takes long.
-    enough = (plan.test || options.first) && stats.failed() >= plan.keep;
-    if (run.failure) save(run);
-    if (learner) learner->note(std::move(run));
-    if (line.due()) tell();
-    return !enough;
-  };
-  const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? Learner::kRound : runs;
-  for (; done < runs && !enough && in_order(std::min(round, runs - done), options.threads, work); done += round)
-    if (learner) learner->end_round();
-  line.hide();
-  print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
-}
-
-// Names the program and its test; the rest of each run is random. Throws BadInput if the flags contradict each other.
-std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
-  if (options.tested.empty() || !options.file.empty()) {
-    std::string flag;
-    if (options.nodes != 0) flag = "--node-count";
-    if (!options.models.empty()) flag = "--consistency-models";
-    if (!options.workload.empty()) flag = "-w";
-    if (options.crashes) flag = "--crashes";
-    if (flag.empty()) return {};
-    throw BadInput(flag + (options.file.empty() ? ": names a test of programs; say which one, with --program"
-                                                : ": " + options.file + " says that itself; leave the flag out"));
-  }
-  sim::Scenario test;
-  test.group.members = sim::numbered_from_zero(options.nodes > 0 ? options.nodes : 3);
-  test.test.emplace();
-  if (!options.workload.empty()) test.test->test = options.workload;
-  if (!options.models.empty()) test.test->consistency_model = options.models;
-  test.test->program = {options.tested};
-  test.expect.settle = test.group.timing.election_timeout * 3;  // the default
-  if (options.crashes) test.faults.push_back({.trigger = sim::At{}, .action = sim::Crash{}, .lasts = {}});
-  return {test};
-}
-
-ExitCode fuzz(const FuzzOptions& options, const Invocation& invocation) {
-  if (!options.merge.empty()) return merge(options);
-  std::vector<sim::Scenario> files = test_of(options);
-  if (!options.file.empty()) files = {load_scenario(options.file)};
-  const sim::Scenario* base = files.empty() ? nullptr : &files.front();
-  if (base != nullptr && !base->steps.empty())
-    throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
-  if (base != nullptr && base->test && options.learn)
-    throw BadInput(
-        "--learn: it learns from the states of this project's nodes, which programs do not tell; leave it out");
-  const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
-  const Plan plan = plan_of(options, base);
-  load_programs(files, options.tested, invocation);
-  const Shard shard = checked_shard(choice, options);
-  const ResultFolder folder(options.out);
-  catch_interrupts();
-  keep_freed_memory();
-  CampaignStats stats(plan.keep);
-  run_all(plan, shard, options, base, stats);
-  shrink_saved(plan, {options.out, options.program, options.threads}, stats);
-  const bool complete = !interrupted();
-  if (choice.shard && complete) write_shard(options.out, shard, plan, stats);
-  print({plan, stats, options.out, options.program, complete}, options.json);
-  return exit_code(stats, complete);
-}
-
-}  // namespace
 
 void add_fuzz(CLI::App& command, Invocation& invocation) {
   constexpr std::uint64_t max_runs = 1'000'000'000, max_kept = 1'000;
@@ -241,7 +53,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "With programs, the first run that fails ends the search; --keep N: the Nth.\n"
       "Without --shard, a task of a Slurm array, an Open MPI rank and the like does its part; --shard 1/1 does all.\n"
       "Exit codes: 0 no run failed, 1 one did, 2 bad usage or missing shards, 130 interrupted.");
-  command.callback([options, &invocation] { invocation.exit_code = fuzz(*options, invocation); });
+  command.callback([options, &invocation] { invocation.exit_code = fuzz(*options); });
 }
 
 }  // namespace tools

@@ -1,120 +1,15 @@
-// `grade`: runs the programs of many authors by a rubric, and counts their points.
-#include <algorithm>
-#include <filesystem>
-#include <iostream>
+// The flags of `grade`.
 #include <memory>
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/cli/output_place.hpp"
-#include "tools/cli/terminal.hpp"
-#include "tools/grade/grade_documents.hpp"
-#include "tools/grade/grade_page.hpp"
-#include "tools/grade/grade_text.hpp"
-#include "tools/maelstrom/test_programs.hpp"
-#include "tools/scenario/scenario_files.hpp"
-#include "tools/trace/json.hpp"
-#include "tools/trace/output_file.hpp"
+#include "tools/grade/grade.hpp"
 
 namespace tools {
 namespace {
 
-struct GradeOptions {
-  std::string rubric, folder;
-  std::string junit, report;  // files; "": not wanted
-  bool json = false;
-  GradingOptions grading;
-};
-
-// Otherwise each program would be blamed for what is wrong with the scenarios, or with this machine.
-void check_scenarios(const Rubric& rubric) {
-  std::vector<sim::Scenario> scenarios;
-  for (const RubricItem& item : rubric.items) scenarios.push_back(item.scenario);
-  attach_programs(scenarios, "true");
-}
-
-std::unique_ptr<OutputFile> open_output(const std::string& path) {
-  return path.empty() ? nullptr : std::make_unique<OutputFile>(path);
-}
-
-void write(const std::unique_ptr<OutputFile>& file, const std::string& text) {
-  file->write(text);
-  file->commit();
-}
-
-// "grades-runs" for "dir/grades.html", in the same folder.
-std::string folder_for_pages(const std::string& report) {
-  return std::filesystem::path(report).stem().string() + "-runs";
-}
-
-void make_folder(const std::filesystem::path& folder) {
-  std::error_code error;
-  std::filesystem::create_directories(folder, error);
-  if (error) throw BadInput(folder.string() + ": cannot be created: " + error.message());
-}
-
-// Prints grades as soon as they are known. False: Ctrl-C came first.
-bool grade_programs(const Rubric& rubric, const std::vector<Submission>& programs, const GradeOptions& options,
-                    std::vector<Grade>& grades) {
-  const GradeTable table{rubric, programs, Style::of_stdout()};
-  if (!options.json) std::cout << table.head() << std::flush;
-  return grade_all(rubric, programs, options.grading, [&](const Grade& grade) {
-    if (!options.json) std::cout << table.row(grade) << std::flush;
-    if (!std::cout) throw BadInput("bellwether: stdout cannot be written; the programs that are left are not graded");
-    grades.push_back(grade);
-  });
-}
-
-void print(const Rubric& rubric, const std::vector<Grade>& grades, bool complete, bool json) {
-  if (json) {
-    std::cout << grades_json(rubric, grades, complete).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
-    return;
-  }
-  for (const Grade& grade : grades) print_text(std::cout, lost_points_text(rubric, grade, Style::of_stdout()));
-}
-
-Inputs inputs_of(const Rubric& rubric, const std::string& folder, const std::vector<Submission>& programs) {
-  Inputs inputs{"an input", {rubric.file, folder}};
-  for (const RubricItem& item : rubric.items)
-    for (const std::string& file : files_of({item.scenario})) inputs.paths.push_back(file);
-  for (const Submission& program : programs) inputs.paths.push_back(folder + "/" + program.name);
-  return inputs;
-}
-
-ExitCode grade(GradeOptions options) {
-  const Rubric rubric = load_rubric(options.rubric);
-  const Submissions found = find_submissions(options.folder, rubric.program);
-  check_scenarios(rubric);
-  prepare_outputs({{"--junit", options.junit}, {"--report", options.report}},
-                  inputs_of(rubric, options.folder, found.programs), options.json);
-  const std::unique_ptr<OutputFile> junit = open_output(options.junit), report = open_output(options.report);
-  const std::string pages = folder_for_pages(options.report);
-  if (report && !OutputFile::is_in_place(options.report)) {
-    options.grading.pages = std::filesystem::path(options.report).parent_path() / pages;
-    make_folder(options.grading.pages);
-  }
-  for (const std::string& file : found.left_out) std::cerr << "not executable, so not graded: " << file << '\n';
-  catch_interrupts();
-  std::vector<Grade> grades;
-  const bool complete = grade_programs(rubric, found.programs, options, grades);
-  std::error_code not_empty;
-  if (report) std::filesystem::remove(options.grading.pages, not_empty);  // if no run has failed
-  print(rubric, grades, complete, options.json);
-  if (!complete) {
-    std::cerr << "bellwether: interrupted; " << grades.size() << " of " << found.programs.size()
-              << " programs are graded\n";
-    return ExitCode::interrupted;
-  }
-  if (junit) write(junit, grades_junit(rubric, grades));
-  if (report) write(report, grades_page(rubric, grades, pages));
-  const bool held =
-      std::all_of(grades.begin(), grades.end(), [&](const Grade& one) { return one.points == rubric.points(); });
-  return held ? ExitCode::held : ExitCode::failed;
-}
-
 constexpr const char* kHelp =
-    "RUBRIC.yaml lists scenarios that test programs (scenarios/programs/README.md), with points.\n"
+    "RUBRIC.yaml lists scenarios that test programs (tools/docs/program-faults.md), with points.\n"
     "Paths count from its folder:\n"
     "  - {scenario: quiet.yaml, seeds: 1..5, points: 4}\n"
     "  - {scenario: partition.yaml, seeds: 1..20, points: 6}\n"

@@ -1,11 +1,11 @@
 // `live`: runs scenarios in real time, with a process for each node.
 #include <memory>
 
+#include "tools/base/scenario_files.hpp"
 #include "tools/cli/cmd_run.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/live/live_job.hpp"
-#include "tools/scenario/scenario_files.hpp"
 
 namespace tools {
 

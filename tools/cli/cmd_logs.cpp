@@ -1,34 +1,15 @@
-// `logs`: prints a trace as text.
-
-#include <algorithm>
-#include <csignal>
-#include <iostream>
+// The flags of `logs`.
 #include <memory>
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/help_list.hpp"
 #include "tools/cli/trace_flags.hpp"
+#include "tools/export/print_log.hpp"
 #include "tools/export/text_log.hpp"
-#include "tools/trace/read/record_reader.hpp"
 #include "tools/trace/record_kinds.hpp"
 
 namespace tools {
 namespace {
-
-struct LogsOptions {
-  std::string trace;
-  Wanted wanted;
-  std::set<core::Kind> kinds;  // empty: all
-  bool columns = false;        // one for each node
-  bool heartbeats = false;     // they are shown
-  std::size_t width = 0;       // in columns; 0: the terminal's
-};
-
-std::size_t width_of_terminal() {
-  constexpr std::size_t kUsual = 80;
-  const std::size_t columns = Style::of_stdout().columns;
-  return columns == 0 ? kUsual : std::clamp(columns, TextLog::kLeastWidth, TextLog::kMostWidth);
-}
 
 std::set<core::Kind> kinds_of(const std::string& flag, const std::string& list) {
   if (list.empty()) return {};
@@ -43,27 +24,6 @@ std::set<core::Kind> kinds_of(const std::string& flag, const std::string& list) 
     kinds.insert(static_cast<core::Kind>(found - known.begin()));
   }
   return kinds;
-}
-
-ExitCode print_log(const LogsOptions& options) {
-  RecordReader reader(options.trace);
-  const Selection selection(options.wanted, reader.scenario());
-  TextLog log(reader.scenario(), selection.members(),
-              {.columns = options.columns,
-               .width = options.width == 0 ? width_of_terminal() : options.width,
-               .heartbeats = options.heartbeats,
-               .kinds = options.kinds,
-               .style = Style::of_stdout()});
-  std::signal(SIGPIPE, SIG_DFL);  // `| head` may close the pipe early; that is no error
-  std::cout << log.head();
-  bool past = false;
-  while (!past && reader.next()) {
-    past = selection.past(reader.record());
-    if (selection.has(reader.record())) std::cout << log.lines(reader.record());
-  }
-  if (!past && !reader.end()) std::cout << "the trace ends here without an `end` record\n";
-  std::cout << log.notes();
-  return ExitCode::held;
 }
 
 }  // namespace

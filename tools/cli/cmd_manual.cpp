@@ -4,10 +4,10 @@
 #include <memory>
 #include <sstream>
 
+#include "tools/base/output_file.hpp"
 #include "tools/cli/command_tree.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/fuzz/saved_failures.hpp"
-#include "tools/trace/output_file.hpp"
 
 namespace tools {
 namespace {

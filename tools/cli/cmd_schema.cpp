@@ -4,8 +4,8 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/scenario/write/reference.hpp"
-#include "tools/scenario/write/schema.hpp"
+#include "tools/schema/reference.hpp"
+#include "tools/schema/schema.hpp"
 
 namespace tools {
 

@@ -7,8 +7,8 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/discovery_flags.hpp"
-#include "tools/node/find_nodes.hpp"
-#include "tools/node/submitter.hpp"
+#include "tools/remote/find_nodes.hpp"
+#include "tools/remote/submitter.hpp"
 
 namespace tools {
 namespace {

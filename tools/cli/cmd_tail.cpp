@@ -4,8 +4,8 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/discovery_flags.hpp"
-#include "tools/node/consumer.hpp"
-#include "tools/node/find_nodes.hpp"
+#include "tools/remote/consumer.hpp"
+#include "tools/remote/find_nodes.hpp"
 
 namespace tools {
 

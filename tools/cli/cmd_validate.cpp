@@ -4,11 +4,11 @@
 
 #include "sim/check/names.hpp"
 #include "sim/scenario/units.hpp"
+#include "tools/base/scenario_files.hpp"
+#include "tools/base/style.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/cli/terminal.hpp"
-#include "tools/report/style.hpp"
-#include "tools/scenario/scenario_files.hpp"
 
 namespace tools {
 namespace {

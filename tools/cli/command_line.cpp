@@ -6,51 +6,14 @@
 #include <iostream>
 
 #include "sim/scenario/suggest.hpp"
+#include "tools/base/commit.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/cli/command_tree.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/commit.hpp"
-#include "tools/cli/terminal.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {
 namespace {
-
-struct Command {
-  const char* name;
-  const char* summary;
-  void (*add)(CLI::App& command, Invocation& invocation);
-};
-
-constexpr Command kCommands[] = {
-    {"run", "Replay scenarios in virtual time and print what happened", add_run},
-    {"explain", "Explain why a scenario fails: the rule, the evidence, the causes", add_explain},
-    {"validate", "Check scenario files without running them", add_validate},
-    {"compare", "Compare the results of two versions or settings, with confidence intervals", add_compare},
-    {"schema", "Print the JSON Schema of scenario files", add_schema},
-    {"fuzz", "Run random scenarios with faults, and shrink those that fail", add_fuzz},
-    {"check", "Explore everything that can happen to a small group", add_check},
-    {"shrink", "Make a failing scenario as small as possible", add_shrink},
-    {"maelstrom", "Test your own program, in any language, by Maelstrom's protocol", add_maelstrom},
-    {"history", "Judge a history of requests and answers from any system", add_history},
-    {"grade", "Grade the programs of students by scenarios and points", add_grade},
-    {"logs", "Print a trace as text, on request with one column for each node", add_logs},
-    {"view", "Make an HTML page that shows a trace", add_view},
-    {"diff", "Show the first records that differ in two traces", add_diff},
-    {"export", "Convert a trace for Perfetto, ShiViz or Mermaid", add_export},
-    {"live", "Run scenarios in real time: a process for each node, real sockets and disks", add_live},
-    {"replay", "Run recorded live nodes again, and their group in the simulator", add_replay},
-    {"city", "Start a live group with traffic lights and ambulances, to look at and to break", add_city},
-    {"node", "Run a member of a live group", add_node},
-    {"keygen", "Make a key, without which nobody belongs to a live group", add_keygen},
-    {"status", "Show the state of a live group", add_status},
-    {"submit", "Submit each line of stdin as an event to a live group", add_submit},
-    {"tail", "Print the delivered events of a live group, without gaps", add_tail},
-    {"remove", "Remove a member from a live group, dead or not", add_remove},
-    {"client", "Run a car, an ambulance, a hospital or a lamp of a live group", add_client},
-    {"bench", "Measure the speed, where possible as a share of a lower bound", add_bench},
-    {"manual", "Write the man pages", add_manual},
-    {"completion", "Print a script that completes commands in bash, zsh or fish", add_completion},
-};
 
 std::string version_text() {
   return "bellwether " BELLWETHER_VERSION "\ncommit " + std::string{commit_name()} + "\ntrace format " +
@@ -59,7 +22,7 @@ std::string version_text() {
 
 sim::Words command_names() {
   sim::Words names;
-  for (const Command& command : kCommands) names.emplace_back(command.name);
+  for (const Command& command : all_commands()) names.emplace_back(command.name);
   return names;
 }
 
@@ -134,25 +97,35 @@ std::string describe(const CLI::ParseError& error, const CLI::App& app, const st
   return std::string(error.what()) + "; see `bellwether " + words + " --help`";
 }
 
-}  // namespace
-
-void pass_arguments_on(CLI::App& command, std::function<void()> callback) {
-  command.set_help_flag();  // `--help`, too
+// Its arguments are not read here, not even --help.
+void add_missing(CLI::App& command) {
+  command.set_help_flag();
   command.prefix_command();
-  command.callback(std::move(callback));
+  command.callback([name = command.get_name()] { throw NotBuilt("`" + name + "`"); });
 }
+
+// Newer versions of CLI11 wrap footers as paragraphs. Ours have examples in columns.
+void keep_footers_as_written(auto& formatter) {
+  if constexpr (requires { formatter.enable_footer_formatting(false); }) formatter.enable_footer_formatting(false);
+}
+
+}  // namespace
 
 ExitCode run_command_line(const std::vector<std::string>& given) {
   const std::vector<std::string> arguments = with_help_flag(with_plain_dashes(given));
   CLI::App app("Test distributed protocols under crashes and partitions, in virtual time and live.", "bellwether");
-  Invocation invocation{.arguments = arguments, .program = arguments.front()};
+  Invocation invocation{.program = arguments.front()};
   app.set_version_flag("--version", version_text());
   app.require_subcommand(1);
   app.footer(
       "`bellwether COMMAND --help` shows the flags of a command, with examples.\n"
       "In place of a file, - is stdin or stdout. COLUMNS, NO_COLOR, FORCE_COLOR and TERM=dumb are respected.\n"
       "Exit codes: 0 all held, 1 something failed or differs, 2 bad usage, bad input or an error, 130 interrupted.");
-  for (const Command& command : kCommands) command.add(*app.add_subcommand(command.name, command.summary), invocation);
+  keep_footers_as_written(*app.get_formatter());
+  for (const Command& command : all_commands()) {
+    CLI::App& added = *app.add_subcommand(command.name, command.summary);
+    command.add != nullptr ? command.add(added, invocation) : add_missing(added);
+  }
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend() - 1));
   } catch (const CLI::CallForHelp&) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 
 namespace tools {
 

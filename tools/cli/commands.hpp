@@ -1,24 +1,20 @@
-// The commands: cmd_<name>.cpp has the flags of a command and the function that runs it. Results go to stdout, all else
-// to stderr.
+// The commands: cmd_<name>.cpp reads the flags of a command and calls the function that does its work. Results go to
+// stdout, all else to stderr.
 #pragma once
 
-#include <functional>
+#include <span>
+#include <stdexcept>
 #include <string>
-#include <vector>
 
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 
 namespace CLI {
 class App;
-}
-namespace sim {
-struct Scenario;
 }
 
 namespace tools {
 
 struct Invocation {
-  std::vector<std::string> arguments;   // the name of the program first
   std::string program;                  // as it was called, for the command that repeats a run
   ExitCode exit_code = ExitCode::held;  // set when the command has run
 };
@@ -54,13 +50,19 @@ void add_submit(CLI::App& command, Invocation& invocation);
 void add_validate(CLI::App& command, Invocation& invocation);
 void add_view(CLI::App& command, Invocation& invocation);
 
-// Lets the programs run that scenarios test (tools/maelstrom/test_programs.hpp). `program`: a command line in place of
-// theirs; "": none. The first build, which lacks all that and cannot replay `steps:`, builds the rest and starts the
-// whole program in its place. `store`: the folder for their logs and histories. Throws BadInput.
-void load_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const Invocation& invocation,
-                   const std::string& store = "");
+struct Command {
+  const char* name;
+  const char* summary;
+  void (*add)(CLI::App& command, Invocation& invocation);  // null: this build does not have it
+};
 
-// For a command that does not read its arguments here: `callback` runs whatever they are.
-void pass_arguments_on(CLI::App& command, std::function<void()> callback);
+std::span<const Command> all_commands();
+
+// The first build lacks this part. The program ends with kExitCode, at which the launcher (tools/cli/launcher) builds
+// all commands and starts the whole program.
+struct NotBuilt : std::runtime_error {
+  static constexpr int kExitCode = 75;
+  explicit NotBuilt(const std::string& what) : std::runtime_error{what + " is not built yet"} {}
+};
 
 }  // namespace tools

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "net/member/key_file.hpp"
 #include "tools/cli/address_flags.hpp"
-#include "tools/node/key_file.hpp"
 
 namespace tools {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/node/node_options.hpp"
+#include "net/member/node_options.hpp"
 
 namespace CLI {
 class App;

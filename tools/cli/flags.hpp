@@ -14,7 +14,7 @@
 #include "sim/scenario/suggest.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/scenario/word_list.hpp"
-#include "tools/cli/flag_values.hpp"
+#include "tools/base/flag_values.hpp"
 
 namespace tools {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/app/city/plan.hpp"
+#include "core/apps/city/plan.hpp"
 #include "core/base/time.hpp"
 
 namespace tools {

@@ -9,7 +9,7 @@
 #include <iostream>
 
 #include <random>
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
 #include "tools/client/servers.hpp"
 
 namespace tools {

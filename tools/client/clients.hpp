@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "net/client/client.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "net/city/client/client.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/client/client_options.hpp"
-#include "tools/node/line_source.hpp"
+#include "tools/remote/line_source.hpp"
 
 namespace tools {
 

@@ -4,8 +4,8 @@
 #include <csignal>
 #include <iostream>
 
-#include "net/client/lamp_client.hpp"
-#include "net/runtime/clock.hpp"
+#include "net/city/client/lamp_client.hpp"
+#include "net/port/clock.hpp"
 #include "tools/client/servers.hpp"
 
 namespace tools {

@@ -1,7 +1,7 @@
 // One lamp of the group's traffic lights, as a process of its own.
 #pragma once
 
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/client/client_options.hpp"
 
 namespace tools {

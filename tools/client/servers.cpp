@@ -1,7 +1,7 @@
 #include "tools/client/servers.hpp"
 
-#include "tools/cli/flag_values.hpp"
-#include "tools/node/addresses.hpp"
+#include "tools/base/flag_values.hpp"
+#include "tools/remote/addresses.hpp"
 
 namespace tools {
 

@@ -1,7 +1,7 @@
 // How a client finds the servers of its group.
 #pragma once
 
-#include "net/client/finder.hpp"
+#include "net/city/client/finder.hpp"
 #include "tools/client/client_options.hpp"
 
 namespace tools {

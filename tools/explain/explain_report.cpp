@@ -1,6 +1,7 @@
 #include "tools/explain/explain_report.hpp"
 
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
+#include "tools/jobs/repeat_command.hpp"
 
 namespace tools {
 namespace {

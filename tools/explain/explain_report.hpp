@@ -5,8 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "tools/base/style.hpp"
 #include "tools/explain/explain.hpp"
-#include "tools/report/style.hpp"
+#include "tools/jobs/campaign.hpp"
 
 namespace tools {
 

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "sim/check/names.hpp"
+#include "sim/text/excerpt.hpp"
 #include "tools/explain/step_text.hpp"
-#include "tools/report/excerpt.hpp"
 
 namespace tools {
 namespace {

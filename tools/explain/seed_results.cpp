@@ -2,6 +2,7 @@
 
 #include "sim/check/names.hpp"
 #include "tools/explain/rules.hpp"
+#include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
 
 namespace tools {

@@ -5,8 +5,9 @@
 #include <optional>
 #include <string>
 
+#include "tools/base/style.hpp"
+#include "tools/jobs/campaign.hpp"
 #include "tools/report/junit.hpp"
-#include "tools/report/style.hpp"
 
 namespace tools {
 

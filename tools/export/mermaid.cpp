@@ -4,7 +4,7 @@
 #include <cctype>
 #include <utility>
 
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/trace/fault_text.hpp"
 
 namespace tools {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/app/city/facts.hpp"
-#include "core/app/city/names.hpp"
+#include "core/apps/city/facts.hpp"
+#include "core/apps/city/names.hpp"
 #include "tools/trace/fault_text.hpp"
 
 namespace tools {

@@ -4,7 +4,7 @@
 
 #include "core/group/names.hpp"
 #include "sim/scenario/suggest.hpp"
-#include "tools/cli/flag_values.hpp"
+#include "tools/base/flag_values.hpp"
 #include "tools/export/mermaid.hpp"
 #include "tools/trace/read/record_reader.hpp"
 

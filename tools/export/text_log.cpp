@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/report/excerpt.hpp"
-#include "tools/trace/group_text.hpp"
+#include "sim/text/excerpt.hpp"
+#include "sim/text/group_text.hpp"
 
 namespace tools {
 namespace {

@@ -1,6 +1,6 @@
 #include "tools/fuzz/campaign_stats.hpp"
 
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 #include <iterator>
 

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "sim/check/names.hpp"
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 namespace tools {
 namespace {

@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "tools/base/style.hpp"
 #include "tools/fuzz/campaign_stats.hpp"
 #include "tools/fuzz/plan.hpp"
-#include "tools/report/style.hpp"
 
 namespace tools {
 

@@ -5,7 +5,7 @@
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
-#include "tools/cli/interrupt.hpp"
+#include "tools/base/interrupt.hpp"
 
 namespace tools {
 namespace {

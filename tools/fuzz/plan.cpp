@@ -1,8 +1,8 @@
 #include "tools/fuzz/plan.hpp"
 
 #include "core/base/digest.hpp"
-#include "tools/report/style.hpp"
-#include "tools/scenario/scenario_json.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "tools/base/style.hpp"
 
 namespace tools {
 namespace {

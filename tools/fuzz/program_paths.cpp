@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "sim/scenario/command_words.hpp"
-#include "tools/report/style.hpp"
+#include "tools/base/style.hpp"
 
 namespace tools {
 namespace {

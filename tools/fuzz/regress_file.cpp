@@ -4,13 +4,14 @@
 #include <variant>
 
 #include "sim/scenario/decode.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/interrupt.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/output_file.hpp"
+#include "tools/base/style.hpp"
 #include "tools/explain/explain.hpp"
 #include "tools/fuzz/program_paths.hpp"
-#include "tools/report/style.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
-#include "tools/trace/output_file.hpp"
+#include "tools/jobs/repeat_command.hpp"
 
 namespace tools {
 namespace {

@@ -6,9 +6,9 @@
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/fuzz/in_order.hpp"
-#include "tools/scenario/scenario_json.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "tools/base/in_order.hpp"
+#include "tools/base/interrupt.hpp"
 
 namespace tools {
 namespace {

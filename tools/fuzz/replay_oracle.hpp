@@ -11,8 +11,8 @@
 
 #include "sim/hunt/failure.hpp"
 #include "sim/hunt/shrink.hpp"
+#include "tools/base/status_line.hpp"
 #include "tools/fuzz/shrink_failure.hpp"
-#include "tools/report/status_line.hpp"
 
 namespace tools {
 

@@ -3,13 +3,13 @@
 #include <filesystem>
 #include <iostream>
 
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/interrupt.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/output_file.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
 #include "tools/fuzz/program_paths.hpp"
 #include "tools/fuzz/regress_file.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
-#include "tools/trace/output_file.hpp"
 
 namespace tools {
 namespace {

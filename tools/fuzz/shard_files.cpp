@@ -5,9 +5,9 @@
 #include <fstream>
 #include <map>
 
-#include "tools/cli/exit_code.hpp"
-#include "tools/trace/json.hpp"
-#include "tools/trace/output_file.hpp"
+#include "sim/text/json.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/output_file.hpp"
 
 namespace tools {
 namespace {

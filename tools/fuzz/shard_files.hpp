@@ -3,9 +3,9 @@
 
 #include <string>
 
+#include "tools/base/shard.hpp"
 #include "tools/fuzz/campaign_stats.hpp"
 #include "tools/fuzz/plan.hpp"
-#include "tools/fuzz/shard.hpp"
 
 namespace tools {
 

@@ -2,7 +2,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/hunt/concrete.hpp"
-#include "tools/cli/interrupt.hpp"
+#include "tools/base/interrupt.hpp"
 #include "tools/fuzz/replay_oracle.hpp"
 
 namespace tools {

@@ -1,6 +1,6 @@
 #include "tools/grade/grade_documents.hpp"
 
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 namespace tools {
 namespace {

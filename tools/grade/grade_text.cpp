@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/check/names.hpp"
-#include "tools/report/excerpt.hpp"
+#include "sim/text/excerpt.hpp"
 
 namespace tools {
 namespace {

@@ -6,12 +6,13 @@
 #include <optional>
 #include <utility>
 
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/fuzz/in_order.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/in_order.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/jobs/repeat_command.hpp"
 #include "tools/maelstrom/test_programs.hpp"
+#include "tools/page/run_page.hpp"
 #include "tools/report/progress.hpp"
-#include "tools/web/run_page.hpp"
 
 namespace tools {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/reader.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/scenario/scenario_files.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/scenario_files.hpp"
 
 namespace tools {
 namespace {

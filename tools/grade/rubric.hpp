@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.hpp"
-#include "tools/cli/seed_range.hpp"
+#include "tools/base/seed_range.hpp"
 
 namespace tools {
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "sim/scenario/command_words.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace tools {

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "net/gateway/gateway_host.hpp"
-#include "net/runtime/sockets.hpp"
+#include "net/city/gateway_host.hpp"
+#include "net/mesh/sockets.hpp"
 
 namespace tools {
 

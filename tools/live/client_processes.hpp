@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "net/runtime/sockets.hpp"
+#include "net/mesh/sockets.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/client/client_options.hpp"
 #include "tools/live/child_process.hpp"

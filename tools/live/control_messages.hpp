@@ -7,7 +7,7 @@
 #include <string_view>
 #include <variant>
 
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "core/node/node.hpp"
 
 namespace tools {

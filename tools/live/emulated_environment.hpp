@@ -6,10 +6,10 @@
 #include <optional>
 #include <utility>
 
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
+#include "sim/machine/clock.hpp"
 #include "sim/network/latency_table.hpp"
 #include "sim/network/network.hpp"
-#include "sim/world/clock.hpp"
 #include "sim/world/forgery.hpp"
 #include "tools/live/environment_change.hpp"
 #include "tools/live/shared_memory_log.hpp"

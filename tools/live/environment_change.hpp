@@ -8,8 +8,8 @@
 #include <string_view>
 #include <variant>
 
+#include "sim/machine/disk.hpp"
 #include "sim/network/network.hpp"
-#include "sim/world/disk.hpp"
 
 namespace tools {
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "net/runtime/clock.hpp"
-#include "sim/world/clock.hpp"
+#include "net/port/clock.hpp"
+#include "sim/machine/clock.hpp"
 #include "tools/live/node_process.hpp"
 
 namespace tools {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "net/runtime/sockets.hpp"
+#include "net/mesh/sockets.hpp"
 #include "sim/world/machines.hpp"
 #include "tools/live/child_process.hpp"
 #include "tools/live/control_messages.hpp"

@@ -4,13 +4,13 @@
 #include <filesystem>
 #include <iostream>
 
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/cli/run_folder.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/output_file.hpp"
+#include "tools/base/run_folder.hpp"
 #include "tools/live/live_run.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
 #include "tools/trace/jsonl_trace.hpp"
-#include "tools/trace/output_file.hpp"
 
 namespace tools {
 namespace {

@@ -2,7 +2,7 @@
 // fails.
 #pragma once
 
-#include "tools/cli/campaign.hpp"
+#include "tools/jobs/campaign.hpp"
 
 namespace tools {
 

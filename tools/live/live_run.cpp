@@ -7,13 +7,13 @@
 #include <thread>
 
 #include "net/record/recording_file_reader.hpp"
+#include "sim/record/recorder.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/world/fault_injector.hpp"
 #include "sim/world/membership.hpp"
-#include "sim/world/recorder.hpp"
 #include "sim/world/traffic.hpp"
 #include "sim/world/workload.hpp"
-#include "tools/cli/interrupt.hpp"
+#include "tools/base/interrupt.hpp"
 #include "tools/live/client_processes.hpp"
 #include "tools/live/live_cluster.hpp"
 #include "tools/live/ports.hpp"

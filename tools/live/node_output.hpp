@@ -6,7 +6,7 @@
 #include <string_view>
 #include <variant>
 
-#include "core/app/city/lamp.hpp"
+#include "core/apps/city/lamp.hpp"
 #include "core/trace/record.hpp"
 
 namespace tools {

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "net/runtime/sockets.hpp"
+#include "net/mesh/sockets.hpp"
 #include "tools/live/live_run.hpp"
 #include "tools/live/shared_memory_log.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "net/runtime/sockets.hpp"
+#include "net/mesh/sockets.hpp"
 
 namespace tools {
 

@@ -11,7 +11,7 @@
 #include <system_error>
 
 #include "core/base/check.hpp"
-#include "net/runtime/clock.hpp"
+#include "net/port/clock.hpp"
 
 namespace tools {
 namespace {

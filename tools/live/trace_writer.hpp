@@ -7,7 +7,7 @@
 
 #include "core/message/message.hpp"
 #include "core/trace/record.hpp"
-#include "net/runtime/lamp_transport.hpp"
+#include "net/port/lamp_transport.hpp"
 #include "tools/live/node_output.hpp"
 #include "tools/live/shared_memory_log.hpp"
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <filesystem>
 
-#include "tools/cli/flag_values.hpp"
+#include "tools/base/flag_values.hpp"
 #include "tools/maelstrom/nemesis.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 

@@ -5,11 +5,11 @@
 #include <mutex>
 
 #include "sim/check/names.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/maelstrom/history/entries.hpp"
-#include "tools/maelstrom/wire.hpp"
-#include "tools/report/style.hpp"
-#include "tools/trace/output_file.hpp"
+#include "sim/history/wire.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/output_file.hpp"
+#include "tools/base/style.hpp"
+#include "tools/history/entries.hpp"
 
 namespace tools {
 namespace {

@@ -8,9 +8,9 @@
 
 #include <string>
 
+#include "sim/history/operation.hpp"
+#include "sim/process/program_output.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/maelstrom/operation.hpp"
-#include "tools/maelstrom/program_output.hpp"
 
 namespace tools {
 

@@ -7,17 +7,18 @@
 #include <utility>
 #include <variant>
 
+#include "sim/history/check.hpp"
+#include "sim/history/wire.hpp"
+#include "sim/process/program_actor.hpp"
 #include "sim/scenario/command_words.hpp"
+#include "sim/workload/history_problems.hpp"
+#include "sim/workload/maelstrom_clients.hpp"
 #include "sim/world/programs.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/run_folder.hpp"
-#include "tools/maelstrom/check/check.hpp"
-#include "tools/maelstrom/history_problems.hpp"
-#include "tools/maelstrom/maelstrom_clients.hpp"
-#include "tools/maelstrom/program_actor.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/run_folder.hpp"
+#include "tools/base/style.hpp"
 #include "tools/maelstrom/store_folder.hpp"
-#include "tools/maelstrom/wire.hpp"
-#include "tools/report/style.hpp"
 
 namespace tools {
 namespace {
@@ -100,6 +101,9 @@ class TestPrograms final : public sim::Programs {
     for (const std::string& command : scenario.test->program)
       commands_.push_back(sim::parse_command(command).value.value());
     output_.on_end = [this](core::Member node) { clients_.on_end(node); };
+    output_.on_step = [] {
+      if (interrupted()) throw CutShort{};
+    };
   }
 
   std::unique_ptr<sim::Actor> start(core::Member member, std::uint64_t incarnation, bool forgot) override {

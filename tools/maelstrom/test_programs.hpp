@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.hpp"
-#include "tools/maelstrom/plan.hpp"
+#include "sim/workload/plan.hpp"
 
 namespace tools {
 

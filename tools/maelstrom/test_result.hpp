@@ -6,9 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "sim/text/json.hpp"
 #include "sim/world/replay.hpp"
-#include "tools/report/style.hpp"
-#include "tools/trace/json.hpp"
+#include "tools/base/style.hpp"
+#include "tools/jobs/campaign.hpp"
 
 namespace tools {
 

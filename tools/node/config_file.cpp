@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "sim/scenario/parts.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 
 namespace tools {
 namespace {

@@ -12,11 +12,9 @@ foreach(folder core net tools/cli)
 endforeach()
 install(FILES tools/node/example.yaml tools/node/bellwether.service DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
-# The program writes its own manual and completions. The package installs what is built: it does not build the tests.
+# The package installs what is built: it does not build the tests.
 set(made ${PROJECT_BINARY_DIR}/share)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
-add_custom_command(TARGET bellwether POST_BUILD VERBATIM
-  COMMAND ${CMAKE_CURRENT_LIST_DIR}/write_help $<TARGET_FILE:bellwether> ${made})
 install(DIRECTORY ${made}/man1 TYPE MAN)
 install(FILES ${made}/bash DESTINATION ${data}/bash-completion/completions RENAME bellwether)
 install(FILES ${made}/fish DESTINATION ${data}/fish/vendor_completions.d RENAME bellwether.fish)

@@ -6,7 +6,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/world/replay.hpp"
-#include "tools/cli/interrupt.hpp"
+#include "tools/base/interrupt.hpp"
 
 namespace tools {
 namespace {

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "core/group/names.hpp"
-#include "tools/cli/exit_code.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/replay/by_time.hpp"
 #include "tools/trace/trace_reader.hpp"
 

@@ -5,9 +5,10 @@
 
 #include "core/group/names.hpp"
 #include "net/record/describe.hpp"
+#include "sim/text/json.hpp"
+#include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
 #include "tools/report/verdict_json.hpp"
-#include "tools/trace/json.hpp"
 
 namespace tools {
 namespace {

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/campaign.hpp"
+#include "tools/base/style.hpp"
+#include "tools/jobs/campaign.hpp"
 #include "tools/replay/rebuild_scenario.hpp"
 #include "tools/replay/recorded_run.hpp"
 #include "tools/replay/similarity.hpp"
-#include "tools/report/style.hpp"
 
 namespace tools {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/text/excerpt.hpp"
 #include "tools/report/difference_text.hpp"
-#include "tools/report/excerpt.hpp"
 #include "tools/trace/record_text.hpp"
 
 namespace tools {

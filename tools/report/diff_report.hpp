@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "tools/report/style.hpp"
+#include "tools/base/style.hpp"
 #include "tools/trace/trace_diff.hpp"
 
 namespace tools {

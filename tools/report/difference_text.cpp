@@ -1,6 +1,6 @@
 #include "tools/report/difference_text.hpp"
 
-#include "tools/report/excerpt.hpp"
+#include "sim/text/excerpt.hpp"
 #include "tools/trace/record_text.hpp"
 
 namespace tools {

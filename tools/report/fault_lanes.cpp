@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/text/group_text.hpp"
 #include "tools/trace/fault_text.hpp"
-#include "tools/trace/group_text.hpp"
 
 namespace tools {
 namespace {

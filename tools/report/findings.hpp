@@ -3,7 +3,8 @@
 
 #include <string>
 
-#include "tools/report/style.hpp"
+#include "tools/base/style.hpp"
+#include "tools/jobs/campaign.hpp"
 
 namespace tools {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/check/exemptions.hpp"
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 namespace tools {
 

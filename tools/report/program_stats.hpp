@@ -4,9 +4,9 @@
 
 #include <string>
 
+#include "sim/text/json.hpp"
 #include "sim/world/replay.hpp"
-#include "tools/report/style.hpp"
-#include "tools/trace/json.hpp"
+#include "tools/base/style.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "tools/report/status_line.hpp"
+#include "tools/base/status_line.hpp"
 
 namespace tools {
 

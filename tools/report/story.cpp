@@ -2,12 +2,13 @@
 
 #include "core/group/voters.hpp"
 #include "sim/scenario/units.hpp"
+#include "sim/text/excerpt.hpp"
+#include "sim/text/group_text.hpp"
+#include "tools/jobs/repeat_command.hpp"
 #include "tools/report/detector.hpp"
-#include "tools/report/excerpt.hpp"
 #include "tools/report/findings.hpp"
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
-#include "tools/trace/group_text.hpp"
 
 namespace tools {
 namespace {

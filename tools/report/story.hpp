@@ -5,8 +5,9 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "tools/base/style.hpp"
+#include "tools/jobs/campaign.hpp"
 #include "tools/report/story_lines.hpp"
-#include "tools/report/style.hpp"
 #include "tools/report/timeline.hpp"
 
 namespace tools {

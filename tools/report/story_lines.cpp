@@ -6,8 +6,8 @@
 
 #include "core/group/voters.hpp"
 #include "sim/check/names.hpp"
+#include "sim/text/group_text.hpp"
 #include "tools/trace/fault_text.hpp"
-#include "tools/trace/group_text.hpp"
 
 namespace tools {
 namespace {

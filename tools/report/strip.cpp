@@ -48,9 +48,4 @@ std::string Strip::text(const Style& style) const {
   return out;
 }
 
-std::size_t columns_of(std::string_view text) {
-  return static_cast<std::size_t>(
-      std::count_if(text.begin(), text.end(), [](char c) { return !continues_character(c); }));
-}
-
 }  // namespace tools

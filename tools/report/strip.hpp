@@ -7,7 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/report/style.hpp"
+#include "sim/text/excerpt.hpp"
+#include "tools/base/style.hpp"
 
 namespace tools {
 
@@ -36,13 +37,5 @@ class Strip {
 
   std::vector<Cell> cells_;
 };
-
-// True if a byte of UTF-8 continues the character before it.
-constexpr bool continues_character(char c) {
-  return (c & 0xC0) == 0x80;
-}
-
-// The number of characters of a text (UTF-8).
-std::size_t columns_of(std::string_view text);
 
 }  // namespace tools

@@ -4,7 +4,8 @@
 #include <sstream>
 
 #include "sim/check/names.hpp"
-#include "tools/cli/terminal.hpp"
+#include "tools/base/terminal.hpp"
+#include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
 #include "tools/report/judged_time.hpp"
 

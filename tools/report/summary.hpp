@@ -7,8 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "tools/base/style.hpp"
+#include "tools/jobs/campaign.hpp"
 #include "tools/report/detector.hpp"
-#include "tools/report/style.hpp"
 
 namespace tools {
 

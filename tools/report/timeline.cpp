@@ -7,7 +7,7 @@
 
 #include "sim/check/names.hpp"
 #include "sim/scenario/units.hpp"
-#include "tools/report/excerpt.hpp"
+#include "sim/text/excerpt.hpp"
 
 namespace tools {
 namespace {

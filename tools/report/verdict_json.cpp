@@ -1,8 +1,9 @@
 #include "tools/report/verdict_json.hpp"
 
+#include "sim/text/json.hpp"
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
-#include "tools/trace/json.hpp"
+#include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {
 namespace {
@@ -36,13 +37,6 @@ Json detector(const sim::DetectorReport& report) {
 }
 
 }  // namespace
-
-Json expectations_json(const sim::Judgement& judgement) {
-  Json list = Json::array();
-  for (const sim::Expectation& expectation : judgement.expectations)
-    list.push_back({{"name", expectation.name}, {"held", expectation.held}, {"detail", expectation.detail}});
-  return list;
-}
 
 Json verdict_json(const Result& result) {
   const sim::Scenario& scenario = *result.job.scenario;

@@ -4,12 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
-#include "tools/cli/campaign.hpp"
+#include "tools/jobs/campaign.hpp"
 
 namespace tools {
-
-// [{"name", "held", "detail"}]
-nlohmann::ordered_json expectations_json(const sim::Judgement& judgement);
 
 // One run. Spans of time are in seconds, detection delays in milliseconds.
 nlohmann::ordered_json verdict_json(const Result& result);

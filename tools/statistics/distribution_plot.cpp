@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include "sim/scenario/units.hpp"
-#include "tools/web/static_page.hpp"
+#include "tools/page/static_page.hpp"
 
 namespace tools {
 namespace {

@@ -1,6 +1,6 @@
 #include "tools/statistics/result_files.hpp"
 
-#include "tools/cli/annotation.hpp"
+#include "tools/base/annotation.hpp"
 #include "tools/statistics/run_times.hpp"
 
 namespace tools {

@@ -3,9 +3,9 @@
 
 #include <optional>
 #include <vector>
+#include "tools/base/output_file.hpp"
 #include "tools/statistics/results_csv.hpp"
 #include "tools/statistics/statistics_page.hpp"
-#include "tools/trace/output_file.hpp"
 
 namespace tools {
 

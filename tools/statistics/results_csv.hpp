@@ -3,7 +3,7 @@
 
 #include <string>
 #include <vector>
-#include "tools/cli/campaign.hpp"
+#include "tools/jobs/campaign.hpp"
 
 namespace tools {
 

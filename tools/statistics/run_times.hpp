@@ -1,7 +1,7 @@
 // How long fail-overs and acknowledgements took in one run.
 #pragma once
 
-#include "tools/cli/campaign.hpp"
+#include "tools/jobs/campaign.hpp"
 #include "tools/statistics/distribution.hpp"
 
 namespace tools {

@@ -3,10 +3,10 @@
 #include <utility>
 #include "sim/check/names.hpp"
 #include "sim/scenario/decode.hpp"
+#include "tools/base/style.hpp"
+#include "tools/page/static_page.hpp"
 #include "tools/report/markup_text.hpp"
-#include "tools/report/style.hpp"
 #include "tools/statistics/distribution_plot.hpp"
-#include "tools/web/static_page.hpp"
 
 namespace tools {
 namespace {

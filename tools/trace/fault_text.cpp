@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/units.hpp"
-#include "tools/trace/group_text.hpp"
+#include "sim/text/group_text.hpp"
 
 namespace tools {
 namespace {

@@ -1,8 +1,7 @@
 #include "tools/trace/jsonl_trace.hpp"
 
-#include "tools/report/verdict_json.hpp"
-#include "tools/scenario/scenario_json.hpp"
-#include "tools/trace/json.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "sim/text/json.hpp"
 #include "tools/trace/json_line.hpp"
 
 namespace tools {
@@ -11,6 +10,13 @@ namespace {
 constexpr std::size_t kBufferBytes = 1 << 16;
 
 }  // namespace
+
+Json expectations_json(const sim::Judgement& judgement) {
+  Json list = Json::array();
+  for (const sim::Expectation& expectation : judgement.expectations)
+    list.push_back({{"name", expectation.name}, {"held", expectation.held}, {"detail", expectation.detail}});
+  return list;
+}
 
 JsonlTrace::JsonlTrace(ByteSink& out, const sim::Scenario& scenario, std::uint64_t seed, Mode mode)
     : out_(out), json_(scenario) {

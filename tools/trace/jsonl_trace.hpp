@@ -6,9 +6,10 @@
 
 #include "core/trace/record.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/json.hpp"
 #include "sim/world/replay.hpp"
-#include "tools/cli/mode.hpp"
-#include "tools/trace/byte_sink.hpp"
+#include "tools/base/byte_sink.hpp"
+#include "tools/base/mode.hpp"
 #include "tools/trace/record_json.hpp"
 
 namespace tools {
@@ -33,5 +34,8 @@ class JsonlTrace : public core::RecordSink {
   RecordJson json_;
   std::string buffer_;  // lines that are not in `out_` yet
 };
+
+// [{"name", "held", "detail"}]
+nlohmann::ordered_json expectations_json(const sim::Judgement& judgement);
 
 }  // namespace tools

@@ -2,9 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/app/city/dispatch.hpp"
-#include "core/app/city/lights.hpp"
 #include "core/app/payload.hpp"
+#include "core/apps/city/dispatch.hpp"
+#include "core/apps/city/lights.hpp"
 
 namespace tools {
 namespace {

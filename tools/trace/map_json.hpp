@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "core/app/city/geo_point.hpp"
+#include "core/apps/city/geo_point.hpp"
 #include "core/event/event.hpp"
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 namespace tools {
 

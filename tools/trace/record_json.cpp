@@ -1,7 +1,7 @@
 #include "tools/trace/record_json.hpp"
 
 #include <nlohmann/json.hpp>
-#include "core/app/city/names.hpp"
+#include "core/apps/city/names.hpp"
 #include "core/group/voters.hpp"
 #include "tools/trace/fault_text.hpp"
 #include "tools/trace/map_json.hpp"

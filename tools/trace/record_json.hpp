@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/app/city/facts.hpp"
+#include "core/apps/city/facts.hpp"
 #include "core/trace/record.hpp"
 #include "sim/check/names.hpp"
 #include "sim/scenario/scenario.hpp"

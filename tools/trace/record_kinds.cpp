@@ -1,6 +1,6 @@
 #include "tools/trace/record_kinds.hpp"
 
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 #include "tools/trace/records_json.hpp"
 
 namespace tools {

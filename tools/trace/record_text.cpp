@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
-#include "tools/trace/group_text.hpp"
+#include "sim/text/group_text.hpp"
 #include "tools/trace/record_kinds.hpp"
 
 namespace tools {

@@ -4,8 +4,8 @@
 #include <cstring>
 #include <filesystem>
 
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/input_place.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/input_place.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/trace/json.hpp"
+#include "sim/text/json.hpp"
 
 namespace tools {
 

@@ -3,9 +3,9 @@
 #include <initializer_list>
 #include <utility>
 
-#include "core/app/key_value.hpp"
-#include "tools/maelstrom/check/values.hpp"
-#include "tools/maelstrom/service.hpp"
+#include "core/apps/key_value/key_value.hpp"
+#include "sim/history/values.hpp"
+#include "sim/workload/service.hpp"
 
 namespace tools {
 namespace {

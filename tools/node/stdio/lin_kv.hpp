@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/node/submission.hpp"
+#include "core/event/submission.hpp"
 #include "core/trace/record.hpp"
-#include "tools/maelstrom/wire.hpp"
+#include "sim/history/wire.hpp"
 
 namespace tools {
 
@@ -21,7 +21,7 @@ constexpr int kUnavailable = 11, kMalformedRequest = 12, kNoSuchKey = 20, kOther
 std::variant<core::Submission, Json> event_for(const Json& request);
 
 // The body of the answer. `result`: what the store adds to the trace, "x = 2" or "x = 7, not 1"
-// (core/app/key_value.cpp).
+// (core/apps/key_value/key_value.cpp).
 Json answer_for(const Json& request, std::string_view result);
 
 // The requests whose events the group has not decided yet.

@@ -9,9 +9,9 @@
 
 #include "core/group/names.hpp"
 #include "core/group/settings.hpp"
-#include "tools/maelstrom/service.hpp"
-#include "tools/node/node_runtime.hpp"
-#include "tools/node/node_status.hpp"
+#include "net/member/node_runtime.hpp"
+#include "net/member/node_status.hpp"
+#include "sim/workload/service.hpp"
 
 namespace tools {
 namespace {

@@ -11,9 +11,9 @@
 #include <string>
 #include <string_view>
 
+#include "net/member/data_directory.hpp"
 #include "net/runtime/engine.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/node/data_directory.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/node/stdio/lin_kv.hpp"
 
 namespace tools {

@@ -7,8 +7,8 @@
 #include <fstream>
 #include "sim/scenario/suggest.hpp"
 #include "sim/scenario/yaml_tree.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/input_place.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/input_place.hpp"
 #include "tools/statistics/results_csv.hpp"
 
 namespace tools {

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "core/app/city/facts.hpp"
-#include "core/app/city/names.hpp"
+#include "core/apps/city/facts.hpp"
+#include "core/apps/city/names.hpp"
 #include "core/group/names.hpp"
 #include "core/group/voters.hpp"
 #include "sim/scenario/decode.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/scenario/scenario_json.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "tools/base/exit_code.hpp"
 #include "tools/trace/map_json.hpp"
 
 namespace tools {

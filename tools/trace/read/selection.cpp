@@ -2,7 +2,7 @@
 
 #include "core/group/names.hpp"
 #include "sim/scenario/suggest.hpp"
-#include "tools/cli/flag_values.hpp"
+#include "tools/base/flag_values.hpp"
 
 namespace tools {
 namespace {

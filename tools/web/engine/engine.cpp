@@ -4,14 +4,14 @@
 #include <string>
 
 #include "sim/scenario/decode.hpp"
-#include "tools/cli/interrupt.hpp"
-#include "tools/cli/terminal.hpp"
+#include "sim/scenario/json/scenario_json.hpp"
+#include "sim/scenario/write/scenario_yaml.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/fuzz/regress_file.hpp"
+#include "tools/page/account.hpp"
 #include "tools/report/verdict_json.hpp"
-#include "tools/scenario/scenario_json.hpp"
-#include "tools/scenario/write/scenario_yaml.hpp"
 #include "tools/trace/jsonl_trace.hpp"
-#include "tools/web/account.hpp"
 
 extern "C" {
 [[clang::import_module("page"), clang::import_name("input_size")]] std::size_t page_input_size();

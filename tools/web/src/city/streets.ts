@@ -1,4 +1,4 @@
-// The grid of streets, as in core/app/city/streets.cpp, and the city on it at one moment.
+// The grid of streets, as in core/apps/city/streets.cpp, and the city on it at one moment.
 
 /** Latitude and longitude, in millionths of a degree. */
 export type Position = [number, number];

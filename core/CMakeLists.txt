@@ -1,0 +1,14 @@
+# The protocol and its applications. A directory uses only those before it.
+folder(base TUNE CORE)
+folder(event USES core/base)
+folder(group TUNE CORE USES core/event core/app)
+folder(detect TUNE CORE USES core/group)
+folder(order TUNE CORE USES core/event core/group)
+folder(message TUNE NODE USES core/event core/group core/order)
+folder(trace USES core/event core/message)
+folder(store TUNE CORE USES core/group core/message core/order)
+folder(app TUNE CORE USES core/event core/apps/city core/apps/key_value core/group core/trace)
+folder(node TUNE NODE USES core/detect core/store)
+set_target_properties(bellwether_core_node PROPERTIES UNITY_BUILD_BATCH_SIZE 12)  # the largest: a change recompiles half
+folder(apps/key_value TUNE RECORDS USES core/event core/app)
+folder(apps/city TUNE RECORDS USES core/event core/app core/group)

@@ -1,0 +1,48 @@
+// A replicated key-value store. It is the example for your own application: core/README.md, "Write your own
+// application".
+//
+// A client submits an event at any node. The group puts all events into one order, the log, and every node applies them
+// in that order. So all nodes hold the same values, and the store is linearizable (Herlihy, Wing: "Linearizability: a
+// correctness condition for concurrent objects", TOPLAS 1990): a read sees every write that was acknowledged before the
+// read was submitted, at whichever nodes.
+//
+//   event type  payload             what it does
+//   kv.put      KEY VALUE           sets the key
+//   kv.get      KEY                 reads it: through the log, too, so never an old value
+//   kv.cas      KEY EXPECTED VALUE  compare-and-set: sets the key if it has the expected value
+//
+// Keys and values are words without spaces. A key that was never set has the value "none".
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/app/application.hpp"
+#include "core/event/submission.hpp"
+
+namespace core {
+
+class KeyValueStore final : public Application {
+ public:
+  [[nodiscard]] std::unique_ptr<Application> clone() const override { return std::make_unique<KeyValueStore>(*this); }
+  [[nodiscard]] std::string_view name() const override { return "kv"; }
+
+  void apply(const Event& event, AppOutput& out) override;
+  [[nodiscard]] std::string save() const override;
+  bool restore(std::string_view bytes) override;
+  void hash(Hasher& out) const override;
+
+  // What this node has applied so far. Another node may be ahead: to be sure, submit a kv.get.
+  [[nodiscard]] std::string value_of(const std::string& key) const;
+
+ private:
+  std::map<std::string, std::string> values_;  // sorted: every node saves and hashes the same bytes
+};
+
+// The event for an operation in words: "put x 1", "get x", "cas x 1 2". Nothing if it is not one.
+std::optional<Submission> key_value_event(std::string_view operation);
+
+}  // namespace core

@@ -1,0 +1,40 @@
+// Asks the members of a group to admit this node, or to note its new address: one after another, until one agrees.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <string>
+#include <utility>
+
+#include "net/discovery/membership.hpp"
+#include "net/member/node_log.hpp"
+#include "net/port/lifetime_token.hpp"
+#include "net/secure/credentials.hpp"
+
+namespace tools {
+
+class AdmissionClient {
+ public:
+  // `log` gets the reason when a member refuses. REQUIRES: io, self and log outlive this.
+  AdmissionClient(boost::asio::io_context& io, std::string group, const net::Peer& self, ThrottledLog& log,
+                  net::Credentials* credentials)
+      : io_{io}, group_{std::move(group)}, self_{self}, log_{log}, credentials_{credentials} {}
+
+  // Asks the next member, at most every 500 ms.
+  void ask(const net::Membership& membership);
+  // A member has agreed to the last change of address.
+  [[nodiscard]] bool agreed() const { return agreed_; }
+  void address_changed() { agreed_ = false; }
+
+ private:
+  boost::asio::io_context& io_;
+  std::string group_;
+  const net::Peer& self_;
+  ThrottledLog& log_;
+  net::Credentials* credentials_;
+  std::size_t requests_ = 0;
+  core::Instant asked_{};
+  bool agreed_ = true;
+  net::LifetimeToken lifetime_;
+};
+
+}  // namespace tools

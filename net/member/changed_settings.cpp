@@ -1,0 +1,31 @@
+#include "net/member/changed_settings.hpp"
+
+#include "core/app/applications.hpp"
+#include "core/app/payload.hpp"
+#include "core/apps/city/city.hpp"
+#include "core/base/bad_input.hpp"
+
+namespace tools {
+namespace {
+
+std::string settings_in(const core::Snapshot& snapshot) {
+  if (snapshot.applications.empty()) return "--dispatch off and without `lights`";
+  const auto city = core::value_in<core::CityState>(snapshot.applications);
+  if (!city) return "other applications";
+  const auto& crossings = city->lights.intersections();
+  if (crossings.empty()) return "--dispatch on and without `lights`";
+  return "`lights: {intersections: " + std::to_string(crossings.size()) +
+         ", approaches: " + std::to_string(crossings.front().approaches.size()) + "}`";
+}
+
+}  // namespace
+
+void refuse_changed_settings(const std::filesystem::path& folder, const core::Config& config,
+                             const core::Snapshot& snapshot) {
+  if (core::applications_of(config, 0).restore(snapshot.applications)) return;
+  throw BadInput(
+      "bellwether: " + folder.string() + ": has a snapshot that was made with " + settings_in(snapshot) +
+      ", and that cannot change any more; start the node with those settings, or found a new group in other folders");
+}
+
+}  // namespace tools

@@ -1,0 +1,179 @@
+#include "net/member/data_directory.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <cstring>
+
+#include "core/base/bad_input.hpp"
+#include "net/member/changed_settings.hpp"
+#include "net/store/old_snapshot.hpp"
+#include "net/store/set_aside.hpp"
+#include "net/store/sync_path.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kAdvice = "; choose another folder with --data";
+
+// A number for this start that is greater than all before, even if the last one is lost. If the clock is behind, the
+// group still knows the last one: see MembershipManager.
+std::uint64_t ms_since_2025() {
+  constexpr std::int64_t start_of_2025 = 1'735'689'600'000;  // Unix time
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return static_cast<std::uint64_t>(
+      std::max<std::int64_t>(2, std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - start_of_2025));
+}
+
+net::Identity identity_of(const NodeOptions& options) {
+  net::Identity self{options.id.value_or(core::Id128{}), options.name, options.rank};
+  if (!options.id) self.id = net::make_id();
+  if (self.name.empty()) self.name = net::name_for(self.id);
+  return self;
+}
+
+int lock_file(const fs::path& file) {
+  const int lock = open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
+  if (lock < 0)
+    throw BadInput("bellwether: " + file.string() + ": cannot be opened: " + std::strerror(errno) + kAdvice);
+  if (flock(lock, LOCK_EX | LOCK_NB) == 0) return lock;
+  close(lock);
+  throw BadInput("bellwether: " + file.parent_path().string() +
+                 ": another process is a node with this folder; stop that one, or choose another --data");
+}
+
+// The name of each new folder is on the disk, too.
+void make_folders(const fs::path& folder) {
+  std::error_code error, ignored;
+  fs::path existing = fs::absolute(folder, ignored);
+  std::vector<fs::path> parents;
+  while (!fs::exists(existing, ignored) && existing.has_relative_path())
+    parents.push_back(existing = existing.parent_path());
+  if (fs::create_directories(folder, error)) fs::permissions(folder, fs::perms::owner_all, ignored);
+  if (error) throw BadInput("bellwether: " + folder.string() + ": cannot be made: " + error.message() + kAdvice);
+  for (const fs::path& parent : parents)
+    if (access(parent.c_str(), R_OK) == 0) net::sync_path(parent);
+}
+
+}  // namespace
+
+DataDirectory::DataDirectory(const NodeOptions& options, Log log)
+    : path_{options.data},
+      copied_{options.moved ? net::CopiedStore::use : net::CopiedStore::refuse},
+      log_{std::move(log)} {
+  make_folders(path_);
+  for (const char* name : {"", "lock", "group.json", "group.json.copy", "peers.seen", "history"})
+    net::require_access(path_ / name);
+  lock_ = lock_file(path_ / "lock");
+  try {
+    load_identity(options);
+    check_store(options);
+    last_boot_ = file.boots;
+    file.boots = std::max(file.boots + 1, ms_since_2025());
+  } catch (const net::GroupFileError& wrong) {
+    close(lock_);
+    throw BadInput(std::string("bellwether: ") + wrong.what());
+  } catch (...) {
+    close(lock_);
+    throw;
+  }
+}
+
+DataDirectory::~DataDirectory() {
+  close(lock_);
+}
+
+void DataDirectory::load_identity(const NodeOptions& options) {
+  std::string damage;
+  auto found = net::read_group_file(path_ / "group.json", damage);
+  if (!damage.empty()) log_(damage);
+  if (!found) {
+    file.group = options.group;
+    file.self = identity_of(options);
+    return;
+  }
+  file = std::move(*found);
+  const std::string here = "bellwether: " + path_.string() + ": belongs to " + file.self.name;
+  if (file.group != options.group)
+    throw BadInput(here + " of group " + file.group + ", not of " + options.group +
+                   "; give --group, or choose another folder");
+  if (options.id && *options.id != file.self.id)
+    throw BadInput(here + ", whose id is " + net::text_of(file.self.id) + "; leave --id out, or choose another folder");
+  if (!options.name.empty() && options.name != file.self.name)
+    throw BadInput(here + "; leave --name out, or choose another folder");
+  if (options.rank != 0 && options.rank != file.self.rank)
+    throw BadInput(here + ", whose rank is " + std::to_string(file.self.rank) +
+                   "; leave --rank out: the others know it");
+}
+
+void DataDirectory::check_store(const NodeOptions& options) const {
+  if (options.settings.storage != core::Storage::durable) {
+    if (!fs::exists(path_ / "store.db")) return;
+    throw BadInput(path_.string() +
+                   ": this node keeps its state here, and would lose it; start it with --storage durable");
+  }
+  const auto stored = net::SealedDatabase::peek(path_ / "store.db", copied_, "snapshot");
+  if (!stored || !file.bootstrap.founded) return;
+  const core::Config config = net::config_of(*file.bootstrap.config, options.settings);
+  const auto snapshot =
+      core::decode_snapshot(net::convert_old_snapshot(*stored, config.size()).value_or(""), config.size());
+  if (snapshot) refuse_changed_settings(path_, config, *snapshot);
+}
+
+RecoveredState DataDirectory::recover(const core::Config& config, core::Member self) {
+  RecoveredState state;
+  if (config.storage == core::Storage::durable) {
+    load(state, config, self);
+  } else {
+    const bool first = file.incarnation == 0 && !file.bootstrap.lost_state;
+    state.incarnation = first ? 1 : std::max(file.incarnation + 1, file.boots);  // the folder may be an old copy
+    if (state.incarnation > 1) state.durable = core::PersistentState::forgotten(self, state.incarnation);
+  }
+  state.memory = core::crash_count(state.durable.crashes, self);
+  state.position = core::position_of(state.durable);
+  if (file.starts.size() == net::GroupFile::kMostStarts) file.starts.erase(file.starts.begin());
+  file.starts.push_back(file.boots);
+  file.incarnation = state.incarnation;
+  file.bootstrap.lost_state = false;
+  save();
+  return state;
+}
+
+void DataDirectory::load(RecoveredState& state, const core::Config& config, core::Member self) {
+  // No earlier incarnation had a greater number than the start of its process.
+  const std::uint64_t fresh = std::max(file.incarnation + 1, file.boots);
+  const fs::path store = path_ / "store.db";
+  const net::StoreOwner owner{config, self, file.group};
+  const bool lost = file.bootstrap.lost_state, is_new = file.incarnation == 0 && !fs::exists(store);
+  net::RecoveredStore recovered =
+      net::recover_store(store, owner, copied_, lost && !is_new ? UINT64_MAX : file.incarnation, fresh);
+  if (recovered.damage.empty() && lost) {
+    recovered.damage = path_.string() + ": is not the folder in which this member has been before";
+    recovered.store->forget(fresh);
+    recovered.state = recovered.store->load();
+  }
+  if (const auto whole = net::find_whole_store(store, owner, recovered.state)) {
+    const bool wanted = copied_ == net::CopiedStore::use;
+    if (wanted) net::take_up(whole->state, recovered);
+    log_(whole->file.string() + ": was set aside, but is whole" +
+         (wanted ? ": the node goes on with its state"
+                 : ". If it was this node's newest state, a start with --moved takes it up again"));
+  }
+  if (recovered.state.snapshot != nullptr) refuse_changed_settings(path_, config, recovered.state.snapshot->state);
+  if (file.starts.empty() && !net::SyncMarks(store).notices_copies())
+    log_(path_.string() +
+         ": its file system has no times of birth, so the node cannot tell a copy of this folder by itself");
+  if (!recovered.damage.empty())
+    log_(recovered.damage + "; the node has lost its memory, and gets its state from the other members");
+  state.store = std::move(recovered.store);
+  state.durable = std::move(recovered.state);
+  state.incarnation = state.store->incarnation();
+}
+
+}  // namespace tools

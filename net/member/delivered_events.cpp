@@ -1,0 +1,76 @@
+#include "net/member/delivered_events.hpp"
+
+#include "core/group/names.hpp"
+#include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
+
+namespace tools {
+
+DeliveredEvents::DeliveredEvents(const core::Node& node, const core::Config& config, net::EventHistory history,
+                                 bool is_new)
+    : node_{node}, config_{config}, history_{std::move(history)}, recorded_{node.parts().log.delivered()} {
+  if (is_new) history_.clear();
+  // The last process may have ended between a snapshot and the history of it.
+  const core::Log& log = node.log();
+  for (core::Seq seq = log.base().seq + 1; seq <= recorded_; ++seq)
+    history_.add(seq, log.at(seq).epoch, *log.at(seq).event);
+  history_.flush();
+}
+
+// Only snapshots make the log drop entries. So the history is written with each of them, and needless without.
+void DeliveredEvents::on(const core::Record& record) {
+  if (record.kind != core::Kind::deliver && record.kind != core::Kind::snapshot) return;
+  recorded_ = record.seq;
+  if (config_.snapshot_every == 0) return;
+  if (record.kind == core::Kind::deliver) history_.add(record.seq, record.epoch, *record.event);
+  if (record.kind == core::Kind::snapshot || record.seq % config_.snapshot_every == 0) history_.flush();
+}
+
+net::Json DeliveredEvents::from(core::Seq seq) const {
+  const core::Seq base = node_.log().base().seq;
+  const auto next = [&] { return std::min(history_.next_after(seq), base + 1); };
+  if (seq == 0) seq = next();
+  const auto entries =
+      seq > base ? node_.log().piece(seq - 1, recorded_, net::EventHistory::kFileBytes) : history_.read(seq);
+  if (entries.empty() && seq <= base && base <= recorded_) return {{"type", "GONE"}, {"next", next()}};
+  net::Json events = net::Json::array();
+  for (const auto& [number, epoch, event] : entries)
+    events.push_back({{"seq", number},
+                      {"id", core::name_of(config_, event->id)},
+                      {"type", event->type},
+                      {"payload", net::json_of_bytes(event->payload)}});
+  return {{"type", "EVENTS"}, {"has_leader", node_.leader() != core::kNobody}, {"events", std::move(events)}};
+}
+
+const core::Event* DeliveredEvents::at(core::Seq seq) const {
+  const core::Log& log = node_.log();
+  if (seq > log.base().seq) return seq <= log.size() ? log.at(seq).event.get() : nullptr;
+  if (read_.empty() || seq < read_.front().seq || seq > read_.back().seq) read_ = history_.read(seq);
+  return read_.empty() ? nullptr : read_[seq - read_.front().seq].event.get();
+}
+
+// While the node is ahead of its records, the history has yet to get what the log has dropped.
+core::Seq DeliveredEvents::first_missing(core::Seq from) const {
+  const core::Seq missing = history_.first_missing(from), base = node_.log().base().seq;
+  return missing <= base && base <= recorded_ ? missing : 0;
+}
+
+// The entries have only what consumers get: no epoch, and no causes.
+core::Seq DeliveredEvents::fill(core::Seq first, const net::Json& events) {
+  const net::JsonReader reader(config_);
+  std::vector<core::Entry> entries;
+  for (const net::Json& one : events) {
+    const core::Seq seq = net::number_at(one, "seq");
+    if (seq != first + entries.size() || seq > std::min(recorded_, node_.log().base().seq) ||
+        seq == history_.next_after(first))
+      break;
+    core::Event event;
+    reader.get(one, "id", event.id), reader.get(one, "type", event.type), reader.get(one, "payload", event.payload);
+    entries.push_back({seq, 0, std::make_shared<const core::Event>(std::move(event))});
+  }
+  history_.flush();
+  history_.fill(entries);
+  return first + entries.size();
+}
+
+}  // namespace tools

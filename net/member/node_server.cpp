@@ -1,0 +1,281 @@
+#include "net/member/node_server.hpp"
+
+#include <unistd.h>
+
+#include <boost/asio/post.hpp>
+#include <chrono>
+#include <csignal>
+
+#include "net/member/node_status.hpp"
+#include "net/mesh/endpoint_text.hpp"
+#include "net/runtime/event_loop.hpp"
+#include "net/wire/hex.hpp"
+#include "net/wire/json_value.hpp"
+#include "tools/page/pages.hpp"
+#include "tools/remote/find_nodes.hpp"
+
+namespace tools {
+
+using net::Json;
+
+namespace {
+
+namespace asio = boost::asio;
+using boost::system::error_code;
+using core::Kind;
+
+// A node that is to stop waits for up to two seconds until another one leads.
+constexpr std::chrono::milliseconds kHandoverCheck{100};
+constexpr int kHandoverChecks = 20;
+
+asio::ip::tcp::acceptor listen_at(asio::io_context& io, const NodeOptions& options) {
+  const asio::ip::tcp::endpoint here(asio::ip::make_address(options.host), options.tcp_port);
+  try {
+    return {io, here};
+  } catch (const boost::system::system_error& error) {
+    if (error.code() == asio::error::address_in_use)
+      throw BadInput("bellwether: port " + net::text_of(here) +
+                     " is taken by another process, perhaps a node that still runs; stop " +
+                     "that one (`ss -ltnp` shows whose it is), or choose another --tcp-port");
+    throw BadInput("bellwether: cannot listen at " + net::text_of(here) + ": " + error.code().message() +
+                   "; check --host and --tcp-port");
+  }
+}
+
+// `name`: its name, that of its place, or its id. Throws BadValue if that is not one member.
+core::Member member_named(const std::string& name, const net::Membership& membership, const core::Config& config) {
+  core::Member found = core::kNobody;
+  std::string ids;
+  for (core::Member member = 0; member < membership.peers().size(); ++member) {
+    const net::Identity& identity = membership.peers()[member].identity;
+    const std::string id = net::text_of(identity.id);
+    if (name != identity.name && name != config.members[member].name && name != id) continue;
+    found = member;
+    ids += (ids.empty() ? "" : " or ") + id;
+  }
+  if (found == core::kNobody) throw net::BadValue("the group has no member named " + name);
+  if (ids.find(' ') != std::string::npos)
+    throw net::BadValue("several members are called " + name + "; give the id of one instead: " + ids);
+  return found;
+}
+
+[[noreturn]] void refuse_datagram_port(const NodeOptions& options, const boost::system::system_error& error) {
+  throw BadInput("bellwether: cannot listen for datagrams at " + options.host + ":" + std::to_string(options.udp_port) +
+                 ": " + error.code().message() + "; choose another --udp-port");
+}
+
+}  // namespace
+
+NodeServer::NodeServer(asio::io_context& io, const NodeOptions& options, DataDirectory& data, Log log)
+    : io_{io},
+      options_{options},
+      data_{data},
+      log_{std::move(log)},
+      throttled_log_{log_},
+      key_{io, options.key, options.group, {data.file.self.id, data.file.boots}, log_},
+      early_listener_{listen_at(io, options), options.group, api_, key_.credentials()},
+      membership_{io,
+                  options,
+                  data,
+                  log_,
+                  throttled_log_,
+                  key_.credentials(),
+                  [this](core::Member place) { on_membership_change(place); }},
+      signals_{io, SIGINT, SIGTERM, SIGHUP},
+      handover_timer_{io} {
+  try {  // before it joins a group, which would keep a place for it
+    const asio::ip::udp::socket test(io, {asio::ip::make_address(options.host), options.udp_port});
+  } catch (const boost::system::system_error& error) {
+    refuse_datagram_port(options, error);
+  }
+  if (options.http) open_status_server(*options.http);
+  if (options.output.print) printer_.emplace(STDOUT_FILENO);
+}
+
+void NodeServer::open_status_server(const HttpOptions& http) {
+  const asio::ip::tcp::endpoint at(asio::ip::make_address(http.host), http.port);
+  try {
+    status_server_.emplace(io_, at, *this, live_page(), http.name, key_.credentials());
+  } catch (const boost::system::system_error& error) {
+    throw BadInput("bellwether: cannot serve HTTP at " + net::text_of(at) + ": " + error.code().message() +
+                   "; choose another --http, or 0 for any free port");
+  }
+  log_("live page: http://" + net::text_of(status_server_->at()) + "/");
+}
+
+ExitCode NodeServer::run() {
+  wait_for_signal();
+  membership_.start();
+  net::run_event_loop(io_);
+  return exit_code_;
+}
+
+void NodeServer::on_membership_change(core::Member place) {
+  if (runtime_ != nullptr)
+    runtime_->update_addresses(*data_.file.membership);
+  else if (place != core::kNobody)
+    start_member(place);
+}
+
+void NodeServer::start_member(core::Member self) {
+  const net::GroupFile& file = data_.file;
+  runtime_ = std::make_unique<NodeRuntime>(
+      io_, net::config_of(*file.bootstrap.config, options_.settings), self, options_, data_, *this, lamps_,
+      [this](const std::string& text) { throttled_log_("rejects " + text); }, key_.credentials());
+  if (status_server_) status_server_->begin(*runtime_, *file.membership);
+  membership_.read_log(runtime_->recovered.durable);
+  runtime_->recovered.durable = {};  // the engine has its own copy
+  log_(file.self.name + " is member " + runtime_->config.members[self].name + ", incarnation " +
+       std::to_string(runtime_->recovered.incarnation));
+  const auto introduce = [this](const net::Address& to) { membership_.introduce(to); };
+  const auto log = [this](const std::string& text) { throttled_log_(text); };
+  try {
+    services_.reset(new Services{{io_, *runtime_, *file.membership, options_, api_, lamps_, log},
+                                 {io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
+                                 {io_, *runtime_, *file.membership, log_, key_.credentials()},
+                                 {io_, *runtime_, log_}});
+    runtime_->begin(early_listener_.release(), services_->clients, *file.membership);
+    services_->clients.begin();
+    services_->checks.begin();
+  } catch (const boost::system::system_error& error) {
+    refuse_datagram_port(options_, error);
+  }
+}
+
+Json NodeServer::status() const {
+  const core::Instant now = net::machine_time();
+  const char* const state = runtime_ != nullptr ? "member" : data_.file.bootstrap.founded ? "joining" : "founding";
+  Json status{{"type", "STATUS"}, {"version", 1},
+              {"group", group()}, {"node", net::to_json(membership_.self())},
+              {"state", state},   {"uptime_ms", (now - started_).ns / 1'000'000}};
+  if (runtime_ == nullptr) status["progress"] = membership_.progress();
+  if (!membership_.problem().empty()) status["trouble"] = membership_.problem();
+  if (runtime_ == nullptr) return status;
+  add_member_status(*runtime_, *data_.file.membership, now, status);
+  if (data_.file.group_id() != 0) status["group_id"] = net::hex_of(data_.file.group_id());
+  status["history_complete"] = services_->history.complete();
+  if (const std::string& problem = services_->progress.problem(); !problem.empty())
+    status["stalled"] = true, status["trouble"] = problem;
+  status["recording"] = options_.record.empty() ? Json() : Json(options_.record);
+  const core::LightsPlan& lights = runtime_->config.apps.city.lights;
+  if (lights.intersections > 0) status["lamps"] = lamps_json(lamps_.shown(now), lights);
+  return status;
+}
+
+std::string NodeServer::unavailable_because() const {
+  if (runtime_ != nullptr) return retiring_ ? "this node is stopping; ask another" : "";
+  if (data_.file.bootstrap.founded) return "this node is not a member yet: it asks to be admitted";
+  return "there is no group yet: this node has " + membership_.progress();
+}
+
+// A node's own events are decided in the order of their numbers.
+bool NodeServer::decided(core::EventId own) const {
+  const auto& pending = runtime_->engine.node().parts().events.outbox().pending();
+  return pending.empty() || own.number < pending.front()->id.number;
+}
+
+Json NodeServer::events_from(core::Seq from) const {
+  Json answer = runtime_->delivered.from(from);
+  const ProgressWatch& progress = services_->progress;
+  if (answer["type"] == "EVENTS" && answer["events"].empty())
+    answer.update({{"stalled", !progress.problem().empty()},
+                   {"end", progress.end()},
+                   {"patience_ms", progress.patience().ns / 1'000'000}});
+  return answer;
+}
+
+void NodeServer::start_hold_timer() {
+  const auto timer =
+      std::make_shared<asio::steady_timer>(io_, std::chrono::nanoseconds(config().timing.hold_timeout.ns));
+  timer->async_wait([this, timer](error_code error) {
+    if (!error) api_.on_hold_timer();
+  });
+}
+
+std::string NodeServer::admit(const net::Peer& newcomer) {
+  return membership_.admit(newcomer, [this](const core::Submission& event) { return submit(event); });
+}
+
+Json NodeServer::remove(const std::string& name) {
+  const core::Member member = member_named(name, *data_.file.membership, config());
+  const core::Node& node = runtime_->engine.node();
+  const core::ReplicatedLog& log = node.parts().log;
+  if (!log.voters().has(member) && !log.voters().at(log.delivered()).has(member))
+    return {{"type", "REMOVED"}, {"node", name}};
+  if (log.voters().count() == 1 && log.voters().has(member))
+    throw net::BadValue(name + " is the last voter, and a group cannot be without one; stop that node instead");
+  runtime_->engine.step(net::Remove{member});
+  const core::Member leader = node.leader();
+  return {{"type", "REMOVING"},
+          {"node", name},
+          {"leader", leader == core::kNobody ? Json() : Json(core::name_of(config(), leader))}};
+}
+
+void NodeServer::on(const core::Record& record) {
+  runtime_->delivered.on(record);
+  services_->checks.on(record);
+  api_.on_record(record);
+  if (record.kind == Kind::deliver) on_delivery(record);
+  if (record.kind == Kind::snapshot) {
+    membership_.on_snapshot(record.seq);
+    asio::post(io_, [this] { api_.acknowledge_covered(); });  // after all records of the snapshot
+  }
+  services_->clients.on_record(record);
+  if (status_server_) status_server_->on(record);
+  if (const std::string text = log_text(config(), runtime_->self, record); !text.empty())
+    record.kind == Kind::lie || record.kind == Kind::refused ? throttled_log_(text) : log_(text);
+  if (record.kind != Kind::crash) return;
+  exit_code_ = ExitCode::failed;
+  io_.stop();
+}
+
+// The members are saved at each snapshot, so that every admission is in the log or in the group's file.
+void NodeServer::on_delivery(const core::Record& delivery) {
+  if (api_.holds_events() && !std::exchange(submits_held_, true))
+    asio::post(io_, [this] {
+      submits_held_ = false;
+      api_.submit_held();
+    });
+  const std::uint64_t snapshot_every = config().snapshot_every;
+  const bool saved = membership_.on_delivery(delivery);
+  const bool durable = runtime_->recovered.store != nullptr;
+  if (!saved && durable && snapshot_every != 0 && delivery.seq % snapshot_every == 0) data_.save();
+  if (!printer_) return;
+  if (const std::string news = printer_->print(line_for(config(), delivery)); !news.empty()) log_("stdout " + news);
+}
+
+void NodeServer::wait_for_signal() {
+  signals_.async_wait([this](error_code error, int signal) {
+    if (!error) on_signal(signal);
+  });
+}
+
+// The first signal makes a member hand over its leadership. The second one stops it at once.
+void NodeServer::on_signal(int signal) {
+  if (signal == SIGINT) exit_code_ = ExitCode::interrupted;
+  if (std::exchange(retiring_, true) || runtime_ == nullptr) return io_.stop();
+  wait_for_signal();
+  log_("stopping");
+  services_->clients.close();
+  runtime_->engine.step(net::Retire{});
+  stop_when_handed_over(kHandoverChecks);
+}
+
+// An event is decided before its client is answered: that has to wait for the disk. Once all have their answers, one
+// more interval passes, in which these leave.
+void NodeServer::stop_when_handed_over(int checks) {
+  if (checks == 0) {
+    runtime_->engine.stop();
+    return io_.stop();
+  }
+  const core::Node& node = runtime_->engine.node();
+  const bool other_leads = node.leader() != core::kNobody && node.leader() != runtime_->self;
+  const bool alone = node.voters().count() == 1 && node.voters().has(runtime_->self);
+  const bool finished = (other_leads || alone) && node.parts().events.outbox().empty() && api_.waiting() == 0;
+  handover_timer_.expires_after(kHandoverCheck);
+  handover_timer_.async_wait([this, next = finished ? 0 : checks - 1](error_code error) {
+    if (!error) stop_when_handed_over(next);
+  });
+}
+
+}  // namespace tools

@@ -1,0 +1,124 @@
+#include "net/member/node_status.hpp"
+
+#include "core/apps/city/city.hpp"
+#include "core/apps/city/names.hpp"
+#include "core/group/names.hpp"
+#include "net/wire/json_value.hpp"
+
+namespace tools {
+
+using net::Json;
+
+namespace {
+
+using core::Kind;
+
+Json names_of(const core::Config& config, const core::MemberSet& members) {
+  Json names = Json::array();
+  for (std::size_t i = 0; i < config.size(); ++i)
+    if (members.has(static_cast<core::Member>(i))) names.push_back(config.members[i].name);
+  return names;
+}
+
+Json to_json(const net::Traffic& traffic) {
+  return {{"messages", traffic.messages}, {"bytes", traffic.bytes}};
+}
+
+Json peers_of(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now) {
+  const core::Node& node = runtime.engine.node();
+  Json peers = Json::array();
+  for (std::size_t i = 0; i < membership.peers().size(); ++i) {
+    const auto peer = static_cast<core::Member>(i);
+    Json one{{"member", runtime.config.members[i].name}};
+    one.update(net::to_json(membership.peers()[i]));
+    const bool silent = peer != runtime.self && node.parts().peers.links().suspects(peer);
+    one["suspected"] = silent;
+    one["phi"] = peer == runtime.self || silent ? Json() : Json(node.parts().peers.phi_of(runtime.config, peer, now));
+    one["connected"] = peer == runtime.self || runtime.sockets.is_connected(peer);
+    one["sent"] = to_json(runtime.sockets.sent_to(peer));
+    one["received"] = to_json(runtime.sockets.received_from(peer));
+    one["waiting_bytes"] = runtime.sockets.queued_bytes(peer);
+    peers.push_back(std::move(one));
+  }
+  return peers;
+}
+
+// The phi from which a silent peer is suspected; null: another detector decides.
+Json threshold_of(const core::Timing& timing) {
+  if (timing.detector != core::DetectorKind::phi) return nullptr;
+  return timing.phi_threshold_milli / 1000.0;
+}
+
+Json dispatch_in(const core::Dispatch& dispatch) {
+  return {{"open", dispatch.crashes().size()},
+          {"completed", dispatch.completed()},
+          {"ambulances", dispatch.ambulances().size()},
+          {"hospitals", dispatch.hospitals().size()}};
+}
+
+}  // namespace
+
+Json lamps_json(const std::vector<net::ShownLamp>& lamps, const core::LightsPlan& plan) {
+  Json list = Json::array();
+  for (const net::ShownLamp& lamp : lamps)
+    list.push_back({{"intersection", lamp.name.intersection + 1},
+                    {"approach", core::name_of_approach(plan, lamp.name.approach)},
+                    {"colour", core::name_of(lamp.colour)},
+                    {"connected", lamp.connected}});
+  return list;
+}
+
+void add_member_status(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now, Json& out) {
+  const core::Node& node = runtime.engine.node();
+  out["member"] = runtime.config.members[runtime.self].name;
+  out["role"] = core::name_of(node.role());
+  out["epoch"] = node.epoch();
+  out["leader"] = node.leader() == core::kNobody ? Json() : Json(core::name_of(runtime.config, node.leader()));
+  out["hears_quorum"] = node.heartbeat().sees_quorum;
+  out["commit"] = node.commit();
+  out["delivered"] = node.parts().log.delivered();
+  out["log"] = {{"first", node.log().base().seq + 1}, {"last", node.log().size()}};
+  out["buffers"] = {{"outbox", node.parts().events.outbox().pending().size()}, {"hold_back", node.parts().held_back()}};
+  out["voters"] = names_of(runtime.config, node.voters());
+  out["incarnation"] = runtime.recovered.incarnation;
+  out["storage"] = runtime.config.storage == core::Storage::durable ? "durable" : "volatile";
+  if (const core::CityState* const city = core::city_of(node); city != nullptr && runtime.config.apps.city.dispatch.on)
+    out["dispatch"] = dispatch_in(city->dispatch);
+  out["phi_threshold"] = threshold_of(runtime.config.timing);
+  out["peers"] = peers_of(runtime, membership, now);
+}
+
+std::string log_text(const core::Config& config, core::Member self, const core::Record& record) {
+  const auto peer = [&] { return core::name_of(config, record.peer); };
+  const std::string epoch = std::to_string(record.epoch);
+  switch (record.kind) {
+    case Kind::role:
+      return "is " + std::string(core::name_of(record.role)) + ", epoch " + epoch;
+    case Kind::leader:
+      if (record.peer == self) return "";
+      return record.peer == core::kNobody ? "follows no leader" : "follows " + peer() + " in epoch " + epoch;
+    case Kind::suspect:
+      return "suspects " + peer();
+    case Kind::trust:
+      return "hears " + peer() + " again";
+    case Kind::leave:
+      return "was removed from the group and stops; start it again to join anew";
+    case Kind::refused:
+      return "ignores " + peer() + ", whose settings differ: " + record.more->text;
+    case Kind::lie:
+      return "refuses a lie of " + peer() + ": " + record.more->text;
+    default:
+      return "";
+  }
+}
+
+std::string line_for(const core::Config& config, const core::Record& delivery) {
+  Json causes = Json::array();
+  for (const core::EventId cause : delivery.event->depends_on) causes.push_back(core::name_of(config, cause));
+  const Json line{
+      {"seq", delivery.seq},          {"epoch", delivery.epoch}, {"event", core::name_of(config, delivery.id)},
+      {"type", delivery.event->type}, {"depends_on", causes},    {"payload", delivery.event->payload}};
+  return line.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace tools

@@ -1,0 +1,31 @@
+// One turn of the event loop in which a node works for clients. Members, timers and /health wait meanwhile.
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+
+#include "net/port/clock.hpp"
+
+namespace net {
+
+class ClientTurn {
+ public:
+  // After this, no further request is begun.
+  [[nodiscard]] core::Instant deadline() const { return begun_ + core::Duration::ms(2); }
+
+  // How long these clients have to wait if the turn ends now; usually zero. A request cannot be interrupted, and the
+  // largest take a tenth of a second. A leader that stalls in one of four heartbeat intervals is relieved
+  // (core/node/reserve.cpp): so each of a node's two ports gets an eighth of the time for them. The limit is for a
+  // process that was paused in its turn.
+  [[nodiscard]] std::chrono::nanoseconds rest() const {
+    const core::Duration excess = machine_time() - begun_ - kLong;
+    return std::chrono::nanoseconds(std::clamp(excess * 7, core::Duration{}, kLongestRest).ns);
+  }
+
+ private:
+  static constexpr core::Duration kLong = core::Duration::ms(50), kLongestRest = core::Duration::s(2);
+
+  core::Instant begun_ = machine_time();
+};
+
+}  // namespace net

@@ -1,0 +1,64 @@
+#include "net/status/peer_poller.hpp"
+
+#include <utility>
+
+#include "net/discovery/endpoints.hpp"
+#include "net/port/clock.hpp"
+#include "net/wire/json_value.hpp"
+
+namespace tools {
+
+using net::Json;
+
+Json summary_of(const Json& status) {
+  Json summary = Json::object();
+  for (const char* key : {"state", "role", "epoch", "leader", "hears_quorum", "commit", "delivered", "log", "buffers",
+                          "incarnation", "uptime_ms", "lamps"})
+    if (const auto found = status.find(key); found != status.end()) summary[key] = *found;
+  return summary;
+}
+
+void PeerPoller::poll(const net::Membership& membership, core::Member self) {
+  for (std::size_t i = 0; i < membership.peers().size(); ++i) {
+    const auto member = static_cast<core::Member>(i);
+    const net::Address& at = membership.peers()[i].address;
+    Peer& one = peers_[member];
+    if (member == self || at.host.empty() || std::exchange(one.pending, true)) continue;
+    one.asked = net::machine_time();
+    net::LineCall::begin(
+        io_, net::tcp_endpoint(at), R"({"type":"STATUS"})",
+        lifetime_.guard([this, member](const net::LineCall::Answer& answer) { on_result(member, answer); }),
+        credentials_);
+  }
+}
+
+void PeerPoller::on_result(core::Member member, const net::LineCall::Answer& answer) {
+  Peer& one = peers_[member];
+  const core::Instant now = net::machine_time();
+  const Json status = net::parse_received(answer.line);
+  one.pending = false;
+  if (status.is_object() && status.value("type", Json()) == "STATUS") {
+    one.status = summary_of(status);
+    one.problem.clear();
+    one.round_trip = now - one.asked;
+    one.since = now;
+  } else {
+    if (one.problem.empty()) one.since = now;
+    one.status = nullptr;
+    one.problem = answer.error.empty() ? "what answers there is no node" : answer.error;
+  }
+  on_answer_();
+}
+
+Json PeerPoller::about(core::Member member, core::Instant now) const {
+  const auto found = peers_.find(member);
+  if (found == peers_.end()) return nullptr;
+  const Peer& one = found->second;
+  if (one.status.is_null() && one.problem.empty()) return nullptr;
+  return {{"said", one.status},
+          {"since_ms", (now - one.since).ns / 1'000'000},
+          {"took_us", one.status.is_null() ? Json() : Json(one.round_trip.ns / 1'000)},
+          {"trouble", one.problem.empty() ? Json() : Json(one.problem)}};
+}
+
+}  // namespace tools

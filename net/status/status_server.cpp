@@ -1,0 +1,181 @@
+#include "net/status/status_server.hpp"
+
+#include <chrono>
+#include <utility>
+
+#include "net/http/metrics.hpp"
+#include "net/port/clock.hpp"
+#include "net/secure/credentials.hpp"
+#include "net/status/city_json.hpp"
+#include "net/status/tail_feed.hpp"
+#include "net/wire/json_value.hpp"
+
+namespace tools {
+
+using net::Json;
+
+namespace {
+
+using net::HttpAnswer;
+
+constexpr std::chrono::milliseconds kInterval{100};            // between two events with the status, at least
+constexpr core::Duration kMaxInterval = core::Duration::s(1);  // the status is sent at least so often
+constexpr core::Duration kRateWindow = core::Duration::s(1);
+// The other members are asked less often while no page is open; then it is only for /status.json.
+constexpr core::Duration kPollInterval = core::Duration::ms(500), kIdlePollInterval = core::Duration::s(2);
+
+HttpAnswer json_answer(const Json& json, unsigned status = 200) {
+  return {status, "application/json", net::dumped(json) + '\n'};
+}
+
+}  // namespace
+
+StatusServer::StatusServer(boost::asio::io_context& io, const boost::asio::ip::tcp::endpoint& at,
+                           const net::NodeApi& node, std::string_view page, const std::string& name,
+                           net::Credentials* credentials)
+    : node_{node},
+      started_{net::machine_time()},
+      stream_{static_cast<std::uint64_t>(started_.ns)},
+      timer_{io},
+      poller_{io, [this] { changed_ = true; }, credentials},
+      server_{io, at, site(page, name, credentials == nullptr ? "" : credentials->token)} {
+  on_timer();
+}
+
+net::HttpSite StatusServer::site(std::string_view page, const std::string& name, const std::string& token) {
+  net::HttpSite site;
+  site.name = name;
+  site.pages["/"] = [page] { return HttpAnswer{200, "text/html; charset=utf-8", std::string(page)}; };
+  site.pages["/status.json"] = [this] { return json_answer(status()); };
+  site.pages["/health"] = [this] { return health(); };
+  site.pages["/metrics"] = [this] {
+    return HttpAnswer{200, net::Metrics::kType,
+                      metrics_of(node_.group(), runtime_, membership_, counts_, uptime() - core::Instant{})};
+  };
+  site.feeds["/tail"] = [this, token](const net::FeedRequest& request) { return open_tail(node_, token, request); };
+  site.stream = "/events";
+  site.greeting = [this](std::string_view last) { return "retry: 500\n\n" + status_event() + stream_.after(last); };
+  return site;
+}
+
+void StatusServer::begin(const NodeRuntime& runtime, const net::Membership& membership) {
+  runtime_ = &runtime;
+  membership_ = &membership;
+  const std::uint64_t incarnation = runtime.recovered.incarnation;
+  on({.kind = incarnation > 1 ? core::Kind::restart : core::Kind::start,
+      .node = runtime.self,
+      .seq = runtime.recovered.durable.applied(),
+      .number = incarnation});
+}
+
+void StatusServer::on(const core::Record& fact) {
+  using core::Kind;
+  changed_ = true;
+  const bool news = fact.kind == Kind::role || fact.kind == Kind::leader || fact.kind == Kind::suspect;
+  if (news) polled_ = {};  // ask the other members again, soon
+  counts_.on(fact);
+  core::Record timed = fact;
+  timed.at = uptime();
+  stream_.on(runtime_->config, timed);
+}
+
+core::Instant StatusServer::uptime() const {
+  return core::Instant{} + (net::machine_time() - started_);
+}
+
+void StatusServer::on_timer() {
+  const core::Instant now = net::machine_time();
+  sample(now);
+  if (runtime_ != nullptr && now - polled_ >= (server_.listeners() > 0 ? kPollInterval : kIdlePollInterval)) {
+    polled_ = now;
+    poller_.poll(*membership_, runtime_->self);
+  }
+  send_events(now);
+  timer_.expires_after(kInterval);
+  timer_.async_wait([this](boost::system::error_code error) {
+    if (!error) on_timer();
+  });
+}
+
+void StatusServer::sample(core::Instant now) {
+  if (runtime_ == nullptr) return;
+  const core::Node& node = runtime_->engine.node();
+  samples_.push_back({now, node.commit(), node.parts().log.delivered()});
+  while (samples_.size() > 2 && now - samples_[1].at >= kRateWindow) samples_.pop_front();
+}
+
+void StatusServer::send_events(core::Instant now) {
+  const std::string records = runtime_ == nullptr ? "" : stream_.flush(runtime_->config, uptime());
+  if (server_.listeners() == 0 || (!changed_ && now - status_sent_ < kMaxInterval)) return server_.broadcast(records);
+  changed_ = false;
+  status_sent_ = now;
+  server_.broadcast(records + status_event());
+}
+
+std::string StatusServer::status_event() const {
+  return "event: status\ndata: " + net::dumped(status()) + "\n\n";
+}
+
+Json StatusServer::status() const {
+  Json self = node_.status();
+  Json out{{"format", "bellwether-status"}, {"version", 1}};
+  if (runtime_ != nullptr) {
+    const Json all = members(self, net::machine_time());
+    Json lamps = Json::array();
+    for (const Json& member : all)
+      for (const Json& lamp : member["said"].is_null() ? Json::array() : member["said"].value("lamps", Json::array()))
+        lamps.push_back(lamp);
+    const core::CityState* const city = core::city_of(runtime_->engine.node());
+    out["rates"] = rates();
+    out["city"] = city == nullptr ? Json() : city_json(runtime_->config, *city, lamps);
+    out["members"] = all;
+  }
+  out["node"] = std::move(self);
+  return out;
+}
+
+Json StatusServer::members(const Json& self, core::Instant now) const {
+  Json list = Json::array();
+  const core::Node& node = runtime_->engine.node();
+  for (std::size_t i = 0; i < membership_->peers().size(); ++i) {
+    const auto member = static_cast<core::Member>(i);
+    const net::Peer& who = membership_->peers()[i];
+    Json one{{"member", runtime_->config.members[i].name},
+             {"name", who.identity.name},
+             {"host", who.address.host},
+             {"tcp_port", who.address.tcp_port},
+             {"voter", node.voters().has(member)}};
+    if (member == runtime_->self)
+      one.update(Json{{"self", true}, {"said", summary_of(self)}, {"since_ms", 0}, {"trouble", nullptr}});
+    else if (const Json about = poller_.about(member, now); !about.is_null())
+      one.update(about);
+    else
+      one.update(Json{{"said", nullptr}, {"since_ms", nullptr}, {"trouble", "not asked yet"}});
+    list.push_back(std::move(one));
+  }
+  return list;
+}
+
+// Per second, measured over about the last second.
+Json StatusServer::rates() const {
+  if (samples_.size() < 2) return {{"commits", 0.0}, {"deliveries", 0.0}};
+  const Sample &first = samples_.front(), &last = samples_.back();
+  const double seconds = static_cast<double>((last.at - first.at).ns) / 1e9;
+  const auto rate = [&](core::Seq from, core::Seq to) { return static_cast<double>(to - from) / seconds; };
+  return {{"commits", rate(first.commit, last.commit)}, {"deliveries", rate(first.delivered, last.delivered)}};
+}
+
+HttpAnswer StatusServer::health() const {
+  std::string problem = node_.unavailable_because();
+  if (problem.empty()) {
+    const core::Node& node = runtime_->engine.node();
+    if (const Json status = node_.status(); status.contains("stalled"))
+      problem = "this node " + net::text_or_empty(status, "trouble");
+    if (node.leader() == core::kNobody) problem = "this node knows no leader";
+    if (!node.heartbeat().sees_quorum) problem = "this node hears no quorum of the group";
+  }
+  if (problem.empty()) return json_answer({{"status", "ok"}});
+  return json_answer({{"status", "failing"}, {"reason", problem}}, 503);
+}
+
+}  // namespace tools

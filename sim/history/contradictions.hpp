@@ -1,0 +1,35 @@
+// Collects contradictions, and has the words for them.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/check/names.hpp"
+#include "sim/history/check.hpp"
+
+namespace tools {
+
+using sim::counted;
+
+// REQUIRES: the options outlive it.
+class Contradictions {
+ public:
+  explicit Contradictions(const HistoryRules& options) : options_{&options} {}
+
+  void add(const std::string& rule, std::string detail, std::vector<std::size_t> operations);
+  void add_not_decided(const std::string& why);  // a clause: "no final read was answered"
+  [[nodiscard]] std::vector<Contradiction> take();
+
+  [[nodiscard]] std::string node(const Operation& operation) const;  // that was asked: "n1"
+  [[nodiscard]] std::string time(core::Instant at) const;            // "2.310 s"
+
+ private:
+  static constexpr std::size_t kKept = 5;  // of each rule
+
+  const HistoryRules* options_;
+  std::vector<Contradiction> kept_;
+  std::map<std::string, std::size_t> counts_;  // by rule
+};
+
+}  // namespace tools

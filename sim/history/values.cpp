@@ -1,0 +1,32 @@
+#include "sim/history/values.hpp"
+
+#include "sim/history/wire.hpp"
+#include "sim/text/excerpt.hpp"
+
+namespace tools {
+
+std::string canonical(const Json& value) {
+  const auto replace = nlohmann::json::error_handler_t::replace;  // for text that is not UTF-8
+  if (!value.is_structured()) return unmark_long_integers(value.dump(-1, ' ', false, replace));
+  return unmark_long_integers(nlohmann::json(value).dump(-1, ' ', false, replace));
+}
+
+std::string shortened(const std::string& text) {
+  return cut(text, 60);
+}
+
+std::string key_text(const Json& key) {
+  return key.is_string() ? key.get<std::string>() : canonical(key);
+}
+
+bool is_integer(const Json& value) {
+  return value.is_number_integer() && (!value.is_number_unsigned() || value.get<std::uint64_t>() < INT64_MAX);
+}
+
+std::uint32_t Numbering::number(const Json& value) {
+  const auto [place, is_new] = numbers_.try_emplace(canonical(value), size());
+  if (is_new) texts_.push_back(place->first);
+  return place->second;
+}
+
+}  // namespace tools

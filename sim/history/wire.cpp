@@ -1,0 +1,130 @@
+#include "sim/history/wire.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "sim/scenario/text_check.hpp"
+
+namespace tools {
+namespace {
+
+constexpr std::size_t kExcerptBytes = 160;
+constexpr std::size_t kLongInteger = 19;  // digits; fewer fit into 64 bits
+constexpr std::size_t kMaxNesting = 500;  // code that walks over JSON is recursive
+constexpr std::string_view kMark = R"("\u0001integer )", kDigits = "0123456789";
+
+// The end of the JSON text that begins here with a quote.
+std::size_t end_of_text(std::string_view line, std::size_t at) {
+  for (++at; at < line.size() && line[at] != '"'; ++at)
+    if (line[at] == '\\') ++at;
+  return std::min(at + 1, line.size());
+}
+
+bool fits_into_64_bits(std::string_view integer) {
+  const auto is_read_into = [&](auto number) {
+    return std::from_chars(integer.data(), integer.data() + integer.size(), number).ec == std::errc{};
+  };
+  return integer[0] == '-' ? is_read_into(std::int64_t{}) : is_read_into(std::uint64_t{});
+}
+
+bool has_text(const Json& object, const char* key) {
+  const auto found = object.find(key);
+  return found != object.end() && found->is_string();
+}
+
+std::string unexpected_key(const Json& message) {
+  for (const auto& [key, value] : message.items())
+    if (key != "src" && key != "dest" && key != "body" && key != "id") return key;
+  return {};
+}
+
+}  // namespace
+
+std::optional<std::size_t> size_of_value(std::string_view text) {
+  for (std::size_t at = 0, depth = 0; at < text.size();) {
+    const char c = text[at];
+    at = c == '"' ? end_of_text(text, at) : at + 1;
+    if ((c == '[' || c == '{') && ++depth > kMaxNesting) return std::nullopt;
+    if ((c == ']' || c == '}') && depth-- <= 1) return at;
+  }
+  return text.size();
+}
+
+NodeLine read_line(std::string_view line) {
+  if (!size_of_value(line))
+    return {{},
+            "malformed-message",
+            "a line whose lists and objects are nested more than " + std::to_string(kMaxNesting) +
+                " deep, which no test needs: " + excerpt_of(line)};
+  Json json = Json::parse(line, nullptr, false);
+  if (json.is_discarded())
+    return {{}, "not-json", "a line that is not JSON: " + excerpt_of(line) + ". Other output belongs on stderr."};
+  if (!json.is_object() || !has_text(json, "src") || !has_text(json, "dest") || !json.contains("body") ||
+      !json["body"].is_object())
+    return {
+        {}, "malformed-message", "a line without the strings src and dest and the object body: " + excerpt_of(line)};
+  NodeLine result;
+  if (const std::string key = unexpected_key(json); !key.empty()) {
+    result.rule = "extra-key";
+    result.detail = "a message with the unknown key " + excerpt_of(key) +
+                    " beside src, dest and body; Maelstrom refuses it: " + excerpt_of(line);
+  }
+  result.message = {json["src"].get<std::string>(), json["dest"].get<std::string>(), std::move(json["body"])};
+  return result;
+}
+
+std::string write_line(std::uint64_t id, std::string_view src, std::string_view dest, const Json& body) {
+  return Json{{"id", id}, {"src", src}, {"dest", dest}, {"body", body}}.dump();
+}
+
+std::string mark_long_integers(std::string_view line) {
+  std::string marked;
+  for (std::size_t at = 0, end = 0; at < line.size(); at = end) {
+    const bool number = line[at] == '-' || kDigits.find(line[at]) != std::string_view::npos;
+    if (line[at] == '"')
+      end = end_of_text(line, at);
+    else
+      end = number ? line.find_first_not_of("0123456789+-.eE", at) : line.find_first_of("\"-0123456789", at);
+    const std::string_view part = line.substr(at, end - at);
+    const bool integer = number && part.size() >= kLongInteger && part.find_first_not_of(kDigits, 1) == part.npos;
+    const bool valid = integer && part[part[0] == '-' ? 1 : 0] != '0';
+    const bool rounded = valid && !fits_into_64_bits(part);
+    if (rounded) marked += kMark;
+    marked += part;
+    if (rounded) marked += '"';
+  }
+  return marked;
+}
+
+std::string unmark_long_integers(std::string text) {
+  for (std::size_t at = 0; (at = text.find(kMark, at)) != std::string::npos;) {
+    text.erase(at, kMark.size());
+    text.erase(text.find('"', at), 1);
+  }
+  return text;
+}
+
+std::string body_text(const Json& json) {
+  return unmark_long_integers(json.dump());
+}
+
+std::string type_in(const Json& body) {
+  const auto type = body.find("type");
+  return type != body.end() && type->is_string() ? type->get<std::string>() : "(no type)";
+}
+
+std::string as_utf8(const std::string& text) {
+  std::size_t valid = 0;
+  while (const std::size_t length = sim::yaml::utf8_length(std::string_view{text}.substr(valid))) valid += length;
+  if (valid == text.size()) return text;
+  return Json::parse(Json(text).dump(-1, ' ', false, Json::error_handler_t::replace)).get<std::string>();
+}
+
+std::string excerpt_of(std::string_view text) {
+  const bool whole = text.size() <= kExcerptBytes;
+  const Json quoted = std::string(text.substr(0, kExcerptBytes)) + (whole ? "" : "...");
+  return quoted.dump(-1, ' ', true, Json::error_handler_t::replace);
+}
+
+}  // namespace tools

@@ -1,0 +1,285 @@
+// Reading, writing, and waiting for files. Files stay real; but a call that would wait in the kernel waits with the
+// host.
+#if defined(__linux__) && defined(__x86_64__)
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/select.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/sysmacros.h>
+#include <sys/uio.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/process/calls.hpp"
+#include "sim/process/signals.hpp"
+
+namespace tools::program {
+namespace {
+
+constexpr long kEpollWaitWithTimespec = 441;  // SYS_epoll_pwait2, which older headers lack
+constexpr std::size_t kMaxRandomBytes = 1 << 20;
+constexpr std::size_t kMaxWrittenBytes = 1 << 30;  // of one part
+
+bool is_ready(const Descriptor& file, short events) {
+  pollfd one{file.get(), events, 0};
+  return !file || poll(&one, 1, 0) != 0;
+}
+
+// Until the file is ready; the call is made then. One that must not wait is made soon, and fails.
+Outcome wait_for_file(const Call& call, short events, bool must_not_wait) {
+  Wait wait{.at_end = Resume::make_call, .ready = [&process = call.process(), number = call.number(0), events] {
+              return is_ready(copy_file(process, number), events);
+            }};
+  if (must_not_wait) return end_in_vain(call, std::move(wait));
+  return wait;
+}
+
+struct MemoryPart {
+  Address at;
+  std::size_t size;
+};
+
+// The memory that read(), write() and their relatives use.
+std::vector<MemoryPart> memory_of(const Call& call) {
+  constexpr std::array<std::uint64_t, 4> kInParts = {SYS_readv, SYS_writev, SYS_preadv, SYS_preadv2};
+  if (std::ranges::find(kInParts, call.thread.call.orig_rax) == kInParts.end())
+    return {{call.argument(1), call.argument(2)}};
+  std::vector<MemoryPart> parts;
+  for (std::uint64_t i = 0; i < std::min<std::uint64_t>(call.argument(2), UIO_MAXIOV); ++i) {
+    const auto part = read_value<iovec>(call.thread.id, call.argument(1) + i * sizeof(iovec));
+    parts.push_back({reinterpret_cast<Address>(part.iov_base), part.iov_len});
+  }
+  return parts;
+}
+
+bool is_random(const struct stat& about) {
+  return S_ISCHR(about.st_mode) && (about.st_rdev == makedev(1, 8) || about.st_rdev == makedev(1, 9));
+}
+
+Outcome read_random_bytes(const Call& call) {
+  std::size_t count = 0;
+  for (const MemoryPart& part : memory_of(call)) {
+    std::string bytes(std::min(part.size, kMaxRandomBytes - count), '\0');
+    for (char& one : bytes) one = static_cast<char>(call.machine.random.next());
+    write_memory(call.thread.id, part.at, bytes.data(), bytes.size());
+    count += bytes.size();
+  }
+  return Answer{static_cast<long>(count)};
+}
+
+// recv() and its relatives can be told not to wait.
+bool must_not_wait(const Call& call, const Descriptor& file) {
+  const std::uint64_t number = call.thread.call.orig_rax;
+  if ((fcntl(file.get(), F_GETFL) & O_NONBLOCK) != 0) return true;
+  if (number == SYS_recvmsg) return (call.argument(2) & MSG_DONTWAIT) != 0;
+  return (number == SYS_recvfrom || number == SYS_recvmmsg) && (call.argument(3) & MSG_DONTWAIT) != 0;
+}
+
+Outcome read_file(const Call& call) {
+  if (call.machine.streams.feed()) call.machine.idle.reset();
+  const Descriptor file = copy_file(call.process(), call.number(0));
+  struct stat about {};
+  if (!file || fstat(file.get(), &about) != 0) return MakeCall{};
+  if (is_random(about)) return read_random_bytes(call);
+  if (S_ISREG(about.st_mode) || is_ready(file, POLLIN)) return MakeCall{};
+  return wait_for_file(call, POLLIN, must_not_wait(call, file));
+}
+
+// pread() and its relatives never wait.
+Outcome read_file_at(const Call& call) {
+  const Descriptor file = copy_file(call.process(), call.number(0));
+  struct stat about {};
+  return file && fstat(file.get(), &about) == 0 && is_random(about) ? read_random_bytes(call) : MakeCall{};
+}
+
+// No value: the program has no such memory. It may pass any size, such as -1.
+std::optional<std::string> written_text(const Call& call) {
+  std::string text;
+  for (const MemoryPart& part : memory_of(call)) {
+    const std::size_t before = text.size();
+    if (part.size > kMaxWrittenBytes) return std::nullopt;
+    text.resize(before + part.size);
+    if (!read_memory(call.thread.id, part.at, text.data() + before, part.size)) return std::nullopt;
+  }
+  return text;
+}
+
+Outcome write_file(const Call& call) {
+  const Descriptor file = copy_file(call.process(), call.number(0));
+  struct stat about {};
+  if (!file || fstat(file.get(), &about) != 0) return MakeCall{};
+  if (S_ISREG(about.st_mode)) return change_file(call);
+  if (call.machine.streams.is_output(about)) {
+    const std::optional<std::string> text = written_text(call);
+    if (!text) return Answer{-EFAULT};
+    call.machine.streams.print(*text);
+    call.machine.idle.reset();
+    return Answer{static_cast<long>(text->size())};
+  }
+  if (is_ready(file, POLLOUT)) return MakeCall{};
+  return wait_for_file(call, POLLOUT, must_not_wait(call, file));
+}
+
+// Where a call has the signals that it blocks while it waits, in place of those that the thread blocks; 0: nowhere.
+Address signal_mask(const Call& call) {
+  switch (call.thread.stopped.orig_rax) {
+    case SYS_ppoll:
+      return call.argument(3);
+    case SYS_pselect6:
+      return call.argument(5) == 0 ? 0 : read_value<Address>(call.thread.id, call.argument(5));
+    case SYS_epoll_pwait:
+    case kEpollWaitWithTimespec:
+      return call.argument(4);
+    default:
+      return 0;
+  }
+}
+
+// The common part of poll(), select() and epoll_wait(). `clear` writes that nothing is ready. The caller has set the
+// call's own timeout to 0: if nothing is ready after all, it must not wait in the kernel.
+Outcome wait_for_any(const Call& call, core::Duration timeout, std::function<bool()> ready,
+                     std::function<void()> clear) {
+  Machine& machine = call.machine;
+  const Address mask = signal_mask(call);
+  if (mask != 0)  // the kernel has to make the call then: only it can change the thread's own mask meanwhile
+    ready = [id = call.thread.id, blocked = read_value<std::uint64_t>(call.thread.id, mask), files = std::move(ready)] {
+      return files() || read_signals(id).deliverable(blocked) != 0;
+    };
+  machine.streams.feed();
+  if (ready()) {
+    machine.idle.reset();
+    return MakeCall{};
+  }
+  Wait wait{.until = after(machine.clock.now(), timeout),
+            .on_timeout = std::move(clear),
+            .ready = std::move(ready),
+            .interruptible = mask == 0};
+  if (timeout.ns <= 0) return end_in_vain(call, std::move(wait));
+  return wait;
+}
+
+// For a call that takes a pointer to its timeout: `argument` becomes one to 0, unless `timeout` is that. The 0 lies
+// below the thread's stack. When the call returns, the program's own timeout is the time that is left.
+void point_to_zero(const Call& call, int argument, core::Duration timeout) {
+  constexpr Address kRedZone = 128;  // in use by the function that runs
+  if (timeout.ns == 0) return;
+  if (timeout < core::Duration::forever())
+    call.thread.on_return = [call, at = call.argument(argument), until = call.machine.clock.now() + timeout](long) {
+      const std::int64_t left = std::max<std::int64_t>((until - call.machine.clock.now()).ns, 0);
+      const std::int64_t unit = call.thread.stopped.orig_rax == SYS_select ? 1'000 : 1;
+      write_value(call.thread.id, at, std::array{left / 1'000'000'000, left % 1'000'000'000 / unit});
+    };
+  call.argument(argument) = (call.thread.call.rsp - kRedZone - sizeof(timespec)) & ~Address{15};
+  write_value(call.thread.id, call.argument(argument), timespec{});
+}
+
+core::Duration from_milliseconds(int ms) {
+  return ms < 0 ? core::Duration::forever() : core::Duration::ms(ms);
+}
+
+bool any_ready(const Process& process, const std::vector<pollfd>& files) {
+  return std::any_of(files.begin(), files.end(), [&](const pollfd& one) {
+    return one.fd >= 0 && is_ready(copy_file(process, one.fd), one.events);
+  });
+}
+
+Outcome poll_files(const Call& call) {
+  const bool in_ms = call.thread.call.orig_rax == SYS_poll;
+  const core::Duration timeout =
+      in_ms ? from_milliseconds(call.number(2)) : read_duration(call.thread.id, call.argument(2));
+  std::vector<pollfd> files(std::min<std::uint64_t>(call.argument(1), 1 << 16));
+  const std::size_t size = files.size() * sizeof(pollfd);
+  const Address at = call.argument(0);
+  if (!read_memory(call.thread.id, at, files.data(), size)) return Answer{-EFAULT};
+  if (in_ms)
+    call.argument(2) = 0;
+  else
+    point_to_zero(call, 2, timeout);
+  return wait_for_any(
+      call, timeout, [&process = call.process(), files] { return any_ready(process, files); },
+      [id = call.thread.id, at, size, files]() mutable {
+        for (pollfd& one : files) one.revents = 0;
+        write_memory(id, at, files.data(), size);
+      });
+}
+
+core::Duration select_timeout(const Call& call) {
+  const Address at = call.argument(4);
+  if (at == 0 || call.thread.call.orig_rax != SYS_select) return read_duration(call.thread.id, at);
+  const auto [seconds, us] = read_value<std::array<std::int64_t, 2>>(call.thread.id, at);  // a timeval
+  return core::Duration::s(std::min<std::int64_t>(seconds, 1 << 30)) + core::Duration::us(us);
+}
+
+Outcome select_files(const Call& call) {
+  constexpr std::array<short, 3> kEvents = {POLLIN, POLLOUT, POLLPRI};
+  const int count = std::clamp(call.number(0), 0, FD_SETSIZE);
+  const std::size_t size = (static_cast<std::size_t>(count) + 63) / 64 * 8;
+  const std::array<Address, 3> sets = {call.argument(1), call.argument(2), call.argument(3)};
+  std::vector<pollfd> files;
+  for (std::size_t i = 0; i < sets.size(); ++i) {
+    fd_set set{};
+    if (sets[i] != 0) read_memory(call.thread.id, sets[i], &set, size);
+    for (int file = 0; file < count; ++file)
+      if (FD_ISSET(file, &set)) files.push_back({file, kEvents[i], 0});
+  }
+  const core::Duration timeout = select_timeout(call);
+  point_to_zero(call, 4, timeout);
+  return wait_for_any(
+      call, timeout, [&process = call.process(), files] { return any_ready(process, files); },
+      [id = call.thread.id, sets, size] {
+        const fd_set none{};
+        for (const Address set : sets)
+          if (set != 0) write_memory(id, set, &none, size);
+      });
+}
+
+Outcome wait_for_events(const Call& call) {
+  core::Duration timeout = from_milliseconds(call.number(3));
+  if (call.thread.call.orig_rax == kEpollWaitWithTimespec) {
+    timeout = read_duration(call.thread.id, call.argument(3));
+    call.change_to(SYS_epoll_pwait);
+  }
+  call.argument(3) = signal_mask(call) == 0 ? 0 : 1;  // with 0 the kernel does not look for signals
+  return wait_for_any(
+      call, timeout,
+      [file = std::make_shared<Descriptor>(copy_file(call.process(), call.number(0)))] {
+        return is_ready(*file, POLLIN);
+      },
+      nullptr);
+}
+
+}  // namespace
+
+std::span<const CallHandler> file_calls() {
+  static constexpr std::array kCalls = {CallHandler{SYS_read, read_file},
+                                        CallHandler{SYS_readv, read_file},
+                                        CallHandler{SYS_pread64, read_file_at},
+                                        CallHandler{SYS_preadv, read_file_at},
+                                        CallHandler{SYS_preadv2, read_file_at},
+                                        CallHandler{SYS_recvfrom, read_file},
+                                        CallHandler{SYS_recvmsg, read_file},
+                                        CallHandler{SYS_recvmmsg, read_file},
+                                        CallHandler{SYS_accept, read_file},
+                                        CallHandler{SYS_accept4, read_file},
+                                        CallHandler{SYS_write, write_file},
+                                        CallHandler{SYS_writev, write_file},
+                                        CallHandler{SYS_poll, poll_files},
+                                        CallHandler{SYS_ppoll, poll_files},
+                                        CallHandler{SYS_select, select_files},
+                                        CallHandler{SYS_pselect6, select_files},
+                                        CallHandler{SYS_epoll_wait, wait_for_events},
+                                        CallHandler{SYS_epoll_pwait, wait_for_events},
+                                        CallHandler{kEpollWaitWithTimespec, wait_for_events}};
+  return kCalls;
+}
+
+}  // namespace tools::program
+#endif

@@ -1,0 +1,59 @@
+// What all processes of one program share, as if they had a machine to themselves.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "core/base/rng.hpp"
+#include "core/base/time.hpp"
+#include "sim/check/names.hpp"
+#include "sim/process/file_times.hpp"
+#include "sim/process/shared_memory.hpp"
+#include "sim/process/streams.hpp"
+#include "sim/process/threads.hpp"
+#include "sim/process/timers.hpp"
+#include "sim/process/virtual_clock.hpp"
+
+namespace tools::program {
+
+// A program that looks for input again and again, or at the clock, would never get through a quiet second if each look
+// took no time. So each takes longer than the last, until there is input or output.
+class IdleBackoff {
+ public:
+  core::Duration after_clock() { return next(core::Duration::ms(1)); }
+  core::Duration after_poll() { return next(core::Duration::ms(4)); }  // input ends it earlier
+  void reset() { looks_ = 0; }
+
+ private:
+  core::Duration next(core::Duration most) {
+    const core::Duration time = std::min(core::Duration::us(std::int64_t{1} << looks_), most);
+    if (time < most) ++looks_;
+    return time;
+  }
+
+  int looks_ = 0;
+};
+
+struct Machine {
+  std::string name;
+  core::Rng random;
+  VirtualClock clock;
+  Streams streams;
+  ThreadTable threads;
+  Timers timers;
+  IdleBackoff idle;
+  FileTimes file_times;
+  SharedMemory shared_memory{};
+  std::vector<std::string> warnings{};  // sentences for the program's author
+  bool signals_sent = false;            // a waiting thread may have to take one
+
+  // `what` follows the name: "connects to the network". Each is kept once, with its first time.
+  void warn(const std::string& what) {
+    const std::string sentence = name + " " + what;
+    if (std::none_of(warnings.begin(), warnings.end(), [&](const auto& one) { return one.starts_with(sentence); }))
+      warnings.push_back(sentence + " (first at " + sim::in_seconds(clock.now()) + ")");
+  }
+};
+
+}  // namespace tools::program

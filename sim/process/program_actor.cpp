@@ -1,0 +1,163 @@
+#include "sim/process/program_actor.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <string_view>
+#include <utility>
+
+#include "core/base/bad_input.hpp"
+#include "core/group/names.hpp"
+#include "sim/check/names.hpp"
+#include "sim/history/wire.hpp"
+#include "sim/scenario/program_names.hpp"
+#include "sim/text/excerpt.hpp"
+
+namespace tools {
+namespace {
+
+// A message to itself does not come in the same instant: a program that answers itself for ever would stop the time.
+constexpr core::Duration kToItself = core::Duration::us(10);
+// Lines of clients count from 1.
+constexpr std::uint64_t kFirstId = 1'000'000'000;
+constexpr std::size_t kMaxQuoted = 300;
+
+std::string way_of(const VirtualProcess::End& end) {
+  if (!end.reason.empty()) return end.reason;
+  if (end.signal == 0) return "ended by itself with exit code " + std::to_string(end.code);
+  return "was killed by signal " + std::to_string(end.signal) + " (" + strsignal(end.signal) + ")";
+}
+
+// To whom a line goes, if that can be told without reading all of it.
+std::optional<std::string_view> destination_in(std::string_view line) {
+  constexpr std::string_view kKey = R"("dest")";
+  const std::size_t key = line.find(kKey);
+  if (key == line.npos || line.find(kKey, key + 1) != line.npos || line.find('\\') != line.npos) return std::nullopt;
+  const std::size_t begin = line.find_first_not_of(" :", key + kKey.size());
+  if (begin == line.npos || line[begin] != '"') return std::nullopt;
+  return line.substr(begin + 1, line.find('"', begin + 1) - begin - 1);
+}
+
+}  // namespace
+
+ProgramActor::~ProgramActor() {
+  if (!process_) return;
+  for (const std::string& warning : process_->warnings()) output_.warn(as_utf8(warning));
+  if (output_.on_end) output_.on_end(self_);
+}
+
+void ProgramActor::start(core::Instant now, core::Effects& out) {
+  options_.started = now;
+  try {
+    process_.emplace(options_);
+  } catch (const ProgramError& error) {
+    throw BadInput("bellwether: " + std::string{error.what()});
+  }
+  process_->set_wall_clock(wall_clock_ahead_);
+  run(now, out);
+}
+
+void ProgramActor::set_wall_clock(core::Duration ahead) {
+  wall_clock_ahead_ = ahead;
+  if (process_) process_->set_wall_clock(ahead);
+}
+
+void ProgramActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
+  if (const auto* foreign = std::get_if<core::ProgramMessage>(&message.body)) write_message(message.from, *foreign);
+  run(now, out);
+}
+
+void ProgramActor::on_timers(core::Instant now, core::Effects& out) {
+  if (own_due_ <= now) {
+    for (const core::ProgramMessage& own : std::exchange(own_messages_, {})) write_message(self_, own);
+    own_due_ = core::Instant::never();
+  }
+  run(now, out);
+}
+
+core::Instant ProgramActor::next_timer() const {
+  return process_ ? std::min(process_->next_wakeup(), own_due_) : core::Instant::never();
+}
+
+void ProgramActor::on_device(core::Instant now, std::string_view report, core::Effects& out) {
+  write_line(std::string{report});
+  run(now, out);
+}
+
+void ProgramActor::write_line(std::string line) {
+  last_line_ = line;
+  process_->write_line(std::move(line));
+}
+
+void ProgramActor::write_message(core::Member from, const core::ProgramMessage& message) {
+  const std::string& source = message.source.empty() ? group_.members[from].name : message.source;
+  write_line("{\"id\":" + std::to_string(kFirstId + ++lines_) + ",\"src\":\"" + source + "\",\"dest\":\"" +
+             group_.members[self_].name + "\",\"body\":" + message.body + "}");
+}
+
+void ProgramActor::run(core::Instant now, core::Effects& out) {
+  if (output_.on_step) output_.on_step();
+  if (output_.stopped) return out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
+  const std::vector<std::string> lines = process_->run(now);
+  for (const VirtualProcess::LogLine& line : process_->take_log()) {
+    output_.log.push_back({self_, line.at, as_utf8(line.text)});
+    out.fact(core::Record{.kind = core::Kind::log, .node = self_}, core::Details{.text = output_.log.back().text});
+  }
+  for (const std::string& line : lines) {
+    core::Hasher text;
+    text.text(line);
+    output_.printed.push_back({self_, now, text.digest()});
+    pass_on(line, now, out);
+  }
+  if (const auto end = process_->ended())
+    report_end(now, *end, out);
+  else if (!lines.empty() && output_.is_storm(now))
+    report_storm(now, out);
+}
+
+// Clients and services also get what is wrong with a line: they tell. So what is for them is not read here.
+void ProgramActor::pass_on(const std::string& line, core::Instant now, core::Effects& out) {
+  if (const auto name = destination_in(line); name && !core::member_named(group_, *name)) return out.command({line});
+  const NodeLine read = read_line(mark_long_integers(line));
+  const core::Member to =
+      read.message ? core::member_named(group_, read.message->dest).value_or(core::kNobody) : core::kNobody;
+  if (to == core::kNobody || !read.rule.empty()) out.command({line});
+  if (to == core::kNobody) return;
+  core::ProgramMessage message{type_in(read.message->body), body_text(read.message->body)};
+  // A node may pass on the message of another, so that the answer goes straight there.
+  const std::string& source = read.message->src;
+  if (core::member_named(group_, source) || sim::is_client_or_service(source)) message.source = source;
+  if (to == self_) {
+    own_messages_.push_back(std::move(message));
+    own_due_ = std::min(own_due_, now + kToItself);
+  } else {
+    out.send(to, out.make(self_, std::move(message), now));
+  }
+}
+
+void ProgramActor::report_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out) const {
+  std::string how = way_of(end) + " at " + sim::in_seconds(now);
+  if (!last_line_.empty()) how += "; the last line for it was " + cut(last_line_, kMaxQuoted);
+  std::string said;
+  for (const std::string& line : output_.last_words(self_)) said += "\n  " + line;
+  stop("program-ended", how + (said.empty() ? "; it wrote nothing to stderr" : "; the end of its stderr:" + said), out);
+}
+
+void ProgramActor::report_storm(core::Instant now, core::Effects& out) const {
+  output_.stopped = true;
+  stop("message-storm",
+       "and the others printed " + std::to_string(ProgramOutput::kStorm) +
+           " lines within a second, and were stopped at " + sim::in_seconds(now) +
+           ". Do they pass on what they have seen before, or answer answers? " + "The last line for this node was " +
+           cut(last_line_, kMaxQuoted),
+       out);
+}
+
+void ProgramActor::stop(const std::string& rule, const std::string& detail, core::Effects& out) const {
+  out.fact(
+      core::Record{.kind = core::Kind::violation, .node = self_},
+      core::Details{
+          .text = rule, .detail = group_.members[self_].name + " " + detail, .nodes = {}, .closed = {}, .fact = {}});
+  out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
+}
+
+}  // namespace tools

@@ -1,0 +1,58 @@
+// What the programs of a run have said besides their messages.
+#pragma once
+
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/base/ids.hpp"
+#include "core/base/time.hpp"
+#include "sim/record/program_report.hpp"
+
+namespace tools {
+
+struct ProgramOutput {
+  struct LogLine {
+    core::Member node = 0;
+    core::Instant at;  // by the clock of the node
+    std::string text;
+  };
+  std::vector<LogLine> log;                  // what they wrote to stderr
+  std::vector<std::string> warnings;         // what could not be repeated or simulated; each once
+  std::vector<sim::PrintedLine> printed;     // every line on stdout
+  std::function<void(core::Member)> on_end;  // of a process, if set
+  std::function<void()> on_step;             // before a process runs, if set; may throw, which ends the run
+  bool stopped = false;                      // no program runs any more: one has printed far too much
+
+  static constexpr std::ptrdiff_t kStorm = 100'000;  // lines of all programs in a second
+  // If each message causes two others, time does not get on any more.
+  [[nodiscard]] bool is_storm(core::Instant now) const {
+    return std::ssize(printed) >= kStorm && now - (printed.end() - kStorm)->at < core::Duration::s(1);
+  }
+
+  void warn(const std::string& text) {
+    if (std::find(warnings.begin(), warnings.end(), text) == warnings.end()) warnings.push_back(text);
+  }
+  // Its last few lines. If it said more in its last moment, also how that began: Python names an error in the last
+  // line, Go and Node.js in the first ones.
+  [[nodiscard]] std::vector<std::string> last_words(core::Member node) const {
+    constexpr std::ptrdiff_t most = 7, at_begin = 3;
+    std::vector<std::string> words;
+    std::ptrdiff_t at_end = 0;  // of them, how many it said in its last moment
+    core::Instant last;
+    for (auto line = log.rbegin(); line != log.rend() && (std::ssize(words) < most || line->at == last); ++line) {
+      if (line->node != node) continue;
+      if (words.empty()) last = line->at;
+      if (line->at == last) ++at_end;
+      words.push_back(line->text);
+    }
+    std::reverse(words.begin(), words.end());
+    if (at_end <= most) return words;
+    words.erase(words.begin() + at_begin, words.end() - (most - at_begin));
+    words.insert(words.begin() + at_begin, "...");
+    return words;
+  }
+};
+
+}  // namespace tools

@@ -1,0 +1,26 @@
+// What one run comes to.
+#pragma once
+
+#include <array>
+
+#include "core/base/digest.hpp"
+#include "core/trace/record.hpp"
+#include "sim/check/verdict.hpp"
+#include "sim/record/program_report.hpp"
+
+namespace sim {
+
+enum class WithDigest : bool { no, yes };
+
+struct Outcome {
+  Judgement judgement;
+  core::Digest digest;                               // of all records, in order; of none if WithDigest::no
+  std::array<std::uint64_t, core::kKinds> counts{};  // records by kind
+  std::uint64_t events = 0;                          // messages sent + messages received + timers fired
+  core::Instant end;
+  ProgramReport programs{};  // if the scenario tests programs
+
+  [[nodiscard]] std::uint64_t count(core::Kind kind) const { return counts[static_cast<std::size_t>(kind)]; }
+};
+
+}  // namespace sim

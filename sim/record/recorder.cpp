@@ -1,0 +1,98 @@
+#include "sim/record/recorder.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "sim/record/record_digest.hpp"
+
+namespace sim {
+namespace {
+
+std::string_view type_of(const core::Record& record) {
+  if (record.event != nullptr) return record.event->type;
+  return type_of_message(record);
+}
+
+bool fits(const When& when, const core::Record& record) {
+  return when.kind == record.kind && (when.node == core::kNobody || when.node == record.node) &&
+         (when.type.empty() || when.type == type_of(record));
+}
+
+}  // namespace
+
+Recorder::Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks,
+                   WithDigest digest)
+    : timeline_{timeline}, sinks_(sinks.begin(), sinks.end()), judge_{scenario}, digest_{digest} {
+  std::ranges::copy_if(sinks, std::back_inserter(message_sinks_), &core::RecordSink::needs_messages);
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    const auto* when = std::get_if<When>(&scenario.faults[i].trigger);
+    if (when == nullptr) continue;
+    watches_.push_back({*when, static_cast<std::uint32_t>(i)});
+    watched_[static_cast<std::size_t>(when->kind)] = true;
+  }
+}
+
+void Recorder::on(core::Record& record) {
+  record.at = timeline_.now();
+  write(record);
+  judge_.on(record, violations_);
+  if (!violations_.empty()) write_violations();
+}
+
+void Recorder::write(const core::Record& record) {
+  if (digest_ == WithDigest::yes) absorb(hasher_, record);
+  const auto kind = static_cast<std::size_t>(record.kind);
+  ++counts_[kind];
+  for (core::RecordSink* sink : core::is_about_message(record.kind) ? message_sinks_ : sinks_) sink->on(record);
+  if (watched_[kind]) trigger(record);
+}
+
+// These records are not judged again, but a `when` fault may wait for them.
+void Recorder::write_violations() {
+  for (const Violation& violation : std::exchange(violations_, {})) {
+    const core::Details details{.text = violation.invariant,
+                                .detail = violation.detail,
+                                .nodes = {},
+                                .closed = {},
+                                .fact = violation.condition};
+    core::Record record;
+    record.at = timeline_.now();
+    record.kind = core::Kind::violation;
+    record.more = &details;
+    write(record);
+  }
+}
+
+void Recorder::trigger(const core::Record& record) {
+  for (Watch& watch : watches_)
+    if (fits(watch.record, record) && ++watch.seen == watch.record.nth)
+      triggered_.push_back({watch.fault, record.node});
+}
+
+std::uint64_t Recorder::count_for(std::uint32_t fault) const {
+  for (const Watch& watch : watches_)
+    if (watch.fault == fault) return watch.seen;
+  return 0;
+}
+
+TriggeredFault Recorder::take_triggered() {
+  const TriggeredFault first = triggered_.front();
+  triggered_.erase(triggered_.begin());
+  return first;
+}
+
+Outcome Recorder::end(std::uint64_t events, const std::vector<std::string>& fault_problems,
+                      const std::vector<core::EventId>& planned) {
+  judge_.end(timeline_.now(), violations_);
+  write_violations();
+  Outcome outcome;
+  outcome.judgement = judge_.judgement(fault_problems, planned);
+  outcome.digest = hasher_.digest();
+  outcome.counts = counts_;
+  outcome.events = events;
+  outcome.end = timeline_.now();
+  return outcome;
+}
+
+}  // namespace sim

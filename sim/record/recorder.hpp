@@ -1,0 +1,74 @@
+// Every record of a run passes through the recorder. It sets the time, adds the record to the digest, counts it, gives
+// it to the sinks and the judge, and notices if a `when` fault waits for it.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/digest.hpp"
+#include "sim/check/verdict.hpp"
+#include "sim/record/outcome.hpp"
+#include "sim/record/timeline.hpp"
+
+namespace sim {
+
+// A `when` fault whose record was written.
+struct TriggeredFault {
+  std::uint32_t fault = 0;  // index in the scenario
+  Member it = core::kNobody;
+};
+
+class Recorder final : public core::RecordSink {
+ public:
+  // REQUIRES: all three outlive the recorder.
+  Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks,
+           WithDigest digest = WithDigest::yes);
+
+  // Sets the record's time. If it reveals violations, their `violation` records follow at once.
+  void on(core::Record& record);
+  void on(const core::Record& record) override {
+    core::Record own = record;
+    on(own);
+  }
+
+  [[nodiscard]] std::uint64_t count(core::Kind kind) const { return counts_[static_cast<std::size_t>(kind)]; }
+  // How many records were like the one that this `when` fault waits for; 0 for other faults.
+  [[nodiscard]] std::uint64_t count_for(std::uint32_t fault) const;
+
+  // Triggered faults that were not taken yet, in the order of their records.
+  [[nodiscard]] bool has_triggered() const { return !triggered_.empty(); }
+  TriggeredFault take_triggered();
+
+  [[nodiscard]] bool at_rest() const { return judge_.at_rest(); }
+
+  // Ends the run. `events`: see Outcome; `fault_problems`, `planned`: see Judge::judgement.
+  Outcome end(std::uint64_t events, const std::vector<std::string>& fault_problems,
+              const std::vector<core::EventId>& planned = {});
+
+ private:
+  struct Watch {
+    When record;
+    std::uint32_t fault = 0;
+    std::uint64_t seen = 0;  // records that fit
+  };
+  void write(const core::Record& record);
+  void write_violations();
+  void trigger(const core::Record& record);
+
+  const Timeline& timeline_;
+  std::vector<core::RecordSink*> sinks_;
+  std::vector<core::RecordSink*> message_sinks_;  // those that need records about messages
+  Judge judge_;
+  WithDigest digest_;
+  core::Hasher hasher_;
+  std::array<std::uint64_t, core::kKinds> counts_{};
+  std::array<bool, core::kKinds> watched_{};  // kinds for which a `when` fault waits
+  std::vector<Watch> watches_;
+  std::vector<TriggeredFault> triggered_;
+  std::vector<Violation> violations_;  // revealed by the present record
+};
+
+}  // namespace sim

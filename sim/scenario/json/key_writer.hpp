@@ -1,0 +1,78 @@
+// Walks through a table of the format and writes each key with the value of its member. A key whose member has no
+// possible value (an empty text, a number below the range) is left out.
+#pragma once
+
+#include "sim/scenario/format.hpp"
+#include "sim/scenario/json/scenario_json_parts.hpp"
+#include "sim/scenario/word_list.hpp"
+#include "sim/text/json.hpp"
+
+namespace tools {
+
+// The word for a value, or null.
+nlohmann::ordered_json word_of(const auto& value, const auto& words) {
+  for (const auto& word : words)
+    if (word.value == value) return word.text;
+  return nullptr;
+}
+
+class KeyWriter {
+ public:
+  KeyWriter(nlohmann::ordered_json& out, const core::Config& group) : out_{out}, group_{group} {}
+
+  void operator()(const char* key, const auto& member, const auto& kind, const sim::format::About&) const {
+    Json value = json(member, kind);
+    if (!value.is_null()) out_[key] = std::move(value);
+  }
+
+ private:
+  template <class T>
+  Json json(const std::optional<T>& value, const auto& kind) const {
+    return value ? json(*value, kind) : Json();
+  }
+  Json json(core::Duration value, sim::format::Span) const { return sim::show(value); }
+  Json json(core::Duration value, sim::format::WithinRun) const { return sim::show(value); }
+  Json json(core::Duration value, sim::format::UpTo) const { return sim::show(value); }
+  Json json(std::uint64_t value, sim::format::Whole whole) const { return value < whole.least ? Json() : Json(value); }
+  Json json(std::int64_t value, sim::format::Integer) const { return value; }
+  Json json(std::uint32_t value, sim::format::Thousandths) const { return milli_json(value); }
+  Json json(core::Id128 value, sim::format::Id) const { return id_json(value); }
+  Json json(const std::string& value, sim::format::Text) const { return value.empty() ? Json() : Json(value); }
+  Json json(const std::string& value, sim::format::Name) const { return value; }
+  Json json(const std::string& value, sim::format::Body) const { return value.empty() ? Json() : parse_json(value); }
+  Json json(const std::string& value, sim::format::OneOf) const { return value; }
+  Json json(const std::string& value, sim::format::SomeOf) const {
+    return value.find(',') == std::string::npos ? Json(value) : Json(sim::listed_words(value));
+  }
+  Json json(bool value, sim::format::Truth) const { return value; }
+  Json json(core::Member value, sim::format::OneNode) const {
+    return value == core::kNobody ? Json() : Json(group_.members.at(value).name);
+  }
+  Json json(const sim::Target& value, sim::format::Nodes) const { return target_json(value, group_); }
+  Json json(const sim::Latency& value, sim::format::Delay) const { return latency_json(value); }
+  template <class T>
+  Json json(T value, const sim::format::Form<T>& form) const {
+    const std::string text = form.show(value);
+    return text.empty() ? Json() : Json(text);
+  }
+  template <class T, std::size_t n>
+  Json json(T value, const std::array<sim::format::Word<T>, n>& words) const {
+    return word_of(value, words);
+  }
+  template <class T, std::size_t n>  // here "none" has a word, too
+  Json json(std::optional<T> value, const std::array<sim::format::Word<std::optional<T>>, n>& words) const {
+    return word_of(value, words);
+  }
+
+  Json& out_;
+  const core::Config& group_;
+};
+
+// The keys of `table`, a function that calls one or several tables of the format with the key writer that it gets.
+nlohmann::ordered_json keys_json(const core::Config& group, const auto& table) {
+  nlohmann::ordered_json json = nlohmann::ordered_json::object();
+  table(KeyWriter{json, group});
+  return json;
+}
+
+}  // namespace tools

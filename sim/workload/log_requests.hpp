@@ -1,0 +1,38 @@
+// Requests of the `kafka` workload. Clients send messages to logs and read them by polling. Each reads the logs that
+// are assigned to it, commits how far it has read, and gets other logs now and then.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "sim/workload/moving_keys.hpp"
+#include "sim/workload/request_generator.hpp"
+
+namespace tools {
+
+class LogRequests final : public RequestGenerator {
+ public:
+  explicit LogRequests(const TestPlan& plan) : keys_{plan.key_count, plan.max_writes_per_key} {}
+
+  Json next(std::uint32_t client, core::Rng& rng) override;
+  Json on_result(const Operation& operation) override;
+  // Reads all logs from the beginning until the client has seen each acknowledged message's offset.
+  Json final_read(std::uint32_t client, std::uint32_t count) override;
+  [[nodiscard]] core::Duration final_interval() const override { return core::Duration::ms(20); }
+
+ private:
+  using Offsets = std::map<std::string, std::int64_t>;  // by key of a log
+
+  [[nodiscard]] Json assign(core::Rng& rng) const;
+  void on_sent(const Operation& operation);
+  void on_assigned(const Operation& operation);
+  Json on_polled(const Operation& operation);
+
+  MovingKeys keys_;
+  std::map<std::uint32_t, Offsets> positions_;  // by client: the next offset to read in each assigned log
+  Offsets newest_;                              // acknowledged
+  Offsets unread_;                              // of newest_: those that no client has read yet
+};
+
+}  // namespace tools

@@ -1,0 +1,113 @@
+// The world outside a group of programs that speak Maelstrom's protocol: clients that ask and record the history, and
+// the services. Requests and answers are in the trace. Everything but the programs' behaviour follows from the plan and
+// the seed.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/rng.hpp"
+#include "sim/history/operation.hpp"
+#include "sim/history/wire.hpp"
+#include "sim/workload/node_setup.hpp"
+#include "sim/workload/open_requests.hpp"
+#include "sim/workload/ordered_events.hpp"
+#include "sim/workload/plan.hpp"
+#include "sim/workload/request_generator.hpp"
+#include "sim/workload/service.hpp"
+#include "sim/workload/stats.hpp"
+#include "sim/world/outside.hpp"
+
+namespace tools {
+
+// Finds what is wrong in the history of a workload.
+using HistoryChecker = std::function<std::vector<Contradiction>(const std::string& workload, const History&)>;
+
+// Clients wait until all nodes have answered `init`, at most 10 s. After the last final read, or after the time limit
+// if the workload has none, next_timer() is never().
+class MaelstromClients final : public sim::Outside {
+ public:
+  // REQUIRES: plan.problem() is empty.
+  MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChecker check);
+
+  void on_start(core::Instant now, core::Member node, Output& out) override;
+  void on_line(core::Instant now, core::Member from, std::string_view line, Output& out) override;
+  void on_timers(core::Instant now, Output& out) override;
+  [[nodiscard]] core::Instant next_timer() const override;
+  [[nodiscard]] std::vector<Problem> end(core::Instant now) override;
+
+  // The process of this node has ended.
+  void on_end(core::Member node) { setup_.on_end(node); }
+
+  // Operations without a result yet are unknown.
+  [[nodiscard]] const History& history() const { return history_; }
+  [[nodiscard]] OperationStats stats() const { return stats_of(history_); }
+  // Between nodes and Maelstrom's services, both ways.
+  [[nodiscard]] std::uint64_t service_messages() const { return service_messages_; }
+
+ private:
+  struct Client {
+    std::uint32_t number = 0;  // its name is c and this; c0 sends init and topology
+    core::Member node = core::kNobody;
+    bool busy = false;
+    bool done = false;  // it makes no more final reads
+    std::uint32_t final_reads = 0;
+  };
+
+  void ask(core::Instant now, Output& out);
+  void ask_once(core::Instant now, Output& out);
+  void ask_planned(core::Instant now, Output& out);
+  [[nodiscard]] core::Instant next_ask() const;
+  [[nodiscard]] std::vector<std::size_t> free_clients() const;
+  // The first request in planned_ whose node has a free client.
+  [[nodiscard]] std::vector<PlannedRequest>::const_iterator next_planned() const;
+  void start_operation(core::Instant now, Client& client, Json request, bool last, Output& out);
+
+  void on_answer(core::Instant now, core::Member from, const WireMessage& message, Output& out);
+  void on_setup_answer(core::Instant now, const OpenRequests::Request& request, const Json& answer, Output& out);
+  void on_timeout(core::Instant now, const OpenRequests::Request& request, Output& out);
+  void on_setup_timeout(core::Instant now, const OpenRequests::Request& request, Output& out);
+  void finish_operation(core::Instant now, const OpenRequests::Request& request, Operation::Result result, Json answer,
+                        Output& out);
+  void on_service_request(core::Instant now, core::Member from, const WireMessage& message, Output& out);
+  Json on_delivery(core::Instant now, core::Member from, const Json& body, Output& out);
+
+  std::int64_t send_request(OpenRequests::Request request, const Json& body, Output& out);
+  void send_setup(core::Instant now, core::Member node, const Json& body, Output& out);
+  void send(core::Member to, std::string_view from, const Json& body, core::Duration delay, Output& out);
+  [[nodiscard]] core::Duration short_delay() {
+    return core::Duration::us(static_cast<std::int64_t>(delays_.below(1000)));
+  }
+  void report(core::Instant now, core::Member node, const std::string& rule, const std::string& detail);
+  [[nodiscard]] core::Member member_of(std::string_view name) const;
+
+  const TestPlan plan_;
+  const std::uint64_t seed_;
+  const HistoryChecker check_;
+  core::Rng pace_, delays_;
+  std::unique_ptr<RequestGenerator> generator_;
+  Services services_;
+  NodeSetup setup_;
+  OpenRequests requests_;                // their tags: of c0, NodeSetup::starts(); of others, an index in history_
+  std::vector<PlannedRequest> planned_;  // of the plan, those that are not made yet
+  std::vector<Client> clients_;
+  History history_;
+  bool begun_ = false;            // clients may ask
+  core::Instant next_operation_;  // not before
+  std::uint64_t next_line_ = 0;   // id
+  std::uint64_t service_messages_ = 0;
+  std::vector<bool> has_printed_;        // by node
+  std::optional<OrderedEvents> events_;  // of the workload total-order
+  std::vector<Problem> problems_;
+  std::set<std::pair<core::Member, std::string>> reported_;  // node, rule: each once
+};
+
+}  // namespace tools

@@ -1,0 +1,171 @@
+#include "sim/workload/request_generator.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/workload/log_requests.hpp"
+#include "sim/workload/moving_keys.hpp"
+
+namespace tools {
+namespace {
+
+class EchoRequests final : public RequestGenerator {
+  Json next(std::uint32_t /*client*/, core::Rng& rng) override {
+    return {{"type", "echo"}, {"echo", "Please echo " + std::to_string(rng.below(128))}};
+  }
+};
+
+class IdRequests final : public RequestGenerator {
+  Json next(std::uint32_t /*client*/, core::Rng& /*rng*/) override { return {{"type", "generate"}}; }
+};
+
+// Half of the requests add 0, 1, 2, ... to a set, the others read it.
+class SetRequests final : public RequestGenerator {
+ public:
+  SetRequests(std::string type, std::string field) : type_{std::move(type)}, field_{std::move(field)} {}
+
+ private:
+  Json next(std::uint32_t /*client*/, core::Rng& rng) override {
+    if (rng.below(2) == 0) return {{"type", "read"}};
+    return {{"type", type_}, {field_, next_++}};
+  }
+
+  std::string type_, field_;
+  std::uint64_t next_ = 0;
+};
+
+class CounterRequests final : public RequestGenerator {
+ public:
+  CounterRequests(std::int64_t lowest, std::int64_t highest) : lowest_{lowest}, highest_{highest} {}
+
+ private:
+  Json next(std::uint32_t /*client*/, core::Rng& rng) override {
+    if (rng.below(2) == 0) return {{"type", "read"}};
+    const auto range = static_cast<std::uint64_t>(highest_ - lowest_ + 1);
+    return {{"type", "add"}, {"delta", lowest_ + static_cast<std::int64_t>(rng.below(range))}};
+  }
+
+  std::int64_t lowest_, highest_;
+};
+
+// Two clients a node share a key and move on to the next after about 120 operations, which keeps the search for a
+// linear order short. There are so few values that compare-and-set often finds the expected one.
+class RegisterRequests final : public RequestGenerator {
+ public:
+  explicit RegisterRequests(const TestPlan& plan)
+      : concurrency_{plan.concurrency},
+        group_size_{2 * static_cast<std::uint32_t>(plan.node_names.size())},
+        groups_((concurrency_ + group_size_ - 1) / group_size_) {}
+
+ private:
+  struct Group {
+    std::uint64_t key = 0;
+    std::uint64_t requests_left = 0;
+  };
+
+  Json next(std::uint32_t client, core::Rng& rng) override {
+    Group& group = groups_[(client - 1) % concurrency_ / group_size_];
+    if (group.requests_left == 0) group = {next_key_++, 115 + rng.below(14)};
+    --group.requests_left;
+    const auto value = [&] { return rng.below(5); };
+    if (rng.below(2) == 0) return {{"type", "read"}, {"key", group.key}};
+    if (rng.below(3) == 0) return {{"type", "write"}, {"key", group.key}, {"value", value()}};
+    const std::uint64_t from = value();
+    return {{"type", "cas"}, {"key", group.key}, {"from", from}, {"to", value()}};
+  }
+
+  std::uint32_t concurrency_, group_size_;
+  std::vector<Group> groups_;
+  std::uint64_t next_key_ = 0;
+};
+
+class TxnRequests final : public RequestGenerator {
+ public:
+  TxnRequests(const TestPlan& plan, std::string write)
+      : write_{std::move(write)}, max_length_{plan.max_txn_length}, keys_{plan.key_count, plan.max_writes_per_key} {}
+
+ private:
+  Json next(std::uint32_t /*client*/, core::Rng& rng) override {
+    Json txn = Json::array();
+    for (std::uint64_t left = 1 + rng.below(max_length_); left > 0; --left) {
+      if (rng.below(2) == 0) {
+        txn.push_back(Json::array({"r", keys_.read(rng), nullptr}));
+      } else {
+        const MovingKeys::Write write = keys_.write(rng);
+        txn.push_back(Json::array({write_, write.key, write.value}));
+      }
+    }
+    return {{"type", "txn"}, {"txn", std::move(txn)}};
+  }
+
+  std::string write_;
+  std::uint32_t max_length_;
+  MovingKeys keys_;
+};
+
+// Events with the names of their requests. Most depend on one or two that were acknowledged lately, by any node.
+class EventRequests final : public RequestGenerator {
+  Json next(std::uint32_t client, core::Rng& rng) override {
+    Json causes = Json::array();
+    const std::size_t count = std::min<std::size_t>(rng.below(3), acknowledged_.size());
+    for (std::size_t i = 0, first = rng.below(kRemembered); i < count; ++i)
+      causes.push_back(acknowledged_[(first + i) % acknowledged_.size()]);
+    return submit(next_name(client), std::move(causes));
+  }
+
+  // In a plan, events have any names, and each may depend on others of the plan. Those that were not acknowledged are
+  // left out: to wait for them could take for ever.
+  Json planned(std::uint32_t client, Json body) override {
+    Json causes = Json::array();
+    for (const Json& cause : body["depends_on"])
+      if (const auto known = names_.find(cause.get<std::string>());
+          known != names_.end() && all_acknowledged_.contains(known->second))
+        causes.push_back(known->second);
+    std::string name = next_name(client);
+    names_[body["event"].get<std::string>()] = name;
+    return submit(name, std::move(causes));
+  }
+
+  Json on_result(const Operation& operation) override {
+    if (operation.result != Operation::Result::ok) return nullptr;
+    all_acknowledged_.insert(operation.name());
+    acknowledged_.push_back(operation.name());
+    if (acknowledged_.size() > kRemembered) acknowledged_.pop_front();
+    return nullptr;
+  }
+
+  std::string next_name(std::uint32_t client) {
+    return "c" + std::to_string(client) + ":" + std::to_string(++submitted_[client]);
+  }
+  static Json submit(const std::string& name, Json causes) {
+    return {{"type", "submit"}, {"event", name}, {"depends_on", std::move(causes)}};
+  }
+
+  static constexpr std::size_t kRemembered = 8;
+  std::deque<std::string> acknowledged_;  // the newest ones
+  std::set<std::string> all_acknowledged_;
+  std::map<std::uint32_t, std::uint64_t> submitted_;  // by client
+  std::map<std::string, std::string> names_;          // of planned events, by their names in the plan
+};
+
+}  // namespace
+
+std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan) {
+  if (plan.workload == "echo") return std::make_unique<EchoRequests>();
+  if (plan.workload == "unique-ids") return std::make_unique<IdRequests>();
+  if (plan.workload == "broadcast") return std::make_unique<SetRequests>("broadcast", "message");
+  if (plan.workload == "g-set") return std::make_unique<SetRequests>("add", "element");
+  if (plan.workload == "g-counter") return std::make_unique<CounterRequests>(0, 4);
+  if (plan.workload == "pn-counter") return std::make_unique<CounterRequests>(-5, 4);
+  if (plan.workload == "lin-kv") return std::make_unique<RegisterRequests>(plan);
+  if (plan.workload == "total-order") return std::make_unique<EventRequests>();
+  if (plan.workload == "kafka") return std::make_unique<LogRequests>(plan);
+  return std::make_unique<TxnRequests>(plan, plan.workload == "txn-list-append" ? "append" : "w");
+}
+
+}  // namespace tools

@@ -1,0 +1,95 @@
+# The commands. A directory uses only those before it.
+folder(base LINKS Threads::Threads USES sim/scenario)
+target_compile_definitions(bellwether_tools_base PUBLIC
+  BELLWETHER_VERSION="${PROJECT_VERSION}" BELLWETHER_COMPILER="${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
+folder(jobs USES sim/world tools/base)
+folder(trace TUNE RECORDS USES sim/scenario/json sim/world tools/base)
+folder(report USES tools/jobs tools/trace)
+folder(explain USES tools/report)
+folder(page LINKS ZLIB::ZLIB USES tools/explain)
+folder(statistics USES tools/page)
+folder(runner USES tools/statistics)
+
+if(ALL_COMMANDS)
+  folder(statistics/compare USES tools/statistics)
+  folder(trace/read USES tools/trace)
+  folder(schema USES sim/scenario/write tools/trace)
+  folder(export USES tools/trace/read tools/report)
+  folder(view USES tools/trace/read tools/page)
+  folder(history USES sim/workload tools/base)
+  folder(maelstrom USES sim/hunt sim/process tools/history tools/runner)
+  folder(fuzz USES sim/scenario/write tools/maelstrom)
+  folder(check USES tools/fuzz)
+  folder(grade USES tools/maelstrom)
+  folder(remote USES sim/text net/api net/member tools/base)
+  folder(node/stdio USES sim/workload net/member)
+  folder(node USES tools/base)
+  folder(client USES net/city/client)
+  folder(live USES sim/scenario/write tools/client)
+  folder(replay USES sim/scenario/write net/record tools/report)
+  folder(city USES tools/live)
+  folder(bench LINKS benchmark::benchmark USES tools/base)
+  folder(bench/suites TUNE RECORDS LINKS benchmark::benchmark USES net/mesh net/record tools/bench tools/fuzz)
+  set_target_properties(bellwether_tools_bench_suites PROPERTIES UNITY_BUILD_BATCH_SIZE 8)  # suites use the same names
+  set_source_files_properties(fuzz/coverage.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON  # it sees each record
+    COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+endif()
+
+# The commands of the first build are compiled apart from the others, so that the second build keeps them.
+file(GLOB later_commands RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.cpp)
+set(first_commands cli/command_line.cpp cli/cmd_run.cpp cli/cmd_explain.cpp cli/cmd_diff.cpp cli/cmd_validate.cpp)
+list(REMOVE_ITEM later_commands ${first_commands} cli/commands.cpp cli/first_build.cpp)
+set_source_files_properties(${first_commands} PROPERTIES UNITY_GROUP first)
+set_source_files_properties(${later_commands} PROPERTIES UNITY_GROUP later)
+if(ALL_COMMANDS)
+  folder(cli WITHOUT cli/first_build.cpp LINKS CLI11::CLI11
+    USES tools/bench tools/schema tools/export tools/statistics/compare tools/view tools/replay tools/grade tools/check
+         tools/node/stdio tools/city)
+else()
+  folder (cli WITHOUT ${later_commands} cli/first_build.cpp LINKS CLI11::CLI11 USES tools/runner)
+  set_source_files_properties(cli/commands.cpp PROPERTIES COMPILE_DEFINITIONS FIRST_BUILD)
+endif()
+set_target_properties(bellwether_tools_cli PROPERTIES UNITY_BUILD_MODE GROUP)
+
+# The pages are built from web/src by npm and committed, so building the program needs no npm.
+set(pages ${CMAKE_CURRENT_SOURCE_DIR}/web/dist)
+set_source_files_properties(page/pages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+  COMPILE_DEFINITIONS PAGES="${pages}"
+  OBJECT_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/playground.html;${pages}/live.html;${pages}/../src/style.css")
+
+# The table of record kinds, which the pages read too.
+set(records ${CMAKE_CURRENT_SOURCE_DIR}/trace/records.json)
+set_source_files_properties(trace/records_json.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+  COMPILE_DEFINITIONS RECORDS="${records}" OBJECT_DEPENDS "${records}")
+
+# For --version. The log of HEAD changes with each commit and checkout.
+execute_process(COMMAND git --git-dir=.git rev-parse --git-path logs/HEAD --short=12 HEAD
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE head ERROR_QUIET)
+set(commit unknown)
+if(head MATCHES "^([^\n]+)\n([0-9a-f]+)\n$")
+  set(commit ${CMAKE_MATCH_2})
+  cmake_path(ABSOLUTE_PATH CMAKE_MATCH_1 BASE_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE log)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${log})
+endif()
+set_source_files_properties(base/commit.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_DEFINITIONS COMMIT="${commit}")
+
+# The tuned objects come first: of an inline function that several sources have, the linker takes the first copy. Those of
+# bench/suites are also needed because nothing refers to them; each enters itself into a list.
+get_property(objects GLOBAL PROPERTY bellwether_tuned_objects)
+if(ALL_COMMANDS)
+  set(program bellwether)
+  add_executable(${program} ${objects} main.cpp)
+  target_link_libraries(${program} PRIVATE bellwether_tools_bench_suites)
+  # The program writes its own manual and completions.
+  add_custom_command(TARGET ${program} POST_BUILD VERBATIM
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/package/write_help $<TARGET_FILE:${program}> ${PROJECT_BINARY_DIR}/share)
+else()
+  set(program bellwether-first)
+  add_executable(${program} ${objects} main.cpp cli/first_build.cpp)
+  add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/bellwether DEPENDS ${program} cli/launcher VERBATIM
+    COMMAND ${CMAKE_COMMAND} -E copy ${CMAKE_CURRENT_SOURCE_DIR}/cli/launcher ${PROJECT_BINARY_DIR}/bellwether)
+  add_custom_target(launcher ALL DEPENDS ${PROJECT_BINARY_DIR}/bellwether)
+endif()
+target_link_libraries(${program} PRIVATE bellwether_tools_cli)
+tune(${program} REST)
+set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})

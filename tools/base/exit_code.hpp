@@ -1,0 +1,15 @@
+// The exit codes of the program.
+#pragma once
+
+#include "core/base/bad_input.hpp"
+
+namespace tools {
+
+enum class ExitCode : int {
+  held = 0,          // every invariant and expectation
+  failed = 1,        // one did not, or two traces differ
+  bad_input = 2,     // bad usage, bad files, or results that cannot be written
+  interrupted = 130  // Ctrl-C
+};
+
+}  // namespace tools

@@ -1,0 +1,116 @@
+#include "tools/base/scenario_files.hpp"
+
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+#include <memory>
+
+#include "sim/scenario/decode.hpp"
+#include "tools/base/annotation.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/input_place.hpp"
+#include "tools/base/style.hpp"
+
+namespace tools {
+namespace {
+
+constexpr std::size_t kMaxBytes = 32 << 20;
+
+struct IncludedFiles : sim::FileReader {
+  [[nodiscard]] sim::Parsed<std::string> read(const std::string& path) const override {
+    std::error_code ignored;
+    if (std::filesystem::is_other(path, ignored)) return sim::Parsed<std::string>::wrong(path + ": is no regular file");
+    try {
+      return read_file(path);
+    } catch (const BadInput& unreadable) {
+      return sim::Parsed<std::string>::wrong(unreadable.what());
+    }
+  }
+};
+
+std::string problems_text(std::vector<sim::Problem> found, const std::string& path, bool warning) {
+  std::string text;
+  for (sim::Problem& problem : found) {
+    annotate({warning, problem.file.empty() ? path : problem.file, problem.line, problem.message});
+    if (warning) problem.message.insert(0, "warning: ");
+    text += describe(problem, path) + "\n";
+  }
+  return text;
+}
+
+std::vector<sim::Scenario> load(const std::string& path, const std::vector<std::string>& overrides,
+                                std::string* warnings) {
+  const IncludedFiles files;
+  std::vector<sim::Problem> found;
+  auto decoded =
+      sim::decode_all(read_file(path), path,
+                      {.files = &files, .overrides = overrides, .warnings = warnings != nullptr ? &found : nullptr});
+  if (const auto* problems = std::get_if<std::vector<sim::Problem>>(&decoded))
+    throw BadInput(problems_text(*problems, path, false));
+  if (warnings != nullptr) *warnings += problems_text(found, path, true);
+  return std::get<std::vector<sim::Scenario>>(std::move(decoded));
+}
+
+}  // namespace
+
+std::string read_file(const std::string& path) {
+  std::error_code ignored;
+  if (std::filesystem::is_directory(path, ignored))
+    throw BadInput(path + ": is a folder; name the scenario files in it, as in " + path + "/*.yaml");
+  const auto close = [](std::FILE* file) { std::fclose(file); };
+  const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(input_path(path).c_str(), "rb"), close);
+  if (file == nullptr) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
+  std::string text;
+  std::array<char, 1 << 16> piece{};
+  for (std::size_t size = 0;
+       text.size() <= kMaxBytes && (size = std::fread(piece.data(), 1, piece.size(), file.get())) > 0;)
+    text.append(piece.data(), size);
+  if (std::ferror(file.get()) != 0) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
+  if (text.size() > kMaxBytes) throw BadInput(path + ": is larger than 32 MiB, which no scenario is");
+  return text;
+}
+
+std::vector<sim::Scenario> load_scenarios(const std::vector<std::string>& files,
+                                          const std::vector<std::string>& overrides, std::string* warnings) {
+  std::vector<sim::Scenario> scenarios;
+  std::string complaints;
+  for (const std::string& file : files) {
+    try {
+      for (sim::Scenario& one : load(input_path(file), overrides, warnings)) scenarios.push_back(std::move(one));
+    } catch (const BadInput& wrong) {
+      complaints += wrong.what();
+      if (!complaints.ends_with('\n')) complaints += '\n';
+    }
+  }
+  while (complaints.ends_with('\n')) complaints.pop_back();
+  if (!complaints.empty()) throw BadInput(complaints);
+  return scenarios;
+}
+
+sim::Scenario load_scenario(const std::string& file, const std::vector<std::string>& overrides) {
+  std::vector<sim::Scenario> variants = load_scenarios({file}, overrides);
+  if (variants.size() == 1) return std::move(variants.front());
+  throw BadInput(
+      file + ": its matrix has " + std::to_string(variants.size()) +
+      " variants, and this command takes one; leave the matrix out, or choose for `explain` and `shrink` with" +
+      set_flags(variants.front()));
+}
+
+std::vector<std::string> files_of(const std::vector<sim::Scenario>& scenarios) {
+  std::vector<std::string> files;
+  for (const sim::Scenario& scenario : scenarios) {
+    files.push_back(scenario.file);
+    files.insert(files.end(), scenario.included.begin(), scenario.included.end());
+  }
+  return files;
+}
+
+void refuse_tests(const std::vector<sim::Scenario>& scenarios, const std::string& command) {
+  for (const sim::Scenario& scenario : scenarios)
+    if (scenario.test)
+      throw BadInput(scenario.file + ": tests programs, which `" + command + "` cannot do; use `run`, with --seeds");
+}
+
+}  // namespace tools

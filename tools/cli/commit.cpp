@@ -1,9 +1,0 @@
-#include "tools/cli/commit.hpp"
-
-namespace tools {
-
-const char* commit_name() {
-  return COMMIT;
-}
-
-}  // namespace tools

@@ -1,0 +1,18 @@
+// Stands in for what the first build leaves out (CMake: ALL_COMMANDS=OFF) of the commands that it has.
+#include <algorithm>
+
+#include "sim/explore/replay_steps.hpp"
+#include "tools/cli/commands.hpp"
+#include "tools/maelstrom/test_programs.hpp"
+
+// Each command calls this before it replays a scenario.
+void tools::attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const TestOptions&) {
+  const auto any = [&](auto&& is) { return std::any_of(scenarios.begin(), scenarios.end(), is); };
+  if (!program.empty() || any([](const sim::Scenario& one) { return one.test.has_value(); }))
+    throw NotBuilt("what tests programs");
+  if (any([](const sim::Scenario& one) { return !one.steps.empty(); })) throw NotBuilt("what replays `steps:`");
+}
+
+sim::Outcome sim::replay_steps(const Scenario&, std::uint64_t, std::span<core::RecordSink* const>) {
+  throw tools::NotBuilt("what replays `steps:`");
+}

@@ -1,0 +1,32 @@
+# Finds the libraries that this build needs.
+find_package(Threads REQUIRED)
+find_package(nlohmann_json REQUIRED)
+find_package(yaml-cpp REQUIRED)
+
+# The name of the target depends on the version.
+set(yaml_library yaml-cpp)
+if(TARGET yaml-cpp::yaml-cpp)
+  set(yaml_library yaml-cpp::yaml-cpp)
+endif()
+
+if(whole_library)
+  find_package(SQLite3 3.35 REQUIRED)  # RETURNING
+  find_package(GnuTLS 3.7 REQUIRED)
+  find_path(BELLWETHER_BOOST_DIR boost/asio.hpp REQUIRED)  # headers only
+  set(sqlite_library SQLite::SQLite3)
+  if(TARGET SQLite3::SQLite3)
+    set(sqlite_library SQLite3::SQLite3)
+  endif()
+endif()
+
+if(BELLWETHER_PROGRAM)
+  find_package(CLI11 REQUIRED)
+  find_package(ZLIB REQUIRED)
+endif()
+
+if(BELLWETHER_PROGRAM AND ALL_COMMANDS)
+  find_package(benchmark QUIET)
+  if(NOT benchmark_FOUND)
+    message(FATAL_ERROR "Google Benchmark is missing, which `bellwether bench` needs: apt-get install libbenchmark-dev")
+  endif()
+endif()

@@ -1,0 +1,67 @@
+# How a directory becomes a target. Nothing here changes the settings of a project that includes this one.
+set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD_REQUIRED ON)
+set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+
+# Most of the time that a source takes is spent on headers. So the sources of a directory are compiled as one (a unity
+# build), and names in anonymous namespaces are unique in a directory. -DCMAKE_UNITY_BUILD=OFF compiles each by itself.
+if(NOT DEFINED CMAKE_UNITY_BUILD)
+  set(CMAKE_UNITY_BUILD ON)
+endif()
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+
+# For all of our sources: no fused multiply-add, so that floating point gives the same everywhere.
+add_library(bellwether_options INTERFACE)
+target_compile_options(bellwether_options INTERFACE -ffp-contract=off)
+if(PROJECT_IS_TOP_LEVEL)
+  set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+  target_compile_options(bellwether_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # g++ 12 is wrong about "a" + std::string (GCC bug 105651)
+endif()
+
+# tune(TARGET KIND): adds the flags that a preset has in BELLWETHER_TUNE_<KIND>. They are g++'s: another compiler gets
+# only the level of optimisation, and only x86-64 the options of that processor.
+function(tune target kind)
+  separate_arguments(flags UNIX_COMMAND "${BELLWETHER_TUNE_ALL} ${BELLWETHER_TUNE_${kind}}")
+  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    list(FILTER flags INCLUDE REGEX "^-O")
+  elseif(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+    list(FILTER flags EXCLUDE REGEX "^-m")
+  endif()
+  target_compile_options(${target} PRIVATE ${flags})
+  target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:bellwether_options>)
+endfunction()
+
+# folder(NAME [TUNE KIND] [WITHOUT SOURCE...] [LINKS LIBRARY...] [USES DIRECTORY...]): the target of a directory below
+# the present one, as bellwether_net_mesh for net/mesh. It is a static library of the sources that lie directly in it.
+#   TUNE     see tune(); REST if left out
+#   WITHOUT  sources that this build leaves out
+#   LINKS    libraries of others
+#   USES     directories that it includes, from the root, but not those that these use already
+function(folder name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "TUNE" "WITHOUT;LINKS;USES")
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME top)
+  list(TRANSFORM arg_USES REPLACE "/" "_")
+  list(TRANSFORM arg_USES PREPEND bellwether_)
+  string(REPLACE "/" "_" target bellwether_${top}_${name})
+  file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${name}/*.cpp)
+  list(REMOVE_ITEM sources ${arg_WITHOUT})
+  if(sources)
+    set(scope PUBLIC)
+    add_library(${target} STATIC EXCLUDE_FROM_ALL ${sources})
+    if(arg_TUNE)
+      set_property(GLOBAL APPEND PROPERTY bellwether_tuned_objects $<TARGET_OBJECTS:${target}>)
+    else()
+      set(arg_TUNE REST)
+    endif()
+    tune(${target} ${arg_TUNE})
+  else()
+    set(scope INTERFACE)
+    add_library(${target} INTERFACE)
+  endif()
+  target_compile_features(${target} ${scope} cxx_std_20)
+  target_include_directories(${target} ${scope} $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+  target_link_libraries(${target} ${scope} ${arg_USES} ${arg_LINKS})
+  set_property(GLOBAL APPEND PROPERTY bellwether_folders_${top} ${target})
+endfunction()

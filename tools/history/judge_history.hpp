@@ -1,0 +1,21 @@
+// `history`: judges what clients have asked of any system, and what they were answered.
+#pragma once
+
+#include <string>
+
+#include "sim/text/json.hpp"
+#include "tools/base/exit_code.hpp"
+
+namespace tools {
+
+constexpr std::string_view kCasRegister = "cas-register";  // as lin-kv, but a read of null tells nothing
+
+struct HistoryOptions {
+  std::string file, workload, models = "strict-serializable";
+  Json initial;
+  bool json = false;
+};
+
+ExitCode print_verdict(const HistoryOptions& options);
+
+}  // namespace tools

@@ -1,0 +1,31 @@
+// What a page says about a run beside its trace. tools/web/src/report/account.ts has the same as types.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/text/json.hpp"
+#include "tools/explain/causal_graph.hpp"
+#include "tools/jobs/campaign.hpp"
+#include "tools/report/story_lines.hpp"
+
+namespace tools {
+
+class Account {
+ public:
+  // REQUIRES: the job outlives it.
+  explicit Account(const Job& job) : job_{job}, story_{*job.scenario} {}
+
+  // The records of the run go to these sinks, too. `explained`: false saves memory, where nothing is violated.
+  void listen(std::vector<core::RecordSink*>& sinks, bool explained = true);
+  // The fields of explanations_json(), and "name", "story": [{"at", "kind", "node", "text"}], "figures": [{"name",
+  // "text"}], "notes". `outcome`: null if only the records are known. `program`: as it was called.
+  Json end(const sim::Outcome* outcome, const std::string& program);
+
+ private:
+  const Job& job_;
+  StoryLines story_;
+  CausalGraph graph_;
+};
+
+}  // namespace tools

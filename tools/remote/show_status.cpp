@@ -1,0 +1,155 @@
+#include "tools/remote/show_status.hpp"
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <iomanip>
+#include <iostream>
+#include <set>
+#include <sstream>
+
+#include "net/client/line_call.hpp"
+#include "net/discovery/peer.hpp"
+#include "net/mesh/endpoint_text.hpp"
+#include "net/secure/token.hpp"
+#include "net/wire/json_value.hpp"
+#include "sim/text/json.hpp"
+#include "tools/remote/find_nodes.hpp"
+
+namespace tools {
+namespace {
+
+using boost::asio::ip::tcp;
+
+struct Answers {
+  std::vector<Json> status;         // the answers
+  std::vector<std::string> silent;  // "127.0.0.1:7001: Connection refused"
+  std::set<tcp::endpoint> asked;
+};
+
+std::string problem_in(const net::LineCall::Answer& answer) {
+  if (answer.line == net::kTokenNeeded) return net::text_or_empty(net::parse_received(answer.line), "reason");
+  return answer.error.empty() ? "no answer of a node" : answer.error;
+}
+
+void ask(const ContactOptions& contact, const std::vector<tcp::endpoint>& nodes, Answers& answers) {
+  const auto credentials = named_key_of(contact);
+  const std::string token = contact.key.token.empty() ? "" : net::token_line(contact.key.token) + '\n';
+  boost::asio::io_context io;
+  for (const tcp::endpoint& one : nodes) {
+    if (!answers.asked.insert(one).second) continue;
+    const auto on_answer = [&answers, one](const net::LineCall::Answer& answer) {
+      Json status = net::parse_received(answer.line);
+      if (status.is_object() && status.value("type", Json()) == "STATUS")
+        answers.status.push_back(std::move(status));
+      else
+        answers.silent.push_back(net::text_of(one) + ": " + problem_in(answer));
+    };
+    net::LineCall::begin(io, one, token + R"({"type":"STATUS"})", on_answer, credentials.get());
+  }
+  io.run();
+}
+
+std::string cell_text(const Json& value) {
+  if (value.is_null()) return "-";
+  if (value.is_string()) return value.get<std::string>();
+  return value.dump();
+}
+
+std::string name_in(const Json& node) {
+  const std::string name = cell_text(node["name"]), member = cell_text(node.value("member", Json()));
+  return member == "-" || member == name ? name : name + " (" + member + ")";
+}
+
+// The phi of each peer, as the node sees it: "n1 0.3".
+std::string phis(const Json& status) {
+  std::ostringstream text;
+  for (const Json& peer : status.value("peers", Json::array())) {
+    if (peer.value("id", "") == status["node"].value("id", "")) continue;
+    text << (text.tellp() > 0 ? "  " : "") << peer.value("name", "") << ' ';
+    if (peer.value("suspected", false))
+      text << "gone";
+    else
+      text << std::fixed << std::setprecision(1) << peer.value("phi", 0.0);
+  }
+  return text.str();
+}
+
+std::vector<std::string> row(const Json& status) {
+  Json node = status["node"];
+  node["member"] = status.value("member", Json());
+  const Json log = status.value("log", Json::object()), buffers = status.value("buffers", Json::object());
+  const std::string at = cell_text(node["host"]) + ":" + cell_text(node["tcp_port"]);
+  if (status.value("state", "") != "member")
+    return {name_in(node), at,  cell_text(status.value("state", Json())),      "-", "-", "-", "-",
+            "-",           "-", cell_text(status.value("progress", Json("-")))};
+  return {name_in(node),
+          at,
+          cell_text(status["role"]),
+          cell_text(status["epoch"]),
+          cell_text(status["leader"]),
+          cell_text(status["commit"]),
+          cell_text(log.value("first", Json())) + ".." + cell_text(log.value("last", Json())),
+          cell_text(buffers.value("outbox", Json())) + "/" + cell_text(buffers.value("hold_back", Json())),
+          std::to_string(status.value("uptime_ms", std::uint64_t{0}) / 1000) + " s",
+          phis(status)};
+}
+
+// Members that others know of, and that have not answered.
+std::set<std::string> silent_members(const std::vector<Json>& status) {
+  std::set<std::string> names;
+  for (const Json& one : status)
+    for (const Json& voter : one.value("voters", Json::array())) names.insert(cell_text(voter));
+  for (const Json& one : status) names.erase(cell_text(one.value("member", Json())));
+  return names;
+}
+
+void print_table(const std::vector<Json>& status) {
+  std::vector<std::vector<std::string>> rows{
+      {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "phi of the others"}};
+  for (const Json& one : status) rows.push_back(row(one));
+  for (const std::string& name : silent_members(status)) rows.push_back({name, "-", "down"});
+  std::vector<std::size_t> widths(rows[0].size());
+  for (const auto& cells : rows)
+    for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
+  for (const auto& cells : rows) {
+    std::string line;
+    for (std::size_t i = 0; i < cells.size(); ++i) line += cells[i] + std::string(widths[i] + 2 - cells[i].size(), ' ');
+    std::cout << line.substr(0, line.find_last_not_of(' ') + 1) << '\n';
+  }
+  for (const Json& one : status)
+    if (one.contains("trouble"))
+      std::cout << cell_text(one["node"]["name"]) << ": " << cell_text(one["trouble"]) << '\n';
+  if (status.empty() || !status[0].contains("voters")) return;
+  std::cout << "voters:";
+  for (const Json& voter : status[0]["voters"]) std::cout << ' ' << cell_text(voter);
+  std::cout << '\n';
+}
+
+void show(Answers& answers, bool as_json) {
+  std::sort(answers.status.begin(), answers.status.end(),
+            [](const Json& a, const Json& b) { return cell_text(a["node"]["name"]) < cell_text(b["node"]["name"]); });
+  if (as_json)
+    std::cout << json_text({{"nodes", answers.status}, {"silent", answers.silent}}, 2) << '\n';
+  else if (!answers.status.empty())
+    print_table(answers.status);
+}
+
+}  // namespace
+
+ExitCode show_status(const StatusOptions& options) {
+  auto nodes = find_nodes(options.contact);
+  Answers answers;
+  ask(options.contact, nodes, answers);
+  for (const Json& one : answers.status) add_peers_in(one, nodes);
+  ask(options.contact, nodes, answers);
+  try {
+    show(answers, options.json);
+  } catch (const Json::exception&) {
+    throw BadInput("bellwether: the answer is not that of a node of this version");
+  }
+  for (const std::string& one : answers.silent) std::cerr << one << '\n';
+  if (nodes.empty()) std::cerr << none_found(options.contact);
+  return answers.status.empty() ? ExitCode::failed : ExitCode::held;
+}
+
+}  // namespace tools

@@ -1,0 +1,80 @@
+// Submits each line of an input as an event, and prints the outcome. Uses one node at a time; when that node fails, or
+// answers nothing for too long, it goes on with the next one, and submits the unanswered lines again: the group knows
+// them by their numbers, and orders none of them twice. If no node answers any more, it reports them as uncertain.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "core/base/time.hpp"
+#include "net/discovery/peer.hpp"
+#include "net/member/node_options.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/remote/line_socket.hpp"
+#include "tools/remote/line_source.hpp"
+
+namespace tools {
+
+class Submitter {
+ public:
+  using Endpoint = boost::asio::ip::tcp::endpoint;
+
+  // `input`: a file descriptor.
+  Submitter(const SubmitOptions& options, std::vector<Endpoint> nodes, int input);
+
+  // Runs to the end of the input and the last answer.
+  ExitCode run();
+
+ private:
+  struct Line {
+    std::uint64_t number = 0;  // from 1
+    std::string text;
+    bool submitted = false;  // to a node that has not answered
+  };
+  // The connection to the present node.
+  struct Session {
+    Endpoint node;
+    core::Instant connected{}, last_answer{};  // last_answer: or since lines are pending
+    bool is_node = false;                      // it has answered STATUS as a node does
+    bool submitted = false;                    // a line, since it was connected
+    bool repeated = false;                     // the last line was submitted before
+    bool closing = false;                      // the node accepts no more lines
+  };
+
+  [[nodiscard]] bool done() const { return input_.ended() && queued_.empty() && pending_.empty(); }
+  bool connect();
+  void read_meanwhile();
+  void disconnect(const std::string& why);
+  void wait_for_input();
+  void on_ready(short answers, short lines);  // events of poll(2)
+  void on_timeout();
+  void on_answer(const std::string& answer);
+  void on_decision(const net::Json& answer, const Line& line);
+  void on_refusal(Line line, const std::string& reason);
+  void queue_lines();
+  void send_lines();
+  void submit(const Line& line);
+  void show_problem(core::Instant now);
+  void give_up();
+  void report_uncertain();
+  void print(const Line& line, const net::Json& fields, const std::string& text, bool accepted);
+
+  const SubmitOptions& options_;
+  const std::string client_;
+  std::vector<Endpoint> nodes_;
+  std::size_t next_node_ = 0;
+  LineSource input_;
+  LineSocket socket_;
+  Session session_;
+  std::deque<Line> queued_;                // read, but not submitted
+  std::map<std::uint64_t, Line> pending_;  // submitted, but not answered; by number
+  std::uint64_t lines_read_ = 0;
+  std::string last_event_;    // the id of the last accepted event
+  std::size_t timeouts_ = 0;  // of how many nodes in a row
+  core::Instant last_success_{}, next_connect_{};
+  std::string problem_;  // why the last node accepted nothing
+  bool problem_shown_ = false, failed_ = false;
+};
+
+}  // namespace tools
