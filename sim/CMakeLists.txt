@@ -1,7 +1,7 @@
 # Virtual time. A directory uses only those before it.
-folder(text TUNE RECORDS LINKS $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> USES core/group core/trace)
+folder(text TUNE RECORDS LINKS $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> USES core/trace)
 folder(queue USES core/base)
-folder(scenario LINKS ${yaml_library} USES core/node)
+folder(scenario LINKS ${yaml_library} USES core/apps/city core/apps/key_value core/node)
 folder(scenario/json USES sim/text sim/scenario)
 folder(network TUNE NODE USES sim/scenario)
 folder(machine TUNE NODE USES sim/network)

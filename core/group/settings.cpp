@@ -56,7 +56,7 @@ Settings settings_of(const Config& config) {
                     {"timing.retransmit", in_whole_units(t.retransmit)},
                     {"timing.hold_timeout", in_whole_units(t.hold_timeout)},
                     {"timing.clock_drift_max", std::to_string(t.clock_drift_max_ppm) + "ppm"}};
-  for (auto& setting : settings_of(config.apps)) settings.push_back(std::move(setting));
+  for (auto& setting : config.apps.settings()) settings.push_back(std::move(setting));
   return settings;
 }
 

@@ -10,10 +10,7 @@
 
 namespace core {
 
-using Settings = std::vector<std::pair<std::string, std::string>>;  // by the keys of scenario and configuration files
-
 Settings settings_of(const Config& config);
-Settings settings_of(const AppSettings& apps);  // core/app/registry.cpp
 std::string in_whole_units(Duration span);      // "1500us": in the coarsest unit that needs no fraction
 // Fills in Config::digest. To be called once when the rest is complete.
 void seal(Config& config);

@@ -29,8 +29,8 @@ ClientServices::ClientServices(asio::io_context& io, NodeRuntime& runtime, const
           log_},
       beacon_timer_{io},
       lights_timer_{io} {
-  lamps_.set_plan(runtime.config.apps.city.lights);
-  if (!runtime.config.apps.city.dispatch.on) return;
+  lamps_.set_plan(runtime.config.apps.of<core::CityPlan>().lights);
+  if (!runtime.config.apps.of<core::CityPlan>().dispatch.on) return;
   const auto host = asio::ip::make_address(options_.host);
   if (options_.originals.registry_port != 0) open_registry(host);
   if (options_.discovery.beacon && host.is_v4()) open_beacons(host.to_v4());
@@ -69,7 +69,7 @@ void ClientServices::begin() {
   if (!options_.originals.lights) return;
   const net::Peer& self = membership_.peers()[runtime_.self];
   original_lights_.emplace(net::OriginalLights::Self{self.identity.id.low, self.identity.name, self.address.udp_port},
-                           runtime_.config.apps.city.lights, static_cast<net::LightsTransport&>(*this));
+                           runtime_.config.apps.of<core::CityPlan>().lights, static_cast<net::LightsTransport&>(*this));
   const auto on_datagram = [this](std::string_view bytes, const asio::ip::udp::endpoint& from) {
     return original_lights_->on_datagram(net::machine_time(), bytes, from, lights_group());
   };
@@ -97,7 +97,9 @@ void ClientServices::run_lights() {
 
 bool ClientServices::on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) {
   if (gateway_.on_line(line, connection)) return true;
-  const auto on_report = [this](const core::LampReport& report) { runtime_.engine.step(report); };
+  const auto on_report = [this](const core::LampReport& report) {
+    runtime_.engine.step(net::DeviceReport{core::bytes_of(report)});
+  };
   const auto address = [this](core::Member member) { return address_of(member); };
   return lamps_.on_line(net::machine_time(), line, connection, runtime_.config, runtime_.self, on_report, address) ||
          api_.on_line(line, connection);

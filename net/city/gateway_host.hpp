@@ -37,11 +37,13 @@ class GatewayHost final : private GatewayNode {
   [[nodiscard]] core::Member self() const override { return self_; }
   core::EventId submit(const core::Submission& event) override { return engine_.step(event); }
   [[nodiscard]] bool decided(core::EventId own) const override;
-  [[nodiscard]] core::Duration give_back() const override { return config_.apps.city.dispatch.patience(); }
+  [[nodiscard]] core::Duration give_back() const override {
+    return config_.apps.of<core::CityPlan>().dispatch.patience();
+  }
   [[nodiscard]] std::vector<Server> servers() const override;
   [[nodiscard]] core::Member leader() const override { return engine_.node().leader(); }
 
-  [[nodiscard]] bool serves() const { return !closed_ && config_.apps.city.dispatch.on; }
+  [[nodiscard]] bool serves() const { return !closed_ && config_.apps.of<core::CityPlan>().dispatch.on; }
   void schedule();
   void on_timer();
 

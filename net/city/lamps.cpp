@@ -103,7 +103,7 @@ bool Lamps::on_line(core::Instant now, std::string_view text, const std::shared_
   if (text.find("\"LAMP\"") == std::string_view::npos) return false;
   const Json line = parse_received(text);
   if (!line.is_object() || line.value("type", Json()) != "LAMP") return false;
-  const core::LightsPlan& plan = config.apps.city.lights;
+  const core::LightsPlan& plan = config.apps.of<core::CityPlan>().lights;
   const auto refuse = [&](const std::string& why, const Json& keeper) {
     connection->send(Json{{"type", "ERROR"}, {"reason", why}, {"keeper", keeper}}.dump());
     return true;
@@ -125,7 +125,10 @@ bool Lamps::on_line(core::Instant now, std::string_view text, const std::shared_
   return true;
 }
 
-void Lamps::send(const core::LampCommand& command) {
+void Lamps::send(const core::DeviceCommand& to_device) {
+  const auto decoded = core::value_in<core::LampCommand>(to_device.bytes);
+  if (!decoded) return;
+  const core::LampCommand& command = *decoded;
   const auto found = lamps_.find(command.lamp);
   if (found == lamps_.end()) return;
   Known& known = found->second;

@@ -20,9 +20,10 @@
 #include <memory>
 #include <string_view>
 
+#include "core/apps/city/lamp.hpp"
 #include "core/group/config.hpp"
 #include "net/discovery/peer.hpp"
-#include "net/port/lamp_transport.hpp"
+#include "net/port/device_transport.hpp"
 #include "net/port/line_handler.hpp"
 
 namespace net {
@@ -40,7 +41,7 @@ struct ShownLamp {
   bool connected = false;
 };
 
-class Lamps final : public LampTransport {
+class Lamps final : public DeviceTransport {
  public:
   // False: the line is not from a lamp. `on_report` is called if the lamp belongs to this node; `at` returns the
   // address of a member, for lamps that do not. `now`: the node's time. REQUIRES: a group with lights.
@@ -51,7 +52,7 @@ class Lamps final : public LampTransport {
   // Sets the plan that names approaches in commands. REQUIRES: it outlives the lamps.
   void set_plan(const core::LightsPlan& plan) { plan_ = &plan; }
   // The command is lost if the lamp is not connected: when it connects, it reports and gets a new one.
-  void send(const core::LampCommand& command) override;
+  void send(const core::DeviceCommand& to_device) override;
   // All lamps that have ever connected, by name.
   [[nodiscard]] std::vector<ShownLamp> shown(core::Instant now) const;
 

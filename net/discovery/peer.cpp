@@ -94,8 +94,7 @@ core::Config config_of(const BootstrapConfig& config, core::Config settings) {
     while (config.contains(id));
     settings.members.push_back({"place-" + std::to_string(place), id, INT64_MIN, false});
   }
-  settings.apps.city.lights.keepers =
-      static_cast<std::uint32_t>(config.founders.size());  // reserved places get no lamps
+  settings.apps.set_founders(config.founders.size());
   core::seal(settings);
   return settings;
 }

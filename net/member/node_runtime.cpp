@@ -46,7 +46,7 @@ core::Rng random_rng() {
 
 NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config, core::Member member,
                          const NodeOptions& options, DataDirectory& data, core::RecordSink& records,
-                         net::LampTransport& lamps, Log log, net::Credentials* credentials)
+                         net::DeviceTransport& lamps, Log log, net::Credentials* credentials)
     : config{std::move(group_config)},
       self{member},
       recovered{data.recover(config, self)},

@@ -16,7 +16,7 @@ struct NodeRuntime {
   // `log` gets what is wrong with received messages. Throws net::StoreError, and BadInput if no recording can be made.
   // REQUIRES: the data directory has a founded group; data, records and lamps outlive the runtime.
   NodeRuntime(boost::asio::io_context& io, core::Config config, core::Member self, const NodeOptions& options,
-              DataDirectory& data, core::RecordSink& records, net::LampTransport& lamps, Log log,
+              DataDirectory& data, core::RecordSink& records, net::DeviceTransport& lamps, Log log,
               net::Credentials* credentials);
 
   // Listens, connects to the others and starts the node. Throws boost::system::system_error if it cannot listen for

@@ -157,7 +157,7 @@ Json NodeServer::status() const {
   if (const std::string& problem = services_->progress.problem(); !problem.empty())
     status["stalled"] = true, status["trouble"] = problem;
   status["recording"] = options_.record.empty() ? Json() : Json(options_.record);
-  const core::LightsPlan& lights = runtime_->config.apps.city.lights;
+  const core::LightsPlan& lights = runtime_->config.apps.of<core::CityPlan>().lights;
   if (lights.intersections > 0) status["lamps"] = lamps_json(lamps_.shown(now), lights);
   return status;
 }

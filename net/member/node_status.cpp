@@ -82,7 +82,8 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["voters"] = names_of(runtime.config, node.voters());
   out["incarnation"] = runtime.recovered.incarnation;
   out["storage"] = runtime.config.storage == core::Storage::durable ? "durable" : "volatile";
-  if (const core::CityState* const city = core::city_of(node); city != nullptr && runtime.config.apps.city.dispatch.on)
+  if (const core::CityState* const city = core::city_of(node);
+      city != nullptr && runtime.config.apps.of<core::CityPlan>().dispatch.on)
     out["dispatch"] = dispatch_in(city->dispatch);
   out["phi_threshold"] = threshold_of(runtime.config.timing);
   out["peers"] = peers_of(runtime, membership, now);

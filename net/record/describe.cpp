@@ -5,6 +5,7 @@
 #include "core/apps/city/events.hpp"
 #include "core/apps/city/names.hpp"
 #include "core/group/names.hpp"
+#include "net/record/recorded_devices.hpp"
 
 namespace net {
 namespace {
@@ -41,8 +42,9 @@ struct InputText {
   std::string operator()(const Remove& request) const {
     return "the request to remove " + name_of(config, request.member);
   }
-  std::string operator()(const core::LampReport& report) const {
-    return "the report of the lamp " + name_of(config.apps.city.lights, report.lamp) + " that it is " +
+  std::string operator()(const DeviceReport& input) const {
+    const core::LampReport report = as_lamp(input);
+    return "the report of the lamp " + name_of(config.apps.of<core::CityPlan>().lights, report.lamp) + " that it is " +
            std::string(core::name_of(report.colour));
   }
 };
@@ -62,7 +64,7 @@ std::string describe_record(const core::Config& config, const core::Record& reco
 }
 
 std::string describe_command(const core::Config& config, const core::LampCommand& command) {
-  return "the command to the lamp " + name_of(config.apps.city.lights, command.lamp) + " " +
+  return "the command to the lamp " + name_of(config.apps.of<core::CityPlan>().lights, command.lamp) + " " +
          kCommands[static_cast<std::size_t>(command.action)];
 }
 
@@ -80,7 +82,7 @@ std::string describe(const core::Config& config, core::Effects& effects, const c
       return "the message " + std::string(core::name_of(effects.messages()[effect.index].type())) + " to " +
              name_of(config, effect.to);
     case core::Effect::Kind::command:
-      return describe_command(config, *core::value_in<core::LampCommand>(effects.commands()[effect.index].bytes));
+      return describe_command(config, as_lamp(effects.commands()[effect.index]));
     case core::Effect::Kind::fact:
       break;
   }

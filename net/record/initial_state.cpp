@@ -4,6 +4,8 @@
 #include <vector>
 
 #include <algorithm>
+#include "core/apps/city/plan.hpp"
+#include "core/apps/key_value/key_value_plan.hpp"
 #include "core/base/codec.hpp"
 #include "core/message/validate.hpp"
 #include "net/store/old_event.hpp"
@@ -30,8 +32,10 @@ void member(auto& m, auto&& visit) {
 void config_fields(auto& config, auto&& visit, RecordingVersion version = RecordingVersion::current) {
   visit_all(visit, config.quorum, config.takeover, config.storage, config.snapshot_every);
   timing(config.timing, visit);
-  version == RecordingVersion::b5195b8f ? visit(config.apps.city) : visit(config.apps);
-  if (version == RecordingVersion::current) visit(config.apps.city.dispatch.grace.ns);
+  auto& city = config.apps.template of<core::CityPlan>();
+  visit(city);
+  if (version != RecordingVersion::b5195b8f) visit(config.apps.template of<core::KeyValuePlan>().on);
+  if (version == RecordingVersion::current) visit(city.dispatch.grace.ns);
 }
 
 void node_fields(auto& initial_state, auto&& visit) {
@@ -102,8 +106,8 @@ bool valid(const InitialState& initial_state) {
          (initial_state.form == Form::binary || initial_state.form == Form::json) &&
          config.quorum <= core::Quorum::none && config.takeover <= core::Takeover::never &&
          config.storage <= core::Storage::memory && config.timing.detector <= core::DetectorKind::fixed &&
-         config.apps.valid(config.size()) && in_range(config.timing, config.apps.city) &&
-         fits(initial_state.durable, config.size());
+         config.apps.of<core::CityPlan>().valid(config.size()) &&
+         in_range(config.timing, config.apps.of<core::CityPlan>()) && fits(initial_state.durable, config.size());
 }
 
 }  // namespace

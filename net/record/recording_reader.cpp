@@ -8,6 +8,7 @@
 #include "net/record/format.hpp"
 #include "net/record/hash64.hpp"
 #include "net/record/old_message.hpp"
+#include "net/record/recorded_devices.hpp"
 
 namespace net {
 namespace {
@@ -43,8 +44,10 @@ struct Filler {
     in.get(event.client_number);
     return true;
   }
-  bool operator()(core::LampReport& report) const {
+  bool operator()(DeviceReport& input) const {
+    core::LampReport report;
     in.get(report);
+    input.bytes = core::bytes_of(report);
     return report.colour <= core::Colour::green && report.clock.ns >= 0 &&
            report.clock.ns <= core::Duration::forever().ns;
   }

@@ -29,7 +29,7 @@ struct Contents {
     out.put(event.client);
     out.put(event.client_number);
   }
-  void operator()(const core::LampReport& report) const { out.put(report); }
+  void operator()(const DeviceReport& report) const { out.put(as_lamp(report)); }
   void operator()(const Remove& request) const { out.put(request.member); }
   void operator()(const auto&) const {}
 };

@@ -14,6 +14,7 @@
 #include "net/port/clock.hpp"
 #include "net/record/initial_state.hpp"
 #include "net/record/output_checksums.hpp"
+#include "net/record/recorded_devices.hpp"
 #include "net/record/recording_file.hpp"
 #include "net/runtime/engine_observer.hpp"
 
@@ -38,7 +39,9 @@ class RecordingWriter final : public EngineObserver {
     add_output(checksums_.send(to, message, written));
   }
   void on_record(const core::Record& record) override { add_output(checksums_.record(record)); }
-  void on_lamp_command(const core::LampCommand& command) override { add_output(checksums_.lamp_command(command)); }
+  void on_command(const core::DeviceCommand& command) override {
+    add_output(checksums_.lamp_command(as_lamp(command)));
+  }
   void flush() override;
 
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }

@@ -3,9 +3,9 @@
 #include <deque>
 #include <utility>
 
-#include "core/apps/city/events.hpp"
 #include "core/base/check.hpp"
 #include "net/record/describe.hpp"
+#include "net/record/recorded_devices.hpp"
 #include "net/wire/message_codec.hpp"
 
 namespace net {
@@ -89,7 +89,7 @@ class Runner {
     if (effect.kind == core::Effect::Kind::persist) return checksums_.persist(effects_.persists()[effect.index]);
     if (effect.kind == core::Effect::Kind::fact) return checksums_.record(effects_.facts()[effect.index]);
     if (effect.kind == core::Effect::Kind::command)
-      return checksums_.lamp_command(*core::value_in<core::LampCommand>(effects_.commands()[effect.index].bytes));
+      return checksums_.lamp_command(as_lamp(effects_.commands()[effect.index]));
     core::Message& message = effects_.messages()[effect.index];
     if (effect.index >= numbered_) message.number = number_++, numbered_ = effect.index + 1;
     if (std::exchange(written_of_, effect.index) != effect.index) written_ = codec_.encode(message, form_);

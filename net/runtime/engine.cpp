@@ -4,21 +4,10 @@
 #include <chrono>
 #include <utility>
 
-#include "core/apps/city/events.hpp"
-
 namespace net {
 
 using boost::system::error_code;
 using std::chrono::steady_clock;
-
-namespace {
-
-// Only lamps are attached to a live node.
-core::LampCommand lamp_command(const core::DeviceCommand& command) {
-  return *core::value_in<core::LampCommand>(command.bytes);
-}
-
-}  // namespace
 
 Engine::Engine(asio::io_context& io, const Options& options, core::PersistentState durable,
                const Dependencies& dependencies)
@@ -101,7 +90,7 @@ void Engine::begin_batch() {
 void Engine::finish_batch() {
   hand_over_all();
   if (dependencies_.observer != nullptr) dependencies_.observer->flush();
-  send_lamp_commands();
+  send_commands();
   dependencies_.transport.flush();
   if (stopped_) return stop();
   for (core::Message& message : std::exchange(own_messages_, {})) step(std::move(message));
@@ -114,8 +103,7 @@ void Engine::hand_over_all() {
     if (stopped_) return;
     if (effect.kind == core::Effect::Kind::send) send(effect);
     if (effect.kind == core::Effect::Kind::fact) hand_over(effect);
-    if (effect.kind == core::Effect::Kind::command)
-      hand_over(lamp_command(executing_.effects.commands()[effect.index]));
+    if (effect.kind == core::Effect::Kind::command) hand_over(executing_.effects.commands()[effect.index]);
     if (effect.kind == core::Effect::Kind::persist && dependencies_.observer != nullptr)
       dependencies_.observer->on_persist(executing_.effects.persists()[effect.index]);
   }
@@ -128,15 +116,15 @@ void Engine::hand_over(const core::Effect& fact) {
   if (record.kind == core::Kind::crash) stopped_ = true;
 }
 
-void Engine::hand_over(const core::LampCommand& command) {
-  if (dependencies_.observer != nullptr) dependencies_.observer->on_lamp_command(command);
-  ++lamp_commands_;
+void Engine::hand_over(const core::DeviceCommand& command) {
+  if (dependencies_.observer != nullptr) dependencies_.observer->on_command(command);
+  ++commands_;
 }
 
-void Engine::send_lamp_commands() {
-  const std::size_t count = std::exchange(lamp_commands_, 0);
-  if (dependencies_.lamps == nullptr) return;
-  for (std::size_t i = 0; i < count; ++i) dependencies_.lamps->send(lamp_command(executing_.effects.commands()[i]));
+void Engine::send_commands() {
+  const std::size_t count = std::exchange(commands_, 0);
+  if (dependencies_.devices == nullptr) return;
+  for (std::size_t i = 0; i < count; ++i) dependencies_.devices->send(executing_.effects.commands()[i]);
 }
 
 void Engine::send(const core::Effect& effect) {

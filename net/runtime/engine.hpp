@@ -14,7 +14,7 @@
 
 #include "core/node/node.hpp"
 #include "net/port/clock.hpp"
-#include "net/port/lamp_transport.hpp"
+#include "net/port/device_transport.hpp"
 #include "net/port/lifetime_token.hpp"
 #include "net/port/message_handler.hpp"
 #include "net/port/stable_storage.hpp"
@@ -50,7 +50,7 @@ class Engine final : public MessageHandler {
     const Clock& clock;
     StableStorage* store = nullptr;      // null: nothing is stored
     EngineObserver* observer = nullptr;  // null: not observed
-    LampTransport* lamps = nullptr;      // null: no lamps
+    DeviceTransport* devices = nullptr;  // null: no devices
   };
 
   Engine(asio::io_context& io, const Options& options, core::PersistentState durable, const Dependencies& dependencies);
@@ -89,8 +89,8 @@ class Engine final : public MessageHandler {
   void finish_batch();
   void hand_over_all();
   void hand_over(const core::Effect& fact);
-  void hand_over(const core::LampCommand& command);
-  void send_lamp_commands();
+  void hand_over(const core::DeviceCommand& command);
+  void send_commands();
   void send(const core::Effect& effect);
   const std::string& written(Batch& batch, std::uint32_t message);
   void set_timer();
@@ -107,7 +107,7 @@ class Engine final : public MessageHandler {
   asio::steady_timer timer_;
   core::Instant wakeup_ = core::Instant::never();  // when that expires
   std::uint64_t number_;                           // of the next message
-  std::size_t lamp_commands_ = 0;                  // commands to lamps in `executing_`
+  std::size_t commands_ = 0;                       // to devices, in `executing_`
   bool scheduled_ = false, writing_ = false, started_ = false, stopped_ = false;
   LifetimeToken lifetime_;
   std::optional<DiskThread> disk_;  // the last member: it ends first

@@ -3,7 +3,6 @@
 
 #include <string_view>
 
-#include "core/apps/city/lamp.hpp"
 #include "core/node/effects.hpp"
 #include "net/runtime/input.hpp"
 
@@ -20,7 +19,7 @@ class EngineObserver {
   virtual void on_persist(const core::WriteAheadRecord& record) = 0;
   virtual void on_send(core::Member to, const core::Message& message, std::string_view written) = 0;
   virtual void on_record(const core::Record& fact) = 0;  // `at` is not set
-  virtual void on_lamp_command(const core::LampCommand& command) = 0;
+  virtual void on_command(const core::DeviceCommand& command) = 0;
   // Called before any of these outputs leaves the node, except for those that need not wait for the disk. What was
   // observed must survive a crash of the process from now on.
   virtual void flush() = 0;

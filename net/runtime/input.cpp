@@ -1,7 +1,5 @@
 #include "net/runtime/input.hpp"
 
-#include "core/apps/city/events.hpp"
-
 namespace net {
 namespace {
 
@@ -19,7 +17,7 @@ struct InputVisitor {
   void operator()(const Leave&) { node.leave(now, out); }
   void operator()(const Retire&) { node.retire(now, out); }
   void operator()(const Remove& request) { node.remove(now, request.member, out); }
-  void operator()(const core::LampReport& report) { node.on_device(now, core::bytes_of(report), out); }
+  void operator()(const DeviceReport& report) { node.on_device(now, report.bytes, out); }
 };
 
 }  // namespace

@@ -1,9 +1,9 @@
 // All inputs of a node. Clock, sockets and disk reach it only through these.
 #pragma once
 
+#include <string>
 #include <variant>
 
-#include "core/apps/city/lamp.hpp"
 #include "core/node/node.hpp"
 
 namespace net {
@@ -18,8 +18,11 @@ struct Retire {};
 struct Remove {
   core::Member member = core::kNobody;
 };
+struct DeviceReport {
+  std::string bytes;  // only the application knows what they mean
+};
 using Input =
-    std::variant<Start, core::Message, LinkDown, TimerFired, core::Submission, Leave, Retire, core::LampReport, Remove>;
+    std::variant<Start, core::Message, LinkDown, TimerFired, core::Submission, Leave, Retire, DeviceReport, Remove>;
 
 // Gives the input to the node. Returns the id of an accepted submission, else a null id.
 core::EventId apply(core::Node& node, core::Instant now, const Input& input, core::Effects& out);

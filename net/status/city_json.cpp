@@ -94,11 +94,11 @@ Json or_null(const std::string& text) {
 
 Json city_json(const core::Config& config, const core::CityState& city, const Json& lamps) {
   Json out = Json::object();
-  const core::LightsPlan& plan = config.apps.city.lights;
+  const core::LightsPlan& plan = config.apps.of<core::CityPlan>().lights;
   if (plan.intersections > 0)
     out["lights"] = {
         {"intersections", plan.intersections}, {"row", plan.row()}, {"crossings", crossings(plan, colours_in(lamps))}};
-  if (!config.apps.city.dispatch.on) return out;
+  if (!config.apps.of<core::CityPlan>().dispatch.on) return out;
   const core::Dispatch& dispatch = city.dispatch;
   out["dispatch"] = {{"open", dispatch.crashes().size()},
                      {"completed", dispatch.completed()},

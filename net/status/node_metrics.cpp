@@ -132,7 +132,8 @@ std::string metrics_of(const std::string& group, const NodeRuntime* runtime, con
   metrics.counter("bellwether_peer_lies_total", "Messages of a peer that were refused, since they cannot be true.");
   each_peer(metrics, *runtime, *membership,
             [&](core::Member peer) { return counts.lies.contains(peer) ? counts.lies.at(peer) : 0; });
-  if (const core::CityState* const city = core::city_of(node); city != nullptr && runtime->config.apps.city.dispatch.on)
+  if (const core::CityState* const city = core::city_of(node);
+      city != nullptr && runtime->config.apps.of<core::CityPlan>().dispatch.on)
     add_dispatch(metrics, city->dispatch);
   return metrics.text();
 }

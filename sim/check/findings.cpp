@@ -89,15 +89,15 @@ bool applies(Invariant invariant, const Scenario& scenario) {
     case Invariant::membership:
       return !scenario.membership.empty();
     case Invariant::linearizable:
-      return apps.key_value;
+      return apps.of<core::KeyValuePlan>().on;
     case Invariant::no_conflicting_green:
     case Invariant::yellow_time:
     case Invariant::no_starvation:
-      return apps.city.lights.intersections > 0;
+      return apps.of<core::CityPlan>().lights.intersections > 0;
     case Invariant::no_double_dispatch:
     case Invariant::beds:
     case Invariant::workflow_order:
-      return apps.city.dispatch.on;
+      return apps.of<core::CityPlan>().dispatch.on;
     default:  // the protocol's own
       return true;
   }

@@ -12,7 +12,7 @@ using core::LampName;
 
 LightsChecker::LightsChecker(const Sources& sources, Findings& findings)
     : scenario_{&sources.scenario},
-      plan_{&sources.scenario.group.apps.city.lights},
+      plan_{&sources.scenario.group.apps.of<core::CityPlan>().lights},
       electorate_{&sources.electorate},
       connectivity_{&sources.connectivity},
       liveness_{&sources.liveness},

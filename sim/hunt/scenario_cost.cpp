@@ -156,7 +156,7 @@ std::size_t complexity(const Scenario& scenario) {
   std::size_t sum = complexity(scenario.group) + complexity(scenario.network) + complexity_of_sends(scenario) +
                     complexity(scenario.expect, scenario.group.timing) + (scenario.seed == 1 ? 0 : 1) +
                     (scenario.disk_latency ? 1 + complexity(*scenario.disk_latency) : 0);
-  if (scenario.lights) sum += complexity(scenario.group.apps.city.lights, *scenario.lights);
+  if (scenario.lights) sum += complexity(scenario.group.apps.of<core::CityPlan>().lights, *scenario.lights);
   if (scenario.dispatch) sum += complexity(*scenario.dispatch);
   for (const auto& [member, own] : scenario.own_settings) sum += 1 + differing(own.timing, scenario.group.timing);
   for (const LinkOverride& link : scenario.links)
@@ -175,7 +175,7 @@ Size size_of(const Scenario& scenario) {
             .duration = scenario.duration};
   for (const Fault& fault : scenario.faults) size.faults += injections(fault);
   for (const SubmitLoad& load : scenario.workload) size.sends += submissions(load);
-  if (scenario.lights) size.sends += scenario.group.apps.city.lights.intersections;
+  if (scenario.lights) size.sends += scenario.group.apps.of<core::CityPlan>().lights.intersections;
   if (scenario.dispatch) size.sends += crashes(*scenario.dispatch);
   size.sends += requests(scenario);
   return size;

@@ -54,12 +54,12 @@ std::size_t count_of(const Scenario& scenario, PartKind kind) {
 
 void leave_out_dispatch(Scenario& scenario) {
   scenario.dispatch.reset();
-  scenario.group.apps.city.dispatch = {};
+  scenario.group.apps.of<core::CityPlan>().dispatch = {};
 }
 
 void leave_out_lights(Scenario& scenario) {
   scenario.lights.reset();
-  scenario.group.apps.city.lights = {};
+  scenario.group.apps.of<core::CityPlan>().lights = {};
 }
 
 std::vector<bool> marks(const Scenario& scenario, const Parts& parts, PartKind kind) {

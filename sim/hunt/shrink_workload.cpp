@@ -123,11 +123,11 @@ void simplify_lights(ShrinkSearch& search) {
   search.begin("lights");
   const auto change = [&](auto make) {
     Scenario changed = search.best();
-    make(changed.group.apps.city.lights, *changed.lights);
+    make(changed.group.apps.of<core::CityPlan>().lights, *changed.lights);
     search.adopt_one_of({changed});
   };
   using core::LightsPlan;
-  for (const std::uint32_t crossings : {1U, search.best().group.apps.city.lights.intersections / 2})
+  for (const std::uint32_t crossings : {1U, search.best().group.apps.of<core::CityPlan>().lights.intersections / 2})
     change([&](LightsPlan& plan, LightsLoad&) { plan.intersections = std::max(crossings, 1U); });
   change([](LightsPlan& plan, LightsLoad& load) { plan.order = core::PhaseOrder::round_robin, load.cars_every = {}; });
   change([](LightsPlan&, LightsLoad& load) { load.lamp_drift_ppm = 0; });

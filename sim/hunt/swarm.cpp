@@ -251,7 +251,7 @@ void draw_key_value(std::uint64_t seed, Scenario& out) {
   if (!random.one_in(4)) return;
   for (SubmitLoad& load : out.workload)
     if (random.one_in(2)) load.kv_keys = 1 + static_cast<std::uint32_t>(random.below(4));
-  out.group.apps.key_value = uses_key_value(out);
+  out.group.apps.of<core::KeyValuePlan>().on = uses_key_value(out);
 }
 
 // Some nodes lie for a while. The others must not be disturbed by it.

@@ -66,9 +66,10 @@ void draw_dispatch(std::uint64_t seed, Scenario& out, Duration calm, bool clean,
   load.crash_every = std::max(random.ms(200, 3'000 / haste),
                               Duration::ms((load.stop - load.start).ns / 1'000'000 * haste / kMostCrashes));
   draw_away(random, load, calm, haste);
-  out.group.apps.city.dispatch = {.on = true, .give_back = random.ms(500, 8'000 / haste)};
+  out.group.apps.of<core::CityPlan>().dispatch = {.on = true, .give_back = random.ms(500, 8'000 / haste)};
   const Duration back =
-      Duration::s(15) + out.group.apps.city.dispatch.give_back;  // until all clients are at a server that answers
+      Duration::s(15) +
+      out.group.apps.of<core::CityPlan>().dispatch.give_back;  // until all clients are at a server that answers
   const Duration search = load.patience * static_cast<std::int64_t>(out.group.size());
   out.duration = std::max(out.duration, calm + out.expect.settle * 2 + back + search + drain(load));
   out.expect.completed_all = clean;
@@ -86,7 +87,7 @@ void draw_lights(std::uint64_t seed, Scenario& out, const Scale& scale) {
     plan.order = core::PhaseOrder::demand;
     load.cars_every = random.ms(200, 3'000);
   }
-  out.group.apps.city.lights = plan;
+  out.group.apps.of<core::CityPlan>().lights = plan;
   out.lights = load;
   limit_clock_drift(out);
   out.duration = out.duration + (plan.green + plan.yellow + plan.all_red) * plan.approaches * 2;

@@ -32,7 +32,7 @@ void decode_dispatch(const yaml::Node& node, Context& context) {
   if (context.scenario.dispatch)
     return context.problems.add(node, "dispatch: the workload has it already; keep one item");
   DispatchLoad& load = context.scenario.dispatch.emplace();
-  core::DispatchPlan& plan = context.scenario.group.apps.city.dispatch;
+  core::DispatchPlan& plan = context.scenario.group.apps.of<core::CityPlan>().dispatch;
   plan.on = true;
   Fields fields(node, "dispatch", context.problems);
   load.stop = kNoStop;

@@ -21,7 +21,7 @@ void decode_lights(const yaml::Node& node, Context& context) {
     context.problems.add(fields.key("cars_every"), "cars_every: cars are counted with plan: demand only");
   if (!fields.has("cars_every") && plan.order == core::PhaseOrder::demand) load.cars_every = Duration::s(1);
   fields.finish();
-  context.scenario.group.apps.city.lights = plan;
+  context.scenario.group.apps.of<core::CityPlan>().lights = plan;
   context.scenario.lights = load;
 }
 

@@ -51,7 +51,7 @@ bool founds(const Scenario& scenario, Member member) {
 }
 
 void seal(Scenario& scenario) {
-  scenario.group.apps.key_value = uses_key_value(scenario);
+  scenario.group.apps.of<core::KeyValuePlan>().on = uses_key_value(scenario);
   core::seal(scenario.group);
   for (auto& [member, own] : scenario.own_settings) {
     own.members = scenario.group.members;

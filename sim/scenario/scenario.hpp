@@ -10,6 +10,8 @@
 #include <variant>
 #include <vector>
 
+#include "core/apps/city/plan.hpp"
+#include "core/apps/key_value/key_value_plan.hpp"
 #include "core/base/time.hpp"
 #include "core/group/config.hpp"
 #include "core/message/type.hpp"
@@ -199,7 +201,7 @@ struct SubmitLoad {
 };
 
 // The clients of emergency dispatch: "car1", "ambulance1", "hospital1" and so on. Each is connected to one node, its
-// server, and moves to another when that does not answer. The plan is Config::apps.city.dispatch.
+// server, and moves to another when that does not answer. The plan is CityPlan::dispatch.
 struct DispatchLoad {
   // A client that is switched off for a while.
   struct Away {
@@ -217,7 +219,7 @@ struct DispatchLoad {
   std::vector<Away> away;
 };
 
-// What surrounds the traffic lights; their plan is Config::apps.city.lights.
+// What surrounds the traffic lights; their plan is CityPlan::lights.
 constexpr std::uint32_t kMostLampDrift = 200'000;  // ppm
 struct LightsLoad {
   std::uint32_t lamp_drift_ppm = 0;  // the clock rate of each lamp has a random error from -drift to +drift

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "core/apps/city/city.hpp"
 #include "core/node/node.hpp"
 
 namespace sim {
@@ -33,8 +32,8 @@ class Actor {
   virtual void prefetch() const {}  // see core::Node
   virtual void prefetch(core::Member /*from*/) const {}
   [[nodiscard]] virtual core::Epoch epoch() const { return 0; }
-  // As it shows them to its clients. Null: it has no such application, or knows no leader.
-  [[nodiscard]] virtual const core::CityState* city() const { return nullptr; }
+  // As it shows it to its clients. Null: it has no such application, or knows no leader.
+  [[nodiscard]] virtual const core::Application* application(std::string_view /*name*/) const { return nullptr; }
 };
 
 // The protocol of this project.
@@ -64,8 +63,8 @@ class NodeActor final : public Actor {
   void prefetch() const override { node_.prefetch(); }
   void prefetch(core::Member from) const override { node_.prefetch(from); }
   [[nodiscard]] core::Epoch epoch() const override { return node_.epoch(); }
-  [[nodiscard]] const core::CityState* city() const override {
-    return node_.leader() != core::kNobody ? core::city_of(node_) : nullptr;
+  [[nodiscard]] const core::Application* application(std::string_view name) const override {
+    return node_.leader() != core::kNobody ? node_.application(name) : nullptr;
   }
 
  private:

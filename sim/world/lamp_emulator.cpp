@@ -17,7 +17,7 @@ std::int32_t draw_drift(core::Rng& rng, std::uint32_t most) {
 
 LampEmulator::LampEmulator(const Scenario& scenario, std::uint64_t seed, core::RecordSink& records)
     : scenario_{scenario}, records_{records} {
-  const core::LightsPlan& plan = scenario.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario.group.apps.of<core::CityPlan>().lights;
   for (core::LampName name; name.intersection < plan.intersections; ++name.intersection)
     for (name.approach = 0; name.approach < plan.approaches; ++name.approach) {
       auto rng = core::Rng::stream(seed, core::Purpose::lamp, {name.intersection, name.approach});
@@ -49,11 +49,11 @@ Instant LampEmulator::next_change(std::uint32_t lamp) const {
 }
 
 std::uint32_t LampEmulator::index_of(core::LampName lamp) const {
-  return lamp.intersection * scenario_.group.apps.city.lights.approaches + lamp.approach;
+  return lamp.intersection * scenario_.group.apps.of<core::CityPlan>().lights.approaches + lamp.approach;
 }
 
 core::Member LampEmulator::keeper_of(core::LampName lamp) const {
-  return scenario_.group.apps.city.lights.keeper_of(lamp, scenario_.group.size());
+  return scenario_.group.apps.of<core::CityPlan>().lights.keeper_of(lamp, scenario_.group.size());
 }
 
 void LampEmulator::record_change(Instant now, std::uint32_t lamp) {

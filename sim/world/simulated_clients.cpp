@@ -120,7 +120,8 @@ void SimulatedClients::while_off(Client& client, const DispatchLoad::Away& away)
   const bool again = timeline_.now() >= client.waiting_since + load_.patience;
   if (!std::exchange(client.off, true) || again) client.submitted.clear();
   const core::CityState* const state = cluster_.city(client.session.server);
-  const bool over = timeline_.now() >= Instant{} + away.at + scenario_.group.apps.city.dispatch.give_back;
+  const bool over =
+      timeline_.now() >= Instant{} + away.at + scenario_.group.apps.of<core::CityPlan>().dispatch.give_back;
   if (std::holds_alternative<Car>(client.device) || state == nullptr || !over) return;
   const auto give_up = [&](const Device& device) {
     const core::Unit* const self = device.find_in(state->dispatch);
@@ -141,7 +142,7 @@ const DispatchLoad::Away* SimulatedClients::away(const Client& client) const {
 
 // Within the streets, if the scenario has any.
 core::GeoPoint SimulatedClients::random_place(std::uint64_t kind, std::uint64_t number) const {
-  const core::LightsPlan& streets = scenario_.group.apps.city.lights;
+  const core::LightsPlan& streets = scenario_.group.apps.of<core::CityPlan>().lights;
   core::Rng rng = core::Rng::stream(seed_, core::Purpose::client, {kind, number});
   const std::int64_t side = streets.intersections > 1 ? streets.block * (streets.row() - 1) : kSquare;
   const auto along = [&] { return static_cast<std::int64_t>(rng.below(static_cast<std::uint64_t>(side) + 1)); };

@@ -19,7 +19,7 @@ void Traffic::schedule() {
 // If the node is down or paused, the report is lost.
 void Traffic::on_due() {
   schedule();
-  const core::LightsPlan& plan = scenario_.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario_.group.apps.of<core::CityPlan>().lights;
   auto rng = core::Rng::stream(seed_, core::Purpose::lamp, {reports_++});
   const core::LightsDemand demand{.lamp = {static_cast<std::uint32_t>(rng.below(plan.intersections)),
                                            static_cast<std::uint32_t>(rng.below(plan.approaches))},

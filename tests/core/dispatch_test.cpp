@@ -268,7 +268,7 @@ TEST_CASE("an invalid payload changes nothing") {
 
 TEST_CASE("a restored state equals the saved one, and so do its next steps") {
   core::Config config;
-  config.apps.city.dispatch.on = true;
+  config.apps.of<core::CityPlan>().dispatch.on = true;
   for (std::uint64_t seed = 0; seed < 50; ++seed) {
     CAPTURE(seed);
     core::Rng rng{seed};
@@ -307,8 +307,8 @@ TEST_CASE("a restored state equals the saved one, and so do its next steps") {
 
 TEST_CASE("a corridor that is delivered after the drive changes nothing") {
   core::Config config = tests::group_of(3);
-  config.apps.city.dispatch.on = true;
-  config.apps.city.lights.intersections = 2;
+  config.apps.of<core::CityPlan>().dispatch.on = true;
+  config.apps.of<core::CityPlan>().lights.intersections = 2;
   core::CityApplication city(config, 0);
   const std::string before = city.save();
   const core::Submission late = core::event_of(core::LightsCorridor{"x/1", DispatchStep::dispatched, {{0, 0}}}, {});

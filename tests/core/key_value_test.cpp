@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/app/applications.hpp"
+#include "core/apps/city/plan.hpp"
 #include "core/apps/key_value/key_value.hpp"
 #include "core/base/rng.hpp"
 
@@ -75,7 +76,7 @@ TEST_CASE("a store that was restored saves equal bytes and gives equal results")
 TEST_CASE("a group can have several applications; each gets its own state back") {
   core::Config config;
   config.members.push_back({"n1", {0, 1}});
-  config.apps.key_value = config.apps.city.dispatch.on = true;
+  config.apps.of<core::KeyValuePlan>().on = config.apps.of<core::CityPlan>().dispatch.on = true;
   core::Applications apps = core::applications_of(config, 0);
   core::AppOutput out;
   apps.apply({core::EventId::of(0, 1), {}, "kv.put", "x 1", {}}, out);

@@ -58,8 +58,8 @@ void redo_record(std::string_view bytes, const core::Config& group) try {
 }
 
 void snapshot(std::string_view bytes, core::Config group) {
-  group.apps.key_value = group.apps.city.dispatch.on = true;
-  group.apps.city.lights.intersections = 1;
+  group.apps.of<core::KeyValuePlan>().on = group.apps.of<core::CityPlan>().dispatch.on = true;
+  group.apps.of<core::CityPlan>().lights.intersections = 1;
   if (const auto state = core::decode_snapshot(bytes, group.size()))
     core::applications_of(group, 0).restore(state->applications);
 }

@@ -55,11 +55,11 @@ void frames(std::string_view bytes) {
 void lines(std::string_view bytes) {
   tests::CallFixture city;
   tests::TestNode member;
-  member.members.apps.city.lights.intersections = 2;
+  member.members.apps.of<core::CityPlan>().lights.intersections = 2;
   member.reports[core::EventId::of(2, 1)].state = core::CauseReport::State::awaited;
   net::ClientApi api{member};
   net::Lamps lamps;
-  lamps.set_plan(member.members.apps.city.lights);
+  lamps.set_plan(member.members.apps.of<core::CityPlan>().lights);
   const auto client = std::make_shared<tests::TestConnection>();
   for (const std::string& line : lines_in(bytes)) {
     client->has_key = line.size() % 2 == 0;

@@ -70,6 +70,15 @@ TEST_CASE("cycles are noticed, also long ones and those by way of a subdirectory
   CHECK(cycles({file("sim/a/c/x.cpp", "sim/a/x.hpp"), file("sim/a/x.cpp", "sim/a/c/x.hpp")}) == 2);
 }
 
+TEST_CASE("the protocol, the engine and the simulator's actor include no application") {
+  for (const SourceFile& file : house::read_tree(SOURCE_DIR)) {
+    const bool general = (file.in("core") && !file.in("core/apps")) || file.in("net/port") || file.in("net/runtime") ||
+                         file.path == "sim/world/actor.hpp";
+    for (const std::string& line : file.lines)
+      if (general && line.starts_with("#include \"core/apps/")) FAIL_CHECK(file.path + ": " + line);
+  }
+}
+
 TEST_CASE("the root holds little") {
   CHECK(house::top_level_names(house::top_level(SOURCE_DIR)) == Complaints{});
   CHECK(house::top_level_names({"core", ".ci", "README.md"}).empty());

@@ -24,7 +24,7 @@ namespace tests {
 // The applications of a group, and the lamps of each member; null: none.
 struct RecordedCity {
   core::CityPlan plan;
-  std::vector<net::LampTransport*> lamps = std::vector<net::LampTransport*>(3);
+  std::vector<net::DeviceTransport*> lamps = std::vector<net::DeviceTransport*>(3);
 };
 
 class RecordedGroup {
@@ -32,7 +32,7 @@ class RecordedGroup {
   explicit RecordedGroup(core::Storage storage, std::uint64_t limit = net::RecordingWriter::kLimit,
                          std::size_t block = net::RecordingFile::kBlock, const RecordedCity& city = {})
       : config{quick_group(storage)}, lamps_{city.lamps}, limit_{limit}, block_{block} {
-    config.apps.city = city.plan;
+    config.apps.of<core::CityPlan>() = city.plan;
     core::seal(config);
     for (core::Member member = 0; member < 3; ++member) start(member);
   }
@@ -134,7 +134,7 @@ class RecordedGroup {
     return folder;
   }
 
-  std::vector<net::LampTransport*> lamps_;
+  std::vector<net::DeviceTransport*> lamps_;
   std::uint64_t limit_;
   std::size_t block_;
 };

@@ -59,7 +59,7 @@ struct Change {
 std::string record_crossing(const std::filesystem::path& folder, const Change& change = {}) {
   net::InitialState initial_state{.group = "demo", .config = tests::quick_group(core::Storage::memory), .self = 0};
   initial_state.config.members.resize(1);
-  initial_state.config.apps.city = quick_city();
+  initial_state.config.apps.of<core::CityPlan>() = quick_city();
   core::seal(initial_state.config);
   tests::RecordedNode one(folder, initial_state);
   Instant now{1'000'000'000};
@@ -71,19 +71,23 @@ std::string record_crossing(const std::filesystem::path& folder, const Change& c
     lamps.obey(now, order);
     const bool changed = order.action == LampCommand::Action::green && ++greens == change.nth_green;
     if (changed && change.how != nullptr) change.how(order);
-    if (!changed || change.how != nullptr) one.recording().on_lamp_command(order);
+    if (!changed || change.how != nullptr) one.recording().on_command({core::bytes_of(order)});
     return false;
   };
   const auto turn = [&](const net::Input& input) {
     net::Input written = input;
-    if (auto* report = std::get_if<core::LampReport>(&written)) report->clock = report->clock + change.report_ahead;
+    if (auto* device = std::get_if<net::DeviceReport>(&written)) {
+      core::LampReport report = net::as_lamp(*device);
+      report.clock = report.clock + change.report_ahead;
+      device->bytes = core::bytes_of(report);
+    }
     one.turn(now, input, written, keep);
   };
   turn(net::Start{});
   for (; now < Instant{1'500'000'000}; now = now + Duration::ms(5)) {
     lamps.wake(now);
     const std::vector<core::LampReport> reports = std::exchange(lamps.reports, {});
-    for (const core::LampReport& report : reports) turn(report);
+    for (const core::LampReport& report : reports) turn(net::DeviceReport{core::bytes_of(report)});
     turn(net::TimerFired{});
   }
   REQUIRE(lamps.greens >= 4);
@@ -137,9 +141,9 @@ TEST_CASE("a missing command and a changed report are noticed") {
 
 // Three members in real time; two of them have the lamps of the intersection.
 TEST_CASE("engines send commands to their lamps and get reports") {
-  struct TestTransport final : net::LampTransport {
+  struct TestTransport final : net::DeviceTransport {
     Lamps lamps{9};
-    void send(const LampCommand& order) override { lamps.obey(net::machine_time(), order); }
+    void send(const core::DeviceCommand& order) override { lamps.obey(net::machine_time(), net::as_lamp(order)); }
   };
   std::vector<TestTransport> transports(3);
   tests::RecordedGroup group(core::Storage::memory, net::RecordingWriter::kLimit, net::RecordingFile::kBlock,
@@ -148,7 +152,7 @@ TEST_CASE("engines send commands to their lamps and get reports") {
     for (std::size_t i = 0; i < transports.size(); ++i) {
       transports[i].lamps.wake(net::machine_time());
       for (const core::LampReport& report : std::exchange(transports[i].lamps.reports, {}))
-        group.processes[i].engine->step(report);
+        group.processes[i].engine->step(net::DeviceReport{core::bytes_of(report)});
     }
     return transports[0].lamps.greens >= 3 && transports[1].lamps.greens >= 3;
   });

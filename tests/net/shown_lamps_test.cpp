@@ -26,13 +26,13 @@ struct Keeper {
   core::Instant now = core::Instant{} + Duration::s(100);
 
   Keeper() {
-    config.apps.city.lights.intersections = 1;
-    lamps.set_plan(config.apps.city.lights);
+    config.apps.of<core::CityPlan>().lights.intersections = 1;
+    lamps.set_plan(config.apps.of<core::CityPlan>().lights);
   }
   void says(Colour colour, std::uint64_t over = 0) {
     const core::LampReport report{{0, 0}, 7, now, colour, over};
     REQUIRE(lamps.on_line(
-        now, net::to_json(report, config.apps.city.lights).dump(), line, config, 0, [](const auto&) {},
+        now, net::to_json(report, config.apps.of<core::CityPlan>().lights).dump(), line, config, 0, [](const auto&) {},
         [](core::Member) { return Json(); }));
   }
   void order(core::LampCommand::Action what) {

@@ -18,7 +18,7 @@ struct City {
 
   static sim::Scenario scenario(std::size_t nodes) {
     sim::Scenario scenario = group_of(nodes);
-    scenario.group.apps.city.dispatch.on = true;
+    scenario.group.apps.of<core::CityPlan>().dispatch.on = true;
     return scenario;
   }
   explicit City(std::size_t nodes = 2) : City{scenario(nodes)} {}

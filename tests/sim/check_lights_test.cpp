@@ -16,7 +16,7 @@ constexpr std::uint32_t north = 0, east = 1, south = 2;
 
 sim::Scenario lights_of(std::size_t nodes) {
   sim::Scenario scenario = group_of(nodes);
-  scenario.group.apps.city.lights.intersections = 1;
+  scenario.group.apps.of<core::CityPlan>().lights.intersections = 1;
   scenario.lights.emplace();
   scenario.expect.all_invariants = false;
   scenario.expect.invariants = {"no_conflicting_green", "yellow_time", "no_starvation"};

@@ -73,8 +73,8 @@ sim::Judgement nonsense(std::uint64_t seed, core::Quorum quorum) {
   scenario.expect.final_leader = {sim::Expect::FinalLeader::Who::highest, core::kNobody};
   scenario.expect.delivered_all = true;
   scenario.expect.completed_all = true;
-  scenario.group.apps.city.dispatch.on = true;
-  scenario.group.apps.city.lights.intersections = 2;
+  scenario.group.apps.of<core::CityPlan>().dispatch.on = true;
+  scenario.group.apps.of<core::CityPlan>().lights.intersections = 2;
   scenario.expect.leader_within = Duration::s(1);
   HandMadeRun log{std::move(scenario)};
   Duration now;

@@ -4,10 +4,10 @@ using namespace decode_support;
 using core::Duration;
 
 TEST_CASE("dispatch: the defaults, and that the group has it") {
-  CHECK_FALSE(good(with_nodes("")).group.apps.city.dispatch.on);
+  CHECK_FALSE(good(with_nodes("")).group.apps.of<core::CityPlan>().dispatch.on);
   const sim::Scenario scenario = good(with_nodes("duration: 90s\nworkload: [{dispatch: {}}]\n"));
-  CHECK(scenario.group.apps.city.dispatch.on);
-  CHECK(scenario.group.apps.city.dispatch.give_back == Duration::s(10));
+  CHECK(scenario.group.apps.of<core::CityPlan>().dispatch.on);
+  CHECK(scenario.group.apps.of<core::CityPlan>().dispatch.give_back == Duration::s(10));
   REQUIRE(scenario.dispatch);
   CHECK(scenario.dispatch->cars == 10);
   CHECK(scenario.dispatch->ambulances == 3);
@@ -30,8 +30,8 @@ TEST_CASE("dispatch: every key") {
   CHECK(load.ambulances == 2);
   CHECK(load.hospitals == 3);
   CHECK(load.beds == 5);
-  CHECK(std::vector{load.crash_every, load.start, load.stop, scenario.group.apps.city.dispatch.give_back, load.leg,
-                    load.handover, load.stay,
+  CHECK(std::vector{load.crash_every, load.start, load.stop,
+                    scenario.group.apps.of<core::CityPlan>().dispatch.give_back, load.leg, load.handover, load.stay,
                     load.patience} == std::vector{Duration::s(6), Duration::s(7), Duration::s(8), Duration::s(9),
                                                   Duration::s(10), Duration::s(11), Duration::s(12), Duration::s(13)});
   REQUIRE(load.away.size() == 2);

@@ -17,7 +17,7 @@ TEST_CASE("lights have a plan that all nodes share, and what moves them") {
   const sim::Scenario scenario = good(with_nodes(
       lights("intersections: 9, approaches: 3, green: 6s, yellow: 3s, all_red: 1500ms, min_green: 4s, plan: demand, "
              "leases: false, lamp_drift: 500ppm, cars_every: 2s")));
-  const core::LightsPlan& plan = scenario.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario.group.apps.of<core::CityPlan>().lights;
   CHECK(plan.intersections == 9);
   CHECK(plan.approaches == 3);
   CHECK(plan.green == Duration::s(6));
@@ -33,7 +33,7 @@ TEST_CASE("lights have a plan that all nodes share, and what moves them") {
 
 TEST_CASE("lights that say nothing") {
   const sim::Scenario scenario = good(with_nodes(lights("")));
-  const core::LightsPlan& plan = scenario.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario.group.apps.of<core::CityPlan>().lights;
   CHECK(plan.intersections == 1);
   CHECK(plan.approaches == 4);
   CHECK(plan.green == Duration::s(5));
@@ -45,7 +45,7 @@ TEST_CASE("lights that say nothing") {
   CHECK(scenario.lights->lamp_drift_ppm == 0);
   CHECK(scenario.lights->cars_every == Duration{});
   CHECK(good(with_nodes(lights("plan: demand"))).lights->cars_every == Duration::s(1));
-  CHECK(good(with_nodes(lights("green: 1s"))).group.apps.city.lights.min_green == Duration::s(1));
+  CHECK(good(with_nodes(lights("green: 1s"))).group.apps.of<core::CityPlan>().lights.min_green == Duration::s(1));
 }
 
 TEST_CASE("the lights are among the settings on which a group agrees, also with a node whose timing differs") {
@@ -55,7 +55,7 @@ TEST_CASE("the lights are among the settings on which a group agrees, also with 
   CHECK(digest(lights("")) == digest(lights("lamp_drift: 200ppm")));
   const sim::Scenario other =
       good("version: 1\nnodes: [{name: a}, {name: b, timing: {retransmit: 1s}}]\n" + lights("green: 6s"));
-  CHECK(other.own_settings.at(1).apps.city.lights.green == Duration::s(6));
+  CHECK(other.own_settings.at(1).apps.of<core::CityPlan>().lights.green == Duration::s(6));
 }
 
 TEST_CASE("what is wrong with lights") {

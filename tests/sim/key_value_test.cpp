@@ -16,7 +16,7 @@ struct StoreRun : records::HandMadeRun {
 
   static sim::Scenario with_store() {
     sim::Scenario scenario = records::group_of(3);
-    scenario.group.apps.key_value = true;
+    scenario.group.apps.of<core::KeyValuePlan>().on = true;
     scenario.expect.all_invariants = false;
     scenario.expect.invariants = {"linearizable"};
     return scenario;
@@ -70,7 +70,7 @@ TEST_CASE("the key-value store survives fail-over, snapshots and restarts") {
   scenario.network.loss_ppm = 20'000;
   scenario.workload = {world_test::load(Duration::ms(20), Duration::s(2), Duration::s(25))};
   scenario.workload[0].kv_keys = 3;
-  scenario.group.apps.key_value = true;
+  scenario.group.apps.of<core::KeyValuePlan>().on = true;
   scenario.faults = {world_test::at(Duration::s(5), sim::Crash{world_test::named({2})}, Duration::s(4)),
                      world_test::at(Duration::s(12), sim::Isolate{world_test::named({0})}, Duration::s(5)),
                      world_test::at(Duration::s(20), sim::Crash{world_test::named({0, 1, 2})}, Duration::s(1))};
@@ -86,9 +86,9 @@ TEST_CASE("the key-value store survives fail-over, snapshots and restarts") {
 
 TEST_CASE("kv: operations of a scenario, and that the group has the store") {
   using namespace decode_support;
-  CHECK_FALSE(good(with_nodes("")).group.apps.key_value);
-  CHECK(good(with_nodes("workload: [{submit: 5/s, kv_keys: 4}]\n")).group.apps.key_value);
+  CHECK_FALSE(good(with_nodes("")).group.apps.of<core::KeyValuePlan>().on);
+  CHECK(good(with_nodes("workload: [{submit: 5/s, kv_keys: 4}]\n")).group.apps.of<core::KeyValuePlan>().on);
   const sim::Scenario scenario = good(with_nodes("workload: [{event: a, from: n1, at: 1s, kv: put x 1}]\n"));
-  CHECK(scenario.group.apps.key_value);
+  CHECK(scenario.group.apps.of<core::KeyValuePlan>().on);
   CHECK(scenario.events.at(0).kv == "put x 1");
 }

@@ -251,7 +251,7 @@ TEST_CASE("random scenarios: the result fails, nothing can be left out, and it i
     CAPTURE(seed);
     Scenario given = swarm(seed);
     given.dispatch.reset(), given.lights.reset();  // each is several sends at once
-    given.group.apps.city = {};
+    given.group.apps.of<core::CityPlan>() = {};
     const bool shaped = std::holds_alternative<ShapedPartition>(given.faults[0].action);  // some need three nodes
     const std::size_t nodes = std::min<std::size_t>(given.group.size(), (shaped ? 3 : 2) + seed % 3);
     // As many faults of the first one's kind as there are, but three at most, and some sends.
@@ -305,16 +305,16 @@ TEST_CASE("steps are left out in chunks and one by one, and the nodes stay") {
 
 TEST_CASE("dispatch is left out, or else no more of it is left than is needed") {
   Scenario scenario = rich();
-  scenario.group.apps.city.dispatch = {.on = true, .give_back = Duration::s(3)};
+  scenario.group.apps.of<core::CityPlan>().dispatch = {.on = true, .give_back = Duration::s(3)};
   scenario.dispatch.emplace();
   scenario.dispatch->stop = Duration::s(50);
   scenario.dispatch->cars = 7, scenario.dispatch->beds = 1, scenario.dispatch->leg = Duration::ms(123);
   scenario.dispatch->away = {{"car1", Duration::s(5), Duration::s(4)}, {"ambulance2", Duration::s(6), Duration::s(4)}};
   const Scenario without = shrunk(scenario, [](const Scenario& s) { return count_of<Crash>(s) > 0; }).scenario;
   CHECK_FALSE(without.dispatch);
-  CHECK_FALSE(without.group.apps.city.dispatch.on);
+  CHECK_FALSE(without.group.apps.of<core::CityPlan>().dispatch.on);
   const Scenario with = shrunk(scenario, [](const Scenario& s) {
-                          return s.dispatch && s.group.apps.city.dispatch.on && s.dispatch->beds == 1 &&
+                          return s.dispatch && s.group.apps.of<core::CityPlan>().dispatch.on && s.dispatch->beds == 1 &&
                                  std::any_of(s.dispatch->away.begin(), s.dispatch->away.end(),
                                              [](const DispatchLoad::Away& away) { return away.who == "ambulance2"; });
                         }).scenario;
@@ -328,7 +328,7 @@ TEST_CASE("dispatch is left out, or else no more of it is left than is needed") 
 
 TEST_CASE("what is tried could stand in a file") {
   Scenario scenario = rich();
-  scenario.group.apps.city.dispatch = {.on = true, .give_back = Duration::s(3)};
+  scenario.group.apps.of<core::CityPlan>().dispatch = {.on = true, .give_back = Duration::s(3)};
   scenario.dispatch.emplace();
   scenario.dispatch->start = Duration::s(20), scenario.dispatch->stop = Duration::s(50);
   for (std::uint64_t nth = 1; nth <= 8; ++nth)
@@ -357,17 +357,17 @@ TEST_CASE("a fault that has no end never gets one") {
 TEST_CASE("lights are left out, or else one crossing of them is left, as plain as can be") {
   Scenario scenario = rich();
   scenario.lights = LightsLoad{.lamp_drift_ppm = 700, .cars_every = Duration::ms(900)};
-  core::LightsPlan& plan = scenario.group.apps.city.lights;
+  core::LightsPlan& plan = scenario.group.apps.of<core::CityPlan>().lights;
   plan.intersections = 7, plan.green = Duration::ms(3'210), plan.yellow = Duration::s(1);
   plan.order = core::PhaseOrder::demand;
   const Scenario without = shrunk(scenario, [](const Scenario&) { return true; }).scenario;
   CHECK_FALSE(without.lights);
-  CHECK(without.group.apps.city.empty());
+  CHECK(without.group.apps.of<core::CityPlan>().empty());
   const auto drifting = [](const Scenario& s) { return s.lights && s.lights->lamp_drift_ppm > 500; };
   const Scenario left = shrunk(scenario, drifting).scenario;
   REQUIRE(left.lights);
   CHECK(left.lights->cars_every == Duration{});
-  CHECK(left.group.apps.city.lights.intersections == 1);
-  CHECK(left.group.apps.city.lights.order == core::PhaseOrder::round_robin);
-  CHECK(left.group.apps.city.lights.green == core::LightsPlan{}.green);
+  CHECK(left.group.apps.of<core::CityPlan>().lights.intersections == 1);
+  CHECK(left.group.apps.of<core::CityPlan>().lights.order == core::PhaseOrder::round_robin);
+  CHECK(left.group.apps.of<core::CityPlan>().lights.green == core::LightsPlan{}.green);
 }

@@ -258,7 +258,7 @@ TEST_CASE("a quarter has emergency dispatch, and most of these must complete all
   std::size_t with = 0, completed = 0, away = 0;
   for (std::uint64_t seed = 1; seed <= 400; ++seed) {
     const sim::Scenario scenario = sim::swarm(seed);
-    CHECK(scenario.group.apps.city.dispatch.on == scenario.dispatch.has_value());
+    CHECK(scenario.group.apps.of<core::CityPlan>().dispatch.on == scenario.dispatch.has_value());
     if (!scenario.dispatch) continue;
     ++with;
     completed += scenario.expect.completed_all ? 1U : 0U;

@@ -15,7 +15,7 @@ namespace {
 
 sim::Scenario city_of(std::size_t nodes, Duration duration, Duration stop) {
   sim::Scenario scenario = scenario_of(nodes, duration);
-  scenario.group.apps.city.dispatch.on = true;
+  scenario.group.apps.of<core::CityPlan>().dispatch.on = true;
   core::seal(scenario.group);
   sim::DispatchLoad load;
   load.cars = 3, load.ambulances = 2, load.hospitals = 2, load.beds = 2;
@@ -127,7 +127,7 @@ TEST_CASE("an ambulance that is away for long loses its crash; after a short abs
   sim::Scenario scenario = city_of(3, Duration::s(60), Duration::s(4));
   scenario.dispatch->ambulances = 1;
   scenario.dispatch->leg = Duration::s(4);
-  scenario.group.apps.city.dispatch.give_back = Duration::s(3);
+  scenario.group.apps.of<core::CityPlan>().dispatch.give_back = Duration::s(3);
   core::seal(scenario.group);
   scenario.dispatch->away = {{"ambulance1", Duration::s(6), for_long ? Duration::s(10) : Duration::s(2)}};
   const Run run = world_test::run(scenario);

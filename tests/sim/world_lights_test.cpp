@@ -15,7 +15,7 @@ namespace {
 
 sim::Scenario street(std::size_t nodes, Duration duration) {
   sim::Scenario scenario = scenario_of(nodes, duration);
-  scenario.group.apps.city.lights.intersections = 1;
+  scenario.group.apps.of<core::CityPlan>().lights.intersections = 1;
   scenario.lights.emplace();
   core::seal(scenario.group);
   return scenario;
@@ -83,7 +83,7 @@ TEST_CASE("a lamp's own clock times its green") {
 TEST_CASE("cars are reported at running nodes, and change which phase is next") {
   sim::Scenario scenario = street(3, Duration::s(60));
   const auto plain = run(scenario).outcome.digest;
-  scenario.group.apps.city.lights.order = core::PhaseOrder::demand;
+  scenario.group.apps.of<core::CityPlan>().lights.order = core::PhaseOrder::demand;
   scenario.lights->cars_every = Duration::ms(400);
   const Run result = run(scenario);
   CHECK(result.outcome.counts[static_cast<std::size_t>(Kind::submit)] > 150);
@@ -99,7 +99,7 @@ TEST_CASE("under random faults of nodes and clocks: no conflicting greens, no sh
     return Duration::ms(static_cast<std::int64_t>(least + rng.below(most - least)));
   };
   sim::Scenario scenario = street(3 + rng.below(4), Duration::s(150));
-  scenario.group.apps.city.lights.approaches = 2 + static_cast<std::uint32_t>(rng.below(4));
+  scenario.group.apps.of<core::CityPlan>().lights.approaches = 2 + static_cast<std::uint32_t>(rng.below(4));
   scenario.lights->lamp_drift_ppm = 1'000;
   for (Member node = 0; node < scenario.group.size(); ++node)
     scenario.faults.push_back(at(

@@ -17,8 +17,9 @@ struct Town {
     for (const char* name : {"n1", "n2"}) config.members.push_back({.name = name, .id = {}});
   }
   void lights(std::uint32_t intersections, std::uint32_t approaches) {
-    config.apps.city.lights.intersections = intersections, config.apps.city.lights.approaches = approaches;
-    city = core::CityState::of(config.apps.city);
+    config.apps.of<core::CityPlan>().lights.intersections = intersections,
+    config.apps.of<core::CityPlan>().lights.approaches = approaches;
+    city = core::CityState::of(config.apps.of<core::CityPlan>());
   }
   void apply(const core::Submission& submission) {
     city.dispatch.apply(
@@ -67,7 +68,7 @@ TEST_CASE("city: crossings are listed up to a number, and counted", "[city]") {
 
 TEST_CASE("city: units and open crashes are told as they stand", "[city]") {
   Town town;
-  town.config.apps.city.dispatch.on = true;
+  town.config.apps.of<core::CityPlan>().dispatch.on = true;
   town.apply(core::event_of(core::UnitReport{.unit = "a1", .server = 0, .session = 1, .number = 1, .at = {}}));
   town.apply(core::event_of(core::UnitReport{
       .unit = "mercy", .kind = core::UnitKind::hospital, .server = 1, .session = 1, .number = 1, .at = {}, .beds = 4}));

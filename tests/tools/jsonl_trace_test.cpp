@@ -218,8 +218,8 @@ TEST_CASE("faults and violations") {
 TEST_CASE("lamps") {
   const auto line = [](std::uint32_t approaches, std::uint32_t approach) {
     sim::Scenario scenario = tools_test::three_nodes();
-    scenario.group.apps.city.lights.intersections = 2;
-    scenario.group.apps.city.lights.approaches = approaches;
+    scenario.group.apps.of<core::CityPlan>().lights.intersections = 2;
+    scenario.group.apps.of<core::CityPlan>().lights.approaches = approaches;
     const core::Details details =
         core::details_of(core::LightFact{{1, approach}, core::Colour::green, {9'000'000'000}});
     Record light = record(Kind::light, 2);

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/apps/city/plan.hpp"
 #include "tests/tools/folder.hpp"
 #include "tools/trace/trace_reader.hpp"
 

@@ -127,7 +127,7 @@ void PerfettoExport::set_outage(Member node, const std::string& name, core::Inst
 }
 
 void PerfettoExport::on_light(const Record& record) {
-  const core::LightsPlan& plan = scenario_.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario_.group.apps.of<core::CityPlan>().lights;
   const auto light = core::fact_in<core::LightFact>(*record.more);
   const Track track{process_of(record.node),
                     kFirstLight + light.lamp.intersection * plan.approaches + light.lamp.approach};

@@ -9,7 +9,7 @@ namespace {
 
 // The nodes have heard of the calm, and a lamp that was green then has had to turn red.
 core::Duration earliest_end(const sim::Scenario& scenario) {
-  const core::LightsPlan& lights = scenario.group.apps.city.lights;
+  const core::LightsPlan& lights = scenario.group.apps.of<core::CityPlan>().lights;
   const core::Duration lease = scenario.lights ? lights.green + lights.yellow : core::Duration{};
   return sim::time_of_calm(scenario) + scenario.group.timing.heartbeat_interval + lease;
 }

@@ -153,7 +153,7 @@ class NodeProcess {
                                               .clock = environment_,
                                               .store = &*disk_,
                                               .observer = &*recording_,
-                                              .lamps = &trace_});
+                                              .devices = &trace_});
     links_.connect(*engine_);
     client_gateway_.start(io_, *engine_, config_of(setting_), setting_.self, setting_.addresses);
   }
@@ -190,7 +190,7 @@ class NodeProcess {
   void on_message(const LeaveGroup&) { engine_->step(net::Leave{}); }
   void on_message(const RemoveMember& request) { engine_->step(net::Remove{request.member}); }
   void on_message(const SubmitEvent& submit) { trace_.expect(submit.ticket, engine_->step(submit.submission)); }
-  void on_message(const core::LampReport& report) { engine_->step(report); }
+  void on_message(const core::LampReport& report) { engine_->step(net::DeviceReport{core::bytes_of(report)}); }
 
   const NodeSetting& setting_;
   SharedMemoryLog& log_;

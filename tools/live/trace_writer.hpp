@@ -7,20 +7,23 @@
 
 #include "core/message/message.hpp"
 #include "core/trace/record.hpp"
-#include "net/port/lamp_transport.hpp"
+#include "net/port/device_transport.hpp"
 #include "tools/live/node_output.hpp"
 #include "tools/live/shared_memory_log.hpp"
 
 namespace tools {
 
-class TraceWriter final : public core::RecordSink, public net::LampTransport {
+class TraceWriter final : public core::RecordSink, public net::DeviceTransport {
  public:
   // REQUIRES: the log outlives it.
   TraceWriter(core::Member self, SharedMemoryLog& log) : self_{self}, log_{log} {}
 
   // Gives the record its time and writes it. A `crash` is left to the run, which writes it when the process has ended.
   void on(const core::Record& record) override;
-  void send(const core::LampCommand& command) override { log_.write_record(self_, to_bytes(command)); }
+  void send(const core::DeviceCommand& command) override {
+    if (const auto to_lamp = core::value_in<core::LampCommand>(command.bytes))
+      log_.write_record(self_, to_bytes(*to_lamp));
+  }
   // The run has submitted an event: the record that answers it gets this ticket as its number. `accepted`: the event's
   // id; null if the node refused it.
   void expect(std::uint64_t ticket, core::EventId accepted) { tickets_.push_back({ticket, accepted}); }

@@ -51,8 +51,8 @@ void describe(const std::vector<RecordedRun>& runs, sim::Scenario& scenario) {
     if (run.initial_state.config.digest != scenario.group.digest)
       scenario.own_settings[run.initial_state.self] = run.initial_state.config;
   scenario.workload.clear();
-  if (scenario.group.apps.city.lights.intersections > 0 && !scenario.lights) scenario.lights.emplace();
-  if (!scenario.dispatch) scenario.group.apps.city.dispatch = {};
+  if (scenario.group.apps.of<core::CityPlan>().lights.intersections > 0 && !scenario.lights) scenario.lights.emplace();
+  if (!scenario.dispatch) scenario.group.apps.of<core::CityPlan>().dispatch = {};
   if (!scenario.name.empty()) return;
   scenario.name = runs.front().initial_state.group;
   scenario.expect.settle = scenario.group.timing.election_timeout * 3;
@@ -181,7 +181,7 @@ RebuiltScenario rebuild_scenario(const std::vector<RecordedRun>& runs, const sim
   scenario.faults = faults_of(group, faults, scenario.duration);
   scenario.events = events_of(group, scenario.duration);
   scenario.membership = membership_of(group, scenario.duration);
-  note_city(runs.front().initial_state.config.apps.city, scenario, out.notes);
+  note_city(runs.front().initial_state.config.apps.of<core::CityPlan>(), scenario, out.notes);
   out.has_messages = std::ranges::all_of(runs, [](const RecordedRun& run) { return run.replayed.compared; });
   if (!out.has_messages) {
     if (original == nullptr) scenario.network.loss_ppm = 0;

@@ -161,7 +161,7 @@ void RecordJson::dispatch_fields(JsonLine& line, const core::DispatchFact& fact)
 }
 
 void RecordJson::light_fields(JsonLine& line, const core::LightFact& light) const {
-  const core::LightsPlan& plan = scenario_.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario_.group.apps.of<core::CityPlan>().lights;
   const std::string approach = core::name_of_approach(plan, light.lamp.approach);
   line.number("intersection", light.lamp.intersection + 1);
   line.raw("approach", plan.approaches == 4 ? as_json(approach) : approach);

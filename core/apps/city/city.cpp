@@ -9,11 +9,11 @@
 namespace core {
 
 CityApplication::CityApplication(const Config& config, Member self)
-    : plan_{&config.apps.city},
+    : plan_{&config.apps.of<CityPlan>()},
       members_{config.size()},
       self_{self},
-      state_{CityState::of(config.apps.city)},
-      lights_{config.apps.city.lights, config.timing.clock_drift_max_ppm} {}
+      state_{CityState::of(config.apps.of<CityPlan>())},
+      lights_{config.apps.of<CityPlan>().lights, config.timing.clock_drift_max_ppm} {}
 
 std::string CityApplication::save() const {
   return bytes_of(state_);

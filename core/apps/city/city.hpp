@@ -71,6 +71,4 @@ const CityState* city_of(const auto& node) {
   return found == nullptr ? nullptr : &static_cast<const CityApplication*>(found)->state();
 }
 
-Settings settings_of(const CityPlan& city);
-
 }  // namespace core

@@ -7,6 +7,7 @@
 #include "core/apps/city/geo_point.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "core/group/app_settings.hpp"
 
 namespace core {
 
@@ -77,7 +78,9 @@ struct LightsPlan {
   }
 };
 
+// See core/group/app_settings.hpp.
 struct CityPlan {
+  static constexpr std::string_view kName = "city";
   DispatchPlan dispatch;
   LightsPlan lights;
   [[nodiscard]] bool empty() const { return !dispatch.on && lights.intersections == 0; }
@@ -86,6 +89,10 @@ struct CityPlan {
     return lights.approaches > 0 && lights.order <= PhaseOrder::demand && lights.corner.valid() && lights.block > 0 &&
            lights.keepers <= members;
   }
+  [[nodiscard]] Settings settings() const;
+  void add_to(Applications& apps, const Config& config, Member self) const;
+  // Places that are reserved for later members get no lamps.
+  void set_founders(std::size_t founders) { lights.keepers = static_cast<std::uint32_t>(founders); }
   static void fields(auto& m, auto&& visit) { visit("dispatch", m.dispatch), visit("lights", m.lights); }
 };
 

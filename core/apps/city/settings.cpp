@@ -1,4 +1,5 @@
 #include "core/group/settings.hpp"
+#include "core/app/applications.hpp"
 #include "core/apps/city/city.hpp"
 
 namespace core {
@@ -16,11 +17,15 @@ std::string text_of(const LightsPlan& plan) {
 
 }  // namespace
 
-Settings settings_of(const CityPlan& city) {
+Settings CityPlan::settings() const {
   Settings settings;
-  if (city.dispatch.on) settings.emplace_back("dispatch.give_back", in_whole_units(city.dispatch.give_back));
-  if (city.lights.intersections > 0) settings.emplace_back("lights", text_of(city.lights));
+  if (dispatch.on) settings.emplace_back("dispatch.give_back", in_whole_units(dispatch.give_back));
+  if (lights.intersections > 0) settings.emplace_back("lights", text_of(lights));
   return settings;
+}
+
+void CityPlan::add_to(Applications& apps, const Config& config, Member self) const {
+  if (!empty()) apps.add(std::make_unique<CityApplication>(config, self));
 }
 
 }  // namespace core

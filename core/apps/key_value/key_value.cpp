@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/app/applications.hpp"
 #include "core/app/payload.hpp"
 #include "core/event/hash.hpp"
 
@@ -79,6 +80,10 @@ std::optional<Submission> key_value_event(std::string_view operation) {
   if (words == 0 || words != words_in(event.type)) return std::nullopt;
   event.payload.erase(0, 1);  // the space
   return event;
+}
+
+void KeyValuePlan::add_to(Applications& apps, const Config& /*config*/, Member /*self*/) const {
+  if (on) apps.add(std::make_unique<KeyValueStore>());
 }
 
 }  // namespace core

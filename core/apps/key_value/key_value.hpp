@@ -1,5 +1,4 @@
-// A replicated key-value store. It is the example for your own application: core/README.md, "Write your own
-// application".
+// A replicated key-value store.
 //
 // A client submits an event at any node. The group puts all events into one order, the log, and every node applies them
 // in that order. So all nodes hold the same values, and the store is linearizable (Herlihy, Wing: "Linearizability: a
@@ -21,6 +20,7 @@
 #include <string_view>
 
 #include "core/app/application.hpp"
+#include "core/apps/key_value/key_value_plan.hpp"
 #include "core/event/submission.hpp"
 
 namespace core {

@@ -109,7 +109,8 @@ Json target_json(const sim::Target& target, const core::Config& group) {
 }
 
 Json dispatch_json(const sim::DispatchLoad& load, const core::Config& group) {
-  Json json = keys_json(group, [&](auto&& key) { sim::format::dispatch_keys(load, group.apps.city.dispatch, key); });
+  Json json = keys_json(
+      group, [&](auto&& key) { sim::format::dispatch_keys(load, group.apps.of<core::CityPlan>().dispatch, key); });
   json["away"] = Json::array();
   for (const sim::DispatchLoad::Away& away : load.away)
     json["away"].push_back(keys_json(group, [&](auto&& key) { sim::format::away_keys(away, key); }));

@@ -91,7 +91,7 @@ Json workload(Json list, const sim::Scenario& scenario) {
   for (Json& item : list)
     if (item.contains("event")) leave_out(item, {{"after", Json::array()}, {"size", sim::PlannedEvent{}.size}});
   for (Json& item : list)
-    if (item.contains("lights")) shorten_lights(item["lights"], scenario.group.apps.city.lights);
+    if (item.contains("lights")) shorten_lights(item["lights"], scenario.group.apps.of<core::CityPlan>().lights);
   return list;
 }
 

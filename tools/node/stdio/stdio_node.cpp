@@ -7,6 +7,7 @@
 #include <boost/asio/write.hpp>
 #include <utility>
 
+#include "core/apps/key_value/key_value_plan.hpp"
 #include "core/group/names.hpp"
 #include "core/group/settings.hpp"
 #include "net/member/node_runtime.hpp"
@@ -24,7 +25,8 @@ core::Config group_of(const Json& names, const NodeOptions& options) {
   core::Config group = options.settings;
   for (const Json& name : names)
     group.members.push_back({.name = name.get<std::string>(), .id = {0, group.members.size() + 1}});
-  group.apps = {.city = {}, .key_value = true};
+  group.apps = {};
+  group.apps.of<core::KeyValuePlan>().on = true;
   if (options.data.empty()) group.storage = core::Storage::memory;
   core::seal(group);
   return group;

@@ -232,7 +232,7 @@ core::EventId RecordReader::event_id(const Json& value) const {
 }
 
 std::uint32_t RecordReader::approach(const Json& value) const {
-  const core::LightsPlan& plan = scenario_.group.apps.city.lights;
+  const core::LightsPlan& plan = scenario_.group.apps.of<core::CityPlan>().lights;
   for (std::uint32_t one = 0; one < plan.approaches; ++one)
     if (const std::string name = core::name_of_approach(plan, one); value == name || value.dump() == name) return one;
   wrong("there is no approach " + value.dump());
