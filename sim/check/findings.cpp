@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 
@@ -33,7 +34,8 @@ Findings::Findings(const Scenario& scenario) {
   const Expect& expect = scenario.expect;
   for (std::size_t i = 0; i < kInvariants; ++i) {
     const auto invariant = static_cast<Invariant>(i);
-    if (scenario.test && !(judges_order(*scenario.test) && is_about_order(invariant))) continue;
+    const bool judged_by_test = scenario.test && judges_order(*scenario.test) && is_about_order(invariant);
+    if (!node_traits(scenario).have_roles && !judged_by_test) continue;
     const std::string_view name = name_of(invariant);
     judged_[i] = expect.all_invariants || contains(expect.invariants, name) || contains(expect.violations, name) ||
                  contains(expect.tolerated, name) || invariant == Invariant::honesty;

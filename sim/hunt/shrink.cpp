@@ -9,6 +9,7 @@
 
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -29,7 +30,8 @@ constexpr std::array<Pass, 12> kForPrograms{expect_no_more,  list_requests,    l
                                             simplify_faults, join_faults,      shorten_gaps,    round_times};
 
 void run_passes(ShrinkSearch& search) {
-  const std::span<const Pass> passes = search.best().test ? std::span<const Pass>{kForPrograms} : kAll;
+  const std::span<const Pass> passes =
+      node_traits(search.best()).are_processes ? std::span<const Pass>{kForPrograms} : kAll;
   for (bool smaller = true; smaller && !search.over();) {
     const ScenarioCost before = cost_of(search.best());
     for (const Pass pass : passes) pass(search);

@@ -6,6 +6,7 @@
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -114,7 +115,8 @@ void expect_no_more(ShrinkSearch& search) {
 
 void simplify_group(ShrinkSearch& search) {
   search.begin("settings");
-  if (!search.best().test && !plain(search.best())) search.adopt_equal(with_plain_members(search.best()));
+  if (node_traits(search.best()).have_roles && !plain(search.best()))
+    search.adopt_equal(with_plain_members(search.best()));
   change(search, [](Scenario& scenario) { scenario.seed = 1; });
   change(search, [](Scenario& scenario) { scenario.own_settings.clear(); });
   const std::map<Member, core::Config> own = search.best().own_settings;

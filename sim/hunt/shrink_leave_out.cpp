@@ -5,6 +5,7 @@
 
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -71,7 +72,7 @@ void leave_out_two(ShrinkSearch& search) {
 }
 
 void merge_nodes(ShrinkSearch& search) {
-  if (search.best().test) return;  // too many runs for programs
+  if (node_traits(search.best()).are_processes) return;  // too many runs for programs
   const auto merge = [&](std::size_t i) -> std::optional<Scenario> {
     const std::size_t from = i / nodes(search), to = i % nodes(search);
     if (from == to) return std::nullopt;

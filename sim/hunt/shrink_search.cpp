@@ -1,6 +1,7 @@
 #include "sim/hunt/shrink_search.hpp"
 
 #include "sim/hunt/shrink_edit.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -10,7 +11,7 @@ constexpr std::uint64_t kProgramWork = 16'000;  // of a run of programs; so ther
 
 // Rough cost of a replay: heartbeats between all pairs of nodes, and a constant for the start.
 std::uint64_t work_of(const Scenario& scenario) {
-  if (scenario.test) return kProgramWork;
+  if (node_traits(scenario).are_processes) return kProgramWork;
   const std::uint64_t nodes = scenario.group.size();
   return 10 + nodes * nodes * static_cast<std::uint64_t>(scenario.duration.ns / 1'000'000'000);
 }

@@ -4,6 +4,7 @@
 #include "sim/hunt/swarm.hpp"
 #include "sim/hunt/swarm_parts.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -101,12 +102,13 @@ Scenario vary(const Scenario& scenario, std::uint64_t seed) {
   out.seed = seed;
   out.expect = general(scenario.expect);
   if (random.one_in(2)) vary_network(random, out.network);
-  if (scenario.test) out.network.duplicate_ppm = scenario.network.duplicate_ppm;  // Maelstrom has no duplicates
+  if (!node_traits(scenario).tolerate_duplicates) out.network.duplicate_ppm = scenario.network.duplicate_ppm;
   if (random.one_in(2)) vary_workload(random, out);
   if (random.one_in(4)) std::erase_if(out.faults, [&](const Fault& f) { return !heals(f.action) && random.one_in(3); });
   if (!random.one_in(4))
     for (Fault& fault : out.faults) vary_fault(random, fault, out.duration);
-  if (random.one_in(2)) out.test ? draw_program_faults(random, scenario, out) : add_faults(random, out);
+  if (random.one_in(2))
+    node_traits(out).are_processes ? draw_program_faults(random, scenario, out) : add_faults(random, out);
   limit_clock_drift(out);
   if (out.test) end_in_test(out);
   return out;

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/scenario_files.hpp"
@@ -31,7 +32,7 @@ struct ExplainOptions {
 ExitCode explain_failure(const ExplainOptions& options) {
   std::vector<sim::Scenario> scenarios{load_scenario(options.file, options.overrides)};
   attach_programs(scenarios, options.tested);
-  if (scenarios.front().test) catch_interrupts();  // else the programs would leave their files behind
+  if (sim::node_traits(scenarios.front()).are_processes) catch_interrupts();  // else they leave their files behind
   const Job job{&scenarios.front(), options.seed.value_or(scenarios.front().seed), Mode::sim, options.tested};
   const std::vector<Explanation> explanations = explain(*job.scenario, job.seed);
   if (options.json) {

@@ -2,13 +2,14 @@
 #include <algorithm>
 
 #include "sim/explore/replay_steps.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 // Each command calls this before it replays a scenario.
 void tools::attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const TestOptions&) {
   const auto any = [&](auto&& is) { return std::any_of(scenarios.begin(), scenarios.end(), is); };
-  if (!program.empty() || any([](const sim::Scenario& one) { return one.test.has_value(); }))
+  if (!program.empty() || any([](const sim::Scenario& one) { return sim::node_traits(one).are_processes; }))
     throw NotBuilt("what tests programs");
   if (any([](const sim::Scenario& one) { return !one.steps.empty(); })) throw NotBuilt("what replays `steps:`");
 }

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/explain/causes.hpp"
 #include "tools/explain/evidence.hpp"
 #include "tools/explain/step_text.hpp"
@@ -67,7 +68,7 @@ class BranchFinder {
   // No record contradicts another, as for `bully` and `liveness`: the way of the event that the violation names, and
   // who led since the last disturbance.
   [[nodiscard]] std::vector<Branch> without_evidence() const {
-    if (scenario_.test) return {disturbances()};
+    if (!sim::node_traits(scenario_).have_roles) return {disturbances()};
     std::vector<Branch> branches;
     const RecordIndex submit = submission_in_detail();
     if (submit != kNoRecord) {

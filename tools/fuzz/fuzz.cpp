@@ -7,6 +7,7 @@
 #include <iostream>
 
 #include "sim/scenario/format_test.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/heap.hpp"
@@ -177,7 +178,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   const sim::Scenario* base = files.empty() ? nullptr : &files.front();
   if (base != nullptr && !base->steps.empty())
     throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
-  if (base != nullptr && base->test && options.learn)
+  if (base != nullptr && !sim::node_traits(*base).have_roles && options.learn)
     throw BadInput(
         "--learn: it learns from the states of this project's nodes, which programs do not tell; leave it out");
   const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });

@@ -5,6 +5,7 @@
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/base/interrupt.hpp"
 
 namespace tools {
@@ -50,7 +51,7 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
   const std::optional<sim::Failure> failure = sim::try_out(scenario, scenario.seed, &again, sinks, shortcuts);
   const bool printed_the_same = outcome.programs.printed == again.programs.printed;
   if (again.digest == outcome.digest && printed_the_same && failure.has_value() == run.failure.has_value()) return;
-  if (scenario.test) {
+  if (sim::node_traits(scenario).are_processes) {
     run.warnings.insert("not repeatable: a second run with seed " + std::to_string(run.seed) +
                         " was another one; so a failure may not come again");
     return;
@@ -92,11 +93,11 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   run.seed = seed;
   run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn.scenario));
   const sim::Scenario& scenario = *run.scenario;
-  run.repeated = scenario.test ? first : is_repeated(seed);
+  run.repeated = sim::node_traits(scenario).are_processes ? first : is_repeated(seed);
   Coverage coverage(scenario.group.size());
   FaultCounter faults(scenario);
   InterruptSink interrupt;
-  interrupt.at_messages = scenario.test || !scenario.file.empty();
+  interrupt.at_messages = sim::node_traits(scenario).are_processes || !scenario.file.empty();
   core::RecordSink* const sinks[] = {&coverage, &faults, &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
   sim::Shortcuts shortcuts{sim::WithDigest{run.repeated}, drawn.ends_at_rest_from};

@@ -7,6 +7,7 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/interrupt.hpp"
 
@@ -47,7 +48,8 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
   if (request.progress) line_.emplace(std::chrono::seconds(10));
   const sim::Scenario& scenario = *request.scenario;
   // Smaller tests of programs leave a right program the time that it needs, so it is the program that fails.
-  const bool timeless = !scenario.steps.empty() || scenario.test || wanted_.signature == "check";
+  const bool timeless =
+      !scenario.steps.empty() || sim::node_traits(scenario).are_processes || wanted_.signature == "check";
   needs_trouble_ = !timeless && !fails_without_trouble(scenario);
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/hunt/concrete.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/fuzz/replay_oracle.hpp"
 
@@ -24,7 +25,8 @@ bool is_small(const sim::Size& size) {
 // prescribed fate of each message, once there are few of them; the scenario as it was.
 sim::Shrunk shrink_from_simplest(const sim::Scenario& scenario, const sim::Failure& failure, ReplayOracle& bench) {
   using sim::Concrete, sim::Effort;
-  if (failure.signature == "check" || !scenario.steps.empty() || scenario.test) return sim::shrink(scenario, bench);
+  if (failure.signature == "check" || !scenario.steps.empty() || sim::node_traits(scenario).are_processes)
+    return sim::shrink(scenario, bench);
   const auto fails = [&](const sim::Scenario& candidate) { return bench.first_failing({candidate}).has_value(); };
   const sim::Scenario faults = concrete(scenario, scenario.seed, Concrete::faults);
   const sim::Scenario perfect = with_perfect_network(faults);

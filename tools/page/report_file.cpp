@@ -1,6 +1,7 @@
 #include "tools/page/report_file.hpp"
 
 #include "core/base/check.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/page/pages.hpp"
 
 namespace tools {
@@ -28,7 +29,7 @@ ReportFile::ReportFile(const std::string& path) : file_{path} {
 }
 
 ByteSink& ReportFile::next_trace(const sim::Scenario& scenario) {
-  runnable_ = runnable_ || !scenario.test;
+  runnable_ = runnable_ || !sim::node_traits(scenario).are_processes;
   file_.write("<script type=\"application/octet-stream\" id=\"trace-" + std::to_string(traces_++) + "\">");
   packed_.emplace(file_);
   return *this;

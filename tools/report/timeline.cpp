@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/excerpt.hpp"
 
@@ -209,7 +210,8 @@ std::vector<std::string> Timeline::legend(const std::vector<Slices>& shown, cons
     const auto has = [&](const Slices& slices) { return std::count(slices.begin(), slices.end(), state) > 0; };
     if (std::none_of(shown.begin(), shown.end(), has)) continue;
     const std::string sign(symbol_of(state).glyph(style));
-    const bool program = state == State::follower && scenario_.test;  // whatever it is among its like
+    const bool program =
+        state == State::follower && !sim::node_traits(scenario_).have_roles;  // whatever it is among its like
     out.push_back((state == State::leader ? "1" + sign : sign) + " " +
                   std::string(program ? "runs" : symbol_of(state).meaning));
   }

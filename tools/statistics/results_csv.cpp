@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/report/findings.hpp"
 #include "tools/statistics/run_times.hpp"
 
@@ -41,8 +42,8 @@ std::vector<CsvCell> cells_of(const Result& result) {
           {"verdict", judgement.passed ? "pass" : "fail"},
           {"failed_by", judgement.passed ? "" : first_finding(result).name},
           {"messages", count(core::Kind::send)},
-          {"submitted", count(scenario.test ? core::Kind::request : core::Kind::submit)},
-          {"acknowledged", count(scenario.test ? core::Kind::answer : core::Kind::ack)},
+          {"submitted", count(sim::node_traits(scenario).request)},
+          {"acknowledged", count(sim::node_traits(scenario).answer)},
           {"ack_p50_ms", quantile(result.times->ack, 500)},
           {"ack_p99_ms", quantile(result.times->ack, 990)},
           {"ack_max_ms", quantile(result.times->ack, 1000)},

@@ -5,6 +5,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/terminal.hpp"
@@ -92,7 +93,8 @@ Json answer_to(const Json& request) {
   std::vector<sim::Problem> warnings;
   auto decoded = request["command"] == "edit" ? scenario_of_json(parse_json(text)["config"], kFile)
                                               : sim::decode(text, kFile, &warnings);
-  if (const auto* scenario = std::get_if<sim::Scenario>(&decoded); scenario != nullptr && scenario->test)
+  if (const auto* scenario = std::get_if<sim::Scenario>(&decoded);
+      scenario != nullptr && sim::node_traits(*scenario).are_processes)
     decoded = std::vector{
         sim::Problem{1, 1, "a page cannot start programs; download the file and run it with tools/run", ""}};
   if (const auto* errors = std::get_if<std::vector<sim::Problem>>(&decoded))

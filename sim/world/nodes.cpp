@@ -1,0 +1,61 @@
+#include "sim/world/nodes.hpp"
+
+#include "sim/world/programs.hpp"
+#include "sim/world/simulated_lamps.hpp"
+#include "sim/world/simulated_outside.hpp"
+
+namespace sim {
+namespace {
+
+class BuiltInNodes final : public Nodes {
+ public:
+  BuiltInNodes(const Scenario& scenario, std::uint64_t seed, Timeline& timeline, core::RecordSink& records)
+      : scenario_{scenario}, seed_{seed}, lamps_{scenario, seed, timeline, records} {}
+
+  // The first process of a member draws from the member's random stream, each later one from a stream of its own.
+  std::unique_ptr<Actor> start(const NodeStart& start) override {
+    const core::Rng rng = start.incarnation == 1
+                              ? core::Rng::stream(seed_, core::Purpose::node, {start.member})
+                              : core::Rng::stream(seed_, core::Purpose::node, {start.member, start.incarnation});
+    const auto own = scenario_.own_settings.find(start.member);
+    const core::Config& config = own == scenario_.own_settings.end() ? scenario_.group : own->second;
+    return std::make_unique<NodeActor>(config, start.member, start.disk, rng);
+  }
+  Devices& devices() override { return lamps_; }
+
+ private:
+  const Scenario& scenario_;
+  std::uint64_t seed_;
+  SimulatedLamps lamps_;
+};
+
+class ProgramNodes final : public Nodes {
+ public:
+  ProgramNodes(std::unique_ptr<Programs> programs, Timeline& timeline, core::RecordSink& records)
+      : programs_{std::move(programs)}, outside_{programs_->outside(), timeline, records} {}
+
+  std::unique_ptr<Actor> start(const NodeStart& start) override {
+    return programs_->start(start.member, start.incarnation, start.forgot);
+  }
+  Devices& devices() override { return outside_; }
+  void end() override { outside_.end(); }
+  void add_report(Outcome& outcome) override {
+    outcome.programs = programs_->report();
+    for (const std::string& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
+  }
+
+ private:
+  std::unique_ptr<Programs> programs_;
+  SimulatedOutside outside_;
+};
+
+}  // namespace
+
+std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, Timeline& timeline,
+                                core::RecordSink& records) {
+  if (!scenario.test) return std::make_unique<BuiltInNodes>(scenario, seed, timeline, records);
+  core::check(scenario.test->launcher != nullptr, "a test has programs");
+  return std::make_unique<ProgramNodes>(scenario.test->launcher->begin(scenario, seed), timeline, records);
+}
+
+}  // namespace sim

@@ -1,0 +1,38 @@
+// The nodes of one run, of whatever kind, and what is attached to them. The world knows only this interface; the rest
+// of the program asks sim/scenario/node_traits.hpp.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "sim/record/outcome.hpp"
+#include "sim/world/actor.hpp"
+#include "sim/world/devices.hpp"
+
+namespace sim {
+
+struct NodeStart {
+  Member member;
+  std::uint64_t incarnation;  // from 1
+  bool forgot;                // what the member had on its disk is lost
+  const core::PersistentState& disk;
+};
+
+class Nodes {
+ public:
+  virtual ~Nodes() = default;
+
+  // A new process of a member.
+  virtual std::unique_ptr<Actor> start(const NodeStart& start) = 0;
+  virtual Devices& devices() = 0;  // lives as long as this
+  // The time is over: records what can be known only now.
+  virtual void end() {}
+  // All processes are gone.
+  virtual void add_report(Outcome& /*outcome*/) {}
+};
+
+// REQUIRES: all but the seed outlive the nodes.
+std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, Timeline& timeline,
+                                core::RecordSink& records);
+
+}  // namespace sim
