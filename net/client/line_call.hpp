@@ -1,7 +1,6 @@
 // One request to another node's client API: sends a line on a connection of its own and waits for the answer.
 #pragma once
 
-#include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -9,14 +8,11 @@
 #include <memory>
 #include <string>
 
-#include "net/wire/limits.hpp"
+#include "net/client/line_link.hpp"
 
 namespace net {
 
 namespace asio = boost::asio;
-
-class Stream;
-struct Credentials;
 
 class LineCall : public std::enable_shared_from_this<LineCall> {
  public:
@@ -34,21 +30,13 @@ class LineCall : public std::enable_shared_from_this<LineCall> {
   LineCall(asio::io_context& io, std::string line, std::function<void(const Answer&)> then, Credentials* credentials);
 
  private:
-  void connect(const asio::ip::tcp::endpoint& to);
-  void renew_timeout();
-  void begin_tls();
-  void write();
-  void read();
+  void wait(asio::steady_timer::duration longest);
+  void on_close(const std::string& why);
   void end(const Answer& answer);
 
-  static constexpr std::size_t kMaxBytes = kMaxClientLine;
-  const std::shared_ptr<Stream> stream_;
-  asio::steady_timer timeout_;
-  std::string line_;
+  asio::steady_timer timeout_;  // its handler keeps the call alive
   std::function<void(const Answer&)> then_;
-  Credentials* credentials_;
-  std::array<char, 16 << 10> bytes_{};
-  std::string received_;
+  LineLink link_;
 };
 
 }  // namespace net

@@ -1,10 +1,9 @@
-// A connection to a server that carries lines of text in both directions.
+// A connection to a node or server that carries lines of text in both directions. All clients are built on it.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/streambuf.hpp>
-#include <deque>
+#include <boost/asio/steady_timer.hpp>
 #include <functional>
 #include <memory>
 #include <string>
@@ -15,18 +14,28 @@ namespace net {
 
 namespace asio = boost::asio;
 
+struct Credentials;
+
 class LineLink {
  public:
+  struct Options {
+    std::string token{};                 // is shown first on each connection; empty: none
+    Credentials* credentials = nullptr;  // shows the group's key, and encrypts; null: neither. Outlives the link
+    std::size_t max_line = 64 << 10;
+    bool time_limit = false;  // to connect and to shake hands may take two seconds each
+  };
   // These functions may connect or close.
   struct Handlers {
     std::function<void()> on_open;
     std::function<void(const std::string& line)> on_line;  // without line end
     std::function<void(const std::string& why)> on_close;  // or could not be opened; it is closed then
   };
+  // What the other side has refused on the last connection.
+  enum class Denied : std::uint8_t { nothing, key, token };
 
-  // `token`: is shown first on each connection; empty: none.
-  LineLink(asio::io_context& io, std::string token, Handlers handlers)
-      : io_{io}, token_{std::move(token)}, handlers_{std::move(handlers)}, socket_{io}, received_{kMaxLine} {}
+  LineLink(asio::io_context& io, Options options, Handlers handlers)
+      : io_{io}, options_{std::move(options)}, handlers_{std::move(handlers)}, timer_{io} {}
+  ~LineLink();
   LineLink(const LineLink&) = delete;
   LineLink& operator=(const LineLink&) = delete;
 
@@ -34,23 +43,35 @@ class LineLink {
   void connect(const asio::ip::tcp::endpoint& to);
   void close();
   // Lines are sent in order. REQUIRES: the connection is open.
-  void send(std::string line);
+  void send(std::string_view line) { queue(line), flush(); }
+  // The same for many lines with one system call.
+  void queue(std::string_view line) { unsent_.append(line) += '\n'; }
+  void flush();
+
+  [[nodiscard]] Denied denied() const { return denied_; }
+  // For poll(2): the socket, or -1; and whether bytes wait for room in it.
+  [[nodiscard]] int descriptor() const;
+  [[nodiscard]] bool writing() const { return writing_; }
 
  private:
-  static constexpr std::size_t kMaxLine = 64 << 10;  // longest line
+  struct Connection;
 
+  void limit_time();
+  void begin_tls();
+  void on_open();
   void read();
-  void write();
+  void on_bytes(std::string_view bytes);
   void end(const std::string& why);
   auto guard(auto then);
 
   asio::io_context& io_;
-  std::string token_;
+  Options options_;
   Handlers handlers_;
-  asio::ip::tcp::socket socket_;
-  asio::streambuf received_;
-  std::deque<std::string> lines_;  // to be written; the first one is being written
-  std::uint64_t connection_ = 0;   // counts connections; callbacks of earlier ones are ignored
+  asio::steady_timer timer_;
+  std::shared_ptr<Connection> connection_;  // null: closed. Callbacks of earlier ones are ignored
+  std::string received_, unsent_;           // received_: the beginning of a line
+  bool writing_ = false;
+  Denied denied_ = Denied::nothing;
   LifetimeToken lifetime_;
 };
 

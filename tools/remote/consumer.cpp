@@ -159,10 +159,8 @@ Json Consumer::ask(Json request) {
   request["group"] = options_.contact.group;
   socket_.send(net::dumped(request));
   std::optional<std::string> line;
-  while (!(line = socket_.next_line())) {
-    pollfd ready{socket_.descriptor(), POLLIN, 0};
-    if (!socket_.write() || poll(&ready, 1, kAnswerMs) <= 0 || !socket_.read()) return Json::object();
-  }
+  while (!(line = socket_.next_line()))
+    if (!socket_.open() || !socket_.wait(kAnswerMs).socket) return Json::object();
   Json answer = net::parse_received(*line);
   return answer.is_object() ? std::move(answer) : Json::object();
 }

@@ -1,13 +1,14 @@
-// A connection to a node that carries lines, for use with poll(2).
+// A net::LineLink for commands that have no event loop.
 #pragma once
 
-#include <boost/asio/ip/tcp.hpp>
+#include <deque>
 #include <optional>
 #include <string>
 #include <string_view>
+
+#include "net/client/line_link.hpp"
 #include "net/member/node_options.hpp"
 #include "net/secure/credentials.hpp"
-#include "net/secure/tls_session.hpp"
 
 namespace tools {
 
@@ -15,38 +16,37 @@ class LineSocket {
  public:
   // It shows the key or the token that the options name. Throws BadInput.
   explicit LineSocket(const ContactOptions& contact);
-  ~LineSocket() { close(); }
-  LineSocket(const LineSocket&) = delete;
-  LineSocket& operator=(const LineSocket&) = delete;
 
-  // Tries for up to two seconds.
+  // Tries for up to two seconds, and as long for the handshake.
   bool connect(const boost::asio::ip::tcp::endpoint& to);
   void close();
-  [[nodiscard]] bool open() const { return descriptor_ >= 0; }
-  [[nodiscard]] int descriptor() const { return descriptor_; }
+  // Lines that came before it closed by itself are still there.
+  [[nodiscard]] bool open() const { return state_ == State::open; }
 
-  void send(std::string_view line);  // write() does it
-  [[nodiscard]] bool wants_to_write() const { return !out_.empty(); }
-  // Both transfer as much as is possible without waiting. False: the connection is closed.
-  bool write();
-  bool read();
+  void send(std::string_view line) { link_.queue(line); }  // wait() does it
+  // Sends and receives; returns when something has happened, when `other` (a file descriptor, or -1) can be read, or
+  // after `timeout_ms`.
+  struct Ready {
+    bool socket = false, other = false;
+  };
+  Ready wait(int timeout_ms, int other = -1);
   // The next received line, without its end.
   std::optional<std::string> next_line();
   // The node has refused the key or the token: why, for people; empty: it has not.
-  [[nodiscard]] const std::string& denial() const { return denial_; }
+  [[nodiscard]] std::string denial() const;
 
  private:
-  bool shake_hands();
-  bool decrypt(std::string_view bytes);
+  enum class State : std::uint8_t { closed, connecting, open };
+
+  void on_line(const std::string& line);
+  bool run_ready_handlers();
 
   const std::unique_ptr<net::Credentials> credentials_;  // null: not encrypted
-  const std::string token_;
-  std::optional<net::TlsSession> tls_;
-  bool shaking_hands_ = false;
-  std::string denial_;
-  int descriptor_ = -1;
-  std::string out_, in_;
-  std::size_t at_ = 0;  // the start of the next line in in_
+  boost::asio::io_context io_;
+  net::LineLink link_;
+  State state_ = State::closed;
+  std::deque<std::string> lines_;
+  std::size_t bytes_ = 0;  // that they take
 };
 
 }  // namespace tools

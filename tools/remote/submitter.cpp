@@ -3,7 +3,6 @@
 #include <poll.h>
 
 #include <algorithm>
-#include <array>
 #include <iostream>
 #include <iterator>
 #include <random>
@@ -115,21 +114,15 @@ void Submitter::wait_for_input() {
   const bool idle = queued_.empty() && pending_.empty();
   if (session_.is_node && !session_.closing && idle) last_success_ = now;
   const bool room = pending_.size() + queued_.size() < kMaxPending && !input_.ended();
-  const short wanted = static_cast<short>(POLLIN | (socket_.wants_to_write() ? POLLOUT : 0));
-  std::array<pollfd, 2> files{pollfd{socket_.descriptor(), wanted, 0},
-                              pollfd{room ? input_.descriptor() : -1, POLLIN, 0}};
-  if (poll(files.data(), files.size(), kPollMs) > 0) on_ready(files[0].revents, files[1].revents);
+  if (socket_.wait(kPollMs, room ? input_.descriptor() : -1).other) input_.read();
+  read_answers();
   if (!pending_.empty() && net::machine_time() - session_.last_answer > options_.timeout) on_timeout();
 }
 
-void Submitter::on_ready(short answers, short lines) {
-  if (lines != 0) input_.read();
-  bool connected = true;
-  if ((answers & POLLOUT) != 0) connected = socket_.write();
-  if ((answers & (POLLIN | POLLHUP | POLLERR)) != 0) connected = socket_.read() && connected;
+void Submitter::read_answers() {
   while (const auto answer = socket_.next_line()) on_answer(*answer);
   std::cout.flush();
-  if (!connected) return disconnect("has closed the connection");
+  if (!socket_.open()) return disconnect("has closed the connection");
   if (session_.closing && pending_.empty()) socket_.close();
 }
 
@@ -158,7 +151,6 @@ void Submitter::send_lines() {
   queue_lines();
   if (!socket_.open() || !session_.is_node || session_.closing) return;
   for (; !queued_.empty(); queued_.pop_front()) submit(queued_.front());
-  if (socket_.wants_to_write() && !socket_.write()) disconnect("has closed the connection");
 }
 
 void Submitter::submit(const Line& line) {

@@ -47,7 +47,7 @@ class Submitter {
   void read_meanwhile();
   void disconnect(const std::string& why);
   void wait_for_input();
-  void on_ready(short answers, short lines);  // events of poll(2)
+  void read_answers();
   void on_timeout();
   void on_answer(const std::string& answer);
   void on_decision(const net::Json& answer, const Line& line);

@@ -26,7 +26,7 @@ Client::Client(asio::io_context& io, const Options& options, Finder& finder, Rol
       role_{role},
       on_event_{std::move(on_event)},
       link_{io,
-            finder.token(),
+            {.token = finder.token()},
             {.on_open = [this] { send({stage_ == Stage::asking ? "request_server_assignment" : "register"}); },
              .on_line = [this](const std::string& line) { on_line(line); },
              .on_close = [this](const std::string& why) { reconnect(why); }}},

@@ -26,7 +26,7 @@ LampClient::LampClient(asio::io_context& io, Finder& finder, core::LampName name
       lamp_{name, static_cast<std::uint64_t>(now_().ns)},
       on_event_{std::move(on_event)},
       link_{io,
-            finder.token(),
+            {.token = finder.token()},
             {.on_open = [this] { report(); },
              .on_line = [this](const std::string& line) { on_line(line); },
              .on_close = [this](const std::string& why) { reconnect(why); }}},
