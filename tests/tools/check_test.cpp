@@ -110,7 +110,8 @@ TEST_CASE("a search is exhausted only if each of its shards is") {
   const auto refusal = [&](const std::string& words) {
     return folder.call("check --merge " + words) == 2 ? folder.read("err") : "";
   };
-  CHECK(has(refusal("2.json"), "shard 1/2 is missing"));
+  CHECK(has(refusal("2.json"), "shards are missing; run `bellwether check --shard I/N`"));
+  CHECK(refusal("2.json").ends_with("\n  1/2\n"));
   CHECK(has(refusal("1.json 1.json"), "is the same shard as 1.json"));
   CHECK(has(refusal("1.json 3.json"), "3.json: cannot be read"));
   CHECK(has(refusal("1.json 2.json --losses 0"), "takes no other flag"));

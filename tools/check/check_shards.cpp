@@ -8,13 +8,14 @@
 #include "sim/text/json.hpp"
 #include "tools/base/commit.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/shard_set.hpp"
 #include "tools/check/check_report.hpp"
 
 namespace tools {
 namespace {
 
 struct ShardResult {
-  std::string file, search;
+  std::string search;
   std::uint32_t index = 0, count = 0;
   std::string verdict, bound;   // no bound: ""
   std::string invariant, path;  // of its violation and the counterexample; none: ""
@@ -25,7 +26,7 @@ ShardResult read_result(const std::string& file) {
   if (!in) throw BadInput(file + ": cannot be read");
   try {
     const Json json = Json::parse(in), &shard = json.at("shard");
-    ShardResult result{file, shard.at("search"), shard.at("index"), shard.at("count"), json.at("verdict"), {}, {}, {}};
+    ShardResult result{shard.at("search"), shard.at("index"), shard.at("count"), json.at("verdict"), {}, {}, {}};
     if (result.index < 1 || result.index > result.count) throw std::out_of_range("shard");
     if (result.verdict == "violated")
       result.invariant = json.at("violation").at("invariant"), result.path = json.at("violation").at("file");
@@ -40,25 +41,14 @@ ShardResult read_result(const std::string& file) {
 // By their numbers.
 std::map<std::uint32_t, ShardResult> read_results(std::span<const std::string> files) {
   std::map<std::uint32_t, ShardResult> results;
+  ShardSet set;
   for (const std::string& file : files) {
     const ShardResult result = read_result(file);
-    const ShardResult& first = results.empty() ? result : results.begin()->second;
-    if (result.search != first.search || result.count != first.count)
-      throw BadInput(file + ": is of another search than " + first.file +
-                     "; all shards need the same program, file, bounds and number of shards");
-    if (const auto [other, fresh] = results.emplace(result.index, result); !fresh)
-      throw BadInput(file + ": is the same shard as " + other->second.file + "; give each once");
+    set.add(file, {result.index, result.count}, {{"search", result.search + "/" + std::to_string(result.count)}});
+    results.emplace(result.index, result);
   }
+  set.require_all("--merge", "bellwether check");
   return results;
-}
-
-void require_all(const std::map<std::uint32_t, ShardResult>& results) {
-  const std::uint32_t count = results.begin()->second.count;
-  std::uint32_t next = 1;
-  while (results.contains(next)) ++next;
-  if (next <= count)
-    throw BadInput("--merge: shard " + std::to_string(next) + "/" + std::to_string(count) + " is missing; " +
-                   std::to_string(results.size()) + " are here");
 }
 
 Json json_of(const ShardResult& result) {
@@ -80,7 +70,6 @@ std::string search_id(std::span<const Scope> scopes) {
 
 Json merge_check_shards(std::span<const std::string> files) {
   const auto results = read_results(files);
-  require_all(results);
   Json merged{{"verdict", "exhausted"}, {"shards", Json::array()}};
   for (const auto& [index, result] : results) {
     if (result.verdict != "exhausted" && merged["verdict"] != "violated") merged["verdict"] = result.verdict;

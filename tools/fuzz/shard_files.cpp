@@ -6,8 +6,10 @@
 #include <map>
 
 #include "sim/text/json.hpp"
+#include "tools/base/commit.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/output_file.hpp"
+#include "tools/base/shard_set.hpp"
 
 namespace tools {
 namespace {
@@ -18,7 +20,6 @@ constexpr const char* kFormat = "bellwether-shard";
 constexpr int kVersion = 2;  // features were sequences of records in 1
 
 struct ShardFile {
-  std::string path;
   Shard shard;
   Plan plan;
   CampaignStats stats;
@@ -33,11 +34,10 @@ ShardFile read_shard(const std::string& path) {
       throw BadInput(path + ": is the result of another program, or of a newer bellwether; merge it with that one");
     Plan plan = Plan::from_json(json.at("plan"));
     CampaignStats stats = CampaignStats::from_json(json.at("tally"), plan.keep);
-    return {path,
-            {json.at("shard").get<std::uint32_t>(), json.at("of").get<std::uint32_t>()},
+    return {{json.at("shard").get<std::uint32_t>(), json.at("of").get<std::uint32_t>()},
             plan,
             std::move(stats),
-            json.at("version").dump() + json.at("program").dump()};
+            json.at("version").dump() + json.at("program").dump() + json.value("commit", "")};
   } catch (const BadInput&) {
     throw;
   } catch (const std::exception& error) {
@@ -46,7 +46,7 @@ ShardFile read_shard(const std::string& path) {
 }
 
 // By their numbers.
-std::map<std::uint32_t, ShardFile> read_all(const std::string& folder) {
+std::map<std::uint32_t, ShardFile> read_all(const std::string& folder, const std::string& program) {
   std::error_code error;
   std::map<std::string, std::string> paths;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
@@ -56,20 +56,15 @@ std::map<std::uint32_t, ShardFile> read_all(const std::string& folder) {
   if (error) throw BadInput(folder + ": cannot be read: " + error.message());
   if (paths.empty()) throw BadInput(folder + ": has no shard-*-of-*.json; `fuzz --shard I/N --out DIR` writes them");
   std::map<std::uint32_t, ShardFile> shards;
+  ShardSet set;
   for (const auto& [name, path] : paths) {
     ShardFile file = read_shard(path);
     if (name != shard_file_name(file.shard))
       throw BadInput(path + ": has the result of another shard; was it renamed?");
-    if (!shards.empty() && file.shard.count != shards.begin()->second.shard.count)
-      throw BadInput(path + ": is of another division than " + shards.begin()->second.path + "; keep one in a folder");
-    if (!shards.empty() && file.writer != shards.begin()->second.writer)
-      throw BadInput(path + ": is the result of another version than " + shards.begin()->second.path +
-                     "; run all shards with one");
-    if (!shards.empty() && !(file.plan == shards.begin()->second.plan))
-      throw BadInput(path + ": is of another campaign than " + shards.begin()->second.path +
-                     " (their files, seeds, runs or flags differ)");
+    set.add(path, file.shard, {{"version", file.writer}, {"campaign", json_text(file.plan.json())}});
     shards.emplace(file.shard.index, std::move(file));
   }
+  set.require_all(folder, program + " fuzz");
   return shards;
 }
 
@@ -83,21 +78,15 @@ std::string shard_file_name(const Shard& shard) {
 
 void write_shard(const std::string& folder, const Shard& shard, const Plan& plan, const CampaignStats& stats) {
   OutputFile file((fs::path(folder) / shard_file_name(shard)).string());
-  const Json json{{"format", kFormat}, {"version", kVersion}, {"program", BELLWETHER_VERSION}, {"shard", shard.index},
-                  {"of", shard.count}, {"plan", plan.json()}, {"tally", stats.json()}};
+  const Json json{{"format", kFormat},       {"version", kVersion},  {"program", BELLWETHER_VERSION},
+                  {"commit", commit_name()}, {"shard", shard.index}, {"of", shard.count},
+                  {"plan", plan.json()},     {"tally", stats.json()}};
   file.write(json.dump(1, ' ', false, Json::error_handler_t::replace) + "\n");
   file.commit();
 }
 
 Merged merge_shards(const std::string& folder, const std::string& program) {
-  const std::map<std::uint32_t, ShardFile> shards = read_all(folder);
-  const std::uint32_t count = shards.begin()->second.shard.count;
-  std::string missing;
-  for (std::uint32_t index = 1; index <= count; ++index)
-    if (!shards.contains(index)) missing += "\n  " + std::to_string(index) + "/" + std::to_string(count);
-  if (!missing.empty())
-    throw BadInput(folder + ": shards are missing; run `" + program + " fuzz --shard I/N` with the same flags for" +
-                   missing);
+  const std::map<std::uint32_t, ShardFile> shards = read_all(folder, program);
   Merged merged{shards.begin()->second.plan, CampaignStats(shards.begin()->second.plan.keep)};
   for (const auto& [index, file] : shards) merged.stats.add(file.stats);
   return merged;
