@@ -6,6 +6,7 @@
 #include "net/discovery/membership.hpp"
 #include "net/wire/json.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 namespace {

@@ -5,6 +5,7 @@
 #include <initializer_list>
 
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
 
 namespace net {

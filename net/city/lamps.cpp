@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 namespace {

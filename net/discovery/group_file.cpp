@@ -11,6 +11,7 @@
 #include "core/order/snapshot.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 namespace {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 

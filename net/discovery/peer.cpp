@@ -10,6 +10,7 @@
 #include "core/group/settings.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 namespace {

@@ -4,6 +4,7 @@
 
 #include "net/wire/hex.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 

@@ -5,6 +5,7 @@
 #include "net/client/line_call.hpp"
 #include "net/discovery/endpoints.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace tools {
 namespace {

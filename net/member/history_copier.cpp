@@ -2,6 +2,7 @@
 
 #include "net/discovery/endpoints.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace tools {
 

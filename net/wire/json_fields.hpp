@@ -1,16 +1,48 @@
 // Reads fields of JSON from the network. Throws BadValue, which tells the field and what is wrong.
 #pragma once
 
-#include "net/wire/json_value.hpp"
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+
+#include "net/wire/json_type.hpp"
 
 namespace net {
 
+// A JSON value that does not fit. what() tells which and why.
+struct BadValue : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
 constexpr std::size_t kMaxText = 64;
 
-inline const Json& field_at(const Json& json, const char* key) {
+inline const Json& field_at(const Json& json, std::string_view key) {
   const auto found = json.is_object() ? json.find(key) : json.end();
-  if (!json.is_object() || found == json.end()) throw BadValue(std::string("has no `") + key + "`");
+  if (!json.is_object() || found == json.end()) throw BadValue("has no `" + std::string(key) + "`");
   return *found;
+}
+
+// Returns what `read` makes of the field; its errors get the name of the field.
+auto read_field(const Json& json, std::string_view key, auto&& read) {
+  const Json& field = field_at(json, key);
+  try {
+    return read(field);
+  } catch (const BadValue& bad) {
+    throw BadValue("`" + std::string(key) + "` " + bad.what());
+  }
+}
+
+inline std::uint64_t whole_number_in(const Json& json, std::uint64_t most) {
+  if (!json.is_number_unsigned()) throw BadValue("is not a whole number >= 0");
+  const auto number = json.get<std::uint64_t>();
+  if (number > most) throw BadValue("is more than " + std::to_string(most));
+  return number;
+}
+
+inline bool truth_in(const Json& json) {
+  if (!json.is_boolean()) throw BadValue("is neither true nor false");
+  return json.get<bool>();
 }
 
 inline std::string text_at(const Json& json, const char* key, std::size_t longest = kMaxText) {
@@ -39,10 +71,7 @@ inline std::string name_at(const Json& json, const char* key) {
 }
 
 inline std::uint64_t number_at(const Json& json, const char* key, std::uint64_t most = UINT64_MAX) {
-  const Json& field = field_at(json, key);
-  if (!field.is_number_unsigned() || field.get<std::uint64_t>() > most)
-    throw BadValue(std::string("`") + key + "` is not a whole number up to " + std::to_string(most));
-  return field.get<std::uint64_t>();
+  return read_field(json, key, [most](const Json& field) { return whole_number_in(field, most); });
 }
 
 inline std::int64_t signed_at(const Json& json, const char* key) {
@@ -52,9 +81,7 @@ inline std::int64_t signed_at(const Json& json, const char* key) {
 }
 
 inline bool truth_at(const Json& json, const char* key) {
-  const Json& field = field_at(json, key);
-  if (!field.is_boolean()) throw BadValue(std::string("`") + key + "` is neither true nor false");
-  return field.get<bool>();
+  return read_field(json, key, truth_in);
 }
 
 inline const Json& list_at(const Json& json, const char* key, std::size_t most) {

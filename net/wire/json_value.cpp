@@ -1,44 +1,12 @@
 #include "net/wire/json_value.hpp"
 #include <algorithm>
-#include <array>
+#include "core/base/json_scan.hpp"
 #include "net/wire/limits.hpp"
 
 namespace net {
 
-namespace {
-
-// The first quote after `begin` that is not escaped; the size of the text if there is none.
-std::size_t end_of_string(std::string_view text, std::size_t begin) {
-  std::size_t end = text.find('"', begin + 1);
-  while (end != text.npos && (end - text.find_last_not_of('\\', end - 1)) % 2 == 0) end = text.find('"', end + 1);
-  return std::min(end, text.size());
-}
-
-// Looks at punctuation only, so it takes linear time and no memory, whatever the text is.
-bool within_limits(std::string_view text) {
-  std::array<std::size_t, kMaxJsonDepth + 1> keys{};  // by depth
-  std::size_t depth = 0, parts = 0, values = 0;
-  for (std::size_t i = 0; i < text.size() && parts <= kMaxJsonParts; ++i) {
-    const char c = text[i];
-    if (c == '"') {
-      ++parts;
-      i = end_of_string(text, i);
-    } else if (c == '{' || c == '[') {
-      if (++depth > kMaxJsonDepth) return false;
-      keys[depth] = 0, ++parts;
-    } else if (c == '}' || c == ']') {
-      if (depth-- == 0) return false;
-    } else if ((c == ':' && ++keys[depth] > kMaxJsonKeys) || (c == ',' && ++values > kMaxJsonValues)) {
-      return false;
-    }
-  }
-  return parts <= kMaxJsonParts;
-}
-
-}  // namespace
-
 Json parse_received(std::string_view text) {
-  if (!within_limits(text)) return {};
+  if (!core::scan_json(text, {kMaxJsonDepth, kMaxJsonKeys, kMaxJsonParts, kMaxJsonValues})) return {};
   Json json = Json::parse(text, nullptr, false);
   if (json.is_discarded()) return {};
   return json;
@@ -92,13 +60,6 @@ Json JsonWriter::of(const core::Settings& settings) const {
   return object;
 }
 
-std::uint64_t JsonReader::number(const Json& json, std::uint64_t most) {
-  if (!json.is_number_unsigned()) throw BadValue("is not a whole number >= 0");
-  const auto number = json.get<std::uint64_t>();
-  if (number > most) throw BadValue("is more than " + std::to_string(most));
-  return number;
-}
-
 void JsonReader::get(const Json& json, core::Member& member) const {
   member = core::kNobody;
   if (json.is_null()) return;
@@ -108,12 +69,12 @@ void JsonReader::get(const Json& json, core::Member& member) const {
 }
 
 void JsonReader::get(const Json& json, core::Instant& time) const {
-  time.ns = static_cast<std::int64_t>(number(json, INT64_MAX));
+  time.ns = static_cast<std::int64_t>(whole_number_in(json, INT64_MAX));
 }
 
 void JsonReader::get(const Json& json, core::Point& point) const {
   if (!json.is_array() || json.size() != 2) throw BadValue("is not [epoch, seq]");
-  point = {number(json[0], UINT64_MAX), number(json[1], UINT64_MAX)};
+  point = {whole_number_in(json[0], UINT64_MAX), whole_number_in(json[1], UINT64_MAX)};
 }
 
 void JsonReader::get(const Json& json, core::EventId& id) const {
@@ -131,7 +92,7 @@ void JsonReader::get(const Json& json, std::string& bytes) const {
     return;
   }
   if (!json.is_array()) throw BadValue("is neither a string nor a list of bytes");
-  for (const Json& byte : json) bytes += static_cast<char>(number(byte, 255));
+  for (const Json& byte : json) bytes += static_cast<char>(whole_number_in(byte, 255));
 }
 
 void JsonReader::get(const Json& json, core::MemberSet& set) const {
@@ -150,7 +111,7 @@ void JsonReader::get(const Json& json, core::CrashVector& memories) const {
   for (const auto& [name, incarnation] : json.items()) {
     const auto member = core::member_named(config_, name);
     if (!member) throw BadValue("does not name a member: " + name);
-    memories[*member] = number(incarnation, UINT64_MAX);
+    memories[*member] = whole_number_in(incarnation, UINT64_MAX);
   }
 }
 

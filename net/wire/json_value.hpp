@@ -2,14 +2,13 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 
 #include "core/event/hash.hpp"
 #include "core/group/names.hpp"
 #include "core/message/message.hpp"
-#include "net/wire/json_type.hpp"
+#include "net/wire/json_fields.hpp"
 
 namespace net {
 
@@ -24,11 +23,6 @@ std::string text_or_empty(const Json& object, const char* key);
 inline std::string dumped(const Json& json) {
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
-
-// A JSON value that does not fit. what() tells which and why.
-struct BadValue : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
 
 // Values to JSON. `raw`: strings become arrays of numbers, for bytes that are not UTF-8.
 class JsonWriter {
@@ -87,10 +81,9 @@ class JsonReader {
   requires std::integral<T> || std::is_enum_v<T>
   void get(const Json& json, T& value) const {
     if constexpr (std::is_same_v<T, bool>) {
-      if (!json.is_boolean()) throw BadValue("is neither true nor false");
-      value = json.get<bool>();
+      value = truth_in(json);
     } else {
-      value = static_cast<T>(number(json, most<T>()));
+      value = static_cast<T>(whole_number_in(json, most<T>()));
     }
   }
   void get(const Json& json, core::Member& member) const;
@@ -115,13 +108,7 @@ class JsonReader {
   // Reads the field of that name.
   template <class T>
   void get(const Json& object, std::string_view name, T& value) const {
-    const auto found = object.find(name);
-    if (found == object.end()) throw BadValue("has no `" + std::string(name) + "`");
-    try {
-      get(*found, value);
-    } catch (const BadValue& bad) {
-      throw BadValue("`" + std::string(name) + "` " + bad.what());
-    }
+    read_field(object, name, [&](const Json& field) { get(field, value); });
   }
 
  private:
@@ -132,7 +119,6 @@ class JsonReader {
     else
       return std::numeric_limits<T>::max();
   }
-  [[nodiscard]] static std::uint64_t number(const Json& json, std::uint64_t most);
 
   const core::Config& config_;
 };

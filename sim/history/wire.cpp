@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/base/json_scan.hpp"
 #include "sim/scenario/text_check.hpp"
 
 namespace tools {
@@ -13,13 +14,6 @@ constexpr std::size_t kExcerptBytes = 160;
 constexpr std::size_t kLongInteger = 19;  // digits; fewer fit into 64 bits
 constexpr std::size_t kMaxNesting = 500;  // code that walks over JSON is recursive
 constexpr std::string_view kMark = R"("\u0001integer )", kDigits = "0123456789";
-
-// The end of the JSON text that begins here with a quote.
-std::size_t end_of_text(std::string_view line, std::size_t at) {
-  for (++at; at < line.size() && line[at] != '"'; ++at)
-    if (line[at] == '\\') ++at;
-  return std::min(at + 1, line.size());
-}
 
 bool fits_into_64_bits(std::string_view integer) {
   const auto is_read_into = [&](auto number) {
@@ -42,13 +36,7 @@ std::string unexpected_key(const Json& message) {
 }  // namespace
 
 std::optional<std::size_t> size_of_value(std::string_view text) {
-  for (std::size_t at = 0, depth = 0; at < text.size();) {
-    const char c = text[at];
-    at = c == '"' ? end_of_text(text, at) : at + 1;
-    if ((c == '[' || c == '{') && ++depth > kMaxNesting) return std::nullopt;
-    if ((c == ']' || c == '}') && depth-- <= 1) return at;
-  }
-  return text.size();
+  return core::scan_json(text, {.depth = kMaxNesting});
 }
 
 NodeLine read_line(std::string_view line) {
@@ -83,7 +71,7 @@ std::string mark_long_integers(std::string_view line) {
   for (std::size_t at = 0, end = 0; at < line.size(); at = end) {
     const bool number = line[at] == '-' || kDigits.find(line[at]) != std::string_view::npos;
     if (line[at] == '"')
-      end = end_of_text(line, at);
+      end = core::end_of_json_string(line, at);
     else
       end = number ? line.find_first_not_of("0123456789+-.eE", at) : line.find_first_of("\"-0123456789", at);
     const std::string_view part = line.substr(at, end - at);

@@ -57,7 +57,7 @@ TEST_CASE("an invalid announcement is rejected with a reason") {
   }
   SECTION("port") {
     json["node"]["tcp_port"] = 70'000;
-    CHECK(wrong_with(json) == "bad announcement: `tcp_port` is not a whole number up to 65535");
+    CHECK(wrong_with(json) == "bad announcement: `tcp_port` is more than 65535");
   }
   SECTION("name") {
     json["node"]["name"] = "\x1b[31m";

@@ -3,6 +3,7 @@
 
 #include "net/discovery/membership.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 #include "tests/net/peers.hpp"
 
 namespace {

@@ -4,6 +4,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "core/base/json_scan.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/trace/jsonl_trace.hpp"
@@ -11,17 +12,9 @@
 namespace tools {
 namespace {
 
-constexpr int kMaxDepth = 512;  // of nested brackets: code that walks over JSON is recursive
-
 // A discarded value if `text` is not JSON.
 Json parse(const std::string& text) {
-  bool deep = false;
-  const auto shallow = [&](int depth, Json::parse_event_t, const Json&) {
-    deep = deep || depth > kMaxDepth;
-    return !deep;
-  };
-  Json value = Json::parse(text, shallow, false);
-  return deep ? Json(Json::value_t::discarded) : value;
+  return core::scan_json(text) ? Json::parse(text, nullptr, false) : Json(Json::value_t::discarded);
 }
 
 bool has_text(const Json& object, const char* field) {

@@ -6,6 +6,7 @@
 #include "core/apps/city/names.hpp"
 #include "net/city/lamps.hpp"
 #include "net/wire/json_fields.hpp"
+#include "net/wire/json_value.hpp"
 
 namespace net {
 
