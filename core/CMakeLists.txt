@@ -12,3 +12,8 @@ folder(node TUNE NODE USES core/detect core/store core/app)
 set_target_properties(bellwether_core_node PROPERTIES UNITY_BUILD_BATCH_SIZE 12)  # the largest: a change recompiles half
 folder(apps/key_value TUNE RECORDS USES core/app)
 folder(apps/city TUNE RECORDS USES core/app)
+
+if(whole_library)
+  folder(library TUNE RECORDS USES core/app)
+  public_library(library node)
+endif()

@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/ids.hpp"
@@ -26,6 +27,9 @@ struct Event {
   }
   friend bool operator==(const Event&, const Event&) = default;
 };
+
+// The type of the events by which a live group admits a member: see net/discovery/membership.hpp.
+constexpr std::string_view kMemberAdmitted = "member_admitted";
 
 using EventRef = std::shared_ptr<const Event>;
 

@@ -16,12 +16,11 @@ double wall_clock() {
 }  // namespace
 
 ClientServices::ClientServices(asio::io_context& io, NodeRuntime& runtime, const net::Membership& membership,
-                               const NodeOptions& options, net::ClientApi& api, net::Lamps& lamps, Log log)
+                               const NodeOptions& options, net::Lamps& lamps, Log log)
     : io_{io},
       runtime_{runtime},
       membership_{membership},
       options_{options},
-      api_{api},
       lamps_{lamps},
       log_{std::move(log)},
       gateway_{
@@ -101,8 +100,7 @@ bool ClientServices::on_line(std::string_view line, const std::shared_ptr<net::C
     runtime_.engine.step(net::DeviceReport{core::bytes_of(report)});
   };
   const auto address = [this](core::Member member) { return address_of(member); };
-  return lamps_.on_line(net::machine_time(), line, connection, runtime_.config, runtime_.self, on_report, address) ||
-         api_.on_line(line, connection);
+  return lamps_.on_line(net::machine_time(), line, connection, runtime_.config, runtime_.self, on_report, address);
 }
 
 void ClientServices::close() {

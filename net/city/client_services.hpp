@@ -5,7 +5,6 @@
 #include <boost/asio/steady_timer.hpp>
 #include <optional>
 
-#include "net/api/client_api.hpp"
 #include "net/city/gateway_host.hpp"
 #include "net/city/lamps.hpp"
 #include "net/city/original_lights.hpp"
@@ -19,13 +18,13 @@ class ClientServices final : public net::LineHandler, private net::LightsTranspo
  public:
   // Starts beacons and the registry. If the registry's port is taken, that is only logged. REQUIRES: all outlive this.
   ClientServices(boost::asio::io_context& io, NodeRuntime& runtime, const net::Membership& membership,
-                 const NodeOptions& options, net::ClientApi& api, net::Lamps& lamps, Log log);
+                 const NodeOptions& options, net::Lamps& lamps, Log log);
   ClientServices(const ClientServices&) = delete;
   ClientServices& operator=(const ClientServices&) = delete;
 
   // Starts the protocol of the original traffic lights, if the options say so. REQUIRES: the runtime has begun.
   void begin();
-  // Tries the dispatch system first, then lamps, then the general API.
+  // Tries the dispatch system first, then lamps.
   bool on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) override;
   void on_record(const core::Record& record) { gateway_.on_record(record); }
   // Disconnects the clients of the dispatch system; they look for another server.
@@ -50,7 +49,6 @@ class ClientServices final : public net::LineHandler, private net::LightsTranspo
   NodeRuntime& runtime_;
   const net::Membership& membership_;
   const NodeOptions& options_;
-  net::ClientApi& api_;
   net::Lamps& lamps_;
   Log log_;
   net::GatewayHost gateway_;

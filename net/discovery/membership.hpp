@@ -12,7 +12,7 @@
 
 namespace net {
 
-constexpr std::string_view kMemberAdmitted = "member_admitted";  // an event type; the payload is the peer as JSON
+using core::kMemberAdmitted;  // an event type; the payload is the peer as JSON
 
 // The node that this event admits, if it is such an event.
 std::optional<Peer> admitted_by(const core::Event& event);

@@ -1,8 +1,5 @@
 #include "net/member/node_runtime.hpp"
 
-#include <random>
-
-#include "core/base/bad_input.hpp"
 #include "net/discovery/endpoints.hpp"
 #include "net/wire/json_value.hpp"
 
@@ -19,34 +16,11 @@ std::vector<Endpoint> endpoints_of(const net::Membership& membership, Endpoint (
   return endpoints;
 }
 
-std::unique_ptr<net::RecordingWriter> begin_recording(const std::string& folder, const net::Engine::Options& engine,
-                                                      const RecoveredState& recovered, const net::Clock& clock) {
-  if (folder.empty()) return nullptr;
-  const net::InitialState initial_state{.group = engine.group,
-                                        .config = engine.config,
-                                        .self = engine.self,
-                                        .incarnation = recovered.incarnation,
-                                        .first_number = engine.first_number,
-                                        .form = engine.form,
-                                        .rng = engine.rng,
-                                        .durable = recovered.durable};
-  try {
-    return std::make_unique<net::RecordingWriter>(folder, initial_state, clock);
-  } catch (const std::runtime_error& error) {
-    throw BadInput(std::string(error.what()) + "; choose another folder for --record, or leave it out");
-  }
-}
-
 }  // namespace
-
-core::Rng random_rng() {
-  std::random_device device;
-  return core::Rng(std::uint64_t{device()} << 32 | device());
-}
 
 NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config, core::Member member,
                          const NodeOptions& options, DataDirectory& data, core::RecordSink& records,
-                         net::DeviceTransport& lamps, Log log, net::Credentials* credentials)
+                         net::DeviceTransport& devices, Log log, net::Credentials* credentials)
     : config{std::move(group_config)},
       self{member},
       recovered{data.recover(config, self)},
@@ -54,13 +28,12 @@ NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config,
       sockets{io,           codec,          self,       endpoints_of(*data.file.membership, &net::tcp_endpoint),
               options.wire, std::move(log), credentials},
       seen{data.path() / "peers.seen", config.size(), data.file.starts},
-      engine_options{config,       self,         data.file.group,
-                     options.wire, random_rng(), net::first_message_number(data.file.starts.back())},
-      recording{begin_recording(options.record, engine_options, recovered, clock)},
-      engine{io,
-             engine_options,
-             recovered.durable,
-             {gate, records, clock, recovered.store.get(), recording.get(), &lamps}},
+      live{io,
+           {config, self, data.file.group, options.wire, random_rng(),
+            net::first_message_number(data.file.starts.back())},
+           recovered,
+           {gate, records, clock, recovered.store.get(), nullptr, &devices},
+           {options.record}},
       delivered{engine.node(),
                 config,
                 {std::filesystem::path(options.data) / "history", options.output.history_mb << 20},

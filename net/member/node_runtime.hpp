@@ -3,20 +3,17 @@
 
 #include "net/member/data_directory.hpp"
 #include "net/member/delivered_events.hpp"
+#include "net/member/live_node.hpp"
 #include "net/mesh/sockets.hpp"
-#include "net/record/recording_writer.hpp"
-#include "net/runtime/engine.hpp"
 #include "net/runtime/peer_gate.hpp"
 
 namespace tools {
 
-core::Rng random_rng();  // with a random seed
-
 struct NodeRuntime {
   // `log` gets what is wrong with received messages. Throws net::StoreError, and BadInput if no recording can be made.
-  // REQUIRES: the data directory has a founded group; data, records and lamps outlive the runtime.
+  // REQUIRES: the data directory has a founded group; data, records and devices outlive the runtime.
   NodeRuntime(boost::asio::io_context& io, core::Config config, core::Member self, const NodeOptions& options,
-              DataDirectory& data, core::RecordSink& records, net::DeviceTransport& lamps, Log log,
+              DataDirectory& data, core::RecordSink& records, net::DeviceTransport& devices, Log log,
               net::Credentials* credentials);
 
   // Listens, connects to the others and starts the node. Throws boost::system::system_error if it cannot listen for
@@ -33,9 +30,8 @@ struct NodeRuntime {
   net::Sockets sockets;
   net::SeenPeers seen;
   net::PeerGate gate{config, sockets, seen};
-  const net::Engine::Options engine_options;
-  std::unique_ptr<net::RecordingWriter> recording;  // null: the options ask for none
-  net::Engine engine;
+  LiveNode live;
+  net::Engine& engine = live.engine;
   DeliveredEvents delivered;
 };
 

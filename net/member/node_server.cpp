@@ -1,18 +1,12 @@
 #include "net/member/node_server.hpp"
 
-#include <unistd.h>
-
 #include <boost/asio/post.hpp>
 #include <chrono>
-#include <csignal>
 
 #include "net/member/node_status.hpp"
 #include "net/mesh/endpoint_text.hpp"
-#include "net/runtime/event_loop.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
-#include "tools/page/pages.hpp"
-#include "tools/remote/find_nodes.hpp"
 
 namespace tools {
 
@@ -23,10 +17,6 @@ namespace {
 namespace asio = boost::asio;
 using boost::system::error_code;
 using core::Kind;
-
-// A node that is to stop waits for up to two seconds until another one leads.
-constexpr std::chrono::milliseconds kHandoverCheck{100};
-constexpr int kHandoverChecks = 20;
 
 asio::ip::tcp::acceptor listen_at(asio::io_context& io, const NodeOptions& options) {
   const asio::ip::tcp::endpoint here(asio::ip::make_address(options.host), options.tcp_port);
@@ -66,48 +56,30 @@ core::Member member_named(const std::string& name, const net::Membership& member
 
 }  // namespace
 
-NodeServer::NodeServer(asio::io_context& io, const NodeOptions& options, DataDirectory& data, Log log)
-    : io_{io},
-      options_{options},
-      data_{data},
-      log_{std::move(log)},
+NodeServer::NodeServer(const SessionContext& context, const ExtensionFactory& extensions)
+    : io_{context.io},
+      options_{context.options},
+      data_{context.data},
+      records_{context.records},
+      log_{context.log},
       throttled_log_{log_},
-      key_{io, options.key, options.group, {data.file.self.id, data.file.boots}, log_},
-      early_listener_{listen_at(io, options), options.group, api_, key_.credentials()},
-      membership_{io,
-                  options,
-                  data,
-                  log_,
-                  throttled_log_,
-                  key_.credentials(),
-                  [this](core::Member place) { on_membership_change(place); }},
-      signals_{io, SIGINT, SIGTERM, SIGHUP},
-      handover_timer_{io} {
+      key_{io_, options_.key, options_.group, {data_.file.self.id, data_.file.boots}, log_},
+      early_listener_{listen_at(io_, options_), options_.group, api_, key_.credentials()},
+      membership_{io_, options_, data_, log_, throttled_log_, key_.credentials(), [this](core::Member place) {
+                    on_membership_change(place);
+                  }} {
   try {  // before it joins a group, which would keep a place for it
-    const asio::ip::udp::socket test(io, {asio::ip::make_address(options.host), options.udp_port});
+    const asio::ip::udp::socket test(io_, {asio::ip::make_address(options_.host), options_.udp_port});
   } catch (const boost::system::system_error& error) {
-    refuse_datagram_port(options, error);
+    refuse_datagram_port(options_, error);
   }
-  if (options.http) open_status_server(*options.http);
-  if (options.output.print) printer_.emplace(STDOUT_FILENO);
+  if (extensions) extensions_ = extensions({io_, options_, *this, key_.credentials(), log_, throttled_log_});
 }
 
-void NodeServer::open_status_server(const HttpOptions& http) {
-  const asio::ip::tcp::endpoint at(asio::ip::make_address(http.host), http.port);
-  try {
-    status_server_.emplace(io_, at, *this, live_page(), http.name, key_.credentials());
-  } catch (const boost::system::system_error& error) {
-    throw BadInput("bellwether: cannot serve HTTP at " + net::text_of(at) + ": " + error.code().message() +
-                   "; choose another --http, or 0 for any free port");
-  }
-  log_("live page: http://" + net::text_of(status_server_->at()) + "/");
-}
-
-ExitCode NodeServer::run() {
-  wait_for_signal();
-  membership_.start();
-  net::run_event_loop(io_);
-  return exit_code_;
+std::string NodeServer::name_of(core::Member member) const {
+  const std::vector<net::Peer>& peers = data_.file.membership->peers();
+  const bool known = member < peers.size() && !peers[member].identity.name.empty();
+  return known ? peers[member].identity.name : config().members[member].name;
 }
 
 void NodeServer::on_membership_change(core::Member place) {
@@ -120,22 +92,21 @@ void NodeServer::on_membership_change(core::Member place) {
 void NodeServer::start_member(core::Member self) {
   const net::GroupFile& file = data_.file;
   runtime_ = std::make_unique<NodeRuntime>(
-      io_, net::config_of(*file.bootstrap.config, options_.settings), self, options_, data_, *this, lamps_,
+      io_, net::config_of(*file.bootstrap.config, options_.settings), self, options_, data_,
+      static_cast<core::RecordSink&>(*this), static_cast<net::DeviceTransport&>(*this),
       [this](const std::string& text) { throttled_log_("rejects " + text); }, key_.credentials());
-  if (status_server_) status_server_->begin(*runtime_, *file.membership);
   membership_.read_log(runtime_->recovered.durable);
-  runtime_->recovered.durable = {};  // the engine has its own copy
   log_(file.self.name + " is member " + runtime_->config.members[self].name + ", incarnation " +
        std::to_string(runtime_->recovered.incarnation));
   const auto introduce = [this](const net::Address& to) { membership_.introduce(to); };
-  const auto log = [this](const std::string& text) { throttled_log_(text); };
   try {
-    services_.reset(new Services{{io_, *runtime_, *file.membership, options_, api_, lamps_, log},
-                                 {io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
+    for (const auto& extension : extensions_) extension->on_member(*runtime_, *file.membership);
+    runtime_->recovered.durable = {};  // the engine has its own copy
+    services_.reset(new Services{{io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
                                  {io_, *runtime_, *file.membership, log_, key_.credentials()},
                                  {io_, *runtime_, log_}});
-    runtime_->begin(early_listener_.release(), services_->clients, *file.membership);
-    services_->clients.begin();
+    runtime_->begin(early_listener_.release(), *this, *file.membership);
+    for (const auto& extension : extensions_) extension->on_started();
     services_->checks.begin();
   } catch (const boost::system::system_error& error) {
     refuse_datagram_port(options_, error);
@@ -157,8 +128,7 @@ Json NodeServer::status() const {
   if (const std::string& problem = services_->progress.problem(); !problem.empty())
     status["stalled"] = true, status["trouble"] = problem;
   status["recording"] = options_.record.empty() ? Json() : Json(options_.record);
-  const core::LightsPlan& lights = runtime_->config.apps.of<core::CityPlan>().lights;
-  if (lights.intersections > 0) status["lamps"] = lamps_json(lamps_.shown(now), lights);
+  for (const auto& extension : extensions_) extension->add_status(status);
   return status;
 }
 
@@ -166,12 +136,6 @@ std::string NodeServer::unavailable_because() const {
   if (runtime_ != nullptr) return retiring_ ? "this node is stopping; ask another" : "";
   if (data_.file.bootstrap.founded) return "this node is not a member yet: it asks to be admitted";
   return "there is no group yet: this node has " + membership_.progress();
-}
-
-// A node's own events are decided in the order of their numbers.
-bool NodeServer::decided(core::EventId own) const {
-  const auto& pending = runtime_->engine.node().parts().events.outbox().pending();
-  return pending.empty() || own.number < pending.front()->id.number;
 }
 
 Json NodeServer::events_from(core::Seq from) const {
@@ -220,13 +184,9 @@ void NodeServer::on(const core::Record& record) {
     membership_.on_snapshot(record.seq);
     asio::post(io_, [this] { api_.acknowledge_covered(); });  // after all records of the snapshot
   }
-  services_->clients.on_record(record);
-  if (status_server_) status_server_->on(record);
-  if (const std::string text = log_text(config(), runtime_->self, record); !text.empty())
-    record.kind == Kind::lie || record.kind == Kind::refused ? throttled_log_(text) : log_(text);
-  if (record.kind != Kind::crash) return;
-  exit_code_ = ExitCode::failed;
-  io_.stop();
+  for (const auto& extension : extensions_) extension->on_record(record);
+  log_record(config(), runtime_->self, record, log_, throttled_log_);
+  records_.on(record);
 }
 
 // The members are saved at each snapshot, so that every admission is in the log or in the group's file.
@@ -240,42 +200,21 @@ void NodeServer::on_delivery(const core::Record& delivery) {
   const bool saved = membership_.on_delivery(delivery);
   const bool durable = runtime_->recovered.store != nullptr;
   if (!saved && durable && snapshot_every != 0 && delivery.seq % snapshot_every == 0) data_.save();
-  if (!printer_) return;
-  if (const std::string news = printer_->print(line_for(config(), delivery)); !news.empty()) log_("stdout " + news);
 }
 
-void NodeServer::wait_for_signal() {
-  signals_.async_wait([this](error_code error, int signal) {
-    if (!error) on_signal(signal);
-  });
+bool NodeServer::on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) {
+  for (const auto& extension : extensions_)
+    if (extension->on_line(line, connection)) return true;
+  return api_.on_line(line, connection);
 }
 
-// The first signal makes a member hand over its leadership. The second one stops it at once.
-void NodeServer::on_signal(int signal) {
-  if (signal == SIGINT) exit_code_ = ExitCode::interrupted;
-  if (std::exchange(retiring_, true) || runtime_ == nullptr) return io_.stop();
-  wait_for_signal();
-  log_("stopping");
-  services_->clients.close();
-  runtime_->engine.step(net::Retire{});
-  stop_when_handed_over(kHandoverChecks);
+void NodeServer::send(const core::DeviceCommand& command) {
+  for (const auto& extension : extensions_) extension->on_command(command);
 }
 
-// An event is decided before its client is answered: that has to wait for the disk. Once all have their answers, one
-// more interval passes, in which these leave.
-void NodeServer::stop_when_handed_over(int checks) {
-  if (checks == 0) {
-    runtime_->engine.stop();
-    return io_.stop();
-  }
-  const core::Node& node = runtime_->engine.node();
-  const bool other_leads = node.leader() != core::kNobody && node.leader() != runtime_->self;
-  const bool alone = node.voters().count() == 1 && node.voters().has(runtime_->self);
-  const bool finished = (other_leads || alone) && node.parts().events.outbox().empty() && api_.waiting() == 0;
-  handover_timer_.expires_after(kHandoverCheck);
-  handover_timer_.async_wait([this, next = finished ? 0 : checks - 1](error_code error) {
-    if (!error) stop_when_handed_over(next);
-  });
+void NodeServer::on_retire() {
+  retiring_ = true;
+  for (const auto& extension : extensions_) extension->on_retire();
 }
 
 }  // namespace tools

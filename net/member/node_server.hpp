@@ -1,42 +1,46 @@
-// The process of a node: it becomes a member of its group, answers clients, and hands over its leadership before it
-// stops. One thread.
+// A node with sockets: it becomes a member of its group, and answers clients. One thread.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <memory>
-#include <optional>
 
+#include "core/base/bad_input.hpp"
 #include "net/api/client_api.hpp"
-#include "net/city/client_services.hpp"
 #include "net/member/early_listener.hpp"
+#include "net/member/extension.hpp"
 #include "net/member/history_copier.hpp"
 #include "net/member/key_file.hpp"
 #include "net/member/membership_manager.hpp"
 #include "net/member/node_runtime.hpp"
 #include "net/member/peer_checks.hpp"
 #include "net/member/progress_watch.hpp"
-#include "net/status/status_server.hpp"
-#include "tools/base/exit_code.hpp"
-#include "tools/node/line_printer.hpp"
+#include "net/member/session.hpp"
+#include "net/member/submissions.hpp"
 
 namespace tools {
 
-class NodeServer final : public net::NodeApi, public core::RecordSink {
+class NodeServer final : public Session,
+                         public net::NodeApi,
+                         private core::RecordSink,
+                         private net::LineHandler,
+                         private net::DeviceTransport {
  public:
-  // Listens at the ports in `options`. Throws BadInput if it cannot. REQUIRES: all outlive the server.
-  NodeServer(boost::asio::io_context& io, const NodeOptions& options, DataDirectory& data, Log log);
+  // Listens at the ports in `options`. Throws BadInput if it cannot.
+  explicit NodeServer(const SessionContext& context, const ExtensionFactory& extensions = {});
   NodeServer(const NodeServer&) = delete;
   NodeServer& operator=(const NodeServer&) = delete;
 
-  // Runs until a signal stops the node (held, or interrupted by Ctrl-C), or it cannot go on (failed).
-  ExitCode run();
+  void begin() override { membership_.start(); }
+  [[nodiscard]] net::Engine* engine() override { return runtime_ == nullptr ? nullptr : &runtime_->engine; }
+  [[nodiscard]] core::Member self() const override { return runtime_->self; }
+  [[nodiscard]] std::string name_of(core::Member member) const override;
+  void on_retire() override;
+  [[nodiscard]] bool has_waiting_clients() const override { return api_.waiting() > 0; }
 
  private:
   // What a member does beside the protocol.
   struct Services {
-    ClientServices clients;
     PeerChecks checks;
     HistoryCopier history;
     ProgressWatch progress;
@@ -60,40 +64,34 @@ class NodeServer final : public net::NodeApi, public core::RecordSink {
   [[nodiscard]] net::Json events_from(core::Seq from) const override;
   [[nodiscard]] const core::Event* event_at(core::Seq seq) const override { return runtime_->delivered.at(seq); }
   [[nodiscard]] bool retiring() const override { return retiring_; }
-  [[nodiscard]] bool decided(core::EventId own) const override;
+  [[nodiscard]] bool decided(core::EventId own) const override { return is_decided(runtime_->engine.node(), own); }
   std::string admit(const net::Peer& newcomer) override;
   net::Json remove(const std::string& name) override;
 
   void on(const core::Record& record) override;
   void on_delivery(const core::Record& delivery);
   void on_membership_change(core::Member place);
-  void on_signal(int signal);
+  bool on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) override;
+  void send(const core::DeviceCommand& command) override;
 
-  void open_status_server(const HttpOptions& http);
   void start_member(core::Member self);
-  void wait_for_signal();
-  void stop_when_handed_over(int checks);
 
   boost::asio::io_context& io_;
   const NodeOptions& options_;
   DataDirectory& data_;
-  const Log log_;
+  core::RecordSink& records_;
+  const Log& log_;
   ThrottledLog throttled_log_;
   const core::Instant started_ = net::machine_time();
   KeyFile key_;
   net::ClientApi api_{*this};
   EarlyListener early_listener_;
   MembershipManager membership_;
-  net::Lamps lamps_;
-  boost::asio::signal_set signals_;
-  boost::asio::steady_timer handover_timer_;
-  std::unique_ptr<NodeRuntime> runtime_;       // while the node is a member
-  std::unique_ptr<Services> services_;         // while the node is a member
-  std::optional<StatusServer> status_server_;  // if the options ask for it
-  std::optional<LinePrinter> printer_;         // of events, if the options ask for it
+  std::unique_ptr<NodeRuntime> runtime_;  // while the node is a member
+  std::unique_ptr<Services> services_;    // while the node is a member
+  Extensions extensions_;
   bool retiring_ = false;
   bool submits_held_ = false;  // as soon as the present batch of records is complete
-  ExitCode exit_code_ = ExitCode::held;
 };
 
 }  // namespace tools

@@ -1,7 +1,5 @@
 #include "net/member/node_status.hpp"
 
-#include "core/apps/city/city.hpp"
-#include "core/apps/city/names.hpp"
 #include "core/group/names.hpp"
 #include "net/wire/json_value.hpp"
 
@@ -49,24 +47,7 @@ Json threshold_of(const core::Timing& timing) {
   return timing.phi_threshold_milli / 1000.0;
 }
 
-Json dispatch_in(const core::Dispatch& dispatch) {
-  return {{"open", dispatch.crashes().size()},
-          {"completed", dispatch.completed()},
-          {"ambulances", dispatch.ambulances().size()},
-          {"hospitals", dispatch.hospitals().size()}};
-}
-
 }  // namespace
-
-Json lamps_json(const std::vector<net::ShownLamp>& lamps, const core::LightsPlan& plan) {
-  Json list = Json::array();
-  for (const net::ShownLamp& lamp : lamps)
-    list.push_back({{"intersection", lamp.name.intersection + 1},
-                    {"approach", core::name_of_approach(plan, lamp.name.approach)},
-                    {"colour", core::name_of(lamp.colour)},
-                    {"connected", lamp.connected}});
-  return list;
-}
 
 void add_member_status(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now, Json& out) {
   const core::Node& node = runtime.engine.node();
@@ -82,9 +63,6 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["voters"] = names_of(runtime.config, node.voters());
   out["incarnation"] = runtime.recovered.incarnation;
   out["storage"] = runtime.config.storage == core::Storage::durable ? "durable" : "volatile";
-  if (const core::CityState* const city = core::city_of(node);
-      city != nullptr && runtime.config.apps.of<core::CityPlan>().dispatch.on)
-    out["dispatch"] = dispatch_in(city->dispatch);
   out["phi_threshold"] = threshold_of(runtime.config.timing);
   out["peers"] = peers_of(runtime, membership, now);
 }
@@ -111,6 +89,12 @@ std::string log_text(const core::Config& config, core::Member self, const core::
     default:
       return "";
   }
+}
+
+void log_record(const core::Config& config, core::Member self, const core::Record& record, const Log& log,
+                ThrottledLog& throttled_log) {
+  if (const std::string text = log_text(config, self, record); !text.empty())
+    record.kind == Kind::lie || record.kind == Kind::refused ? throttled_log(text) : log(text);
 }
 
 std::string line_for(const core::Config& config, const core::Record& delivery) {

@@ -1,6 +1,5 @@
 #include "net/member/peer_checks.hpp"
 
-#include "core/base/bad_input.hpp"
 #include "net/discovery/endpoints.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/wire/hex.hpp"
@@ -23,14 +22,9 @@ PeerChecks::PeerChecks(boost::asio::io_context& io, NodeRuntime& runtime, DataDi
       log_{log},
       credentials_{credentials},
       on_stranger_{std::move(on_stranger)},
+      disk_{runtime.config, runtime.engine.node(), runtime.recovered, runtime.seen, data},
       peers_(runtime.config.size()),
       timer_{io} {}
-
-void PeerChecks::on(const core::Record& record) {
-  if (runtime_.config.quorum == core::Quorum::none) return;
-  if (record.kind == core::Kind::role) synced_.promised = record.epoch;
-  if (record.kind == core::Kind::deliver) synced_.entries = record.seq;
-}
 
 void PeerChecks::on_timer() {
   const core::Node& node = runtime_.engine.node();
@@ -62,13 +56,8 @@ void PeerChecks::ask(core::Member peer) {
   if (peer == runtime_.self || peer >= members().size() || members()[peer].address.host.empty()) return;
   if (std::exchange(peers_[peer].pending, true)) return;
   peers_[peer].due = net::machine_time() + kMissingInterval;
-  const core::ReplicatedLog& log = runtime_.engine.node().parts().log;
   net::PeerCheck check = check_for(peer);
-  check.disk = runtime_.seen.of(peer);
-  if (const std::uint64_t memory = core::crash_count(log.crashes(), peer); memory > check.disk.memory)
-    check.disk = {.memory = memory};
-  check.last_event = core::last_event_of(core::EventId::of(peer, 0, check.disk.memory).origin, log.entries(),
-                                         log.clients(), log.delivered());
+  disk_.add_seen(check);
   net::LineCall::begin(io_, net::tcp_endpoint(members()[peer].address), check.to_json("CHECK", data_.file.group).dump(),
                        lifetime_.guard([this, peer](const net::LineCall::Answer& answer) { on_answer(peer, answer); }),
                        credentials_);
@@ -133,37 +122,13 @@ net::Json PeerChecks::answer(const net::Json& request) {
   const auto check = net::PeerCheck::from_json(request, net::kMaxPlaces);
   const bool ours = !check.is_of_other_founding(file) && check.to == runtime_.self && check.from < peers_.size();
   if (ours && (check.group_id != 0 || file.group_id() == 0)) {
-    check_own_disk(check);
+    disk_.check_own_disk(check);
     if (check.group_id != file.group_id()) acquire(check.group_id);
   }
   if (ours && std::exchange(peers_[check.from].start, check.start) != check.start) ask(check.from);
   net::PeerCheck checked = check_for(ours ? check.from : runtime_.self);
-  checked.disk = {runtime_.recovered.memory, checked.start, synced_};
+  checked.disk = disk_.own_disk();
   return checked.to_json("CHECKED", file.group);
-}
-
-void PeerChecks::check_own_disk(const net::PeerCheck& check) {
-  if (runtime_.config.quorum == core::Quorum::none) return;  // it could not recover
-  net::GroupFile& file = data_.file;
-  const core::NodeParts& node = runtime_.engine.node().parts();
-  const net::OwnDisk own{runtime_.recovered.memory,
-                         file.starts,
-                         runtime_.recovered.position,
-                         {node.epochs.promised(), node.log.entries().size()},
-                         node.events.outbox().next_number() - 1};
-  const std::string beyond(net::seen_beyond(own, check));
-  if (beyond.empty()) return;
-  const std::string what = data_.path().string() +
-                           ": has gone back in time: " + runtime_.config.members[check.from].name + " has seen " +
-                           beyond + " of this node";
-  if (check.group_id != file.group_id())
-    throw BadInput("bellwether: " + what + ". It may be of another founding, too; move it away, and start again");
-  if (check.disk.memory > own.memory)  // that process may still run
-    throw net::StoreReplaced(what + ", with another folder or store; go on with that one, or empty this folder");
-  file.bootstrap.lost_state = true;
-  file.boots = std::max(file.boots, check.disk.start);
-  data_.save();
-  throw RolledBack(what);
 }
 
 void PeerChecks::draw_id() {

@@ -8,14 +8,10 @@
 
 #include "net/client/line_call.hpp"
 #include "net/discovery/peer_check.hpp"
+#include "net/member/disk_checks.hpp"
 #include "net/member/node_runtime.hpp"
 
 namespace tools {
-
-// The node has to start again: its data directory says by now that its memory is lost.
-struct RolledBack : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
 
 class PeerChecks {
  public:
@@ -29,7 +25,7 @@ class PeerChecks {
   void begin() { on_timer(); }  // REQUIRES: the runtime has begun
   // The answer to CHECK. Throws net::BadValue; and RolledBack, net::StoreReplaced or BadInput if the node cannot go on.
   net::Json answer(const net::Json& request);
-  void on(const core::Record& record);
+  void on(const core::Record& record) { disk_.on(record); }
 
  private:
   struct Peer {
@@ -45,7 +41,6 @@ class PeerChecks {
   void on_answer(core::Member peer, const net::LineCall::Answer& answer);
   void on_checked(core::Member peer, const net::PeerCheck& checked);
   void refuse(core::Member peer, const std::string& why);
-  void check_own_disk(const net::PeerCheck& check);
   void draw_id();
   void acquire(net::GroupId id);
   [[nodiscard]] const std::vector<net::Peer>& members() const { return data_.file.membership->peers(); }
@@ -56,8 +51,8 @@ class PeerChecks {
   ThrottledLog& log_;
   net::Credentials* credentials_;
   OnStranger on_stranger_;
+  DiskChecks disk_;
   std::vector<Peer> peers_;
-  core::DiskPosition synced_;  // by the node's records, which wait for the disk
   std::size_t ticks_ = 0;
   boost::asio::steady_timer timer_;
   net::LifetimeToken lifetime_;

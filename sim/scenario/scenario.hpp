@@ -303,6 +303,8 @@ struct Expect {
   std::vector<std::uint32_t> order;  // indices in Scenario::events: each is delivered before the next one
 };
 
+class EventContent;  // sim/world/workload.hpp
+
 // Where a scenario comes from. None of this changes its runs.
 struct ScenarioSource {
   std::string file;                    // as given on the command line; "" when made by code
@@ -330,6 +332,7 @@ struct Scenario : ScenarioSource {
   std::optional<TestLoad> test;    // no value: the nodes are core::Node. With `events`, clients ask only these
   std::vector<PlannedStep> steps;  // of a settled group; then only the group is set of all the above
   Expect expect;
+  std::shared_ptr<const EventContent> event_content{};  // null: events are dots, as many as their `size`
 };
 
 // The load number of reports of waiting cars: after those of `workload` and `events`.

@@ -140,6 +140,11 @@ TEST_CASE("includes that point the wrong way are noticed") {
   CHECK(includes("net/a.cpp", "#include <boost/asio.hpp>"));
   CHECK(includes("net/a.cpp", "#include <nlohmann/json.hpp>"));
   CHECK(includes("net/a.cpp", "#include <sqlite3.h>"));
+  CHECK(includes("net/include/bellwether/a.hpp", "#include <bellwether/application.hpp>"));
+  CHECK_FALSE(includes("net/include/bellwether/a.hpp", "#include <boost/asio.hpp>"));
+  CHECK_FALSE(includes("sim/include/bellwether/a.hpp", "#include <nlohmann/json.hpp>"));
+  CHECK_FALSE(includes("sim/include/bellwether/a.hpp", "#include \"core/base/time.hpp\""));
+  CHECK_FALSE(includes("net/a.cpp", "#include <bellwether/simulate.hpp>"));
   CHECK(includes("tools/a.cpp", "#include \"sim/a.hpp\""));
   CHECK_FALSE(includes("tools/a.cpp", "#include \"tests/house/tree.hpp\""));
 }

@@ -111,6 +111,15 @@ bool is_standard_header(const std::string& name) {
   return name.find_first_of("./") == std::string::npos;
 }
 
+bool may_use_public(const std::string& folder, const std::string& name) {
+  return name == "bellwether/application.hpp" || folder == (name == "bellwether/simulate.hpp" ? "sim" : "net");
+}
+
+// Users give the library their code as functions, and a test gives its clients a checker; neither is part of a state.
+bool takes_functions(const SourceFile& file) {
+  return file.in("core/include") || file.in("sim/include") || file.in("sim/workload");
+}
+
 }  // namespace
 
 Complaints include_direction(const SourceFile& file) {
@@ -128,6 +137,7 @@ Complaints include_direction(const SourceFile& file) {
       allowed = target == folder || target == "core" || folder == "tests" || (folder == "tools" && target != "tests");
     if (!ours && folder == "sim")
       allowed = allowed || (target == "yaml-cpp" && file.in("sim/scenario") && !file.is_header());
+    if (!ours && target == "bellwether") allowed = may_use_public(folder, name);
     if (!ours && folder == "sim") allowed = allowed || target == "nlohmann" || file.in("sim/process");
     if (!ours && folder == "net")
       allowed = allowed || target == "boost" || target == "nlohmann" || target == "sqlite3.h" || target == "gnutls" ||
@@ -135,6 +145,7 @@ Complaints include_direction(const SourceFile& file) {
                 name == "sys/stat.h" || name == "sys/statfs.h" || name == "linux/magic.h" || name == "netinet/tcp.h" ||
                 name == "sys/xattr.h" || name == "sys/file.h" || target == "unistd.h";
     if (!ours && (folder == "tools" || folder == "tests")) allowed = true;
+    if (file.in(folder + "/include") && target != "bellwether") allowed = !ours && is_standard_header(name);
     if (!allowed) found.push_back(at(file, i, folder + " may not include " + name + "; move one of the two"));
   }
   return found;
@@ -145,7 +156,7 @@ Complaints banned_names(const SourceFile& file) {
   Complaints found;
   for (std::size_t i = 0; i < file.code.size(); ++i)
     for (const Ban& ban : kBans)
-      if (contains_name(file.code[i], ban.name))
+      if (contains_name(file.code[i], ban.name) && !(ban.name == "std::function" && takes_functions(file)))
         found.push_back(at(file, i, std::string(ban.name) + " is banned here; use " + std::string(ban.instead)));
   return found;
 }

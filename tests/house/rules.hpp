@@ -7,7 +7,8 @@ namespace house {
 
 using Complaints = std::vector<std::string>;
 
-// tools -> {sim, net} -> core -> standard library; yaml-cpp only where scenarios are decoded.
+// tools -> {sim, net} -> core -> standard library; yaml-cpp only where scenarios are decoded. Public
+// headers include only each other and the standard library.
 Complaints include_direction(const SourceFile& file);
 
 // No directory includes itself by way of others. Nor does one with all that is below it, such as sim/scenario.

@@ -1,8 +1,8 @@
 // Flags whose value is an address. Names of hosts are looked up.
 #pragma once
 
+#include "net/member/addresses.hpp"
 #include "tools/cli/flags.hpp"
-#include "tools/remote/addresses.hpp"
 
 namespace tools {
 

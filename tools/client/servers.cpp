@@ -1,7 +1,7 @@
 #include "tools/client/servers.hpp"
 
+#include "net/member/addresses.hpp"
 #include "tools/base/flag_values.hpp"
-#include "tools/remote/addresses.hpp"
 
 namespace tools {
 

@@ -12,8 +12,7 @@
 #include <thread>
 
 #include "core/base/check.hpp"
-#include "net/record/recording_writer.hpp"
-#include "net/runtime/engine.hpp"
+#include "net/member/live_node.hpp"
 #include "net/store/recover_store.hpp"
 #include "net/store/sqlite.hpp"
 #include "tools/live/client_gateway.hpp"
@@ -67,10 +66,7 @@ void damage(const std::filesystem::path& file) {
 }
 
 // What a node starts with.
-struct StoredState {
-  std::unique_ptr<net::Store> store;  // null: the group keeps its state in memory
-  core::PersistentState durable;
-  std::uint64_t incarnation = 1;
+struct StoredState : RecoveredState {
   bool forgot = false;  // the stored state was damaged and is lost
 };
 
@@ -114,9 +110,9 @@ class NodeProcess {
     sockets_.open(links_, std::move(acceptor), &client_gateway_);
     make_engine();
     record_start();
-    engine_->step(net::Start{});
+    node_->engine.step(net::Start{});
     read_messages();
-    while (!engine_->stopped() && io_.run_one() > 0) {
+    while (!node_->engine.stopped() && io_.run_one() > 0) {
     }
     _exit(static_cast<int>(trace_.left() ? NodeEnd::left : NodeEnd::halted));
   }
@@ -136,26 +132,15 @@ class NodeProcess {
                                        .form = setting_.run.form,
                                        .rng = rng(),
                                        .first_number = net::first_message_number(stored_.incarnation)};
-    recording_.emplace(setting_.run.folder,
-                       net::InitialState{.group = setting.group,
-                                         .config = setting.config,
-                                         .self = setting.self,
-                                         .incarnation = stored_.incarnation,
-                                         .first_number = setting.first_number,
-                                         .form = setting.form,
-                                         .rng = setting.rng,
-                                         .durable = stored_.durable,
-                                         .origin = log_.origin()},
-                       environment_);
-    engine_.emplace(io_, setting, stored_.durable,
-                    net::Engine::Dependencies{.transport = links_,
-                                              .records = client_gateway_,
-                                              .clock = environment_,
-                                              .store = &*disk_,
-                                              .observer = &*recording_,
-                                              .devices = &trace_});
-    links_.connect(*engine_);
-    client_gateway_.start(io_, *engine_, config_of(setting_), setting_.self, setting_.addresses);
+    node_.emplace(io_, setting, stored_,
+                  net::Engine::Dependencies{.transport = links_,
+                                            .records = client_gateway_,
+                                            .clock = environment_,
+                                            .store = &*disk_,
+                                            .devices = &trace_},
+                  RecordingOptions{setting_.run.folder, log_.origin()});
+    links_.connect(node_->engine);
+    client_gateway_.start(io_, node_->engine, config_of(setting_), setting_.self, setting_.addresses);
   }
 
   void wait_for_go() {
@@ -187,10 +172,10 @@ class NodeProcess {
     });
   }
   void on_message(const EnvironmentChanged&) { links_.update_environment(); }
-  void on_message(const LeaveGroup&) { engine_->step(net::Leave{}); }
-  void on_message(const RemoveMember& request) { engine_->step(net::Remove{request.member}); }
-  void on_message(const SubmitEvent& submit) { trace_.expect(submit.ticket, engine_->step(submit.submission)); }
-  void on_message(const core::LampReport& report) { engine_->step(net::DeviceReport{core::bytes_of(report)}); }
+  void on_message(const LeaveGroup&) { node_->engine.step(net::Leave{}); }
+  void on_message(const RemoveMember& request) { node_->engine.step(net::Remove{request.member}); }
+  void on_message(const SubmitEvent& submit) { trace_.expect(submit.ticket, node_->engine.step(submit.submission)); }
+  void on_message(const core::LampReport& report) { node_->engine.step(net::DeviceReport{core::bytes_of(report)}); }
 
   const NodeSetting& setting_;
   SharedMemoryLog& log_;
@@ -204,8 +189,7 @@ class NodeProcess {
   ClientGateway client_gateway_;
   StoredState stored_;
   std::optional<EmulatedDisk> disk_;
-  std::optional<net::RecordingWriter> recording_;
-  std::optional<net::Engine> engine_;
+  std::optional<LiveNode> node_;
   std::array<char, 1 << 16> bytes_{};
   ControlMessageReader messages_;
 };

@@ -10,7 +10,6 @@
 #include "core/apps/key_value/key_value_plan.hpp"
 #include "core/group/names.hpp"
 #include "core/group/settings.hpp"
-#include "net/member/node_runtime.hpp"
 #include "net/member/node_status.hpp"
 #include "sim/workload/service.hpp"
 
@@ -71,7 +70,7 @@ void StdioNode::on_line(std::string_view line) {
   NodeLine read = read_line(line);
   if (!read.message) return log_("ignores a line that is no message of Maelstrom's protocol: " + excerpt_of(line));
   WireMessage& message = *read.message;
-  if (!engine_) {
+  if (!node_) {
     // Members that were initialised earlier may send already. They repeat what matters.
     if (message.body.value("type", Json()) == "init") on_init(message);
   } else if (core::member_named(config_, message.src)) {
@@ -105,32 +104,32 @@ void StdioNode::start(core::Member self) {
     data_.emplace(own, log_);
     recovered_ = data_->recover(config_, self);
   }
-  engine_.emplace(io_,
-                  net::Engine::Options{.config = config_,
-                                       .self = self,
-                                       .group = options_.group,
-                                       .form = net::Form::json,
-                                       .rng = random_rng(),
-                                       .first_number = net::first_message_number(recovered_.incarnation)},
-                  std::move(recovered_.durable),
-                  net::Engine::Dependencies{*this, *this, clock_, recovered_.store.get()});
-  engine_->step(net::Start{});
+  node_.emplace(io_,
+                net::Engine::Options{.config = config_,
+                                     .self = self,
+                                     .group = options_.group,
+                                     .form = net::Form::json,
+                                     .rng = random_rng(),
+                                     .first_number = net::first_message_number(recovered_.incarnation)},
+                recovered_, net::Engine::Dependencies{*this, *this, clock_, recovered_.store.get()});
+  recovered_.durable = {};  // the engine has its own copy
+  node_->engine.step(net::Start{});
 }
 
 void StdioNode::on_member_message(const WireMessage& message) {
   auto decoded = codec_.decode(message.body.dump(), net::Form::json);
   if (const auto* problem = std::get_if<std::string>(&decoded))
     return log_("rejects a message from " + message.src + ", which " + *problem);
-  engine_->on_message(std::get<core::Message>(std::move(decoded)), {});
+  node_->engine.on_message(std::get<core::Message>(std::move(decoded)), {});
 }
 
 void StdioNode::on_request(WireMessage request) {
   // Without a leader it would wait, perhaps for long, and its client could not know whether it still has an effect.
-  if (engine_->node().leader() == core::kNobody)
+  if (node_->engine.node().leader() == core::kNobody)
     return answer(request, service_error(kUnavailable, "this node knows no leader"));
   const auto event = event_for(request.body);
   if (const Json* error = std::get_if<Json>(&event)) return answer(request, *error);
-  const core::EventId id = engine_->step(std::get<core::Submission>(event));
+  const core::EventId id = node_->engine.step(std::get<core::Submission>(event));
   if (id.number == 0) return answer(request, service_error(kUnavailable, "too many requests are waiting"));
   requests_.add(id, std::move(request));
 }

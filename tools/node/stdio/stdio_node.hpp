@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "net/member/data_directory.hpp"
-#include "net/runtime/engine.hpp"
+#include "net/member/live_node.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/node/stdio/lin_kv.hpp"
 
@@ -59,7 +59,7 @@ class StdioNode final : private net::Transport, private core::RecordSink {
   RecoveredState recovered_;
   net::Clock clock_;
   PendingRequests requests_;
-  std::optional<net::Engine> engine_;
+  std::optional<LiveNode> node_;
 };
 
 }  // namespace tools

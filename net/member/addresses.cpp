@@ -1,8 +1,9 @@
-#include "tools/remote/addresses.hpp"
+#include "net/member/addresses.hpp"
 
 #include <boost/asio/io_context.hpp>
+#include <charconv>
 
-#include "tools/base/flag_values.hpp"
+#include "core/base/bad_input.hpp"
 
 namespace tools {
 
@@ -16,16 +17,19 @@ ip::address address_of(const std::string& what, const std::string& host) {
   ip::tcp::resolver resolver(io);
   const auto found = resolver.resolve(ip::tcp::v4(), host, "", error);
   if (error || found.empty())
-    wrong_usage(what + ": '" + host + "' is no IP address, and no host of that name is known");
+    throw BadInput("bellwether: " + what + ": '" + host + "' is no IP address, and no host of that name is known");
   return found.begin()->endpoint().address();
 }
 
 ip::tcp::endpoint endpoint_of(const std::string& what, const std::string& text) {
   const std::size_t colon = text.rfind(':');
   if (colon == std::string::npos || colon == 0)
-    wrong_usage(what + ": '" + text + "' is not HOST:PORT, as in 127.0.0.1:8888");
-  const auto port = whole_number(what, std::string_view(text).substr(colon + 1), 1, UINT16_MAX);
-  return {address_of(what, text.substr(0, colon)), static_cast<std::uint16_t>(port)};
+    throw BadInput("bellwether: " + what + ": '" + text + "' is not HOST:PORT, as in 127.0.0.1:8888");
+  std::uint16_t port = 0;
+  const auto [end, error] = std::from_chars(text.data() + colon + 1, text.data() + text.size(), port);
+  if (error != std::errc{} || end != text.data() + text.size() || port == 0)
+    throw BadInput("bellwether: " + what + ": '" + text.substr(colon + 1) + "' is not a whole number from 1 to 65535");
+  return {address_of(what, text.substr(0, colon)), port};
 }
 
 }  // namespace tools

@@ -1,0 +1,44 @@
+// Your replicated state machine. The group puts all events into one order, and each member applies them in that order
+// to an instance of its own.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+namespace bellwether {
+
+// What the bytes mean is the application's business.
+struct Event {
+  std::string type;       // at most 64 bytes
+  std::string payload{};  // at most 1 MiB
+};
+
+// All that an application does must follow from its events: it reads no clock, draws no random number, does no I/O,
+// and depends on no address or hash order. After a restart it gets a snapshot and the later events again.
+// Calls to one instance never overlap.
+class Application {
+ public:
+  virtual ~Application() = default;
+
+  // Clients can submit anything. An event of an unknown type, or with a bad payload, should change nothing. An
+  // exception stops this member, and the same event then stops all others.
+  virtual void apply(const Event& event) = 0;
+  // The whole state, for snapshots. Equal states must give equal bytes.
+  [[nodiscard]] virtual std::string save() const = 0;
+  // Replaces the whole state by one that save() has returned, here or at another member. False: these are no such
+  // bytes; the instance is not used again.
+  virtual bool restore(std::string_view bytes) = 0;
+};
+
+// Makes an instance in its initial state. It is called often: instances are also made to copy and to check a state.
+using AppFactory = std::function<std::unique_ptr<Application>()>;
+
+// The factory of an application that needs no arguments.
+template <class App>
+std::unique_ptr<Application> make() {
+  return std::make_unique<App>();
+}
+
+}  // namespace bellwether

@@ -1,0 +1,39 @@
+#include "core/library/user_application.hpp"
+
+#include <stdexcept>
+#include <utility>
+
+#include "core/app/applications.hpp"
+
+namespace core {
+
+UserApplication::UserApplication(bellwether::AppFactory factory) : factory_{std::move(factory)}, app_{make()} {}
+
+UserApplication::UserApplication(const UserApplication& other) : UserApplication{other.factory_} {
+  if (!app_->restore(other.save()))
+    throw std::logic_error("the application's restore() refuses what its save() returns");
+}
+
+std::unique_ptr<bellwether::Application> UserApplication::make() const {
+  std::unique_ptr<bellwether::Application> made = factory_ ? factory_() : nullptr;
+  if (made == nullptr)
+    throw std::invalid_argument("bellwether: the factory of the application is empty, or returns null");
+  return made;
+}
+
+void UserApplication::apply(const Event& event, AppOutput& /*out*/) {
+  if (event.type != kMemberAdmitted) app_->apply({event.type, event.payload});
+}
+
+bool UserApplication::restore(std::string_view bytes) {
+  std::unique_ptr<bellwether::Application> restored = make();
+  if (!restored->restore(bytes)) return false;
+  app_ = std::move(restored);
+  return true;
+}
+
+void UserPlan::add_to(Applications& apps, const Config& /*config*/, Member /*self*/) const {
+  if (factory) apps.add(std::make_unique<UserApplication>(factory));
+}
+
+}  // namespace core

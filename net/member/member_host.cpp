@@ -1,0 +1,244 @@
+#include "net/member/member_host.hpp"
+
+#include <boost/asio/post.hpp>
+#include <utility>
+
+#include "core/base/bad_input.hpp"
+#include "core/library/user_application.hpp"
+#include "net/member/disk_checks.hpp"
+#include "net/runtime/event_loop.hpp"
+
+namespace bellwether {
+namespace {
+
+// A member that is to stop waits for up to two seconds until another one leads.
+constexpr std::chrono::milliseconds kHandoverCheck{100};
+constexpr int kHandoverChecks = 20;
+
+constexpr std::size_t kMostWaitingEvents = 10'000, kMostWaitingBytes = 16 << 20;
+
+}  // namespace
+
+MemberHost::MemberHost(Setup setup) : setup_{std::move(setup)} {
+  open();
+}
+
+void MemberHost::open() {
+  std::unique_ptr<Life> life;
+  try {
+    life = std::make_unique<Life>(setup_);
+  } catch (const net::StoreError& unusable) {  // before anything was written
+    throw tools::BadInput(std::string("bellwether: ") + unusable.what());
+  }
+  life->session = setup_.session({life->io, setup_.options, life->data, setup_.log, *this});
+  life_ = std::move(life);
+  const std::lock_guard lock{mutex_};
+  name_ = life_->data.file.self.name;
+  io_ = &life_->io;
+  boost::asio::post(*io_, [this] { run_tasks(); });
+}
+
+void MemberHost::close() {
+  {
+    const std::lock_guard lock{mutex_};
+    io_ = nullptr;
+  }
+  life_.reset();
+}
+
+void MemberHost::start() {
+  thread_ = std::thread{[this] { run(); }};
+}
+
+void MemberHost::run() {
+  own_thread_ = std::this_thread::get_id();
+  keeping_error([this] { run_sessions(); });
+  finish();
+  own_thread_ = std::thread::id{};
+}
+
+void MemberHost::run_sessions() {
+  while (true) {
+    try {
+      life_->session->begin();
+      return net::run_event_loop(life_->io);
+    } catch (const tools::RolledBack& old) {
+      setup_.log(old.what());
+    }
+    close();
+    submissions_.abandon_undecided("this member's directory had gone back in time");
+    if (retiring_) return;
+    open();
+  }
+}
+
+// Everybody who waits gets an answer, also if some of their callbacks throw.
+void MemberHost::finish() {
+  close();
+  setup_.session = nullptr;
+  std::deque<Task> left;
+  {
+    const std::lock_guard lock{mutex_};
+    ended_ = true;
+    left.swap(tasks_);
+  }
+  for (const Task& task : left) keeping_error(task);
+  const std::string reason = "the member has stopped";
+  while (submissions_.has_undecided()) keeping_error([&] { submissions_.abandon_undecided(reason); });
+  while (submissions_.has_queued()) keeping_error([&] { submissions_.reject_queued(reason); });
+  if (setup_.on_end) keeping_error(setup_.on_end);
+}
+
+// wait() throws the first one.
+void MemberHost::keeping_error(const Task& task) {
+  try {
+    task();
+  } catch (...) {
+    if (!error_) error_ = std::current_exception();
+  }
+}
+
+void MemberHost::join() {
+  if (std::this_thread::get_id() == own_thread_)
+    throw std::logic_error("bellwether: a callback cannot wait for its own member; use request_stop()");
+  std::call_once(joined_, [this] { thread_.join(); });
+}
+
+void MemberHost::stop_and_join() {
+  if (!stop_requested_) request_stop();
+  join();
+}
+
+Ending MemberHost::wait() {
+  join();
+  if (error_) std::rethrow_exception(error_);
+  return ending_;
+}
+
+bool MemberHost::post(Task task) {
+  const std::lock_guard lock{mutex_};
+  if (ended_) return false;
+  tasks_.push_back(std::move(task));
+  if (tasks_.size() == 1 && io_ != nullptr) boost::asio::post(*io_, [this] { run_tasks(); });
+  return true;
+}
+
+void MemberHost::call(const Task& task) {
+  if (std::this_thread::get_id() == own_thread_) return task();
+  const auto packaged = std::make_shared<std::packaged_task<void()>>(task);
+  std::future<void> done = packaged->get_future();
+  if (!post([packaged] { (*packaged)(); })) return task();
+  done.get();
+}
+
+// Only those that are there now: others may add tasks faster than they run. One at a time, so that those after a task
+// that throws stay.
+void MemberHost::run_tasks() {
+  std::unique_lock lock{mutex_};
+  for (std::size_t left = tasks_.size(); left > 0 && !tasks_.empty(); --left) {
+    const Task task = std::move(tasks_.front());
+    tasks_.pop_front();
+    lock.unlock();
+    task();
+    lock.lock();
+  }
+  if (!tasks_.empty()) boost::asio::post(*io_, [this] { run_tasks(); });
+}
+
+void MemberHost::submit(tools::OwnEvent event) {
+  const std::size_t bytes = event.event.payload.size();
+  const std::size_t events_before = waiting_events_++, bytes_before = waiting_bytes_.fetch_add(bytes);
+  event.on_decision = [this, bytes, then = std::move(event.on_decision)](const Decision& decision) {
+    --waiting_events_, waiting_bytes_ -= bytes;
+    if (then) then(decision);
+  };
+  if (events_before >= kMostWaitingEvents || bytes_before >= kMostWaitingBytes)
+    return event.on_decision({Decision::Outcome::rejected, 0, "overloaded"});
+  const auto shared = std::make_shared<tools::OwnEvent>(std::move(event));
+  if (!post([this, shared] { submissions_.add(std::move(*shared)), pass_on_requests(); }))
+    shared->on_decision({Decision::Outcome::rejected, 0, "the member has stopped"});
+}
+
+void MemberHost::leave() {
+  post([this] { leave_wanted_ = true, pass_on_requests(); });
+}
+
+void MemberHost::pass_on_requests() {
+  if (engine() == nullptr) return;
+  submissions_.submit_to(*engine());
+  if (std::exchange(leave_wanted_, false)) engine()->step(net::Leave{});
+}
+
+void MemberHost::on(const core::Record& record) {
+  submissions_.on_record(engine()->node(), record);
+  if (record.kind == core::Kind::snapshot) boost::asio::post(life_->io, [this] { submissions_.acknowledge_covered(); });
+  if (submissions_.has_queued() || leave_wanted_) boost::asio::post(life_->io, [this] { pass_on_requests(); });
+  if (record.kind != core::Kind::crash) return;
+  ending_ = record.left ? Ending::left : Ending::halted;
+  life_->io.stop();
+}
+
+// Until the node has a place in a group, the application is in its initial state.
+void MemberHost::inspect(const std::function<void(const Application&)>& reader) {
+  call([&] {
+    if (life_ == nullptr) throw std::runtime_error("bellwether: the member has stopped");
+    const auto& plan = std::as_const(setup_).options.settings.apps.of<core::UserPlan>();
+    const core::Application* const app =
+        engine() == nullptr ? nullptr : engine()->node().application(core::UserPlan::kName);
+    if (app == nullptr) return reader(core::UserApplication{plan.factory}.instance());
+    reader(static_cast<const core::UserApplication*>(app)->instance());
+  });
+}
+
+Status MemberHost::status() {
+  Status status;
+  call([&] {
+    status.name = name_;
+    status.state = life_ == nullptr ? Status::State::stopped : Status::State::joining;
+    if (engine() == nullptr) return;
+    const core::Node& node = engine()->node();
+    status.state = Status::State::member;
+    if (node.leader() != core::kNobody) status.leader = life_->session->name_of(node.leader());
+    status.epoch = node.epoch();
+    status.applied = node.parts().log.delivered();
+    for (core::Member member = 0; status.voters.size() < node.voters().count(); ++member)
+      if (node.voters().has(member)) status.voters.push_back(life_->session->name_of(member));
+  });
+  return status;
+}
+
+void MemberHost::request_stop() {
+  stop_requested_ = true;
+  post([this] { retire(); });
+}
+
+// The first request makes a member hand over its leadership. The second one stops it at once.
+void MemberHost::retire() {
+  if (life_ == nullptr) return;
+  if (std::exchange(retiring_, true) || engine() == nullptr) return life_->io.stop();
+  setup_.log("stopping");
+  life_->session->on_retire();
+  engine()->step(net::Retire{});
+  stop_when_handed_over(kHandoverChecks);
+}
+
+// An event is decided before its client is answered: that has to wait for the disk. Once all have their answers, one
+// more interval passes, in which these leave.
+void MemberHost::stop_when_handed_over(int checks) {
+  if (checks == 0) {
+    engine()->stop();
+    return life_->io.stop();
+  }
+  const core::Node& node = engine()->node();
+  const core::Member self = life_->session->self();
+  const bool other_leads = node.leader() != core::kNobody && node.leader() != self;
+  const bool alone = node.voters().count() == 1 && node.voters().has(self);
+  const bool answered = !life_->session->has_waiting_clients() && !submissions_.has_undecided();
+  const bool finished = (other_leads || alone) && node.parts().events.outbox().empty() && answered;
+  life_->handover_timer.expires_after(kHandoverCheck);
+  life_->handover_timer.async_wait([this, next = finished ? 0 : checks - 1](boost::system::error_code error) {
+    if (!error) stop_when_handed_over(next);
+  });
+}
+
+}  // namespace bellwether

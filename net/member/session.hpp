@@ -1,0 +1,41 @@
+// One start of a member, with its way of reaching the others: sockets (node_server.hpp) or a user's transport
+// (transport_session.hpp). All calls are on the thread of its io_context.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "net/member/data_directory.hpp"
+#include "net/runtime/engine.hpp"
+
+namespace tools {
+
+class Session {
+ public:
+  virtual ~Session() = default;
+
+  virtual void begin() = 0;
+  // Null until the node has a place in a group.
+  [[nodiscard]] virtual net::Engine* engine() = 0;
+  // REQUIRES for these two: there is an engine.
+  [[nodiscard]] virtual core::Member self() const = 0;
+  [[nodiscard]] virtual std::string name_of(core::Member member) const = 0;
+  // The member is about to stop: clients are to go elsewhere.
+  virtual void on_retire() {}
+  [[nodiscard]] virtual bool has_waiting_clients() const { return false; }
+};
+
+// All of it outlives the session.
+struct SessionContext {
+  boost::asio::io_context& io;
+  const NodeOptions& options;
+  DataDirectory& data;
+  const Log& log;
+  core::RecordSink& records;  // gets each record of the node, after the session has
+};
+
+using SessionFactory = std::function<std::unique_ptr<Session>(const SessionContext&)>;
+
+}  // namespace tools

@@ -1,0 +1,65 @@
+#include "net/member/submissions.hpp"
+
+#include <utility>
+
+namespace tools {
+
+using Outcome = bellwether::Decision::Outcome;
+
+// A node's own events are decided in the order of their numbers.
+bool is_decided(const core::Node& node, core::EventId own) {
+  const auto& pending = node.parts().events.outbox().pending();
+  return pending.empty() || own.number < pending.front()->id.number;
+}
+
+void OwnSubmissions::submit_to(net::Engine& engine) {
+  while (!queued_.empty()) {
+    const bellwether::Event& event = queued_.front().event;
+    const core::EventId id = engine.step(core::Submission{{}, event.type, event.payload});
+    OwnEvent own = std::move(queued_.front());
+    queued_.pop_front();
+    const core::Participation& node = engine.node().parts().participation;
+    if (id.number != 0)
+      undecided_.emplace(id, std::move(own));
+    else
+      own.on_decision(
+          {Outcome::rejected, 0, node.retiring() || node.leaving() || engine.stopped() ? "stopping" : "overloaded"});
+  }
+}
+
+void OwnSubmissions::on_record(const core::Node& node, const core::Record& record) {
+  if (record.kind == core::Kind::ack) decide(record.id, {Outcome::applied, record.seq});
+  if (record.kind == core::Kind::reject) decide(record.id, {Outcome::rejected, 0, record.more->text});
+  if (record.kind == core::Kind::snapshot)
+    for (const auto& [id, own] : undecided_)
+      if (is_decided(node, id)) covered_.push_back(id);
+  // A node whose disk has gone back unnoticed gives its events numbers that others have had.
+  if (const auto own = record.kind == core::Kind::deliver ? undecided_.find(record.id) : undecided_.end();
+      own != undecided_.end() &&
+      (own->second.event.type != record.event->type || own->second.event.payload != record.event->payload))
+    decide(record.id,
+           {Outcome::rejected, 0, "another event has its id: this member's directory has gone back in time"});
+}
+
+void OwnSubmissions::acknowledge_covered() {
+  for (const core::EventId id : std::exchange(covered_, {})) decide(id, {Outcome::applied});
+}
+
+void OwnSubmissions::decide(core::EventId id, const bellwether::Decision& decision) {
+  if (auto own = undecided_.extract(id)) own.mapped().on_decision(decision);
+}
+
+void OwnSubmissions::abandon_undecided(const std::string& reason) {
+  covered_.clear();
+  while (!undecided_.empty()) decide(undecided_.begin()->first, {Outcome::unknown, 0, reason});
+}
+
+void OwnSubmissions::reject_queued(const std::string& reason) {
+  while (!queued_.empty()) {
+    const OwnEvent own = std::move(queued_.front());
+    queued_.pop_front();
+    own.on_decision({Outcome::rejected, 0, reason});
+  }
+}
+
+}  // namespace tools

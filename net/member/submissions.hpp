@@ -1,0 +1,45 @@
+// The events that a program has submitted to its own member, until each is decided. One thread.
+#pragma once
+
+#include <bellwether/member.hpp>
+#include <deque>
+#include <functional>
+#include <map>
+#include <vector>
+
+#include "net/runtime/engine.hpp"
+
+namespace tools {
+
+// The group has decided this event of the node.
+bool is_decided(const core::Node& node, core::EventId own);
+
+struct OwnEvent {
+  bellwether::Event event;
+  std::function<void(const bellwether::Decision&)> on_decision;
+};
+
+class OwnSubmissions {
+ public:
+  void add(OwnEvent event) { queued_.push_back(std::move(event)); }
+  // Gives the engine all that were added.
+  void submit_to(net::Engine& engine);
+  void on_record(const core::Node& node, const core::Record& record);
+  // Events that a snapshot covers get no `ack`. To be called after all records of that snapshot.
+  void acknowledge_covered();
+
+  [[nodiscard]] bool has_queued() const { return !queued_.empty(); }
+  [[nodiscard]] bool has_undecided() const { return !undecided_.empty(); }
+  // The engine is gone, so nothing more will be known of those that it had.
+  void abandon_undecided(const std::string& reason);
+  void reject_queued(const std::string& reason);
+
+ private:
+  void decide(core::EventId id, const bellwether::Decision& decision);
+
+  std::deque<OwnEvent> queued_;
+  std::map<core::EventId, OwnEvent> undecided_;
+  std::vector<core::EventId> covered_;
+};
+
+}  // namespace tools

@@ -1,0 +1,253 @@
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <bellwether/member.hpp>
+#include <catch2/catch.hpp>
+#include <filesystem>
+#include <thread>
+
+#include "tests/net/addresses.hpp"
+#include "tests/net/unreliable_network.hpp"
+#include "tests/tools/folder.hpp"
+
+using bellwether::Decision;
+using bellwether::make;
+using bellwether::Member;
+using bellwether::MemberOptions;
+using Outcome = Decision::Outcome;
+using namespace std::chrono_literals;
+
+namespace {
+
+// All payloads in a row.
+struct Text final : bellwether::Application {
+  void apply(const bellwether::Event& event) override {
+    if (event.type == "throw") throw std::runtime_error("as it was asked to");
+    text += event.payload;
+  }
+  [[nodiscard]] std::string save() const override { return text; }
+  bool restore(std::string_view bytes) override { return text = bytes, true; }
+
+  std::string text;
+};
+
+Decision decided(std::future<Decision> future) {
+  REQUIRE(future.wait_for(60s) == std::future_status::ready);
+  return future.get();
+}
+
+// Appends, and returns all that was appended anywhere before.
+std::string append(Member& member, const std::string& payload = "") {
+  const Decision decision = decided(member.submit({"append", payload}));
+  INFO(decision.reason);
+  REQUIRE(decision.outcome == Outcome::applied);
+  return member.read<Text>([](const Text& app) { return app.text; });
+}
+
+void wait_until(auto&& holds) {
+  for (int left = 6'000; left > 0 && !holds(); --left) std::this_thread::sleep_for(10ms);
+  REQUIRE(holds());
+}
+
+struct Group {
+  explicit Group(std::uint64_t trouble_one_in = 0) : network{trouble_one_in} {}
+  ~Group() {
+    for (std::size_t i = 0; i < members.size(); ++i) kill(i);
+  }
+  Group(const Group&) = delete;
+  Group& operator=(const Group&) = delete;
+
+  [[nodiscard]] MemberOptions options(std::size_t i) const {
+    const std::string name(1, static_cast<char>('a' + i));
+    return {.data = folder.path / name, .name = name, .snapshot_every = 10, .timing = {50ms, 400ms, 200ms, 1s, 20ms}};
+  }
+  [[nodiscard]] MemberOptions with_transport(std::size_t i) {
+    MemberOptions all = options(i);
+    all.members = {"a", "b", "c"};
+    all.log = [this](const std::string& line) { rolled_back += line.find("gone back in time") != line.npos ? 1 : 0; };
+    return all;
+  }
+  [[nodiscard]] MemberOptions with_sockets(std::size_t i, std::size_t expect) const {
+    MemberOptions all = options(i);
+    all.port = addresses[i].port();
+    all.expect = expect;
+    all.seeds = {"127.0.0.1:" + std::to_string(addresses[0].port())};
+    all.id = i + 1;
+    all.insecure = true;
+    return all;
+  }
+  Member& start(std::size_t i) { return members[i].emplace(with_transport(i), make<Text>, network.transport(i)); }
+  void start_all() { start(0), start(1), start(2); }
+  void kill(std::size_t i) {
+    if (members[i]) members[i]->request_stop(), members[i]->request_stop();
+    members[i].reset();
+  }
+  Member& operator[](std::size_t i) { return *members[i]; }
+
+  tests::Folder folder{"library_member"};
+  boost::asio::io_context io;
+  net::Addresses addresses = tests::free_addresses(io, 3);
+  tests::UnreliableNetwork network;
+  std::atomic<int> rolled_back = 0;
+  std::array<std::optional<Member>, 3> members;
+};
+
+}  // namespace
+
+TEST_CASE("Member: a transport may lose, damage, duplicate and reorder, also across restarts") {
+  Group group{15};
+  group.start_all();
+  std::string all;
+  for (std::size_t round = 0; round < 4; ++round) {
+    std::vector<std::future<Decision>> decisions;
+    for (char c = 'a'; c <= 'z'; ++c) decisions.push_back(group[round % 3].submit({"append", {c}})), all += c;
+    for (std::future<Decision>& decision : decisions) CHECK(decided(std::move(decision)));
+    group.kill(2 - round % 3);
+    group.start(2 - round % 3);
+  }
+  for (std::size_t i = 0; i < 3; ++i) CHECK(append(group[i]) == all);
+  CHECK(group.rolled_back == 0);
+}
+
+// Only a and c have the event. If a voted with what it has left, it would make a quorum with b.
+TEST_CASE("Member: over a transport, a directory that was emptied or is an old copy loses no event") {
+  const bool emptied = GENERATE(true, false);
+  Group group;
+  const std::filesystem::path a = group.options(0).data, copy = group.folder.path / "copy";
+  group.start_all();
+  append(group[0], "1"), append(group[1]);
+  group.kill(0);
+  std::filesystem::copy(a, copy, std::filesystem::copy_options::recursive);
+  append(group.start(0));
+  group.network.isolate(2);
+  append(group[1]);  // so b has seen this start of a
+  group.network.isolate(2, false);
+  append(group[2]);
+  group.network.isolate(1);
+  CHECK(append(group[0], "2") == "12");
+
+  group.kill(0);
+  group.network.isolate(2), group.network.isolate(1, false);
+  std::filesystem::remove_all(a);
+  if (!emptied) std::filesystem::rename(copy, a);
+  MemberOptions options = group.with_transport(0);
+  options.moved = !emptied;
+  group.members[0].emplace(options, make<Text>, group.network.transport(0));
+  std::future<Decision> later = group[1].submit({"append", "3"});
+  wait_until([&] { return group.rolled_back > 0; });
+  CHECK(later.wait_for(2s) == std::future_status::timeout);
+  group.network.isolate(2, false);
+  CHECK(decided(std::move(later)));
+  for (std::size_t i = 0; i < 3; ++i) CHECK(append(group[i]) == "123");
+}
+
+TEST_CASE("Member: with sockets a group is founded, joined and left") {
+  Group group;
+  for (std::size_t i = 0; i < 2; ++i) group.members[i].emplace(group.with_sockets(i, 2), make<Text>);
+  for (int i = 0; i < 30; ++i) append(group[0], "x");  // the next member needs a snapshot
+  group.members[2].emplace(group.with_sockets(2, 0), make<Text>);
+  CHECK(append(group[2], "y") == std::string(30, 'x') + "y");
+  wait_until([&] { return group[0].status().voters == std::vector<std::string>{"a", "b", "c"}; });
+  CHECK(group[0].status().leader == "b");
+  CHECK(group[0].status().state == bellwether::Status::State::member);
+  group[1].leave();
+  CHECK(group[1].wait() == bellwether::Ending::left);
+  CHECK(append(group[0], "z") == std::string(30, 'x') + "yz");
+  CHECK(group[0].status().voters == std::vector<std::string>{"a", "c"});
+}
+
+TEST_CASE("Member: a stop answers everybody, and an accepted event may still be applied") {
+  Group group;
+  std::future<Decision> alone = group.start(0).submit({"append", "1"});
+  CHECK(group[0].stop() == bellwether::Ending::stopped);
+  CHECK(decided(std::move(alone)).outcome == Outcome::unknown);
+  CHECK(decided(group[0].submit({"append", "2"})).outcome == Outcome::rejected);
+  CHECK(group[0].status().state == bellwether::Status::State::stopped);
+  CHECK_THROWS_WITH(group[0].read<Text>([](const Text&) {}), Catch::Contains("has stopped"));
+  group.start_all();
+  CHECK(append(group[0]) == "1");
+}
+
+TEST_CASE("Member: events beyond the limits are rejected, and those that wait for a group when it stops") {
+  Group group;
+  Member member{group.with_sockets(0, 3), make<Text>};
+  CHECK(decided(member.submit({std::string(65, 't')})).outcome == Outcome::rejected);
+  CHECK(decided(member.submit({"member_admitted"})).outcome == Outcome::rejected);
+  CHECK(decided(member.submit({"append", std::string((1 << 20) + 1, 'p')})).outcome == Outcome::rejected);
+  std::atomic<int> rejected = 0;
+  for (int i = 0; i < 10'000; ++i)
+    member.submit({"append"}, [&](const Decision& decision) { rejected += decision.outcome == Outcome::rejected; });
+  CHECK(decided(member.submit({"append"})).reason == "overloaded");
+  CHECK(member.status().state == bellwether::Status::State::joining);
+  CHECK(member.read<Text>([](const Text& app) { return app.text; }).empty());
+  CHECK(rejected == 0);
+  member.stop();
+  CHECK(rejected == 10'000);
+}
+
+TEST_CASE("Member: many threads submit, and callbacks may read and submit") {
+  Group group;
+  group.start_all();
+  std::atomic<int> done = 0;
+  const auto submit_some = [&] {
+    for (int i = 0; i < 100; ++i)
+      group[0].submit({"append", "a"}, [&](const Decision& first) {
+        if (!first || group[0].read<Text>([](const Text& app) { return app.text.empty(); })) return;
+        group[0].submit({"append", "b"}, [&](const Decision& second) { done += second ? 1 : 0; });
+      });
+  };
+  std::array threads{std::thread{submit_some}, std::thread{submit_some}, std::thread{submit_some}};
+  for (std::thread& thread : threads) thread.join();
+  wait_until([&] { return done == 300; });
+  CHECK(append(group[1]).size() == 600);
+}
+
+TEST_CASE("Member: an exception of the application ends the member, and wait() throws it") {
+  Group group;
+  MemberOptions options = group.options(0);
+  options.members = {"a"};
+  std::atomic<bool> ended = false;
+  options.on_end = [&] { ended = true; };
+  Member member{options, make<Text>, group.network.transport(0)};
+  CHECK(decided(member.submit({"throw"})).outcome == Outcome::unknown);
+  CHECK_THROWS_WITH(member.wait(), "as it was asked to");
+  CHECK(ended);
+}
+
+TEST_CASE("Member: wrong options are named, and another list of members changes nothing") {
+  Group group;
+  const auto refused = [&](MemberOptions options, auto&& change, const char* text) {
+    const bool sockets = options.members.empty();
+    change(options);
+    CHECK_THROWS_WITH(Member(options, make<Text>, sockets ? nullptr : group.network.transport(0)),
+                      Catch::Contains(text));
+  };
+  const MemberOptions sockets = group.with_sockets(0, 1), transport = group.with_transport(0);
+  using O = MemberOptions;
+  // clang-format off
+  refused(sockets, [](O& o) { o.data = ""; }, "MemberOptions::data");
+  refused(sockets, [](O& o) { o.seeds = {"7001"}; }, "is not HOST:PORT");
+  refused(sockets, [](O& o) { o.host = "0.0.0.0"; }, "MemberOptions::host");
+  refused(sockets, [](O& o) { o.members = {"a"}; }, "is for a Transport");
+  refused(sockets, [](O& o) { o.timing.retransmit = 0ms; }, "timing.retransmit");
+  refused(transport, [](O& o) { o.name = "d"; }, "`name` is one of them");
+  refused(transport, [](O& o) { o.members = {"a", "a"}; }, "twice");
+  // clang-format on
+  CHECK_FALSE(std::filesystem::exists(transport.data));
+
+  group.start_all();
+  append(group[0], "1");
+  for (std::size_t i = 0; i < 3; ++i) group.kill(i);
+  refused(
+      transport,
+      [](O& o) {
+        o.members = {"c", "b", "a"};
+      },
+      "(a b c)");
+  refused(
+      sockets, [](O& o) { o.id.reset(); }, "Transport");
+  CHECK(append((group.start(1), group.start(0))) == "1");
+  refused(
+      transport, [](O& o) { o.moved = false; }, "another process");
+  CHECK(append(group[0], "2") == "12");  // its transport was left alone
+}
