@@ -161,6 +161,10 @@ set_tests_properties(pages_playground pages_report pages_diagram PROPERTIES RESO
 add_test(NAME command_line COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/command_line.py $<TARGET_FILE:bellwether>)
 add_test(NAME guides COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guides $<TARGET_FILE:bellwether>)
 add_test(NAME install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install)
+if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # other projects are built without
+  add_test(NAME library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library ${PROJECT_BINARY_DIR})
+  set_tests_properties(library PROPERTIES RESOURCE_LOCK release_build)
+endif()
 set_tests_properties(command_line guides install PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(guides install PROPERTIES RESOURCE_LOCK release_build)
 
