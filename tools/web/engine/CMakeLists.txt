@@ -21,23 +21,21 @@ target_link_options(engine.wasm PRIVATE -mexec-model=reactor LINKER:--strip-all,
 function(unit name)
   list(TRANSFORM ARGN PREPEND ${root} REGEX "^[^/]")
   list(TRANSFORM ARGN APPEND .cpp)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${ARGN})
+  file(GLOB sources CONFIGURE_DEPENDS ${ARGN})
   list(FILTER sources EXCLUDE REGEX "/(diff_report|difference_text|record_reader|seed_results|swarm[a-z_]*)\\.cpp$")
   target_sources(engine.wasm PRIVATE ${sources})
-  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})  # a later unit takes them from an earlier one
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
 endfunction()
 
-unit(core core/*)
-unit(node core/node/*)
-unit(message core/message/*)
-unit(city core/app/city/*)
-unit(sim sim/*)
-foreach(folder check explore hunt scenario)
-  unit(${folder} sim/${folder}/*)
+foreach(folder core/base core/group core/detect core/order core/message core/store core/app core/node core/apps/city
+    core/apps/key_value sim/text sim/scenario sim/scenario/json sim/scenario/write sim/network sim/machine sim/check
+    sim/record sim/explore sim/world sim/hunt tools/report tools/explain)
+  string(REPLACE / _ name ${folder})
+  unit(${name} ${folder}/*)
 endforeach()
-unit(trace tools/trace/json* tools/trace/record_* tools/trace/*_text tools/trace/map_json tools/explain/* tools/web/account)
-unit(report tools/report/* tools/scenario/scenario_json* tools/cli/campaign)
-unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file tools/scenario/write/*yaml*)
+unit(trace tools/trace/json* tools/trace/record_* tools/trace/*_text tools/trace/map_json tools/page/account)
+unit(jobs tools/base/style tools/base/status_line tools/jobs/*)
+unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file)
 unit(yaml ${yaml}/src/d* ${yaml}/src/ex* ${yaml}/src/null ${yaml}/src/parser ${yaml}/src/r* ${yaml}/src/s* ${yaml}/src/tag)
 
 # The program has this table from the assembler, whose directives differ here.
