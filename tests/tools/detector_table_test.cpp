@@ -1,5 +1,5 @@
-// scenarios/README.md compares the two failure detectors; its table is what the runs give. When runs have changed on
-// purpose, write it anew with REWRITE=1.
+// tools/docs/benchmarks.md compares the two failure detectors; its table is what the runs give. When runs have changed
+// on purpose, write it anew with REWRITE=1.
 #include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
@@ -17,6 +17,7 @@ namespace fs = std::filesystem;
 
 constexpr std::uint64_t kSeeds = 50;
 const fs::path kScenarios = fs::path{SOURCE_DIR} / "scenarios";
+const fs::path kPage = fs::path{SOURCE_DIR} / "tools/docs/benchmarks.md";
 const std::string kBegin = "<!-- the detectors, measured -->\n", kEnd = "<!-- until here -->\n";
 
 std::string text_of(const fs::path& path) {
@@ -40,7 +41,7 @@ std::string row(const std::string& trouble, const std::string& detector, const s
 }
 
 std::string linked(const std::string& name, const std::string& text) {
-  return "[" + text + "](" + name + ".yaml)";
+  return "[" + text + "](../../scenarios/" + name + ".yaml)";
 }
 
 std::string rows(const std::string& trouble) {
@@ -58,12 +59,12 @@ TEST_CASE("the table that compares the failure detectors is what the runs give")
       "| trouble | detector | p50 | p99 | longest | false suspicions | flaps |\n"
       "| --- | --- | --- | --- | --- | --- | --- |\n";
   for (const char* trouble : {"loss", "bursts", "pauses", "latency-shift"}) table += rows(trouble);
-  const std::string page = text_of(kScenarios / "README.md");
+  const std::string page = text_of(kPage);
   const std::size_t begin = page.find(kBegin), end = page.find(kEnd);
   REQUIRE(begin < end);
   REQUIRE(end != std::string::npos);
   const std::size_t from = begin + kBegin.size();
   if (std::getenv("REWRITE") != nullptr)
-    std::ofstream{kScenarios / "README.md", std::ios::binary} << page.substr(0, from) << table << page.substr(end);
+    std::ofstream{kPage, std::ios::binary} << page.substr(0, from) << table << page.substr(end);
   CHECK(page.substr(from, end - from) == table);
 }

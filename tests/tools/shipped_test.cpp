@@ -1,5 +1,5 @@
 // The files beside the scenarios keep step with the program and with the scenarios. When the format has changed, write
-// schema.json and the reference in README.md anew with REWRITE=1.
+// schema.json and the reference in tools/docs/scenario-reference.md anew with REWRITE=1.
 #include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
@@ -16,6 +16,8 @@ namespace {
 namespace fs = std::filesystem;
 
 const fs::path kScenarios = fs::path{SOURCE_DIR} / "scenarios";
+const fs::path kReference = fs::path{SOURCE_DIR} / "tools/docs/scenario-reference.md";
+const fs::path kShipped = fs::path{SOURCE_DIR} / "tools/docs/shipped-scenarios.md";
 
 std::string text_of(const fs::path& path) {
   std::ifstream in{path, std::ios::binary};
@@ -38,13 +40,13 @@ TEST_CASE("scenarios/schema.json is what `bellwether schema` prints") {
   check_text(kScenarios / "schema.json", tools::scenario_schema());
 }
 
-TEST_CASE("the reference in scenarios/README.md is what `bellwether schema --reference` prints") {
-  const std::string page = text_of(kScenarios / "README.md");
+TEST_CASE("the reference in tools/docs/scenario-reference.md is what `bellwether schema --reference` prints") {
+  const std::string page = text_of(kReference);
   const std::string begin = "<!-- bellwether schema --reference -->\n", end = "<!-- end of the reference -->\n";
   const std::size_t from = page.find(begin) + begin.size(), to = page.find(end);
   REQUIRE(page.find(begin) < to);
   REQUIRE(to != std::string::npos);
-  check_text(kScenarios / "README.md", page.substr(0, from) + tools::scenario_reference() + page.substr(to));
+  check_text(kReference, page.substr(0, from) + tools::scenario_reference() + page.substr(to));
 }
 
 TEST_CASE("nothing in a shipped scenario deserves a warning") {
@@ -57,7 +59,7 @@ TEST_CASE("nothing in a shipped scenario deserves a warning") {
 }
 
 TEST_CASE("every scenario names the schema for editors, explains itself and stands in the table") {
-  const std::string table = text_of(kScenarios / "README.md");
+  const std::string table = text_of(kShipped);
   std::size_t seen = 0;
   for (const auto& entry : fs::recursive_directory_iterator{kScenarios}) {
     if (entry.path().extension() != ".yaml") continue;
@@ -67,7 +69,7 @@ TEST_CASE("every scenario names the schema for editors, explains itself and stan
     const std::string text = text_of(entry.path());
     CHECK(text.starts_with("# yaml-language-server: $schema=" + std::string{regress ? "../" : ""} +
                            "schema.json\n#\n# "));
-    CHECK((regress || table.find("(" + entry.path().filename().string() + ")") != std::string::npos));
+    CHECK((regress || table.find("(../../scenarios/" + entry.path().filename().string() + ")") != std::string::npos));
   }
   CHECK(seen > 20);
 }
