@@ -1,5 +1,5 @@
-// How much a node takes from the network. SECURITY.md lists these limits for operators. The ranges of numbers in
-// messages are the protocol's matter: core/message/validate.hpp and core/node/lies.hpp.
+// How much a node takes from the network. tools/docs/security.md lists these limits for operators. The ranges of
+// numbers in messages are the protocol's matter: core/message/validate.hpp and core/node/lies.hpp.
 #pragma once
 
 #include <cstddef>

@@ -5,7 +5,7 @@
 
 namespace tools {
 
-// Markdown, as in scenarios/README.md.
+// Markdown, as in tools/docs/scenario-reference.md.
 std::string scenario_reference();
 
 }  // namespace tools

@@ -1,4 +1,4 @@
-// Results as CSV (RFC 4180, with plain line feeds), a row for each run. tools/cli/README.md explains the columns.
+// Results as CSV (RFC 4180, with plain line feeds), a row for each run. tools/docs/formats.md explains the columns.
 #pragma once
 
 #include <string>
