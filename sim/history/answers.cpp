@@ -132,8 +132,8 @@ std::vector<std::size_t> check_answers(const std::string& workload, const Histor
     if (problem.empty()) continue;
     malformed.push_back(i);
     // What has no clear result has no end either.
-    const std::string time = each.end == core::Instant::never() ? " that was asked at " + found.time(each.begin)
-                                                                : " at " + found.time(each.end);
+    const std::string time = each.end == core::Instant::never() ? " that was asked at " + found.time_text(each.begin)
+                                                                : " at " + found.time_text(each.end);
     found.add("malformed-answer",
               found.node(each) + " answered a \"" + request + "\"" + time + " with " +
                   shortened(canonical(each.answer)) + ": " + problem,

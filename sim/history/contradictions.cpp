@@ -26,7 +26,7 @@ std::vector<Contradiction> Contradictions::take() {
   return std::exchange(kept_, {});
 }
 
-std::string Contradictions::time(core::Instant at) const {
+std::string Contradictions::time_text(core::Instant at) const {
   return options_->timed ? sim::in_seconds(at) : "entry " + std::to_string(at.ns);
 }
 

@@ -22,7 +22,7 @@ class Contradictions {
   [[nodiscard]] std::vector<Contradiction> take();
 
   [[nodiscard]] std::string node(const Operation& operation) const;  // that was asked: "n1"
-  [[nodiscard]] std::string time(core::Instant at) const;            // "2.310 s"
+  [[nodiscard]] std::string time_text(core::Instant at) const;       // "2.310 s"
 
  private:
   static constexpr std::size_t kKept = 5;  // of each rule

@@ -12,7 +12,7 @@ void check_echo(const History& history, const HistoryRules& /*options*/, Contrad
     if (sent == received) continue;
     found.add("wrong-echo",
               found.node(each) + " answered the echo of " + shortened(sent) + " with " + shortened(received) + " at " +
-                  found.time(each.end),
+                  found.time_text(each.end),
               {i});
   }
 }

@@ -50,7 +50,7 @@ class LogChecker {
   [[nodiscard]] bool answered(std::size_t i) const { return history_[i].result == Operation::Result::ok; }
   // "n1 answered a poll of key 3 at 2.310 s"
   [[nodiscard]] std::string poll_text(std::size_t i, const std::string& key) const {
-    return found_.node(history_[i]) + " answered a poll of key " + key + " at " + found_.time(history_[i].end);
+    return found_.node(history_[i]) + " answered a poll of key " + key + " at " + found_.time_text(history_[i].end);
   }
 
   void on_send(std::size_t i) {
@@ -71,7 +71,7 @@ class LogChecker {
     if (is_first || offset_of(before) <= offset_of(i)) return;
     found_.add("offsets-not-ascending",
                found_.node(history_[i]) + " gave a message of key " + key + " offset " + std::to_string(offset_of(i)) +
-                   " at " + found_.time(history_[i].end) +
+                   " at " + found_.time_text(history_[i].end) +
                    ", though the message that the same client had sent before has " + "offset " +
                    std::to_string(offset_of(before)),
                {before, i});
@@ -100,8 +100,9 @@ class LogChecker {
     found_.add("two-messages-at-one-offset",
                "offset " + std::to_string(offset) + " of key " + key + " has two messages: " + shortened(first.text) +
                    " as " + found_.node(history_[first.source]) + " answered at " +
-                   found_.time(history_[first.source].end) + ", and " + shortened(message.text) + " as " +
-                   found_.node(history_[message.source]) + " answered at " + found_.time(history_[message.source].end),
+                   found_.time_text(history_[first.source].end) + ", and " + shortened(message.text) + " as " +
+                   found_.node(history_[message.source]) + " answered at " +
+                   found_.time_text(history_[message.source].end),
                {first.source, message.source});
   }
 
@@ -118,7 +119,7 @@ class LogChecker {
     const LogMessage &one = log.at(first), &other = log.at(second);
     const auto place = [&](Offset offset, const LogMessage& message) {
       const Operation& source = history_[message.source];
-      return std::to_string(offset) + ", as " + found_.node(source) + " answered at " + found_.time(source.end);
+      return std::to_string(offset) + ", as " + found_.node(source) + " answered at " + found_.time_text(source.end);
     };
     found_.add("duplicate-element",
                "message " + shortened(one.text) + " of key " + key + " has two offsets: " + place(first, one) +
@@ -163,7 +164,7 @@ class LogChecker {
     const Operation& source = history_[message.source];
     if (!message.polled && !lost_.insert({key, offset}).second) return;
     const std::string known = ", though " + shortened(message.text) + " has offset " + std::to_string(offset) +
-                              ", as " + found_.node(source) + " answered at " + found_.time(source.end);
+                              ", as " + found_.node(source) + " answered at " + found_.time_text(source.end);
     found_.add(message.polled ? "skipped-offset" : "lost-write",
                poll_text(i, key) + " with offset " + std::to_string(after) + " and skipped " + std::to_string(offset) +
                    known + (message.polled ? "" : "; no poll ever returned it"),
@@ -180,7 +181,7 @@ class LogChecker {
                  "the final poll of key " + key + " at " + found_.node(history_[i]) + " had nothing from offset " +
                      std::to_string(from) + " on, though " + found_.node(history_[message.source]) + " acknowledged " +
                      shortened(message.text) + " with offset " + std::to_string(offset) + " at " +
-                     found_.time(history_[message.source].end),
+                     found_.time_text(history_[message.source].end),
                  {message.source, i});
     }
   }

@@ -80,7 +80,7 @@ class KvChecker {
   [[nodiscard]] std::string describe(const std::string& key, std::size_t place,
                                      const RegisterOperation& operation) const {
     const Operation& each = history_[place];
-    const std::string at = " at " + found_.time(each.end);
+    const std::string at = " at " + found_.time_text(each.end);
     if (each.request.at("type") == "cas" && !operation.writes())
       return found_.node(each) + " refused a cas of key " + shortened(key) + at + " as if it had " +
              (operation.type == RegisterOperation::Type::read ? "" : "another value than ") +
@@ -125,7 +125,7 @@ class KvChecker {
     } else if (overwritten && of_key.operations[last].to != wrong.from &&
                !written_between(of_key, wrong.from, of_key.operations[last].begin, wrong.end)) {
       reason = "though " + value_text(of_key.operations[last].to) + " had been written and acknowledged at " +
-               found_.time(of_key.operations[last].end) +
+               found_.time_text(of_key.operations[last].end) +
                (wrong.from == missing_ ? "" : " and nothing wrote " + value_text(wrong.from) + " since");
     } else {
       reason = "but no order of the operations before explains that: those that were answered leave " +

@@ -70,7 +70,7 @@ class SetChecker {
 
   void report_unsent(std::size_t i, const std::string& element) {
     found_.add(std::string{"unsent-"} + workload_.noun,
-               found_.node(history_[i]) + " answered a read at " + found_.time(history_[i].end) + " with " +
+               found_.node(history_[i]) + " answered a read at " + found_.time_text(history_[i].end) + " with " +
                    workload_.noun + " " + shortened(element) + ", which nobody had sent",
                {i});
   }
@@ -90,7 +90,7 @@ class SetChecker {
                "the final read at " + found_.node(history_[i]) + " lacks " + workload_.noun + " " + shortened(element) +
                    ", which " + found_.node(known) +
                    (known.request.at("type") == "read" ? " returned in a read at " : " acknowledged at ") +
-                   found_.time(known.end) + (lost.size() == 1 ? "" : ", and " + counted(lost.size() - 1, "other")),
+                   found_.time_text(known.end) + (lost.size() == 1 ? "" : ", and " + counted(lost.size() - 1, "other")),
                {since, i});
   }
 

@@ -53,7 +53,7 @@ void Transactions::on_read_by_other(std::uint32_t writer) {
 
 std::string transaction_text(const History& history, const Contradictions& found, std::size_t operation) {
   return "transaction " + std::to_string(operation) + " (" + found.node(history[operation]) + ", " +
-         found.time(history[operation].begin) + ")";
+         found.time_text(history[operation].begin) + ")";
 }
 
 }  // namespace tools

@@ -15,8 +15,8 @@ void check_unique_ids(const History& history, const HistoryRules& /*options*/, C
     if (is_new) continue;
     const Operation& other = history[earlier->second];
     found.add("duplicate-id",
-              found.node(each) + " gave the id " + shortened(earlier->first) + " at " + found.time(each.end) +
-                  ", though " + found.node(other) + " had given it at " + found.time(other.end),
+              found.node(each) + " gave the id " + shortened(earlier->first) + " at " + found.time_text(each.end) +
+                  ", though " + found.node(other) + " had given it at " + found.time_text(other.end),
               {earlier->second, i});
   }
 }

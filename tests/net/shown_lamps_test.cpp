@@ -36,14 +36,14 @@ struct Keeper {
         [](core::Member) { return Json(); }));
   }
   void order(core::LampCommand::Action what) {
-    lamps.send({.lamp = {0, 0},
-                .action = what,
-                .number = 1,
-                .boot = 7,
-                .until = now + Duration::s(20),
-                .green = Duration::s(5),
-                .yellow = Duration::s(2),
-                .min_green = Duration::s(2)});
+    lamps.send({core::bytes_of(core::LampCommand{.lamp = {0, 0},
+                                                 .action = what,
+                                                 .number = 1,
+                                                 .boot = 7,
+                                                 .until = now + Duration::s(20),
+                                                 .green = Duration::s(5),
+                                                 .yellow = Duration::s(2),
+                                                 .min_green = Duration::s(2)})});
   }
   [[nodiscard]] Colour after(Duration span) const {
     const auto shown = lamps.shown(now + span);
