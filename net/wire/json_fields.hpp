@@ -34,7 +34,8 @@ auto read_field(const Json& json, std::string_view key, auto&& read) {
 }
 
 inline std::uint64_t whole_number_in(const Json& json, std::uint64_t most) {
-  if (!json.is_number_unsigned()) throw BadValue("is not a whole number >= 0");
+  const bool whole = json.is_number_unsigned() || (json.is_number_integer() && json.get<std::int64_t>() >= 0);
+  if (!whole) throw BadValue("is not a whole number >= 0");
   const auto number = json.get<std::uint64_t>();
   if (number > most) throw BadValue("is more than " + std::to_string(most));
   return number;
