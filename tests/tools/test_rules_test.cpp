@@ -23,13 +23,14 @@ Names names_in(const auto& list) {
 Names names_in_sources() {
   const std::regex name{"\"([a-z]+(-[a-z]+)+)\""};
   Names found;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator{SOURCE_DIR "/tools/maelstrom"}) {
-    if (entry.path().extension() != ".cpp") continue;
-    std::ostringstream text;
-    text << std::ifstream{entry.path()}.rdbuf();
-    const std::string source = text.str();
-    for (std::sregex_iterator at{source.begin(), source.end(), name}, end; at != end; ++at) found.insert((*at)[1]);
-  }
+  for (const std::string folder : {"/sim/history", "/sim/workload", "/tools/maelstrom"})
+    for (const auto& entry : std::filesystem::recursive_directory_iterator{SOURCE_DIR + folder}) {
+      if (entry.path().extension() != ".cpp") continue;
+      std::ostringstream text;
+      text << std::ifstream{entry.path()}.rdbuf();
+      const std::string source = text.str();
+      for (std::sregex_iterator at{source.begin(), source.end(), name}, end; at != end; ++at) found.insert((*at)[1]);
+    }
   return found;
 }
 
