@@ -78,7 +78,7 @@ def case_migration_killed_at_each_write(lab):
     assert events and all(expected["events"][str(seq)] == payload for seq, payload in events.items())
     for call in "pwrite64", "fsync", "fdatasync", "rename":
         for nth in itertools.count(1):
-            lab.prefixes[1] = ["strace", "-D", "-o", os.devnull, "-e", f"inject={call}:signal=KILL:when={nth}"]
+            lab.prefixes[1] = ["strace", "-Df", "-o", os.devnull, "-e", f"inject={call}:signal=KILL:when={nth}"]
             lab.start(1, flags="--config node.yaml --moved")
             until(lambda: lab.nodes[1].poll() or "role" in lab.status(1))
             code = lab.nodes[1].poll()
