@@ -115,7 +115,8 @@ void decode_expect(const yaml::Node* node, Context& context) {
   decode_counts(fields, "at_least", 1, expect.at_least, context);
   decode_counts(fields, "at_most", 0, expect.at_most, context);
   check_counts(fields, expect, context.problems);
-  fields.find("order");  // see decode_order()
+  fields.find("order");    // see decode_order()
+  fields.find("command");  // see decode_servers()
   fields.finish();
 }
 

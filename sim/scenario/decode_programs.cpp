@@ -7,7 +7,9 @@
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/key_reader.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/program_names.hpp"
+#include "sim/scenario/servers.hpp"
 
 namespace sim {
 namespace {
@@ -66,22 +68,18 @@ const yaml::Node* find_word(const yaml::Node& node, std::string_view word) {
   return nullptr;
 }
 
-void check_fault(const Fault& fault, const yaml::Node& item, Problems& problems) {
+void check_fault(const Fault& fault, const yaml::Node& item, const Scenario& scenario, Problems& problems) {
   for (const char* word : {"leader", "followers"})
-    if (const yaml::Node* found = find_word(item, word))
+    if (const yaml::Node* found = find_word(item, word); found != nullptr && !observes_leaders(scenario))
       problems.add(*found, std::string{word} +
                                ": which program leads, if any, is not known here; name a node, or say "
-                               "random, highest or minority");
+                               "random, highest or minority" +
+                               (scenario.servers ? ", or add `observe: {leader: PATTERN}`" : ""));
   if (std::holds_alternative<Remove>(fault.action))
     problems.add(value_in(item, "remove"), "remove: programs are no members of a group; use crash");
   if (std::holds_alternative<Liar>(fault.action))
     problems.add(value_in(item, "liar"),
                  "liar: only messages of bellwether's own protocol can be forged; leave it out");
-  const auto* disk = std::get_if<DiskFault>(&fault.action);
-  if (disk != nullptr && disk->what != DiskFault::What::corrupt)
-    problems.add(value_in(item, "disk"),
-                 "disk: programs write to a real folder, which a crash leaves as it is; only `fault: corrupt` is "
-                 "possible, which empties it for the next start");
 }
 
 // Or "".
@@ -118,6 +116,8 @@ bool runs_programs(const yaml::Node& root) {
 
 void decode_program(const yaml::Node& node, Context& context) {
   const auto add = [&](const yaml::Node& command) {
+    if (const std::string problem = placeholder_problem(command.text); context.scenario.servers && !problem.empty())
+      context.problems.add(command, "program: " + problem);
     if (read(command, "program", parse_command, context.problems))
       context.scenario.test->program.push_back(command.text);
   };
@@ -153,8 +153,8 @@ void check_programs(const yaml::Node& root, Context& context) {
   check_requests(context);
   check_expect(root, *scenario.test, context.problems);
   for (std::size_t i = 0; i < scenario.faults.size(); ++i)
-    check_fault(scenario.faults[i], *context.items.faults[i], context.problems);
-  check_names(root, context);
+    check_fault(scenario.faults[i], *context.items.faults[i], scenario, context.problems);
+  if (has_clients(scenario)) check_names(root, context);
 }
 
 }  // namespace sim

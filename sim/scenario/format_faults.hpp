@@ -61,9 +61,8 @@ inline constexpr auto disk_fault_keys = [](auto&& disk, auto&& key) {
            "lose_unsynced: a crash loses the writes that were not synced; torn_write: it loses a part of them; "
            "corrupt: the next start finds damaged data and drops it; rollback: the next start finds the data as "
            "it is now (of a node that is down: as before its last start), and drops it only if a peer has seen a later "
-           "state; a program finds none; full: the next write stops the node; slow: each sync takes `latency`; hang: "
-           "no "
-           "sync ends before the fault does.",
+           "state; full: the next write stops the node; slow: each sync takes `latency`; hang: no sync ends before the "
+           "fault does. For programs and servers, corrupt empties the directory, and full makes writes fail.",
        .needed = true});
   key("latency", disk.latency, Delay{}, {"With fault: slow, how long a sync takes."});
 };
@@ -83,6 +82,9 @@ inline constexpr auto shape_keys = [](auto&& partition, auto&& key) {
 // are its `who`.
 void action_keys(auto&& key) {
   key("crash", Crash{}, Nodes{}, {"The nodes stop at once; with `for` they restart.", "leader, n1, random(2)"});
+  key("power_off", Crash{{}, true}, Nodes{},
+      {"As `crash`, but the machines stop too: peers notice only silence, and writes that were not synced are lost.",
+       "all, leader"});
   key("restart", Restart{}, Nodes{}, {"Crashed nodes start again.", "crashed, n1"});
   key("pause", Pause{}, Nodes{}, {"The nodes stop for a while and go on with what they knew.", "leader, n2"});
   key("isolate", Isolate{}, Nodes{}, {"Each of the nodes is cut off from all others.", "leader"});

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/downtime.hpp"
 #include "sim/scenario/format.hpp"
+#include "sim/scenario/servers.hpp"
 #include "sim/scenario/warnings.hpp"
 
 namespace sim {
@@ -96,6 +97,8 @@ Limit program_limit(const Scenario& scenario, Kind kind) {
   constexpr std::array always{Kind::start, Kind::restart, Kind::crash, Kind::pause, Kind::resume,   Kind::send,
                               Kind::recv,  Kind::drop,    Kind::fault, Kind::heal,  Kind::violation};
   if (!scenario.test) return none_if(contains(said, kind), "the nodes are no programs");
+  if ((kind == Kind::role && observes_leaders(scenario)) || (kind == Kind::deliver && observes_deliveries(scenario)))
+    return {};
   const bool possible =
       contains(always, kind) || contains(said, kind) || (judges_order(*scenario.test) && contains(events, kind));
   return none_if(!possible, "the nodes are programs");

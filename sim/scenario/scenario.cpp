@@ -9,6 +9,7 @@
 namespace sim {
 
 std::string_view name_of(const Action& action) {
+  if (const auto* crash = std::get_if<Crash>(&action)) return crash->power_off ? "power_off" : "crash";
   std::string_view name;
   format::action_keys([&]<class Kind>(const char* key, const Kind&, const auto&, const format::About&) {
     if (std::holds_alternative<Kind>(action)) name = key;
@@ -73,6 +74,28 @@ bool reads_at_end(std::string_view test) {
 // As long as in Maelstrom. In a short run, a third of what is left is for the reads.
 Duration recovery_time(const TestLoad& load, Duration run) {
   return std::min(Duration::s(10), (run - load.stop) / 3 * 2);
+}
+
+bool has_disk_fault(const Scenario& scenario, DiskFault::What what) {
+  return std::ranges::any_of(scenario.faults, [&](const Fault& fault) {
+    const auto* disk = std::get_if<DiskFault>(&fault.action);
+    return disk != nullptr && disk->what == what;
+  });
+}
+
+bool can_lose_writes(const Scenario& scenario) {
+  const auto cuts_power = [](const Fault& fault) {
+    const auto* crash = std::get_if<Crash>(&fault.action);
+    return crash != nullptr && crash->power_off;
+  };
+  return std::ranges::any_of(scenario.faults, cuts_power) || has_disk_fault(scenario, DiskFault::What::lose_unsynced) ||
+         has_disk_fault(scenario, DiskFault::What::torn_write);
+}
+
+bool simulates_files(const Scenario& scenario) {
+  using What = DiskFault::What;
+  return scenario.servers || can_lose_writes(scenario) || has_disk_fault(scenario, What::full) ||
+         has_disk_fault(scenario, What::slow) || has_disk_fault(scenario, What::hang);
 }
 
 bool has_liar(const Scenario& scenario) {

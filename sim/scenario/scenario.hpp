@@ -86,6 +86,7 @@ struct LinkOverride {  // an item of network.links; later items win
 // What a fault does. `Restart`, `HealAll` and `Calm` end other faults.
 struct Crash {
   Target who;
+  bool power_off = false;  // the machine stops, too: nobody is told, and what was not synced is lost
 };
 struct Restart {
   Target who;
@@ -233,7 +234,7 @@ class ProgramLauncher;  // sim/world/programs.hpp
 struct TestLoad {
   std::vector<std::string> program;                 // their command lines: one for all, or one for each node
   std::shared_ptr<const ProgramLauncher> launcher;  // starts them
-  std::string test = "broadcast";                   // what the clients do
+  std::string test = "broadcast";                   // what the clients do; "": servers without clients
   Duration interval = Duration::ms(200);            // mean time between two operations, of all clients together
   Duration start, stop;
   std::uint32_t concurrency = 0;                          // clients; 0: one for each node
@@ -304,6 +305,7 @@ struct Expect {
 };
 
 class EventContent;  // sim/world/workload.hpp
+struct Servers;      // sim/scenario/servers.hpp
 
 // Where a scenario comes from. None of this changes its runs.
 struct ScenarioSource {
@@ -333,6 +335,7 @@ struct Scenario : ScenarioSource {
   std::vector<PlannedStep> steps;  // of a settled group; then only the group is set of all the above
   Expect expect;
   std::shared_ptr<const EventContent> event_content{};  // null: events are dots, as many as their `size`
+  std::shared_ptr<const Servers> servers{};             // if set, so is `test`, and the nodes are computers
 };
 
 // The load number of reports of waiting cars: after those of `workload` and `events`.
@@ -358,6 +361,16 @@ bool uses_key_value(const Scenario& scenario);
 
 // Completes the settings of the group and of each node, when all else is known.
 void seal(Scenario& scenario);
+
+inline bool has_clients(const Scenario& scenario) {
+  return scenario.test && !scenario.test->test.empty();
+}
+
+// Some fault can take back writes that were not synced.
+bool can_lose_writes(const Scenario& scenario);
+// The files of programs are on a simulated disk. Without servers, that is so only if a fault needs it.
+bool simulates_files(const Scenario& scenario);
+bool has_disk_fault(const Scenario& scenario, DiskFault::What what);
 
 // The test ends with reads that must show all that was acknowledged.
 bool reads_at_end(std::string_view test);

@@ -5,6 +5,14 @@ namespace sim {
 const std::vector<InvariantRule>& test_rules() {
   static const std::vector<InvariantRule> all{
       {"program-ended", "A program runs until it is stopped."},
+      {"server-ended", "A server runs in the foreground until it is stopped."},
+      {"output-flood",
+       "The servers of a run print at most 64 MB, and those of a node send at most 100000 packets in a second."},
+      {"pattern-unmatched", "Each pattern under `observe` matches some line."},
+      {"not-a-number", "What a pattern captures as `epoch` or `seq` is a whole number."},
+      {"two-leaders", "Without epochs: no two running nodes both lead for longer than `observe.handover`."},
+      {"exclusive", "At most one node at a time is in each state under `observe.exclusive`."},
+      {"command", "The command under `expect` ends with exit code 0."},
       {"message-storm", "All programs together print fewer than 100000 lines in a second."},
       {"no-init-answer", "Each program answers `init` within 10 s."},
       {"no-topology-answer", "Each program answers `topology` within 10 s, if the test sends it."},

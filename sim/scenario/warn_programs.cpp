@@ -5,6 +5,7 @@
 
 #include "sim/scenario/downtime.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/warnings.hpp"
 
 namespace sim {
@@ -15,7 +16,8 @@ void warn_of_settings(const DecodedFile& file, Problems& warnings) {
     for (const yaml::Node& given : map.keys)
       if (given.text == key) warnings.add(given, std::string{key} + ": this has no effect on programs; leave it out");
   };
-  for (const std::string_view key : {"timing", "disk"}) warn(file.root, key);
+  warn(file.root, "timing");
+  if (!simulates_files(file.scenario)) warn(file.root, "disk");
   if (const yaml::Node& group = value_in(file.root, "group"); &group != &file.root)
     for (const std::string_view key : {"quorum", "takeover", "snapshot_every"}) warn(group, key);
   if (!file.scenario.own_settings.empty())
@@ -30,6 +32,11 @@ void warn_of_test(const DecodedFile& file, const yaml::Node& item, Problems& war
   else if (reads_at_end(test.test) && test.stop == file.scenario.duration)
     warnings.add(value_in(item, "stop"),
                  "stop: no time is left for the last reads, which show what the programs have kept; stop earlier");
+}
+
+void warn_of_placeholders(const yaml::Node& node, Problems& warnings) {
+  if (const std::string remark = misspelt_placeholder(node.text); !remark.empty()) warnings.add(node, remark);
+  for (const yaml::Node& item : node.items) warn_of_placeholders(item, warnings);
 }
 
 bool closes_links(const Action& action) {
@@ -59,6 +66,9 @@ void warn_of_programs(const DecodedFile& file, Problems& warnings) {
   for (const yaml::Node& item : value_in(file.root, "workload").items)
     if (&value_in(item, "test") != &item) warn_of_test(file, item, warnings);
   warn_of_late_faults(file, warnings);
+  for (const char* key : {"nodes", "server", "env", "files", "program"})
+    if (const yaml::Node& value = value_in(file.root, key); file.scenario.servers && &value != &file.root)
+      warn_of_placeholders(value, warnings);
 }
 
 }  // namespace sim

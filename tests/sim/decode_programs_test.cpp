@@ -58,10 +58,7 @@ TEST_CASE("what programs cannot have is refused, with what to do instead") {
   wrong(
       kTest + "faults: [{at: 5s, isolate: [n1, leader], for: 5s}]\n",
       "5:33: leader: which program leads, if any, is not known here; name a node, or say random, highest or minority");
-  wrong(
-      kTest + "faults: [{at: 5s, disk: {node: n1, fault: torn_write}}]\n",
-      "5:25: disk: programs write to a real folder, which a crash leaves as it is; only `fault: corrupt` is possible, "
-      "which empties it for the next start");
+  CHECK(simulates_files(good(with_nodes(kTest + "faults: [{at: 5s, disk: {node: n1, fault: torn_write}}]\n"))));
   refused("version: 1\nnodes: [{name: c1}]\nworkload: [{test: echo}]\n",
           "2:8: nodes: 'c1' is the name of a client or service of the test; choose another");
   CHECK(problems(with_nodes("expect: {violations: [lost-broadcast]}\n")).size() == 1);  // no test, no such rule

@@ -58,7 +58,10 @@ std::string value_in_words(const Json& schema) {
     return text;
   }
   if (schema["type"].is_array()) return "name";
-  if (schema.value("additionalProperties", Json()).is_object()) return "paths, each with a list";
+  if (const Json each = schema.value("additionalProperties", Json()); each.is_object())
+    return each["type"] == "array"    ? "paths, each with a list"
+           : each["type"] == "object" ? "names, each with keys"
+                                      : "names, each with a text";
   if (schema["type"] == "object" && !schema.contains("properties"))
     return schema.contains("patternProperties") ? "durations, each with a name" : "keys as in JSON";
   const std::map<std::string, std::string> types{

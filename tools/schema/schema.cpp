@@ -6,6 +6,7 @@
 #include "sim/scenario/format_messages.hpp"
 #include "sim/scenario/format_network.hpp"
 #include "sim/scenario/format_nodes.hpp"
+#include "sim/scenario/format_servers.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/invariants.hpp"
@@ -40,11 +41,34 @@ Json group() {
   return keys.schema("The rules of the group.");
 }
 
+void add_server_setup(MapSchema& keys, const Text& scope) {
+  const Json command = schema_of(format::Text{});
+  const Json texts{{"type", "object"}, {"additionalProperties", {{"type", {"string", "number", "boolean"}}}}};
+  keys.add("server", value("The command line of a server, or a list of them, " + scope +
+                               ". Its sockets and its disk are simulated.",
+                           {{"anyOf", {command, array_of(command)}}}, "redis-server"))
+      .add("env", value("With server: environment variables " + scope + ".", texts, "{LOG_LEVEL: info}"))
+      .add("files", value("With server: files that are written before the first start, " + scope + ".", texts,
+                          "{my.conf: port 7000}"));
+}
+
+Json observe() {
+  MapSchema state, keys;
+  format::exclusive_keys(sim::Observe::Exclusive{}, state);
+  format::observe_keys(sim::Observe{}, keys);
+  keys.add("exclusive",
+           value("States in which at most one node may be at a time, each with the patterns `from` and `until`.",
+                 {{"type", "object"}, {"additionalProperties", state.schema("One state.")}},
+                 "{green: {from: to GREEN, until: to RED}}"));
+  return keys.schema("With server: regular expressions that turn lines of output into records.");
+}
+
 Json nodes() {
   constexpr format::Whole size = format::kGroupSize;
   MapSchema node;
   format::node_keys(core::MemberInfo{}, node);
   node.add("timing", timing("Other settings for this node alone, as if its file were wrong: the others refuse it."));
+  add_server_setup(node, "for this node, in place of the common ones");
   return value(
       "How many nodes there are (n1, n2, ... with ascending ids, so that the last one wins elections), or a list of "
       "them.",
@@ -230,6 +254,9 @@ Json expect() {
            value("The leader that every live connected node names in the end: a node, highest, any or none.", kSomeName,
                  "highest, n3"))
       .add("leader_at", leader_at())
+      .add("command", value("With server: a command that judges the run by its exit code. It gets the trace and the "
+                            "directory of each node as arguments.",
+                            schema_of(format::Text{}), "./check.py"))
       .add("at_least", counts(1).schema("The trace has at least so many records of each of these kinds."))
       .add("at_most", counts(0).schema("The trace has at most so many records of each of these kinds."))
       .add("order",
@@ -281,8 +308,10 @@ std::string scenario_schema() {
   MapSchema keys;
   keys.add("version", value("The version of this format.", {{"const", 1}}, "1"), true);
   format::head_keys(sim::Scenario{}, keys);
-  keys.add("nodes", nodes(), true)
-      .add("program", program())
+  keys.add("nodes", nodes(), true).add("program", program());
+  add_server_setup(keys, "for each node");
+  format::localhost_keys(sim::Servers{}, keys);
+  keys.add("observe", observe())
       .add("group", group())
       .add("timing", timing("How long nodes wait."))
       .add("network", network())

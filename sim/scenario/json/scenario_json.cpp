@@ -7,6 +7,7 @@
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/json/key_writer.hpp"
+#include "sim/scenario/json/servers_json.hpp"
 #include "sim/text/json.hpp"
 
 namespace tools {
@@ -50,7 +51,7 @@ Json workload(const sim::Scenario& scenario) {
     Json item = keys_json(scenario.group, [&](auto&& key) { sim::format::submit_keys(load, key); });
     list.push_back(without_empty_span(std::move(item), load, scenario));
   }
-  if (const auto& test = scenario.test) {
+  if (const auto& test = scenario.test; has_clients(scenario)) {
     Json item = keys_json({}, [&](auto&& key) { sim::format::test_keys(*test, key); });
     list.push_back(without_empty_span(std::move(item), *test, scenario));
   }
@@ -125,6 +126,7 @@ Json scenario_json(const sim::Scenario& scenario) {
   else
     json["steps"] = steps(scenario);
   json["expect"] = expect(scenario);
+  if (scenario.servers) add_servers_json(*scenario.servers, json);
   return json;
 }
 

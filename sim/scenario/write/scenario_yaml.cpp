@@ -126,7 +126,7 @@ class YamlWriter {
     const std::string whole = name + ": " + flow_yaml(map);
     if (whole.size() <= kWidth) return key(name, map);
     line(name + ":");
-    for (const auto& [inner, value] : map.items()) line("  " + inner + ": " + flow_yaml(value));
+    for (const auto& [inner, value] : map.items()) line("  " + flow_yaml(inner) + ": " + flow_yaml(value));
   }
   // One line for each item.
   void list(const std::string& name, const Json& items, const std::string& indent = "") {
@@ -172,6 +172,14 @@ void write_program(YamlWriter& text, const std::vector<std::string>& commands) {
   text.list("program", commands);
 }
 
+void write_servers(YamlWriter& text, const Json& json) {
+  if (const Json server = json.value("server", Json()); server.size() > 1)
+    text.list("server", server);
+  else if (!server.is_null())
+    text.line("server: " + (server.is_string() ? sentence_yaml(server) : "[]"));
+  for (const char* key : {"env", "files", "localhost", "observe"}) text.map(key, json.value(key, Json()));
+}
+
 void write_network(YamlWriter& text, const Json& standard_link, Json links) {
   for (Json& link : links) leave_out(link, {{"both", false}});
   if (standard_link.empty() && links.empty()) return;
@@ -208,6 +216,7 @@ std::string scenario_yaml(const sim::Scenario& scenario, const std::string& comm
   if (scenario.steps.empty() && json["duration"] != standard["duration"]) text.key("duration", json["duration"]);
   text.gap();
   write_nodes(text, nodes(json["nodes"], standard["nodes"], json["timing"]));
+  write_servers(text, json);
   if (scenario.test) write_program(text, scenario.test->program);
   text.map("group", without(json["group"], standard["group"]));
   text.map("timing", without(json["timing"], standard["timing"]));

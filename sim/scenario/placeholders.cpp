@@ -1,0 +1,89 @@
+#include "sim/scenario/placeholders.hpp"
+
+#include <algorithm>
+
+#include "sim/scenario/servers.hpp"
+#include "sim/scenario/suggest.hpp"
+
+namespace sim {
+namespace {
+
+// The text from a brace on, if a placeholder can begin there.
+std::string_view from_brace(std::string_view text, std::size_t at) {
+  return text[at] == '{' && (at == 0 || text[at - 1] != '$') ? text.substr(at) : std::string_view{};
+}
+
+bool begins_list(std::string_view text) {
+  return text.starts_with("{all:") || text.starts_with("{others:");
+}
+
+// Of the brace with which the text begins; npos: there is none.
+std::size_t closing_brace(std::string_view text) {
+  for (std::size_t at = 0, depth = 0; at < text.size(); ++at) {
+    if (text[at] == '{') ++depth;
+    if (text[at] == '}' && --depth == 0) return at;
+  }
+  return std::string_view::npos;
+}
+
+std::string expand_list(std::string_view list, const core::Config& group, Member self) {
+  std::string out;
+  const char* comma = "";
+  for (Member member = 0; member < group.size(); ++member) {
+    if (member == self && list.starts_with("{others:")) continue;
+    out += std::exchange(comma, ",") + expand_placeholders(list.substr(list.find(':') + 1), group, member);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string expand_placeholders(std::string_view text, const core::Config& group, Member self) {
+  std::string out;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view rest = from_brace(text, at);
+    if (rest.starts_with("{name}")) {
+      out += group.members[self].name;
+    } else if (rest.starts_with("{number}")) {
+      out += std::to_string(self + 1);
+    } else if (rest.starts_with("{address}")) {
+      out += address_text(address_of(self));
+    } else if (begins_list(rest) && closing_brace(rest) != std::string_view::npos) {
+      out += expand_list(rest.substr(0, closing_brace(rest)), group, self);
+    } else {
+      out += text[at];
+      continue;
+    }
+    at += closing_brace(rest);
+  }
+  return out;
+}
+
+std::string placeholder_problem(std::string_view text) {
+  for (std::size_t at = 0, list_end = 0; at < text.size(); ++at) {
+    const std::string_view rest = from_brace(text, at);
+    if (!begins_list(rest)) continue;
+    if (at < list_end) return quoted(rest) + " is inside another list; lists cannot be nested";
+    const std::size_t end = closing_brace(rest);
+    if (end == std::string_view::npos) return quoted(rest) + " lacks its closing brace";
+    list_end = at + end;
+  }
+  return "";
+}
+
+std::string misspelt_placeholder(std::string_view text) {
+  constexpr std::size_t kLongest = 12;
+  const Words known{"name", "number", "address", "here", "program"};
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view rest = from_brace(text, at).substr(0, kLongest);
+    const std::size_t end = rest.find('}');
+    if (end == std::string_view::npos) continue;
+    const std::string_view word = rest.substr(1, end - 1);
+    const std::string meant = word.starts_with('{') ? "" : nearest(word, known);
+    if (!meant.empty() && meant != word)
+      return quoted(rest.substr(0, end + 1)) + " is no placeholder, and stays as it is; did you mean {" + meant + "}?";
+  }
+  return "";
+}
+
+}  // namespace sim

@@ -1,0 +1,24 @@
+// {name}, {number}, {address}, {all:TEXT} and {others:TEXT} in the commands, variables and files of servers. Other
+// braces are ordinary text, as in JSON, and so is a shell's ${name}.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/group/config.hpp"
+
+namespace sim {
+
+// These two are replaced before a run: by the scenario's directory, and by the value of --program.
+constexpr std::string_view kHerePlaceholder = "{here}", kProgramPlaceholder = "{program}";
+
+// The text for this member.
+std::string expand_placeholders(std::string_view text, const core::Config& group, core::Member self);
+
+// Why the text cannot be expanded; "": it can.
+std::string placeholder_problem(std::string_view text);
+
+// A remark on something like {nmae}; "": there is nothing of that kind.
+std::string misspelt_placeholder(std::string_view text);
+
+}  // namespace sim

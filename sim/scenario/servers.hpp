@@ -1,0 +1,53 @@
+// The part of a scenario that makes its nodes computers: what runs on them, and how their output is read.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace sim {
+
+using NamedTexts = std::vector<std::pair<std::string, std::string>>;
+
+// All texts may have placeholders (placeholders.hpp).
+struct ServerSetup {
+  std::vector<std::string> commands;
+  NamedTexts env, files;
+};
+
+// Regular expressions for lines of output; "": none.
+struct Observe {
+  struct Exclusive {
+    std::string name, from, until;
+  };
+  std::string leader, follower, deliver;
+  Duration handover = Duration::s(1);  // how long two leaders without epochs may overlap
+  std::vector<Exclusive> exclusive;
+};
+
+struct Servers {
+  static constexpr std::size_t kMostNodes = 250;  // they share one subnet
+
+  std::vector<ServerSetup> nodes;  // by member
+  bool shared_localhost = false;   // 127.0.0.1 leads to the node that has the port
+  Observe observe;
+  std::string command;  // `expect.command`; "": none
+};
+
+// 10.0.0.1 for the first member.
+constexpr std::uint32_t address_of(Member member) {
+  return 0x0A000001U + member;
+}
+std::string address_text(std::uint32_t address);
+
+inline bool observes_leaders(const Scenario& scenario) {
+  return scenario.servers && !scenario.servers->observe.leader.empty();
+}
+inline bool observes_deliveries(const Scenario& scenario) {
+  return scenario.servers && !scenario.servers->observe.deliver.empty();
+}
+
+}  // namespace sim
