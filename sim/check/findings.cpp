@@ -4,6 +4,7 @@
 
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/servers.hpp"
 
 namespace sim {
 
@@ -35,15 +36,19 @@ Findings::Findings(const Scenario& scenario) {
   for (std::size_t i = 0; i < kInvariants; ++i) {
     const auto invariant = static_cast<Invariant>(i);
     const bool judged_by_test = scenario.test && judges_order(*scenario.test) && is_about_order(invariant);
-    if (!node_traits(scenario).have_roles && !judged_by_test) continue;
+    const bool observed = (observes_deliveries(scenario) && is_about_order(invariant)) ||
+                          (observes_leaders(scenario) && invariant == Invariant::epoch_leader);
+    if (!node_traits(scenario).have_roles && !judged_by_test && !observed) continue;
     const std::string_view name = name_of(invariant);
     judged_[i] = expect.all_invariants || contains(expect.invariants, name) || contains(expect.violations, name) ||
                  contains(expect.tolerated, name) || invariant == Invariant::honesty;
   }
 }
 
-void Findings::on_reported(std::string_view invariant, core::Instant at, std::string_view detail) {
-  if (count(invariant) < kKept) kept_.push_back({std::string{invariant}, at, std::string{detail}});
+void Findings::on_reported(std::string_view invariant, core::Instant at, std::string_view detail,
+                           std::string_view condition) {
+  if (count(invariant) < kKept)
+    kept_.push_back({std::string{invariant}, at, std::string{detail}, std::string{condition}});
   add_to_count(invariant);
 }
 

@@ -68,7 +68,7 @@ class Findings {
     add_to_count(name_of(invariant));
   }
   // A node has found this violation itself, so it is in the trace already.
-  void on_reported(std::string_view invariant, core::Instant at, std::string_view detail);
+  void on_reported(std::string_view invariant, core::Instant at, std::string_view detail, std::string_view condition);
 
   // Moves the violations found since the last call to the end of `fresh`. Returns their number.
   std::size_t take_new(std::vector<Violation>& fresh);

@@ -34,7 +34,7 @@ void MetFaults::on_fault(const core::Record& record) {
 
 // Single events and requests are placed by the scenario's author, and so are not questioned.
 void MetFaults::add_notes(std::vector<std::string>& notes) const {
-  if (!scenario_->events.empty() || (!scenario_->test && scenario_->workload.empty())) return;
+  if (!scenario_->events.empty() || (!has_clients(*scenario_) && scenario_->workload.empty())) return;
   if (!asked_)
     notes.push_back(untested("no request was made"));
   else if (struck_ && !met_)

@@ -9,7 +9,8 @@ std::string Names::of(core::Member member) const {
 }
 
 std::string Names::of(core::EventId id) const {
-  return core::name_of(*group_, id);
+  const auto own = called_.find(id);
+  return own != called_.end() ? own->second : core::name_of(*group_, id);
 }
 
 std::string Names::of(const BitSet& members) const {

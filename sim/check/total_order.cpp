@@ -21,6 +21,8 @@ void OrderChecker::on_submit(const Record& record, EventIndex event) {
 }
 
 void OrderChecker::on_deliver(const Record& record, EventIndex event) {
+  if (record.id.origin == observed_event(0).origin && record.event != nullptr)
+    names_.call(record.id, record.event->type);
   check_agreement(record, event);
   check_gap(record);
   check_position(record, event);

@@ -41,13 +41,15 @@ void Disk::apply_writes() {
 }
 
 // A torn write keeps the first few records. A record that was cut in the middle does not count.
-void Disk::crash() {
+Disk::OnCrash Disk::crash(bool power_off) {
+  const OnCrash rule = power_off && condition_.on_crash == OnCrash::kill ? OnCrash::lose_unsynced : condition_.on_crash;
   overdue_ = false;
-  if (cache_.empty()) return;
-  if (condition_.on_crash == OnCrash::lose_unsynced) cache_.clear();
-  if (condition_.on_crash == OnCrash::torn_write) cache_.resize(rng_.below(cache_.size() + 1));
+  if (cache_.empty()) return rule;
+  if (rule == OnCrash::lose_unsynced) cache_.clear();
+  if (rule == OnCrash::torn_write) cache_.resize(rng_.below(cache_.size() + 1));
   syncing_ = cache_.size();
   apply_writes();
+  return rule;
 }
 
 bool Disk::read(Member self, std::uint64_t incarnation) {

@@ -39,6 +39,7 @@ class Disk {
 
   // True: the disk hangs no more, and a sync that was due meanwhile can end now.
   [[nodiscard]] bool set(const Condition& condition);
+  [[nodiscard]] bool hangs() const { return condition_.hangs; }
   [[nodiscard]] bool full() const { return condition_.full; }
   // Syncs take no time.
   [[nodiscard]] bool instant() const { return latency() == nullptr && !condition_.hangs; }
@@ -51,8 +52,8 @@ class Disk {
   Duration begin_sync();
   // The sync that began last is due. False: the disk hangs, so the sync does not end before set() says so.
   [[nodiscard]] bool sync();
-  // The process died. Decides which of its unsynced writes survive.
-  void crash();
+  // The process died. Decides which of its unsynced writes survive, and returns by which rule.
+  OnCrash crash(bool power_off = false);
 
   // Damages the synced state. The next read() notices it.
   void damage() { damaged_ = true; }

@@ -25,7 +25,7 @@ constexpr std::uint32_t argument_offset(std::size_t index) {
 
 }  // namespace
 
-std::vector<sock_filter> make_call_filter(const std::vector<long>& stop_at) {
+std::vector<sock_filter> make_call_filter(const std::vector<long>& stop_at, bool for_layers) {
   // Each jump names how many instructions to skip: if it holds, if not.
   std::vector<sock_filter> filter = {
       {kLoad, 0, 0, offsetof(seccomp_data, arch)},
@@ -36,9 +36,11 @@ std::vector<sock_filter> make_call_filter(const std::vector<long>& stop_at) {
       {kIfEqual, 0, 4, SYS_writev},
       {kLoad, 0, 0, argument_offset(0)},
       {kIfEqual, 0, 1, STDERR_FILENO},
-      kAllow,
+      for_layers ? kStop : kAllow,
       kStop,
-      {kIfEqual, 0, 4, SYS_mmap},
+      {kIfEqual, 0, 6, SYS_mmap},
+      {kLoad, 0, 0, argument_offset(3)},
+      {kIfAnyBit, 3, 0, for_layers ? std::uint32_t{MAP_SHARED} : 0},
       {kLoad, 0, 0, argument_offset(2)},
       {kIfAnyBit, 1, 0, PROT_EXEC},
       kAllow,

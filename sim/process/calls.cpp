@@ -2,6 +2,7 @@
 #include "sim/process/calls.hpp"
 
 #include <sys/syscall.h>
+#include <sys/uio.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -30,10 +31,25 @@ Outcome end_in_vain(const Call& call, Wait wait) {
   return Answer{wait.answer};
 }
 
-CallTable::CallTable() : handlers_(kHighestCall) {
+CallTable::CallTable(const std::vector<CallLayer*>& layers) : handlers_(kHighestCall), layers_(kHighestCall) {
   for (const auto& part : {time_calls(), timer_calls(), file_calls(), path_calls(), lookup_calls(), futex_calls(),
                            process_calls(), machine_calls()})
     for (const CallHandler& one : part) handlers_.at(static_cast<std::size_t>(one.number)) = one;
+  for (CallLayer* const layer : layers)
+    for (const long number : layer->numbers()) {
+      const auto index = static_cast<std::size_t>(number);
+      layers_.at(index).push_back(layer);
+      if (handlers_[index].handle == nullptr)
+        handlers_[index] = {number, [](const Call&) -> Outcome { return MakeCall{}; }, layer->takes_time()};
+    }
+}
+
+Outcome CallTable::handle(const Call& call) const {
+  const CallHandler* const handler = find(call.thread.call.orig_rax);
+  if (handler == nullptr) return MakeCall{};
+  for (CallLayer* const layer : layers_[call.thread.call.orig_rax])
+    if (std::optional<Outcome> outcome = layer->on_call(call)) return std::move(*outcome);
+  return handler->handle(call);
 }
 
 const CallHandler* CallTable::find(std::uint64_t number) const {
@@ -43,7 +59,8 @@ const CallHandler* CallTable::find(std::uint64_t number) const {
 std::vector<long> CallTable::numbers() const {
   std::vector<long> all;
   for (const CallHandler& one : handlers_)
-    if (one.handle != nullptr && std::ranges::count(lookup_calls(), one.number, &CallHandler::number) == 0)
+    if (one.handle != nullptr && (std::ranges::count(lookup_calls(), one.number, &CallHandler::number) == 0 ||
+                                  !layers_[static_cast<std::size_t>(one.number)].empty()))
       all.push_back(one.number);
   return all;
 }
@@ -64,6 +81,45 @@ core::Instant after(core::Instant now, core::Duration time) {
 
 Descriptor copy_file(const Process& process, int number) {
   return Descriptor(static_cast<int>(syscall(SYS_pidfd_getfd, process.handle.get(), number, 0)));
+}
+
+const OpenFile& file_of(const Call& call) {
+  OpenFile& open = call.thread.file;
+  if (open.file) return open;
+  open.file = copy_file(call.process(), call.number(0));
+  if (!open.file || fstat(open.file.get(), &open.about) != 0) open = {};
+  return open;
+}
+
+void after_call(const Call& call, std::function<void(long result)> step) {
+  call.thread.on_return = [first = std::move(call.thread.on_return), second = std::move(step)](long result) {
+    if (first) first(result);
+    second(result);
+  };
+}
+
+long make_now(const Call& call) {
+  write_registers(call.thread.id, call.thread.call);
+  return run_to_call_end(call.thread.id) ? static_cast<long>(read_registers(call.thread.id).rax) : -ESRCH;
+}
+
+std::vector<MemoryPart> memory_of(const Call& call) {
+  constexpr std::array<long, 6> kInParts = {SYS_readv, SYS_writev, SYS_preadv, SYS_preadv2, SYS_pwritev, SYS_pwritev2};
+  if (std::ranges::find(kInParts, call.which()) == kInParts.end()) return {{call.argument(1), call.argument(2)}};
+  return read_parts(call.thread.id, call.argument(1), call.argument(2));
+}
+
+std::vector<MemoryPart> read_parts(pid_t thread, Address list, std::size_t count) {
+  static_assert(sizeof(MemoryPart) == sizeof(iovec));
+  std::vector<MemoryPart> parts(std::min<std::size_t>(count, UIO_MAXIOV));
+  read_memory(thread, list, parts.data(), parts.size() * sizeof(iovec));
+  return parts;
+}
+
+std::size_t size_of(const std::vector<MemoryPart>& parts) {
+  std::size_t size = 0;
+  for (const MemoryPart& part : parts) size += std::min<std::size_t>(part.size, INT32_MAX);
+  return size;
 }
 
 }  // namespace tools::program

@@ -2,6 +2,8 @@
 // host decides. All others run at full speed. One file for each matter: time_calls.cpp, file_calls.cpp and so on.
 #pragma once
 
+#include <poll.h>
+
 #include <array>
 #include <cstdint>
 #include <span>
@@ -33,6 +35,7 @@ struct Call {
     return *all[static_cast<std::size_t>(index)];
   }
   [[nodiscard]] int number(int index) const { return static_cast<int>(argument(index)); }
+  [[nodiscard]] long which() const { return static_cast<long>(thread.call.orig_rax); }
   void change_to(long call) const { thread.call.orig_rax = static_cast<std::uint64_t>(call); }
 };
 
@@ -70,15 +73,29 @@ std::span<const CallHandler> futex_calls();
 std::span<const CallHandler> process_calls();
 std::span<const CallHandler> machine_calls();
 
+// Simulates more of the machine: a disk, sockets. It sees its calls before the handlers above do.
+class CallLayer {
+ public:
+  virtual ~CallLayer() = default;
+  [[nodiscard]] virtual std::vector<long> numbers() const = 0;
+  [[nodiscard]] virtual bool takes_time() const { return false; }  // for calls that have no handler
+  // No value: the call goes on to the next layer, with its arguments as they are now.
+  virtual std::optional<Outcome> on_call(const Call& call) = 0;
+  // Sets `revents` if it simulates this file, which is a descriptor of the host.
+  virtual bool poll(pollfd& /*file*/) { return false; }
+};
+
 class CallTable {
  public:
-  CallTable();
+  explicit CallTable(const std::vector<CallLayer*>& layers);  // REQUIRES: they outlive the table
+  [[nodiscard]] Outcome handle(const Call& call) const;
 
   [[nodiscard]] const CallHandler* find(std::uint64_t number) const;
   [[nodiscard]] std::vector<long> numbers() const;  // of the calls that stop a thread from its start
 
  private:
-  std::vector<CallHandler> handlers_;  // by number; without a function where there is none
+  std::vector<CallHandler> handlers_;            // by number; without a function where there is none
+  std::vector<std::vector<CallLayer*>> layers_;  // by number
 };
 
 // A timespec in the program's memory; forever() if there is none, or it is longer than a century.
@@ -88,5 +105,36 @@ core::Instant after(core::Instant now, core::Duration time);  // never() after f
 
 // A file of a process, for the host; empty if it is not open.
 Descriptor copy_file(const Process& process, int number);
+
+// The file whose descriptor is the first argument. It stays open while the call is handled.
+const OpenFile& file_of(const Call& call);
+
+// Adds something to do when the call has its result.
+void after_call(const Call& call, std::function<void(long result)> step);
+
+// Lets the kernel make the call as it is now, and returns its result. The outcome is then CallMade.
+long make_now(const Call& call);
+
+struct MemoryPart {
+  Address at;
+  std::size_t size;
+};
+
+// The memory that read(), write() and their relatives use.
+std::vector<MemoryPart> memory_of(const Call& call);
+std::vector<MemoryPart> read_parts(pid_t thread, Address list, std::size_t count);  // of iovec
+std::size_t size_of(const std::vector<MemoryPart>& parts);
+
+// Which arguments name a file: a descriptor, a path, or a path that counts from a descriptor.
+struct Named {
+  int descriptor = -1, path = -1;
+};
+constexpr Named kByDescriptor{0, -1}, kByPath{-1, 0}, kByBoth{0, 1};
+
+// The whole path of the file, without "." and "..". `path`: the argument's text.
+std::string whole_path(const Call& call, Named named, std::string path);
+// The same. Also makes the argument one that the kernel understands.
+std::string resolve(const Call& call, Named named);
+std::string proc_link(const Call& call, const std::string& name);  // where /proc/self/NAME leads
 
 }  // namespace tools::program

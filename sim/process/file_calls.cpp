@@ -3,6 +3,7 @@
 #if defined(__linux__) && defined(__x86_64__)
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/epoll.h>
 #include <sys/select.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -10,6 +11,7 @@
 #include <sys/uio.h>
 
 #include <algorithm>
+#include <bitset>
 #include <cerrno>
 #include <functional>
 #include <memory>
@@ -25,6 +27,7 @@ namespace tools::program {
 namespace {
 
 constexpr long kEpollWaitWithTimespec = 441;  // SYS_epoll_pwait2, which older headers lack
+constexpr int kMostSelected = 16'384;         // descriptors; Ruby and Perl go beyond FD_SETSIZE
 constexpr std::size_t kMaxRandomBytes = 1 << 20;
 constexpr std::size_t kMaxWrittenBytes = 1 << 30;  // of one part
 
@@ -40,24 +43,6 @@ Outcome wait_for_file(const Call& call, short events, bool must_not_wait) {
             }};
   if (must_not_wait) return end_in_vain(call, std::move(wait));
   return wait;
-}
-
-struct MemoryPart {
-  Address at;
-  std::size_t size;
-};
-
-// The memory that read(), write() and their relatives use.
-std::vector<MemoryPart> memory_of(const Call& call) {
-  constexpr std::array<std::uint64_t, 4> kInParts = {SYS_readv, SYS_writev, SYS_preadv, SYS_preadv2};
-  if (std::ranges::find(kInParts, call.thread.call.orig_rax) == kInParts.end())
-    return {{call.argument(1), call.argument(2)}};
-  std::vector<MemoryPart> parts;
-  for (std::uint64_t i = 0; i < std::min<std::uint64_t>(call.argument(2), UIO_MAXIOV); ++i) {
-    const auto part = read_value<iovec>(call.thread.id, call.argument(1) + i * sizeof(iovec));
-    parts.push_back({reinterpret_cast<Address>(part.iov_base), part.iov_len});
-  }
-  return parts;
 }
 
 bool is_random(const struct stat& about) {
@@ -85,9 +70,8 @@ bool must_not_wait(const Call& call, const Descriptor& file) {
 
 Outcome read_file(const Call& call) {
   if (call.machine.streams.feed()) call.machine.idle.reset();
-  const Descriptor file = copy_file(call.process(), call.number(0));
-  struct stat about {};
-  if (!file || fstat(file.get(), &about) != 0) return MakeCall{};
+  const auto& [file, about] = file_of(call);
+  if (!file) return MakeCall{};
   if (is_random(about)) return read_random_bytes(call);
   if (S_ISREG(about.st_mode) || is_ready(file, POLLIN)) return MakeCall{};
   return wait_for_file(call, POLLIN, must_not_wait(call, file));
@@ -95,9 +79,7 @@ Outcome read_file(const Call& call) {
 
 // pread() and its relatives never wait.
 Outcome read_file_at(const Call& call) {
-  const Descriptor file = copy_file(call.process(), call.number(0));
-  struct stat about {};
-  return file && fstat(file.get(), &about) == 0 && is_random(about) ? read_random_bytes(call) : MakeCall{};
+  return is_random(file_of(call).about) ? read_random_bytes(call) : MakeCall{};
 }
 
 // No value: the program has no such memory. It may pass any size, such as -1.
@@ -113,9 +95,8 @@ std::optional<std::string> written_text(const Call& call) {
 }
 
 Outcome write_file(const Call& call) {
-  const Descriptor file = copy_file(call.process(), call.number(0));
-  struct stat about {};
-  if (!file || fstat(file.get(), &about) != 0) return MakeCall{};
+  const auto& [file, about] = file_of(call);
+  if (!file) return MakeCall{};
   if (S_ISREG(about.st_mode)) return change_file(call);
   if (call.machine.streams.is_output(about)) {
     const std::optional<std::string> text = written_text(call);
@@ -143,52 +124,60 @@ Address signal_mask(const Call& call) {
   }
 }
 
-// The common part of poll(), select() and epoll_wait(). `clear` writes that nothing is ready. The caller has set the
-// call's own timeout to 0: if nothing is ready after all, it must not wait in the kernel.
-Outcome wait_for_any(const Call& call, core::Duration timeout, std::function<bool()> ready,
+// The common part of poll(), select() and epoll_wait(). `collect` makes the call in the host, which saves the thread a
+// stop; `clear` writes that nothing is ready. The caller has set the call's own timeout to 0, for when the kernel makes
+// it.
+Outcome wait_for_any(const Call& call, core::Duration timeout, std::function<long()> collect,
                      std::function<void()> clear) {
   Machine& machine = call.machine;
   const Address mask = signal_mask(call);
-  if (mask != 0)  // the kernel has to make the call then: only it can change the thread's own mask meanwhile
-    ready = [id = call.thread.id, blocked = read_value<std::uint64_t>(call.thread.id, mask), files = std::move(ready)] {
-      return files() || read_signals(id).deliverable(blocked) != 0;
-    };
+  // Only the kernel can change the thread's own mask, so it makes the call if a signal has to be taken.
+  auto ready = [&thread = call.thread, mask, files = std::move(collect)] {
+    thread.answer = files();
+    return thread.answer != 0 ||
+           (mask != 0 && read_signals(thread.id).deliverable(read_value<std::uint64_t>(thread.id, mask)) != 0);
+  };
   machine.streams.feed();
   if (ready()) {
     machine.idle.reset();
-    return MakeCall{};
+    return call.thread.answer != 0 ? Outcome{Answer{call.thread.answer}} : MakeCall{};
   }
   Wait wait{.until = after(machine.clock.now(), timeout),
             .on_timeout = std::move(clear),
             .ready = std::move(ready),
             .interruptible = mask == 0};
   if (timeout.ns <= 0) return end_in_vain(call, std::move(wait));
+  if (machine.on_terminal) machine.idle.reset();  // it sleeps, so its earlier looks were no busy loop
   return wait;
 }
 
-// For a call that takes a pointer to its timeout: `argument` becomes one to 0, unless `timeout` is that. The 0 lies
-// below the thread's stack. When the call returns, the program's own timeout is the time that is left.
+// For a call that takes a pointer to its timeout: `argument` becomes one to 0, unless `timeout` is that. When the call
+// returns, the program's own timeout is the time that is left.
 void point_to_zero(const Call& call, int argument, core::Duration timeout) {
-  constexpr Address kRedZone = 128;  // in use by the function that runs
   if (timeout.ns == 0) return;
   if (timeout < core::Duration::forever())
-    call.thread.on_return = [call, at = call.argument(argument), until = call.machine.clock.now() + timeout](long) {
+    after_call(call, [call, at = call.argument(argument), until = call.machine.clock.now() + timeout](long) {
       const std::int64_t left = std::max<std::int64_t>((until - call.machine.clock.now()).ns, 0);
       const std::int64_t unit = call.thread.stopped.orig_rax == SYS_select ? 1'000 : 1;
       write_value(call.thread.id, at, std::array{left / 1'000'000'000, left % 1'000'000'000 / unit});
-    };
-  call.argument(argument) = (call.thread.call.rsp - kRedZone - sizeof(timespec)) & ~Address{15};
-  write_value(call.thread.id, call.argument(argument), timespec{});
+    });
+  call.argument(argument) = VirtualClock::zeros();
 }
 
 core::Duration from_milliseconds(int ms) {
   return ms < 0 ? core::Duration::forever() : core::Duration::ms(ms);
 }
 
-bool any_ready(const Process& process, const std::vector<pollfd>& files) {
-  return std::any_of(files.begin(), files.end(), [&](const pollfd& one) {
-    return one.fd >= 0 && is_ready(copy_file(process, one.fd), one.events);
-  });
+// As poll() without a timeout.
+long poll_in_host(const Call& call, std::vector<pollfd>& files) {
+  for (pollfd& one : files) {
+    const Descriptor file = copy_file(call.process(), one.fd);
+    pollfd own{file.get(), one.events, static_cast<short>(one.fd < 0 ? 0 : POLLNVAL)};
+    const auto simulates = [&](CallLayer* layer) { return layer->poll(own); };
+    if (file && std::ranges::none_of(call.machine.layers, simulates)) poll(&own, 1, 0);
+    one.revents = own.revents;
+  }
+  return std::ranges::count_if(files, [](const pollfd& one) { return one.revents != 0; });
 }
 
 Outcome poll_files(const Call& call) {
@@ -204,7 +193,11 @@ Outcome poll_files(const Call& call) {
   else
     point_to_zero(call, 2, timeout);
   return wait_for_any(
-      call, timeout, [&process = call.process(), files] { return any_ready(process, files); },
+      call, timeout,
+      [call, at, size, files]() mutable {
+        const long ready = poll_in_host(call, files);
+        return ready == 0 || write_memory(call.thread.id, at, files.data(), size) ? ready : -EFAULT;
+      },
       [id = call.thread.id, at, size, files]() mutable {
         for (pollfd& one : files) one.revents = 0;
         write_memory(id, at, files.data(), size);
@@ -218,24 +211,42 @@ core::Duration select_timeout(const Call& call) {
   return core::Duration::s(std::min<std::int64_t>(seconds, 1 << 30)) + core::Duration::us(us);
 }
 
+// What each set of select() asks for.
+constexpr std::array<short, 3> kEvents = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
+
+long select_in_host(const Call& call, std::vector<pollfd>& files, const std::array<Address, 3>& sets,
+                    std::size_t size) {
+  if (poll_in_host(call, files) == 0) return 0;
+  std::array<std::bitset<kMostSelected>, 3> ready;
+  long count = 0;
+  for (const pollfd& one : files) {
+    if (one.revents == POLLNVAL) return -EBADF;
+    for (std::size_t i = 0; i < sets.size(); ++i)
+      if (one.events == kEvents[i] && (one.revents & one.events) != 0)
+        ready[i].set(static_cast<std::size_t>(one.fd)), ++count;
+  }
+  for (std::size_t i = 0; i < sets.size(); ++i)
+    if (count > 0 && sets[i] != 0) write_memory(call.thread.id, sets[i], &ready[i], size);
+  return count;
+}
+
 Outcome select_files(const Call& call) {
-  constexpr std::array<short, 3> kEvents = {POLLIN, POLLOUT, POLLPRI};
-  const int count = std::clamp(call.number(0), 0, FD_SETSIZE);
+  const int count = std::clamp(call.number(0), 0, kMostSelected);
   const std::size_t size = (static_cast<std::size_t>(count) + 63) / 64 * 8;
   const std::array<Address, 3> sets = {call.argument(1), call.argument(2), call.argument(3)};
   std::vector<pollfd> files;
   for (std::size_t i = 0; i < sets.size(); ++i) {
-    fd_set set{};
+    std::bitset<kMostSelected> set;
     if (sets[i] != 0) read_memory(call.thread.id, sets[i], &set, size);
     for (int file = 0; file < count; ++file)
-      if (FD_ISSET(file, &set)) files.push_back({file, kEvents[i], 0});
+      if (set[static_cast<std::size_t>(file)]) files.push_back({file, kEvents[i], 0});
   }
   const core::Duration timeout = select_timeout(call);
   point_to_zero(call, 4, timeout);
   return wait_for_any(
-      call, timeout, [&process = call.process(), files] { return any_ready(process, files); },
+      call, timeout, [call, sets, size, files]() mutable { return select_in_host(call, files, sets, size); },
       [id = call.thread.id, sets, size] {
-        const fd_set none{};
+        const std::bitset<kMostSelected> none;
         for (const Address set : sets)
           if (set != 0) write_memory(id, set, &none, size);
       });
@@ -250,8 +261,14 @@ Outcome wait_for_events(const Call& call) {
   call.argument(3) = signal_mask(call) == 0 ? 0 : 1;  // with 0 the kernel does not look for signals
   return wait_for_any(
       call, timeout,
-      [file = std::make_shared<Descriptor>(copy_file(call.process(), call.number(0)))] {
-        return is_ready(*file, POLLIN);
+      [call, file = std::make_shared<Descriptor>(copy_file(call.process(), call.number(0)))]() -> long {
+        std::array<epoll_event, 1024> events;
+        const int count = epoll_wait(file->get(), events.data(), std::min<int>(call.number(2), events.size()), 0);
+        if (count < 0) return -errno;
+        return write_memory(call.thread.id, call.argument(1), events.data(),
+                            static_cast<std::size_t>(count) * sizeof(epoll_event))
+                   ? count
+                   : -EFAULT;
       },
       nullptr);
 }

@@ -3,10 +3,12 @@
 
 #include <fcntl.h>
 #include <linux/seccomp.h>
+#include <sched.h>
 #include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -33,12 +35,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-enum class Step { folder, personality, ptrace, filter, exec };
+enum class Step { files, folder, personality, ptrace, filter, exec };
 
 // In memory that the child shares with the host. The child must not allocate, nor call what takes a lock: other threads
 // of the host may have held one when it was forked.
 struct StartReport {
-  Step step = Step::folder;
+  Step step = Step::files;
   int error = 0;
 };
 
@@ -62,21 +64,6 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
   for (std::string& text : texts) pointers.push_back(text.data());
   pointers.push_back(nullptr);
   return pointers;
-}
-
-std::string find_program(const std::string& name) {
-  if (name.find('/') != std::string::npos) {
-    if (!fs::exists(name)) throw ProgramError("there is no program " + name);
-    return fs::absolute(name);
-  }
-  const char* const path = std::getenv("PATH");
-  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    const std::string file = fs::absolute(folder.empty() ? "." : folder) / name;
-    if (!fs::is_directory(file) && access(file.c_str(), X_OK) == 0) return file;
-  }
-  throw ProgramError("there is no program " + name + " in the folders of PATH" +
-                     (fs::exists(name) ? "; for the one in this folder, say ./" + name : ""));
 }
 
 std::vector<std::string> absolute_arguments(std::vector<std::string> command) {
@@ -118,28 +105,31 @@ std::vector<std::string> make_environment() {
 
 struct Child {
   const char* folder;
-  std::array<int, 3> files;
+  std::array<std::string, 3> files;  // their paths in /proc
   rlimit open_files;
   sock_fprog filter;
   char** command;
   char** environment;
+  bool own_mask = false;  // for new files, not that of the caller
 };
 
 bool prepare(const Child& child, StartReport& report) {
   const auto fails = [&](Step step, long result) { return report.step = step, result < 0; };
-  std::array<int, 3> files{};
-  for (std::size_t i = 0; i < files.size(); ++i) files[i] = fcntl(child.files[i], F_DUPFD, 3);  // it could be 0 itself
-  for (int i = 0; i < 3; ++i) dup2(files[static_cast<std::size_t>(i)], i);
-  syscall(SYS_close_range, 3, ~0U, 0);
+  constexpr std::array kModes = {O_RDONLY, O_WRONLY, O_WRONLY | O_APPEND};
+  for (std::size_t i = 0; i < kModes.size(); ++i) {
+    syscall(SYS_close, i);
+    if (fails(Step::files, syscall(SYS_open, child.files[i].c_str(), kModes[i]))) return false;
+  }
   for (int signal = 1; signal < NSIG; ++signal) std::signal(signal, SIG_DFL);
   sigset_t none{};
   sigprocmask(SIG_SETMASK, &none, nullptr);
   setpgid(0, 0);
+  if (child.own_mask) umask(022);
   setrlimit(RLIMIT_NOFILE, &child.open_files);
   if (fails(Step::folder, chdir(child.folder))) return false;
   if (fails(Step::personality, personality(ADDR_NO_RANDOMIZE))) return false;
   if (fails(Step::ptrace, ptrace(PTRACE_TRACEME, 0, nullptr, nullptr))) return false;
-  raise(SIGSTOP);  // the host sets its options now
+  syscall(SYS_kill, getpid(), SIGSTOP);  // the host sets its options now
   if (fails(Step::filter, prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0))) return false;
   return !fails(Step::filter, syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &child.filter));
 }
@@ -158,6 +148,8 @@ ProgramError refusal(const StartReport& report, const LaunchOptions& options) {
   const std::string& program = options.command.front();
   const std::string advice = ". In a container, allow it with --cap-add=SYS_PTRACE --security-opt seccomp=unconfined";
   switch (report.step) {
+    case Step::files:
+      return ProgramError("the program cannot open the host's files in /proc" + reason + advice);
     case Step::folder:
       return ProgramError("cannot work in the folder " + options.folder.string() + reason);
     case Step::personality:
@@ -193,24 +185,49 @@ bool follow_to_exec(pid_t child) {
 
 }  // namespace
 
+std::string find_program(const std::string& name, const char* path) {
+  if (name.find('/') != std::string::npos) {
+    if (!fs::exists(name)) throw ProgramError("there is no program " + name);
+    return fs::absolute(name);
+  }
+  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    const std::string file = fs::absolute(folder.empty() ? "." : folder) / name;
+    if (!fs::is_directory(file) && access(file.c_str(), X_OK) == 0) return file;
+  }
+  throw ProgramError("there is no program " + name + " in the folders of PATH" +
+                     (fs::exists(name) ? "; for the one in this folder, say ./" + name : ""));
+}
+
+pid_t fork_without_files() {
+  constexpr unsigned kUnshare = 2;  // CLOSE_RANGE_UNSHARE, since Linux 5.9
+  const auto id = static_cast<pid_t>(syscall(SYS_clone, CLONE_FILES | SIGCHLD, 0, 0, 0, 0));
+  if (id == 0 && syscall(SYS_close_range, 3, ~0U, kUnshare) != 0 && syscall(SYS_unshare, CLONE_FILES) != 0) _exit(127);
+  return id;
+}
+
 pid_t launch(const LaunchOptions& options) {
   if (options.command.empty()) throw ProgramError("there is no program to start");
-  std::vector<std::string> command = absolute_arguments(options.command);
-  command[0] = find_program(options.command[0]);
+  std::vector<std::string> command =
+      options.environment.empty() ? absolute_arguments(options.command) : options.command;
+  command[0] = find_program(options.command[0], std::getenv("PATH"));
   std::error_code error;  // the child will fail to enter it
   fs::create_directories(options.folder, error);
   const fs::path folder = fs::absolute(options.folder);
-  std::vector<std::string> environment = make_environment();
-  std::vector<sock_filter> filter = make_call_filter(options.stop_at);
+  std::vector<std::string> environment = options.environment.empty() ? make_environment() : options.environment;
+  std::vector<sock_filter> filter = make_call_filter(options.stop_at, options.for_layers);
   const std::vector<char*> arguments = pointers_to(command), variables = pointers_to(environment);
+  const std::string files = "/proc/" + std::to_string(getpid()) + "/fd/";
   Child child{.folder = folder.c_str(),
-              .files = {options.input, options.output, options.log},
+              .files = {files + std::to_string(options.input), files + std::to_string(options.output),
+                        files + std::to_string(options.log)},
               .open_files = allow_many_files(),
               .filter = {static_cast<unsigned short>(filter.size()), filter.data()},
               .command = const_cast<char**>(arguments.data()),
               .environment = const_cast<char**>(variables.data())};
+  if (!options.environment.empty()) child.open_files.rlim_cur = child.open_files.rlim_max, child.own_mask = true;
   const SharedReport report;
-  const pid_t id = fork();
+  const pid_t id = fork_without_files();
   if (id == 0) become_program(child, report.get());
   if (id < 0) throw ProgramError("there are too many processes to start another");
   if (!follow_to_exec(id)) throw refusal(report.get(), options);

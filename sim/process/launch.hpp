@@ -12,8 +12,10 @@ namespace tools::program {
 struct LaunchOptions {
   std::vector<std::string> command;
   std::filesystem::path folder;
-  int input = 0, output = 0, log = 0;  // descriptors of the host for stdin, stdout and stderr
-  std::vector<long> stop_at;           // numbers of system calls
+  int input = 0, output = 0, log = 0;      // descriptors of the host for stdin, stdout and stderr
+  std::vector<long> stop_at;               // numbers of system calls
+  bool for_layers = false;                 // see make_call_filter()
+  std::vector<std::string> environment{};  // see ProgramOptions
 };
 
 // Returns the process, which leads a group of its own. It has just called exec, and has run no instruction of the
@@ -26,5 +28,12 @@ struct LaunchOptions {
 // them, such as in the order of Python's sets. It would also share the pipes and the offsets of open files with its
 // original.
 pid_t launch(const LaunchOptions& options);
+
+// As fork(), but the child has only the descriptors 0, 1 and 2. Other threads of the host hold files of their programs
+// for a moment; with a copy of those in the child, a program's close() would take effect at a random time.
+pid_t fork_without_files();
+
+// Its whole path, as a shell with this PATH finds it; null: the usual one. Throws ProgramError.
+std::string find_program(const std::string& name, const char* path);
 
 }  // namespace tools::program

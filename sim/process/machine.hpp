@@ -35,6 +35,8 @@ class IdleBackoff {
   int looks_ = 0;
 };
 
+class CallLayer;
+
 struct Machine {
   std::string name;
   core::Rng random;
@@ -47,9 +49,14 @@ struct Machine {
   SharedMemory shared_memory{};
   std::vector<std::string> warnings{};  // sentences for the program's author
   bool signals_sent = false;            // a waiting thread may have to take one
+  std::vector<CallLayer*> layers{};
+  bool on_terminal = false;  // see ProgramOptions
+  bool woken = false;        // by a layer: a waiting thread may be able to go on
 
   // `what` follows the name: "connects to the network". Each is kept once, with its first time.
   void warn(const std::string& what) {
+    constexpr std::size_t kMostWarnings = 20;
+    if (warnings.size() == kMostWarnings) return;
     const std::string sentence = name + " " + what;
     if (std::none_of(warnings.begin(), warnings.end(), [&](const auto& one) { return one.starts_with(sentence); }))
       warnings.push_back(sentence + " (first at " + sim::in_seconds(clock.now()) + ")");

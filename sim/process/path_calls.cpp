@@ -16,21 +16,9 @@
 namespace tools::program {
 namespace {
 
-// Which arguments name a file: a descriptor, a path, or a path that counts from a descriptor.
-struct Named {
-  int descriptor = -1, path = -1;
-};
-constexpr Named kByDescriptor{0, -1}, kByPath{-1, 0}, kByBoth{0, 1};
-
-std::string proc_link(const Call& call, const std::string& name) {
-  std::error_code error;  // the kernel will refuse the call
-  return std::filesystem::read_symlink("/proc/" + std::to_string(call.thread.id) + "/" + name, error);
-}
-
 // The program knows its processes and threads by other ids than the kernel does.
 void translate_ids(const Call& call, int argument, const std::string& given) {
-  constexpr std::size_t kLongestPath = 200;  // it has to fit below small stacks
-  if (!given.starts_with("/proc/") || given.size() > kLongestPath) return;
+  if (!given.starts_with("/proc/")) return;
   std::filesystem::path real;
   for (const std::filesystem::path& part : std::filesystem::path{given}) {
     const std::string& text = part.native();
@@ -39,20 +27,7 @@ void translate_ids(const Call& call, int argument, const std::string& given) {
     const Thread* const thread = is_id ? call.machine.threads.find_shown(shown) : nullptr;
     real /= thread != nullptr ? std::to_string(thread->id) : text;
   }
-  if (real != given) call.argument(argument) = push_text(call.thread.id, call.thread.call, real);
-}
-
-// The whole path of the file. Also makes the argument one that the kernel understands.
-std::string resolve(const Call& call, Named named) {
-  std::string path = named.path < 0 ? "" : read_text(call.thread.id, call.argument(named.path));
-  translate_ids(call, named.path, path);
-  if (!path.starts_with('/')) {
-    const int from = named.descriptor < 0 ? AT_FDCWD : call.number(named.descriptor);
-    path = proc_link(call, from == AT_FDCWD ? "cwd" : "fd/" + std::to_string(from)) + "/" + path;
-  }
-  if (path.find("/.") != std::string::npos) path = std::filesystem::path{path}.lexically_normal();
-  while (path.size() > 1 && path.back() == '/') path.pop_back();
-  return path;
+  if (real != given) call.argument(argument) = call.machine.clock.lend(argument, real.native());
 }
 
 void note_file(const Call& call, const std::string& path) {
@@ -104,13 +79,13 @@ Outcome open_file(const Call& call) {
   // It may be stderr under another name, which is a file that has to behave as a pipe does.
   if ((flags & O_TRUNC) != 0) machine.streams.read_log(machine.clock.now(), false);
   const bool shares = path.starts_with(SharedMemory::kFolder) && access(path.c_str(), F_OK) != 0;
-  call.thread.on_return = [&machine, &process = call.process(), shares](long opened) {
+  after_call(call, [&machine, &process = call.process(), shares](long opened) {
     const Descriptor file = copy_file(process, static_cast<int>(opened));
     struct stat about {};
     if (!file || fstat(file.get(), &about) != 0) return;
     if (shares) machine.shared_memory.add(about);
     if (machine.streams.is_log(about)) fcntl(file.get(), F_SETFL, O_APPEND);
-  };
+  });
   return MakeCall{};
 }
 
@@ -133,12 +108,12 @@ Outcome read_status(const Call& call) {
   times.apply();
   note_file(call, path);  // it may have changed unseen, through shared memory
   times.apply();
-  call.thread.on_return = [id = call.thread.id, at = call.argument(Result)](long failed) {
+  after_call(call, [id = call.thread.id, at = call.argument(Result)](long failed) {
     if (failed != 0) return;
     auto status = read_value<Status>(id, at);
     hide_real_times(status);
     write_value(id, at, status);
-  };
+  });
   return MakeCall{};
 }
 
@@ -150,6 +125,27 @@ Outcome sync_file(const Call& call) {
 
 }  // namespace
 
+std::string proc_link(const Call& call, const std::string& name) {
+  std::error_code error;  // the kernel will refuse the call
+  return std::filesystem::read_symlink("/proc/" + std::to_string(call.thread.id) + "/" + name, error);
+}
+
+std::string whole_path(const Call& call, Named named, std::string path) {
+  if (!path.starts_with('/')) {
+    const int from = named.descriptor < 0 ? AT_FDCWD : call.number(named.descriptor);
+    path = proc_link(call, from == AT_FDCWD ? "cwd" : "fd/" + std::to_string(from)) + "/" + path;
+  }
+  if (path.find("/.") != std::string::npos) path = std::filesystem::path{path}.lexically_normal();
+  while (path.size() > 1 && path.back() == '/') path.pop_back();
+  return path;
+}
+
+std::string resolve(const Call& call, Named named) {
+  const std::string path = named.path < 0 ? "" : read_text(call.thread.id, call.argument(named.path));
+  translate_ids(call, named.path, path);
+  return whole_path(call, named, path);
+}
+
 Outcome change_file(const Call& call) {
   note_file(call, resolve(call, kByDescriptor));
   return MakeCall{};
@@ -157,7 +153,7 @@ Outcome change_file(const Call& call) {
 
 bool must_watch_lookups(const Call& call) {
   if (call.process().lookups_seen) return false;
-  if (call.machine.streams.has_printed()) return true;
+  if (!call.machine.layers.empty() || call.machine.streams.has_printed()) return true;
   if (call.thread.call.orig_rax != SYS_getpid) return false;
   // Every shell asks for its id, and version managers start dozens of them before the program.
   const std::filesystem::path program = std::filesystem::path{proc_link(call, "exe")}.filename();

@@ -21,12 +21,6 @@ constexpr core::Duration kToItself = core::Duration::us(10);
 constexpr std::uint64_t kFirstId = 1'000'000'000;
 constexpr std::size_t kMaxQuoted = 300;
 
-std::string way_of(const VirtualProcess::End& end) {
-  if (!end.reason.empty()) return end.reason;
-  if (end.signal == 0) return "ended by itself with exit code " + std::to_string(end.code);
-  return "was killed by signal " + std::to_string(end.signal) + " (" + strsignal(end.signal) + ")";
-}
-
 // To whom a line goes, if that can be told without reading all of it.
 std::optional<std::string_view> destination_in(std::string_view line) {
   constexpr std::string_view kKey = R"("dest")";
@@ -153,11 +147,18 @@ void ProgramActor::report_storm(core::Instant now, core::Effects& out) const {
 }
 
 void ProgramActor::stop(const std::string& rule, const std::string& detail, core::Effects& out) const {
-  out.fact(
-      core::Record{.kind = core::Kind::violation, .node = self_},
-      core::Details{
-          .text = rule, .detail = group_.members[self_].name + " " + detail, .nodes = {}, .closed = {}, .fact = {}});
-  out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
+  stop_node(self_, rule, group_.members[self_].name + " " + detail, out);
+}
+
+void stop_node(core::Member node, const std::string& rule, const std::string& detail, core::Effects& out) {
+  out.fact(core::Record{.kind = core::Kind::violation, .node = node}, core::Details{.text = rule, .detail = detail});
+  out.fact(core::Record{.kind = core::Kind::crash, .node = node});
+}
+
+std::string way_of(const VirtualProcess::End& end) {
+  if (!end.reason.empty()) return end.reason;
+  if (end.signal == 0) return "ended by itself with exit code " + std::to_string(end.code);
+  return "was killed by signal " + std::to_string(end.signal) + " (" + strsignal(end.signal) + ")";
 }
 
 }  // namespace tools

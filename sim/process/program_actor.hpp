@@ -31,6 +31,8 @@ class ProgramActor final : public sim::Actor {
   void on_device(core::Instant now, std::string_view report, core::Effects& out) override;
   void set_wall_clock(core::Duration ahead) override;
 
+  [[nodiscard]] VirtualProcess& process() { return *process_; }  // REQUIRES: it has started
+
  private:
   void write_line(std::string line);
   void write_message(core::Member from, const core::ProgramMessage& message);
@@ -52,5 +54,10 @@ class ProgramActor final : public sim::Actor {
   std::deque<core::ProgramMessage> own_messages_;  // that it has sent to itself
   core::Instant own_due_ = core::Instant::never();
 };
+
+// The node has violated a rule, and goes down.
+void stop_node(core::Member node, const std::string& rule, const std::string& detail, core::Effects& out);
+
+std::string way_of(const VirtualProcess::End& end);  // "ended by itself with exit code 1"
 
 }  // namespace tools

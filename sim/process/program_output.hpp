@@ -32,7 +32,9 @@ struct ProgramOutput {
   }
 
   void warn(const std::string& text) {
-    if (std::find(warnings.begin(), warnings.end(), text) == warnings.end()) warnings.push_back(text);
+    constexpr std::size_t kMost = 50;
+    if (warnings.size() < kMost && std::find(warnings.begin(), warnings.end(), text) == warnings.end())
+      warnings.push_back(text);
   }
   // Its last few lines. If it said more in its last moment, also how that began: Python names an error in the last
   // line, Go and Node.js in the first ones.

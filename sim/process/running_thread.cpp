@@ -29,6 +29,8 @@ bool has_changed_call(const Thread& thread) {
 }
 
 void complete_call(Thread& thread, long result) {
+  thread.file = {};
+  thread.transferred = 0;
   thread.call = thread.stopped;
   if (thread.on_return) std::exchange(thread.on_return, nullptr)(result);
 }
@@ -54,8 +56,9 @@ void skip_call(Thread& thread, long result) {
 constexpr long kRestartIfAsked = -512, kRestartAlways = -513, kRestartWithoutHandler = -514;
 
 long interrupted_result(std::uint64_t call) {
-  constexpr std::array<std::uint64_t, 10> kRestarted = {SYS_read,    SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_accept,
-                                                        SYS_accept4, SYS_write, SYS_writev,   SYS_wait4,   SYS_waitid};
+  constexpr std::array<std::uint64_t, 13> kRestarted = {SYS_connect,  SYS_sendto,  SYS_sendmsg, SYS_read,    SYS_readv,
+                                                        SYS_recvfrom, SYS_recvmsg, SYS_accept,  SYS_accept4, SYS_write,
+                                                        SYS_writev,   SYS_wait4,   SYS_waitid};
   const bool restarted = std::find(kRestarted.begin(), kRestarted.end(), call) != kRestarted.end();
   return restarted || call == SYS_futex ? kRestartIfAsked : kRestartWithoutHandler;
 }
@@ -120,7 +123,8 @@ void Scheduler::return_child(Thread& parent) {
 }
 
 void Scheduler::interrupt(Thread& thread, long result) {
-  skip_call(thread, 0);
+  if (thread.transferred > 0) result = static_cast<long>(thread.transferred);
+  skip_call(thread, std::max(result, 0L));
   if (!run_to_call_end(thread.id)) return;
   Registers registers = thread.stopped;
   registers.rax = static_cast<std::uint64_t>(result);
@@ -136,7 +140,7 @@ bool Scheduler::on_call(Thread& thread) {
     thread.timeless_calls = 0;
   } else if (thread.timeless_calls < kMaxTimeless) {
     ++thread.timeless_calls;
-    return apply(thread, handler->handle({machine_, thread}));
+    return apply(thread, calls_.handle({machine_, thread}));
   }
   if (!machine_.clock.allows(VirtualClock::kStopCost)) {
     machine_.threads.pause(thread, Resume::handle_again);
@@ -147,11 +151,13 @@ bool Scheduler::on_call(Thread& thread) {
     return false;
   }
   machine_.clock.spend(VirtualClock::kStopCost);
-  return apply(thread, handler != nullptr ? handler->handle({machine_, thread}) : MakeCall{});
+  return apply(thread, calls_.handle({machine_, thread}));
 }
 
 bool Scheduler::apply(Thread& thread, Outcome outcome) {
-  if (auto* const wait = std::get_if<Wait>(&outcome); wait != nullptr) {
+  auto* const wait = std::get_if<Wait>(&outcome);
+  if (wait == nullptr || !wait->keeps_file) thread.file = {};
+  if (wait != nullptr) {
     machine_.threads.wait(thread, std::move(*wait));
     newest_wait_ = &thread;
     return false;
@@ -170,6 +176,7 @@ bool Scheduler::on_event(Thread& thread, int event) {
     thread.process->replaced = true;
     thread.process->leader_left = false;
     thread.end_word = 0;
+    complete_call(thread, 0);  // it does not return
     if (!start_image(thread))
       machine_.warn("has started a program that sees the real time: this run is not repeatable");
     return true;

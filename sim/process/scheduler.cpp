@@ -37,6 +37,9 @@ class StayOnProcessor {
   bool stays_ = false;
 };
 
+// From run to run of all programs of this thread, until one of them ends.
+thread_local std::optional<StayOnProcessor> host_stays;
+
 }  // namespace
 
 Scheduler::Scheduler(Machine& machine, const CallTable& calls, pid_t first)
@@ -54,19 +57,26 @@ Scheduler::Scheduler(Machine& machine, const CallTable& calls, pid_t first)
   throw ProgramError(problem + ". It takes Linux 5.6, and in a container --cap-add=SYS_PTRACE");
 }
 
-void Scheduler::run() {
+bool Scheduler::run() {
+  constexpr unsigned kFreeEvery = 256;  // runs; so that several hosts spread over the processors
   pin_threads();
-  constexpr unsigned kFreeEvery = 64;  // runs; so that several hosts spread over the processors
-  const StayOnProcessor stay{++runs_ % kFreeEvery == 0 ? -1 : processor_};
+  if (++runs_ % kFreeEvery == 0)
+    host_stays.reset();
+  else if (!host_stays)
+    host_stays.emplace(processor_);
   resume_at_ = core::Instant::never();
   newest_wait_ = nullptr;
+  bool any = false;
   while (Thread* const thread = next()) {
+    any = true;
     newest_wait_ = nullptr;
     run(*thread);
     reap_ending();
-    if (first_->ended) return kill_all();
+    if (first_->ended) return kill_all(), true;
   }
   if (machine_.threads.any_paused()) resume_at_ = machine_.clock.now() + machine_.idle.after_clock();
+  machine_.woken = false;
+  return any;
 }
 
 void Scheduler::pin_threads() {
@@ -79,6 +89,7 @@ void Scheduler::pin_threads() {
 
 core::Instant Scheduler::next_wakeup() const {
   if (first_->ended) return core::Instant::never();
+  if (machine_.woken) return {};
   const Thread* const due = machine_.threads.first_due();
   return std::min({resume_at_, machine_.timers.next_due(), due != nullptr ? due->wait->until : core::Instant::never()});
 }
@@ -128,7 +139,7 @@ bool Scheduler::wake_with_input() {
   for (Thread* const one : machine_.threads.waiting()) {
     if (one == newest_wait_ || !one->wait->ready || !one->wait->ready()) continue;
     machine_.idle.reset();
-    machine_.threads.wake(*one, one->wait->when_ready);
+    machine_.threads.wake(*one, one->answer != 0 ? Resume::answer : one->wait->when_ready, one->answer);
     return true;
   }
   return false;
@@ -162,6 +173,7 @@ void Scheduler::reap_ending() {
 }
 
 void Scheduler::kill_all() {
+  host_stays.reset();
   for (const auto& one : machine_.threads.processes())
     if (!one->ended) kill(one->id, SIGKILL);
   kill(-group_, SIGKILL);

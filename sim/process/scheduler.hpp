@@ -23,7 +23,8 @@ class Scheduler {
   Scheduler& operator=(const Scheduler&) = delete;
 
   // Until all threads wait for input or for a later time, or the program has run too far ahead of the simulation.
-  void run();
+  // False: no thread could run.
+  bool run();
   [[nodiscard]] core::Instant next_wakeup() const;
   // As waitpid() gives it, once the first process has ended. All others end with it.
   [[nodiscard]] std::optional<int> status() const;

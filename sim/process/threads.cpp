@@ -68,6 +68,7 @@ std::size_t ThreadTable::count(const Process& process) const {
 
 void ThreadTable::wait(Thread& thread, Wait wait) {
   thread.wait = std::move(wait);
+  thread.answer = 0;
   thread.stops = 0;
   waiting_.push_back(&thread);
 }

@@ -2,6 +2,7 @@
 // that has to wait stays stopped at its system call, and only this table knows.
 #pragma once
 
+#include <sys/stat.h>
 #include <sys/types.h>
 
 #include <cstdint>
@@ -52,14 +53,20 @@ struct FutexWait {
 
 struct Wait {
   core::Instant until = core::Instant::never();
-  Resume at_end = Resume::answer;      // when the time is up
-  long answer = 0;                     // then
-  std::function<void()> on_timeout{};  // then, if set: writes what the call leaves behind
-  std::function<void()> on_signal{};   // if a signal comes first: writes the time that is left
-  std::function<bool()> ready{};       // if set: would the call return at once now? False when the wait begins
-  Resume when_ready = Resume::make_call;
+  Resume at_end = Resume::answer;         // when the time is up
+  long answer = 0;                        // then
+  std::function<void()> on_timeout{};     // then, if set: writes what the call leaves behind
+  std::function<void()> on_signal{};      // if a signal comes first: writes the time that is left
+  std::function<bool()> ready{};          // if set: would the call return at once now? False when the wait begins
+  Resume when_ready = Resume::make_call;  // unless `ready` has set Thread::answer
   std::optional<FutexWait> futex{};
   bool interruptible = true;  // by a signal
+  bool keeps_file = false;    // Thread::file stays open, even if another thread closes its descriptor
+};
+
+struct OpenFile {
+  Descriptor file;  // empty: the program has no such descriptor
+  struct stat about {};
 };
 
 struct Thread {
@@ -70,6 +77,8 @@ struct Thread {
   Registers stopped{};                         // at the begin of its system call
   Registers call{};                            // the same, as changed by the host
   std::function<void(long result)> on_return;  // if set: completes what the present call leaves behind
+  OpenFile file;                               // see file_of()
+  std::size_t transferred = 0;                 // bytes, by a call that waits to transfer more
   Resume next = Resume::go_on;
   long answer = 0;
   std::optional<Wait> wait;  // empty: it runs or could run

@@ -44,9 +44,7 @@ Outcome create_timer_file(const Call& call) {
   const int clock = call.number(0);
   call.change_to(SYS_eventfd2);
   call.argument(0) = 0;
-  write_registers(call.thread.id, call.thread.call);
-  if (!run_to_call_end(call.thread.id)) return CallMade{};
-  const int number = static_cast<int>(read_registers(call.thread.id).rax);
+  const int number = static_cast<int>(make_now(call));
   if (number >= 0)
     call.machine.timers.add({.process = &call.process(),
                              .kind = Kind::descriptor,

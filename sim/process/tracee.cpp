@@ -47,7 +47,7 @@ std::string read_text(pid_t thread, Address from) {
   constexpr Address kPage = 4096;  // the next one may not be there
   std::string text;
   while (text.size() < PATH_MAX) {
-    std::string part(kPage - (from + text.size()) % kPage, '\0');
+    std::string part(std::min<Address>(256, kPage - (from + text.size()) % kPage), '\0');
     if (!read_memory(thread, from + text.size(), part.data(), part.size())) break;
     const std::size_t end = part.find('\0');
     text += part.substr(0, end);

@@ -111,6 +111,7 @@ namespace {
 // Just below where programs are loaded: sanitizers claim most other addresses. The code above knows it.
 constexpr Address kPageAddress = 0x555500000000;
 constexpr std::size_t kPageSize = 4096;
+constexpr std::size_t kAllPages = 8 * kPageSize;  // the clock, its code, and one for each argument of a call
 
 struct ClockFunction {
   std::string_view name;
@@ -151,8 +152,8 @@ void replace_vdso(pid_t thread, Address vdso) {
 
 VirtualClock::VirtualClock(core::Instant now) : memory_(memfd_create("clock", MFD_CLOEXEC)) {
   void* place = MAP_FAILED;
-  if (memory_ && ftruncate(memory_.get(), 2 * kPageSize) == 0)
-    place = mmap(nullptr, 2 * kPageSize, PROT_READ | PROT_WRITE, MAP_SHARED, memory_.get(), 0);
+  if (memory_ && ftruncate(memory_.get(), kAllPages) == 0)
+    place = mmap(nullptr, kAllPages, PROT_READ | PROT_WRITE, MAP_SHARED, memory_.get(), 0);
   if (place == MAP_FAILED) throw ProgramError("there is no memory for the program's clock");
   page_ = static_cast<Page*>(place);
   *page_ = {now.ns, now.ns, kReadCost.ns, kRealtimeStart.ns, kMonotonicStart.ns};
@@ -161,7 +162,7 @@ VirtualClock::VirtualClock(core::Instant now) : memory_(memfd_create("clock", MF
 }
 
 VirtualClock::~VirtualClock() {
-  munmap(page_, 2 * kPageSize);
+  munmap(page_, kAllPages);
 }
 
 void VirtualClock::begin(core::Instant now) {
@@ -179,6 +180,18 @@ core::Instant VirtualClock::when(int clock, core::Duration shown) const {
   return shown >= core::Duration::forever() ? core::Instant::never() : core::Instant{} + (shown - start_of(clock));
 }
 
+Address VirtualClock::lend(int argument, std::string_view bytes) {
+  const std::size_t offset = static_cast<std::size_t>(2 + argument) * kPageSize;
+  char* const place = reinterpret_cast<char*>(page_) + offset;
+  const std::size_t size = bytes.copy(place, kPageSize);
+  if (size < kPageSize) place[size] = '\0';
+  return kPageAddress + offset;
+}
+
+Address VirtualClock::zeros() {
+  return kPageAddress + kPageSize / 2;
+}
+
 bool VirtualClock::install(pid_t thread) const {
   {
     InjectedCalls injected(thread);
@@ -191,8 +204,8 @@ bool VirtualClock::install(pid_t thread) const {
     constexpr Address kShared = MAP_SHARED | MAP_FIXED_NOREPLACE;
     const long data =
         injected.call(SYS_mmap, {kPageAddress, kPageSize, PROT_READ | PROT_WRITE, kShared, descriptor, 0});
-    const long code = injected.call(
-        SYS_mmap, {kPageAddress + kPageSize, kPageSize, PROT_READ | PROT_EXEC, kShared, descriptor, kPageSize});
+    const long code = injected.call(SYS_mmap, {kPageAddress + kPageSize, kAllPages - kPageSize, PROT_READ | PROT_EXEC,
+                                               kShared, descriptor, kPageSize});
     injected.call(SYS_close, {descriptor, 0, 0, 0, 0, 0});
     if (data < 0 || code < 0) return false;
   }

@@ -5,6 +5,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <string_view>
 
 #include "core/base/time.hpp"
 #include "sim/process/descriptor.hpp"
@@ -40,6 +41,11 @@ class VirtualClock {
   [[nodiscard]] core::Duration start_of(int clock) const;
   // When a clock shows this.
   [[nodiscard]] core::Instant when(int clock, core::Duration shown) const;
+
+  // Memory in the program for an argument of a call that is made at once. Below a thread's stack there is no room: a
+  // goroutine may have a neighbour there. The bytes get a final 0, and are cut at the length of the longest path.
+  std::uint64_t lend(int argument, std::string_view bytes);
+  static std::uint64_t zeros();  // a timeout of 0
 
   // Into a fresh program image: maps the page and replaces the vDSO's functions. False if the program cannot have it.
   [[nodiscard]] bool install(pid_t thread) const;

@@ -54,7 +54,8 @@ class FileBudget {
 class VirtualProcess::Host {
  public:
   explicit Host(const ProgramOptions& options, core::Rng random)
-      : machine{.name = options.name,
+      : calls{options.layers},
+        machine{.name = options.name,
                 .random = random,
                 .clock = program::VirtualClock(options.started),
                 .streams = {},
@@ -62,20 +63,25 @@ class VirtualProcess::Host {
                 .timers = {},
                 .idle = {},
                 .file_times = program::FileTimes(options.folder),
-                .warnings = {}},
+                .warnings = {},
+                .layers = options.layers,
+                .on_terminal = options.on_terminal},
         scheduler(machine, calls,
                   program::launch({.command = options.command,
                                    .folder = options.folder,
                                    .input = machine.streams.input(),
                                    .output = machine.streams.output(),
-                                   .log = machine.streams.log(),
-                                   .stop_at = calls.numbers()})) {}
+                                   .log = options.on_terminal ? machine.streams.output() : machine.streams.log(),
+                                   .stop_at = calls.numbers(),
+                                   .for_layers = !options.layers.empty(),
+                                   .environment = options.environment})) {}
 
   FileBudget files;
   program::CallTable calls;
   program::Machine machine;
   program::Scheduler scheduler;
   std::string stopped_because;  // by the host; see End::reason
+  bool has_run = false;
 };
 
 VirtualProcess::VirtualProcess(const ProgramOptions& options)
@@ -93,15 +99,23 @@ void VirtualProcess::write_line(std::string line) {
 std::vector<std::string> VirtualProcess::run(core::Instant now) {
   program::Machine& machine = host_->machine;
   machine.clock.begin(now);
-  if (!ended()) host_->scheduler.run();
+  host_->has_run = !ended() && host_->scheduler.run();
   machine.file_times.apply();
   if (!ended() && machine.streams.has_endless_line()) {
     host_->scheduler.kill_all();
     host_->stopped_because =
         "was stopped, since it had printed 16 MB without a line end (each message is a line: print \\n after it)";
   }
-  machine.streams.read_log(machine.clock.now(), ended().has_value());
+  if (!machine.on_terminal) machine.streams.read_log(machine.clock.now(), ended().has_value());
   return machine.streams.take_printed(ended().has_value());
+}
+
+bool VirtualProcess::has_run() const {
+  return host_->has_run;
+}
+
+void VirtualProcess::wake() {
+  host_->machine.woken = true;
 }
 
 core::Instant VirtualProcess::next_wakeup() const {
@@ -122,7 +136,7 @@ std::vector<VirtualProcess::LogLine> VirtualProcess::take_log() {
 std::vector<std::string> VirtualProcess::warnings() const {
   const program::Machine& machine = host_->machine;
   std::vector<std::string> all = machine.warnings;
-  if (ended()) return all;
+  if (ended() || machine.on_terminal) return all;
   if (machine.streams.is_silent())
     all.push_back(machine.name + " has read its input and printed nothing: does it flush its stdout?");
   if (const std::string& text = machine.streams.unfinished_line(); !text.empty())

@@ -3,7 +3,7 @@
 // repeated.
 //
 // Linux on x86-64 only; elsewhere virtual_time_problem() says so. The program runs as the user, not in a sandbox: its
-// files, sockets and the processor's model are those of this machine.
+// files, sockets and the processor's model are those of this machine, unless layers simulate them.
 #pragma once
 
 #include <cstdint>
@@ -18,14 +18,22 @@
 
 namespace tools {
 
+namespace program {
+class CallLayer;
+}
+
 struct ProgramOptions {
   // The program is found as a shell finds it. Relative paths count from the caller's folder: an argument that names an
   // existing file there is passed as an absolute path.
   std::vector<std::string> command;
-  std::string name;              // of the node: "n1"
-  std::uint64_t seed = 0;        // of all randomness that the program takes, together with the name
-  std::filesystem::path folder;  // its working folder, created if missing; survives restarts
-  core::Instant started{};       // by its clock
+  std::string name;                           // of the node: "n1"
+  std::uint64_t seed = 0;                     // of all randomness that the program takes, together with the name
+  std::filesystem::path folder;               // its working folder, created if missing; survives restarts
+  core::Instant started{};                    // by its clock
+  std::vector<program::CallLayer*> layers{};  // they outlive the process
+  // All its variables, as NAME=VALUE. If there are any, neither the caller's variables nor its folder matter.
+  std::vector<std::string> environment{};
+  bool on_terminal = false;  // stderr is stdout, and no line there is a message
 };
 
 // The program cannot be started. what() is a sentence that tells why and what to do.
@@ -64,6 +72,11 @@ class VirtualProcess {
   // Returns the complete lines that it has printed, without line ends. A program that prints 16 MB without a line end
   // is stopped.
   std::vector<std::string> run(core::Instant now);
+
+  // Some thread ran in the last run().
+  [[nodiscard]] bool has_run() const;
+  // Something that it may wait for has happened: next_wakeup() is at once.
+  void wake();
 
   // When to call run() again, if no input comes before; never(): only input can wake it.
   [[nodiscard]] core::Instant next_wakeup() const;

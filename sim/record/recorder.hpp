@@ -27,6 +27,9 @@ class Recorder final : public core::RecordSink {
   Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks,
            WithDigest digest = WithDigest::yes);
 
+  // One more, which gets all records from now on. REQUIRES: it lives as long as records come.
+  void add_sink(core::RecordSink& sink) { sinks_.push_back(&sink), message_sinks_.push_back(&sink); }
+
   // Sets the record's time. If it reveals violations, their `violation` records follow at once.
   void on(core::Record& record);
   void on(const core::Record& record) override {

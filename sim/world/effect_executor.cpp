@@ -81,7 +81,8 @@ EffectExecutor::Next EffectExecutor::on_fact(SimulatedHost& host, core::Record f
     host.left = fact.left;
     return Next::stop;
   }
-  if (fact.kind == core::Kind::role) host.status.leads = fact.role == core::Role::leader ? fact.epoch : 0;
+  if (fact.kind == core::Kind::role)
+    host.status.leads = fact.role == core::Role::leader ? std::max<core::Epoch>(fact.epoch, 1) : 0;
   if (fact.kind == core::Kind::submit) host.last_submitted = fact.id;
   recorder_.on(fact);
   return Next::effect;

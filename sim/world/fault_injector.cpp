@@ -156,7 +156,8 @@ void FaultInjector::calm(const Members& members) {
 
 void FaultInjector::stop_or_start(const Action& action, const Members& members) {
   for (const Member member : members) {
-    if (std::holds_alternative<Crash>(action)) machines_.crash(member);
+    if (const auto* crash = std::get_if<Crash>(&action))
+      crash->power_off ? machines_.power_off(member) : machines_.crash(member);
     if (std::holds_alternative<Restart>(action)) machines_.restart(member);
     if (std::holds_alternative<Pause>(action)) machines_.pause(member);
     if (std::holds_alternative<Remove>(action)) machines_.remove(member);

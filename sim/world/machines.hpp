@@ -23,10 +23,11 @@ struct MachineCondition {
 class Machines {
  public:
   // Each of these writes its own record.
-  virtual void crash(Member member) = 0;    // REQUIRES: not down
-  virtual void restart(Member member) = 0;  // REQUIRES: down
-  virtual void pause(Member member) = 0;    // REQUIRES: up
-  virtual void resume(Member member) = 0;   // REQUIRES: paused
+  virtual void crash(Member member) = 0;                    // REQUIRES: not down
+  virtual void power_off(Member member) { crash(member); }  // likewise; only a simulation can do more
+  virtual void restart(Member member) = 0;                  // REQUIRES: down
+  virtual void pause(Member member) = 0;                    // REQUIRES: up
+  virtual void resume(Member member) = 0;                   // REQUIRES: paused
 
   virtual void join(Member member) = 0;   // starts a process that joins the group. REQUIRES: down
   virtual void leave(Member member) = 0;  // asks the node to leave the group. REQUIRES: up

@@ -1,5 +1,6 @@
 #include "sim/world/nodes.hpp"
 
+#include "sim/record/recorder.hpp"
 #include "sim/world/programs.hpp"
 #include "sim/world/simulated_lamps.hpp"
 #include "sim/world/simulated_outside.hpp"
@@ -19,14 +20,16 @@ class BuiltInNodes final : public Nodes {
                               : core::Rng::stream(seed_, core::Purpose::node, {start.member, start.incarnation});
     const auto own = scenario_.own_settings.find(start.member);
     const core::Config& config = own == scenario_.own_settings.end() ? scenario_.group : own->second;
-    return std::make_unique<NodeActor>(config, start.member, start.disk, rng);
+    return std::make_unique<NodeActor>(config, start.member, start.disk.synced(), rng);
   }
   Devices& devices() override { return lamps_; }
+  Hardware& hardware() override { return hardware_; }
 
  private:
   const Scenario& scenario_;
   std::uint64_t seed_;
   SimulatedLamps lamps_;
+  Hardware hardware_;
 };
 
 class ProgramNodes final : public Nodes {
@@ -34,11 +37,13 @@ class ProgramNodes final : public Nodes {
   ProgramNodes(std::unique_ptr<Programs> programs, Timeline& timeline, core::RecordSink& records)
       : programs_{std::move(programs)}, outside_{programs_->outside(), timeline, records} {}
 
-  std::unique_ptr<Actor> start(const NodeStart& start) override {
-    return programs_->start(start.member, start.incarnation, start.forgot);
-  }
+  std::unique_ptr<Actor> start(const NodeStart& start) override { return programs_->start(start); }
   Devices& devices() override { return outside_; }
-  void end() override { outside_.end(); }
+  Hardware& hardware() override { return programs_->hardware(); }
+  void end() override {
+    outside_.end();
+    programs_->end();
+  }
   void add_report(Outcome& outcome) override {
     outcome.programs = programs_->report();
     for (const std::string& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
@@ -51,11 +56,11 @@ class ProgramNodes final : public Nodes {
 
 }  // namespace
 
-std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, Timeline& timeline,
-                                core::RecordSink& records) {
-  if (!scenario.test) return std::make_unique<BuiltInNodes>(scenario, seed, timeline, records);
+std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, const RunParts& run) {
+  if (!scenario.test) return std::make_unique<BuiltInNodes>(scenario, seed, run.timeline, run.recorder);
   core::check(scenario.test->launcher != nullptr, "a test has programs");
-  return std::make_unique<ProgramNodes>(scenario.test->launcher->begin(scenario, seed), timeline, records);
+  return std::make_unique<ProgramNodes>(scenario.test->launcher->begin(scenario, seed, run), run.timeline,
+                                        run.recorder);
 }
 
 }  // namespace sim

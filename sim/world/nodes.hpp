@@ -8,6 +8,7 @@
 #include "sim/record/outcome.hpp"
 #include "sim/world/actor.hpp"
 #include "sim/world/devices.hpp"
+#include "sim/world/hardware.hpp"
 
 namespace sim {
 
@@ -15,7 +16,18 @@ struct NodeStart {
   Member member;
   std::uint64_t incarnation;  // from 1
   bool forgot;                // what the member had on its disk is lost
-  const core::PersistentState& disk;
+  Disk& disk;                 // outlives the process
+};
+
+class Network;
+class Recorder;
+class Timeline;
+
+// The parts of a run that its nodes use.
+struct RunParts {
+  Timeline& timeline;
+  Network& network;
+  Recorder& recorder;
 };
 
 class Nodes {
@@ -24,7 +36,8 @@ class Nodes {
 
   // A new process of a member.
   virtual std::unique_ptr<Actor> start(const NodeStart& start) = 0;
-  virtual Devices& devices() = 0;  // lives as long as this
+  virtual Devices& devices() = 0;    // lives as long as this
+  virtual Hardware& hardware() = 0;  // likewise
   // The time is over: records what can be known only now.
   virtual void end() {}
   // All processes are gone.
@@ -32,7 +45,6 @@ class Nodes {
 };
 
 // REQUIRES: all but the seed outlive the nodes.
-std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, Timeline& timeline,
-                                core::RecordSink& records);
+std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, const RunParts& run);
 
 }  // namespace sim

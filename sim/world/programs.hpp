@@ -6,7 +6,7 @@
 
 #include "sim/record/program_report.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/world/actor.hpp"
+#include "sim/world/nodes.hpp"
 #include "sim/world/outside.hpp"
 
 namespace sim {
@@ -15,10 +15,11 @@ namespace sim {
 class Programs {
  public:
   virtual ~Programs() = default;
-  // A new process of this member. `incarnation`: its number, from 1. `forgot`: what the member had on its disk is lost;
-  // otherwise it is there.
-  virtual std::unique_ptr<Actor> start(core::Member member, std::uint64_t incarnation, bool forgot) = 0;
-  virtual Outside& outside() = 0;  // lives as long as this
+  virtual std::unique_ptr<Actor> start(const NodeStart& start) = 0;
+  virtual Outside& outside() = 0;    // lives as long as this
+  virtual Hardware& hardware() = 0;  // likewise
+  // The time is over, and the outside has ended: records what can be known only now.
+  virtual void end() = 0;
   // The run is over, and all processes are gone.
   virtual ProgramReport report() = 0;
 };
@@ -27,7 +28,8 @@ class Programs {
 class ProgramLauncher {
  public:
   virtual ~ProgramLauncher() = default;
-  [[nodiscard]] virtual std::unique_ptr<Programs> begin(const Scenario& scenario, std::uint64_t seed) const = 0;
+  [[nodiscard]] virtual std::unique_ptr<Programs> begin(const Scenario& scenario, std::uint64_t seed,
+                                                        const RunParts& run) const = 0;
 };
 
 }  // namespace sim

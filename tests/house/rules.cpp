@@ -138,7 +138,8 @@ Complaints include_direction(const SourceFile& file) {
     if (!ours && folder == "sim")
       allowed = allowed || (target == "yaml-cpp" && file.in("sim/scenario") && !file.is_header());
     if (!ours && target == "bellwether") allowed = may_use_public(folder, name);
-    if (!ours && folder == "sim") allowed = allowed || target == "nlohmann" || file.in("sim/process");
+    if (!ours && folder == "sim")
+      allowed = allowed || target == "nlohmann" || file.in("sim/process") || name == "pcre2.h";
     if (!ours && folder == "net")
       allowed = allowed || target == "boost" || target == "nlohmann" || target == "sqlite3.h" || target == "gnutls" ||
                 target == "fcntl.h" || target == "pwd.h" || name == "sys/mman.h" || name == "sys/resource.h" ||

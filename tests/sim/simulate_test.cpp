@@ -151,7 +151,8 @@ TEST_CASE("simulate: bad arguments are errors, not verdicts") {
 TEST_CASE("simulate: a right application passes all shipped scenarios and random ones", "[long]") {
   std::size_t files = 0;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(SOURCE_DIR "/scenarios")) {
-    if (entry.path().extension() != ".yaml" || entry.path().parent_path().filename() == "programs") continue;
+    const std::string folder = entry.path().parent_path().filename();
+    if (entry.path().extension() != ".yaml" || folder == "programs" || folder == "servers") continue;
     std::ostringstream text;
     text << std::ifstream(entry.path()).rdbuf();
     const auto decoded = sim::decode(text.str(), entry.path());

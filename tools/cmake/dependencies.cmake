@@ -25,6 +25,8 @@ if(BELLWETHER_PROGRAM)
 endif()
 
 if(BELLWETHER_PROGRAM AND ALL_COMMANDS)
+  find_library(BELLWETHER_PCRE2 pcre2-8 REQUIRED)
+  find_path(BELLWETHER_PCRE2_DIR pcre2.h REQUIRED)
   find_package(benchmark QUIET)
   if(NOT benchmark_FOUND)
     message(FATAL_ERROR "Google Benchmark is missing, which `bellwether bench` needs: apt-get install libbenchmark-dev")

@@ -9,8 +9,8 @@
 
 #include "sim/history/check.hpp"
 #include "sim/history/wire.hpp"
-#include "sim/process/program_actor.hpp"
-#include "sim/scenario/command_words.hpp"
+#include "sim/process/virtual_process.hpp"
+#include "sim/scenario/servers.hpp"
 #include "sim/workload/history_problems.hpp"
 #include "sim/workload/maelstrom_clients.hpp"
 #include "sim/world/programs.hpp"
@@ -18,6 +18,8 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/base/run_folder.hpp"
 #include "tools/base/style.hpp"
+#include "tools/maelstrom/commands.hpp"
+#include "tools/maelstrom/judging_command.hpp"
 #include "tools/maelstrom/store_folder.hpp"
 
 namespace tools {
@@ -87,44 +89,56 @@ core::Duration mean_of(const sim::Latency& latency) {
   return latency.shape == sim::Latency::Shape::uniform ? (latency.a + latency.b) / 2 : latency.a;
 }
 
+class NoClients final : public sim::Outside {
+ public:
+  void on_start(core::Instant, core::Member, Output&) override {}
+  void on_line(core::Instant, core::Member, std::string_view, Output&) override {}
+  void on_timers(core::Instant, Output&) override {}
+  [[nodiscard]] core::Instant next_timer() const override { return core::Instant::never(); }
+  [[nodiscard]] std::vector<Problem> end(core::Instant) override { return {}; }
+};
+
 class TestPrograms final : public sim::Programs {
  public:
-  TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options)
+  TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options,
+               const sim::RunParts& parts)
       : scenario_{scenario},
         plan_{plan},
         store_{options.store},
         seed_{seed},
-        check_{checker_for(scenario, plan.node_names, options.availability)},
-        clients_{plan, seed, [this](const std::string& workload, const History& history) {
-                   return contradictions_ = check_(workload, history);
-                 }} {
-    for (const std::string& command : scenario.test->program)
-      commands_.push_back(sim::parse_command(command).value.value());
-    output_.on_end = [this](core::Member node) { clients_.on_end(node); };
+        check_{checker_for(scenario, plan.node_names, options.availability)} {
     output_.on_step = [] {
       if (interrupted()) throw CutShort{};
     };
+    const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_};
+    computers_ = make_computers(run);
+    if (scenario.servers && !scenario.servers->command.empty()) command_.emplace(run);
+    if (!has_clients(scenario)) return;
+    clients_.emplace(plan, seed, [this](const std::string& workload, const History& history) {
+      return contradictions_ = check_(workload, history);
+    });
+    output_.on_end = [this](core::Member node) { clients_->on_end(node); };
   }
 
-  std::unique_ptr<sim::Actor> start(core::Member member, std::uint64_t incarnation, bool forgot) override {
-    core::Rng random = core::Rng::stream(seed_, core::Purpose::node, {member, incarnation});
-    ProgramOptions options{.command = commands_[commands_.size() == 1 ? 0 : member],
-                           .name = scenario_.group.members[member].name,
-                           .seed = random.next(),
-                           .folder = folder_.path() / std::to_string(member + 1)};
-    std::error_code ignored;
-    if (forgot) fs::remove_all(options.folder, ignored);
-    return std::make_unique<ProgramActor>(scenario_.group, member, std::move(options), output_);
+  std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override { return computers_->start(start); }
+  sim::Outside& outside() override { return clients_ ? static_cast<sim::Outside&>(*clients_) : no_clients_; }
+  sim::Hardware& hardware() override { return *computers_; }
+
+  void end() override {
+    notes_ = computers_->end();
+    if (command_) command_->judge();
   }
-  sim::Outside& outside() override { return clients_; }
+
   sim::ProgramReport report() override {
-    if (!store_.empty()) write_store(store_, {scenario_, seed_, clients_.history(), output_});
-    return {.operations = clients_.stats(),
-            .service_messages = clients_.service_messages(),
-            .requests = requests_in(clients_.history()),
+    const History none, &history = clients_ ? clients_->history() : none;
+    if (!store_.empty()) write_store(store_, {scenario_, seed_, history, output_});
+    for (std::string& note : unanswered_types(history, plan_).notes) notes_.push_back(std::move(note));
+    return {.operations = stats_of(history),
+            .service_messages = clients_ ? clients_->service_messages() : 0,
+            .requests = requests_in(history),
             .contradictions = by_rule(contradictions_),
             .warnings = std::move(output_.warnings),
-            .notes = unanswered_types(clients_.history(), plan_).notes,
+            .notes = std::move(notes_),
             .printed = std::move(output_.printed)};
   }
 
@@ -133,54 +147,38 @@ class TestPrograms final : public sim::Programs {
   TestPlan plan_;
   std::string store_;
   std::uint64_t seed_;
-  std::vector<std::vector<std::string>> commands_;  // one for all, or by member
   HistoryChecker check_;
   std::vector<Contradiction> contradictions_;  // that it has found
-  MaelstromClients clients_;
+  std::optional<MaelstromClients> clients_;
+  NoClients no_clients_;
   RunFolder folder_{"programs"};  // has one for each node
   ProgramOutput output_;
+  std::unique_ptr<Computers> computers_;
+  std::optional<JudgingCommand> command_;
+  std::vector<std::string> notes_;
 };
 
 // All that a run needs is in its scenario, which may have changed since the programs were attached.
 class TestLauncher final : public sim::ProgramLauncher {
  public:
   explicit TestLauncher(TestOptions options) : options_{std::move(options)} {}
-  [[nodiscard]] std::unique_ptr<sim::Programs> begin(const sim::Scenario& scenario, std::uint64_t seed) const override {
+  [[nodiscard]] std::unique_ptr<sim::Programs> begin(const sim::Scenario& scenario, std::uint64_t seed,
+                                                     const sim::RunParts& run) const override {
     TestPlan plan = plan_of(scenario);
     plan.each_type_succeeds = options_.each_type_succeeds;
-    return std::make_unique<TestPrograms>(scenario, plan, seed, options_);
+    return std::make_unique<TestPrograms>(scenario, plan, seed, options_, run);
   }
 
  private:
   TestOptions options_;
 };
 
-// A word that names a file becomes its whole path, since each node works in a folder of its own. A program without a
-// slash is found as a shell finds it.
-std::string whole_path(const std::string& word, bool program, const fs::path& folder) {
-  if (word.starts_with('/') || (program && word.find('/') == std::string::npos)) return word;
-  std::error_code error;  // it may be any text
-  if (const fs::path file = folder / word; fs::is_regular_file(file, error))
-    return fs::absolute(file).lexically_normal();
-  if (!program && !fs::is_regular_file(word, error)) return word;
-  throw BadInput("there is no file " + word + " in " + (folder.empty() ? "this folder" : folder.string()) +
-                 ", from which paths count");
-}
-
 void attach(sim::Scenario& scenario, const std::string& program) {
   if (!scenario.test) throw BadInput("has no test for the program; add one to its workload, as in {test: broadcast}");
-  if (const std::string problem = plan_of(scenario).problem(); !problem.empty()) throw BadInput(problem);
-  std::vector<std::string>& commands = scenario.test->program;
-  if (!program.empty()) commands = {program};
-  if (commands.empty())
-    throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
-  const fs::path folder = program.empty() ? fs::path(scenario.file).parent_path() : fs::path();
-  for (std::string& command : commands) {
-    auto words = sim::parse_command(command);
-    if (!words.value) throw BadInput("--program: " + words.problem);
-    for (std::string& word : *words.value) word = whole_path(word, &word == &words.value->front(), folder);
-    command = command_line(*words.value);
-  }
+  if (const std::string problem = has_clients(scenario) ? plan_of(scenario).problem() : ""; !problem.empty())
+    throw BadInput(problem);
+  complete_commands(scenario, program);
+  if (scenario.servers) check_servers(scenario);
 }
 
 }  // namespace

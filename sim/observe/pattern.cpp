@@ -1,0 +1,85 @@
+#include "sim/observe/pattern.hpp"
+
+#define PCRE2_CODE_UNIT_WIDTH 8
+#include <pcre2.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/bad_input.hpp"
+#include "sim/scenario/suggest.hpp"
+
+namespace sim {
+namespace {
+
+PCRE2_SPTR units(const char* text) {
+  return reinterpret_cast<PCRE2_SPTR>(text);
+}
+
+std::string error_text(int code) {
+  std::array<PCRE2_UCHAR, 200> text{};
+  pcre2_get_error_message(code, text.data(), text.size());
+  return reinterpret_cast<const char*>(text.data());
+}
+
+Words group_names(const pcre2_code* code) {
+  std::uint32_t count = 0, size = 0;
+  const char* table = nullptr;
+  pcre2_pattern_info(code, PCRE2_INFO_NAMECOUNT, &count);
+  pcre2_pattern_info(code, PCRE2_INFO_NAMEENTRYSIZE, &size);
+  pcre2_pattern_info(code, PCRE2_INFO_NAMETABLE, static_cast<void*>(&table));
+  Words names;
+  for (std::size_t i = 0; i < count; ++i) names.emplace_back(table + i * size + 2);  // behind its number
+  return names;
+}
+
+}  // namespace
+
+struct Pattern::Compiled {
+  std::unique_ptr<pcre2_code, void (*)(pcre2_code*)> code{nullptr, pcre2_code_free};
+  std::unique_ptr<pcre2_match_data, void (*)(pcre2_match_data*)> match{nullptr, pcre2_match_data_free};
+};
+
+Pattern::Pattern(std::string key, std::string text, const Words& groups)
+    : key_{std::move(key)}, text_{std::move(text)}, compiled_{std::make_unique<Compiled>()} {
+  int error = 0;
+  PCRE2_SIZE at = 0;
+  compiled_->code.reset(
+      pcre2_compile(units(text_.data()), text_.size(), PCRE2_UTF | PCRE2_DUPNAMES, &error, &at, nullptr));
+  if (!compiled_->code)
+    throw tools::BadInput(description() + " is no regular expression: " + error_text(error) + " at character " +
+                          std::to_string(at) + "; a backslash makes a sign ordinary");
+  compiled_->match.reset(pcre2_match_data_create_from_pattern(compiled_->code.get(), nullptr));
+  for (const std::string& name : group_names(compiled_->code.get()))
+    if (!groups.empty() && std::ranges::count(groups, name) == 0)
+      throw tools::BadInput(description() + " has the unknown group " + sim::quoted(name) + hint(name, groups));
+}
+
+Pattern::Pattern(Pattern&&) noexcept = default;
+Pattern::~Pattern() = default;
+
+bool Pattern::matches(std::string_view line) {
+  if (!given()) return false;
+  const int result =
+      pcre2_match(compiled_->code.get(), units(line.data()), line.size(), 0, 0, compiled_->match.get(), nullptr);
+  if (result == PCRE2_ERROR_NOMATCH) return false;
+  if (result < 0)
+    throw tools::BadInput(description() + " fails on the line " + sim::quoted(line) + ": " + error_text(result) +
+                          "; simplify the pattern");
+  return matched_ = true;
+}
+
+std::optional<std::string> Pattern::group(const char* name) const {
+  PCRE2_UCHAR* bytes = nullptr;
+  PCRE2_SIZE size = 0;
+  if (pcre2_substring_get_byname(compiled_->match.get(), units(name), &bytes, &size) != 0) return std::nullopt;
+  std::string text{reinterpret_cast<const char*>(bytes), size};
+  pcre2_substring_free(bytes);
+  return text;
+}
+
+bool Pattern::has_group(const char* name) const {
+  return pcre2_substring_number_from_name(compiled_->code.get(), units(name)) != PCRE2_ERROR_NOSUBSTRING;
+}
+
+}  // namespace sim

@@ -1,0 +1,36 @@
+// A regular expression with named groups, in the syntax of Perl (PCRE2).
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sim {
+
+class Pattern {
+ public:
+  // `key` names it in messages; `groups`: the names that it may capture. Throws BadInput.
+  Pattern(std::string key, std::string text, const std::vector<std::string>& groups = {});
+  Pattern(Pattern&&) noexcept;
+  ~Pattern();
+
+  // Anywhere in the line, which is UTF-8. An empty pattern matches nothing. Throws BadInput if it takes too many steps.
+  bool matches(std::string_view line);
+  // Of the last match, while its line lives.
+  [[nodiscard]] std::optional<std::string> group(const char* name) const;
+  [[nodiscard]] bool has_group(const char* name) const;
+
+  [[nodiscard]] bool given() const { return !text_.empty(); }
+  [[nodiscard]] bool has_matched() const { return matched_; }
+  [[nodiscard]] std::string description() const { return "observe." + key_ + ": '" + text_ + "'"; }
+
+ private:
+  struct Compiled;
+  std::string key_, text_;
+  std::unique_ptr<Compiled> compiled_;
+  bool matched_ = false;
+};
+
+}  // namespace sim

@@ -1,0 +1,52 @@
+// One simulated computer, as it lasts through a run, and what all of them share.
+#pragma once
+
+#include "sim/observe/observer.hpp"
+#include "sim/process/computer/computers.hpp"
+#include "sim/process/computer/server_plan.hpp"
+#include "sim/process/disk/disk_layer.hpp"
+#include "sim/process/sockets/socket_layer.hpp"
+#include "sim/process/system/path_layer.hpp"
+#include "sim/process/system/status_layer.hpp"
+#include "sim/process/system/system_layer.hpp"
+#include "sim/socket/lan.hpp"
+
+namespace tools::program {
+
+struct Site {
+  ComputerRun run;
+  sim::sockets::Lan lan;
+  sim::Observer observer;
+  std::size_t printed = 0;  // bytes, by all servers
+};
+
+class Computer {
+ public:
+  // REQUIRES: site and disk outlive this.
+  Computer(Site& site, core::Member self, sim::Disk& disk);
+
+  // For the next program on it.
+  [[nodiscard]] ProgramOptions options_for(const ServerPlan::Command& command, std::uint64_t seed);
+  // After its programs or its stack have done something: passes on what follows from that.
+  void settle();
+
+  [[nodiscard]] const ServerPlan& plan() const { return plan_; }
+  [[nodiscard]] const std::string& name() const { return site_.lan.subnet().names[self_]; }
+  [[nodiscard]] NodeDirectory& directory() { return directory_; }
+  [[nodiscard]] SocketLayer& sockets() { return sockets_; }
+
+ private:
+  Site& site_;
+  core::Member self_;
+  ServerPlan plan_;
+  NodeDirectory directory_;
+  FileView view_;
+  PathLayer paths_;
+  StatusLayer status_;
+  SystemLayer system_;
+  SocketLayer sockets_;
+  DiskLayer disk_;
+  std::set<std::string> remarks_;
+};
+
+}  // namespace tools::program

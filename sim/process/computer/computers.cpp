@@ -1,0 +1,126 @@
+#include "sim/process/computer/computers.hpp"
+
+#include <deque>
+
+#include "sim/process/computer/server_actor.hpp"
+#include "sim/process/open_files.hpp"
+#include "sim/record/recorder.hpp"
+#include "sim/scenario/command_words.hpp"
+
+namespace tools {
+namespace {
+
+core::Rng random_for(const ComputerRun& run, const sim::NodeStart& start) {
+  return core::Rng::stream(run.seed, core::Purpose::node, {start.member, start.incarnation});
+}
+
+// For programs that talk only through stdin and stdout.
+class Directories final : public Computers {
+ public:
+  explicit Directories(ComputerRun run) : run_{std::move(run)} {
+    for (core::Member member = 0; member < run_.scenario.group.size(); ++member) {
+      const std::string number = std::to_string(member + 1);
+      directories_.emplace_back(run_.scenario, run_.directory / number, run_.directory / ("." + number),
+                                sim::NamedTexts{}, core::Rng::stream(run_.seed, core::Purpose::disk, {member, 1}));
+    }
+  }
+
+  std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
+    program::NodeDirectory& directory = directories_[start.member];
+    directory.on_start(start.forgot, run_.parts.timeline.now());
+    ProgramOptions options{
+        .command = sim::parse_command(program::program_of(run_.scenario, start.member)).value.value(),
+        .name = run_.scenario.group.members[start.member].name,
+        .seed = random_for(run_, start).next(),
+        .folder = directory.path()};
+    if (simulates_files(run_.scenario))
+      options.layers = {&disks_.try_emplace(start.member, directory, start.disk, run_.parts.timeline).first->second};
+    return std::make_unique<ProgramActor>(run_.scenario.group, start.member, std::move(options), run_.output);
+  }
+
+  void on_crash(core::Member member, sim::Disk::OnCrash writes, bool /*power_off*/) override {
+    directories_[member].on_crash(writes, run_.parts.timeline.now());
+  }
+  void keep_old_copy(core::Member member) override { directories_[member].keep_old_copy(); }
+
+ private:
+  ComputerRun run_;
+  std::deque<program::NodeDirectory> directories_;
+  std::map<core::Member, program::DiskLayer> disks_;
+};
+
+sim::sockets::Subnet subnet_of(const sim::Scenario& scenario) {
+  sim::sockets::Subnet subnet{{}, scenario.servers->shared_localhost};
+  for (const core::MemberInfo& member : scenario.group.members) subnet.names.push_back(member.name);
+  return subnet;
+}
+
+class ServerComputers final : public Computers {
+ public:
+  explicit ServerComputers(const ComputerRun& run)
+      : site_{run,
+              {subnet_of(run.scenario), run.seed, run.parts.timeline, run.parts.network, run.parts.recorder},
+              sim::Observer{run.scenario}} {
+    allow_many_files();
+  }
+
+  std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
+    program::Computer& computer = computers_.try_emplace(start.member, site_, start.member, start.disk).first->second;
+    computer.directory().on_start(start.forgot, now());
+    site_.lan.set_power(start.member, true);
+    return std::make_unique<program::ServerActor>(site_, computer, start.member, random_for(site_.run, start));
+  }
+
+  void on_crash(core::Member member, sim::Disk::OnCrash writes, bool power_off) override {
+    program::Computer& computer = computers_.at(member);
+    site_.lan.stack(member);  // sets its time
+    computer.sockets().bells().close_all();
+    site_.lan.set_power(member, !power_off);
+    computer.settle();
+    computer.directory().on_crash(writes, now());
+    site_.observer.on_crash(now(), member);
+  }
+
+  void on_pause(core::Member member, bool paused) override { site_.observer.on_pause(now(), member, paused); }
+  void keep_old_copy(core::Member member) override { computers_.at(member).directory().keep_old_copy(); }
+
+  void on_due(const sim::Due& due) override {
+    site_.lan.on_due(due);
+    computers_.at(due.node()).settle();
+  }
+
+  std::vector<std::string> end() override {
+    core::Effects found;
+    site_.observer.end(now(), found);
+    for (const core::Record& record : found.facts()) site_.run.parts.recorder.on(record);
+    if (const std::string remark = site_.lan.localhost_remark(); !remark.empty()) site_.run.output.warn(remark);
+
+    const sim::Scenario& scenario = site_.run.scenario;
+    if (!site_.observer.judges() && !has_clients(scenario) && scenario.servers->command.empty())
+      return {sim::untested(
+          "anything but that the servers keep running; add a test, rules under `observe`, or `expect.command`")};
+    if (site_.observer.cannot_judge_leaders())
+      return {"leaders are not judged: that takes (?<epoch>...) or a pattern for `follower`"};
+    return {};
+  }
+
+ private:
+  [[nodiscard]] core::Instant now() const { return site_.run.parts.timeline.now(); }
+
+  program::Site site_;
+  std::map<core::Member, program::Computer> computers_;
+};
+
+}  // namespace
+
+std::unique_ptr<Computers> make_computers(const ComputerRun& run) {
+  if (run.scenario.servers) return std::make_unique<ServerComputers>(run);
+  return std::make_unique<Directories>(run);
+}
+
+void check_servers(const sim::Scenario& scenario) {
+  const sim::Observer patterns{scenario};
+  for (core::Member member = 0; member < scenario.group.size(); ++member) program::server_plan(scenario, member, "");
+}
+
+}  // namespace tools

@@ -1,0 +1,45 @@
+// What the programs of one run are started on: a directory for each node and, with servers, a whole computer.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/process/program_output.hpp"
+#include "sim/world/nodes.hpp"
+
+namespace tools {
+
+class Computers : public sim::Hardware {
+ public:
+  virtual std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) = 0;
+  // The time is over: records what can be known only now. Returns notes for the verdict.
+  virtual std::vector<std::string> end() { return {}; }
+};
+
+struct ComputerRun {
+  const sim::Scenario& scenario;
+  std::uint64_t seed;
+  sim::RunParts parts;
+  std::filesystem::path
+      directory;  // empty at first, and without links in its path. Servers get one in it for each node's name
+  ProgramOutput& output;
+};
+
+// Throws BadInput. REQUIRES: the scenario has a test; all that `run` refers to outlives the computers.
+std::unique_ptr<Computers> make_computers(const ComputerRun& run);
+
+// Throws BadInput if a server is missing, or a pattern is wrong.
+void check_servers(const sim::Scenario& scenario);
+
+struct CommandResult {
+  int code = 0;        // 128 + N after signal N
+  std::string output;  // the beginning of its stdout and stderr
+};
+// Runs an ordinary program in real time, beside the simulations of other threads. `meanwhile` may throw, which ends it.
+// Throws BadInput if it cannot be started, or takes more than a minute.
+CommandResult run_command(const std::vector<std::string>& words, const std::filesystem::path& directory,
+                          const std::function<void()>& meanwhile);
+
+}  // namespace tools

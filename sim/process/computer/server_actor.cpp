@@ -1,0 +1,122 @@
+#include "sim/process/computer/server_actor.hpp"
+
+#include "core/base/bad_input.hpp"
+#include "sim/process/computer/terminal_text.hpp"
+#include "sim/text/excerpt.hpp"
+
+namespace tools::program {
+
+ServerActor::~ServerActor() {
+  for (const VirtualProcess& server : servers_)
+    for (const std::string& warning : server.warnings()) site_.run.output.warn(plain_text(warning));
+}
+
+void ServerActor::run_adapter(const auto& step) {
+  computer_.settle();
+  step(*adapter_);
+  after_run(adapter_->process());
+}
+
+void ServerActor::start(core::Instant now, core::Effects& out) {
+  plan_next_start(now);
+  if (computer_.plan().adapter.empty()) return;
+  adapter_.emplace(site_.run.scenario.group, self_, computer_.options_for(computer_.plan().adapter, random_.next()),
+                   site_.run.output);
+  adapter_->set_wall_clock(wall_clock_ahead_);
+  run_adapter([&](ProgramActor& adapter) { adapter.start(now, out); });
+}
+
+// Programs that start in the same instant have the same timers, and often the same seed.
+void ServerActor::plan_next_start(core::Instant now) {
+  const core::Duration delay = core::Duration::us(5'000 + static_cast<std::int64_t>(random_.below(20'000)));
+  next_start_ = servers_.size() < computer_.plan().servers.size() ? now + delay : core::Instant::never();
+}
+
+void ServerActor::start_server(core::Instant now) try {
+  ProgramOptions options = computer_.options_for(computer_.plan().servers[servers_.size()], random_.next());
+  options.started = now;
+  options.on_terminal = true;
+  VirtualProcess& server = servers_.emplace_back(options);
+  server.set_wall_clock(wall_clock_ahead_);
+  server.wake();
+  plan_next_start(now);
+} catch (const ProgramError& error) {
+  throw BadInput("bellwether: " + computer_.name() + ": " + error.what());
+}
+
+void ServerActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
+  run_adapter([&](ProgramActor& adapter) { adapter.on_message(now, message, out); });
+}
+
+void ServerActor::on_device(core::Instant now, std::string_view report, core::Effects& out) {
+  run_adapter([&](ProgramActor& adapter) { adapter.on_device(now, report, out); });
+}
+
+void ServerActor::on_timers(core::Instant now, core::Effects& out) {
+  if (site_.run.output.on_step) site_.run.output.on_step();
+  if (site_.run.output.stopped) return out.fact({.kind = core::Kind::crash, .node = self_});
+  if (site_.lan.floods(self_))
+    return report_flood(
+        computer_.name() + " had sent 100000 packets within a second; does it send in a loop, or answer answers?", out);
+  if (next_start_ <= now) start_server(now);
+  for (std::size_t i = 0; i < servers_.size(); ++i)
+    if (servers_[i].next_wakeup() <= now) run_server(i, now, out);
+  if (adapter_ && adapter_->next_timer() <= now)
+    run_adapter([&](ProgramActor& adapter) { adapter.on_timers(now, out); });
+}
+
+core::Instant ServerActor::next_timer() const {
+  core::Instant next = adapter_ ? std::min(next_start_, adapter_->next_timer()) : next_start_;
+  for (const VirtualProcess& server : servers_) next = std::min(next, server.next_wakeup());
+  return next;
+}
+
+void ServerActor::set_wall_clock(core::Duration ahead) {
+  wall_clock_ahead_ = ahead;
+  for (VirtualProcess& server : servers_) server.set_wall_clock(ahead);
+  if (adapter_) adapter_->set_wall_clock(ahead);
+}
+
+void ServerActor::run_server(std::size_t index, core::Instant now, core::Effects& out) {
+  constexpr std::size_t kEachLine = 100;  // bytes that it takes to keep one
+  computer_.settle();
+  for (const std::string& printed : servers_[index].run(now)) {
+    if ((site_.printed += printed.size() + kEachLine) > kMostOutput)
+      return report_flood(computer_.name() + " and the others had printed 64 MB; lower their log level", out);
+    std::string line = plain_text(printed);
+    out.fact({.kind = core::Kind::log, .node = self_}, core::Details{.text = line});
+    site_.observer.on_line(site_.run.parts.timeline.now(), self_, line, out);
+    site_.run.output.log.push_back({self_, now, std::move(line)});
+  }
+  if (servers_[index].ended()) return report_end(index, out);
+  after_run(servers_[index]);
+}
+
+void ServerActor::after_run(const VirtualProcess& process) {
+  computer_.sockets().bells().close_unused();
+  computer_.settle();
+  if (!process.has_run() || !computer_.sockets().has_unix_names()) return;
+  for (VirtualProcess& other : servers_)
+    if (&other != &process) other.wake();
+  if (adapter_ && &adapter_->process() != &process) adapter_->process().wake();
+}
+
+void ServerActor::report_end(std::size_t index, core::Effects& out) const {
+  const VirtualProcess::End end = *servers_[index].ended();
+  const std::string program = std::filesystem::path{computer_.plan().servers[index].front()}.filename();
+  std::string detail = program + " on " + computer_.name() + " " + way_of(end) + " at " +
+                       sim::in_seconds(site_.run.parts.timeline.now());
+  if (end.signal == 0 && end.code == 0) detail += " (a server must stay in the foreground)";
+  const std::vector<std::string> lines = site_.run.output.last_words(self_);
+  detail += lines.empty() ? "; it printed nothing" : "; the end of the node's output:";
+  for (const std::string& line : lines) detail += "\n  " + cut(line, 300);
+  stop_node(self_, "server-ended", detail, out);
+}
+
+void ServerActor::report_flood(const std::string& what, core::Effects& out) {
+  site_.run.output.stopped = true;
+  stop_node(self_, "output-flood",
+            "all nodes were stopped at " + sim::in_seconds(site_.run.parts.timeline.now()) + ", since " + what, out);
+}
+
+}  // namespace tools::program

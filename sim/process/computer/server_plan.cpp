@@ -1,0 +1,91 @@
+#include "sim/process/computer/server_plan.hpp"
+
+#include <filesystem>
+#include <map>
+
+#include "core/base/bad_input.hpp"
+#include "sim/process/launch.hpp"
+#include "sim/process/virtual_process.hpp"
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/placeholders.hpp"
+
+namespace tools::program {
+namespace {
+
+std::string how_to_install(const std::string& program) {
+  static const std::map<std::string, std::string> kPackages{{"etcd", "etcd-server"},
+                                                            {"etcdctl", "etcd-client"},
+                                                            {"redis-server", "redis-server"},
+                                                            {"redis-sentinel", "redis-sentinel"},
+                                                            {"redis-cli", "redis-tools"},
+                                                            {"nats-server", "nats-server"},
+                                                            {"java", "default-jre-headless"},
+                                                            {"node", "nodejs"},
+                                                            {"python3", "python3"},
+                                                            {"python", "python-is-python3"},
+                                                            {"ruby", "ruby"},
+                                                            {"memcached", "memcached"},
+                                                            {"nginx", "nginx"},
+                                                            {"mosquitto", "mosquitto"}};
+  if (program.find('/') != std::string::npos) return "";
+  const auto known = kPackages.find(program);
+  if (known != kPackages.end()) return "; on Debian: apt-get install " + known->second;
+  return "; install it, or give its path. On Debian, `apt-file search bin/" + program + "` names its package";
+}
+
+// Of the caller's variables only PATH is passed on. Debian has some servers in /usr/sbin.
+std::map<std::string, std::string> usual_variables(const std::filesystem::path& own_program) {
+  const char* const path = std::getenv("PATH");
+  return {{"PATH",
+           std::string{path != nullptr ? path : "/usr/bin:/bin"} + ":/usr/sbin:" + own_program.parent_path().native()},
+          {"HOME", "/node"},
+          {"TMPDIR", "/node"},
+          {"USER", "node"},
+          {"LANG", "C.UTF-8"},
+          {"TZ", "UTC"},
+          {"TERM", "dumb"},
+          {"NO_COLOR", "1"},
+          {"PYTHONDONTWRITEBYTECODE", "1"},
+          {"DOTNET_EnableDiagnostics", "0"}};
+}
+
+}  // namespace
+
+const std::string& program_of(const sim::Scenario& scenario, core::Member member) {
+  const std::vector<std::string>& commands = scenario.test->program;
+  return commands[commands.size() == 1 ? 0 : member];
+}
+
+ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const std::string& directory) {
+  const sim::ServerSetup& setup = scenario.servers->nodes[member];
+  const std::string& name = scenario.group.members[member].name;
+  const auto expand = [&](const std::string& text) { return sim::expand_placeholders(text, scenario.group, member); };
+  const std::filesystem::path own_program = std::filesystem::read_symlink("/proc/self/exe");
+  std::map<std::string, std::string> variables = usual_variables(own_program);
+  variables["HOSTNAME"] = name;
+  for (const auto& [key, value] : setup.env) variables[expand(key)] = expand(value);
+
+  const auto command_of = [&](const std::string& line) {
+    const auto parsed = sim::parse_command(expand(line));
+    if (!parsed.value) throw BadInput(name + ": " + parsed.problem);
+    ServerPlan::Command words = *parsed.value;
+    std::string& program = words.front();
+    if (program == "bellwether") program = own_program;
+    if (!program.starts_with('/') && program.find('/') != std::string::npos)
+      return program.insert(0, directory + "/"), words;
+    try {
+      program = find_program(program, variables["PATH"].c_str());
+    } catch (const ProgramError& error) {
+      throw BadInput(name + ": " + error.what() + how_to_install(program));
+    }
+    return words;
+  };
+  ServerPlan plan;
+  for (const std::string& line : setup.commands) plan.servers.push_back(command_of(line));
+  if (has_clients(scenario)) plan.adapter = command_of(program_of(scenario, member));
+  for (const auto& [key, value] : variables) plan.environment.emplace_back(key + "=") += value;
+  for (const auto& [file, text] : setup.files) plan.files.emplace_back(expand(file), expand(text));
+  return plan;
+}
+
+}  // namespace tools::program

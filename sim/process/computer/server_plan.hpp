@@ -1,0 +1,26 @@
+// What is started on one computer, with all placeholders replaced and all programs found.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/servers.hpp"
+
+namespace tools::program {
+
+struct ServerPlan {
+  using Command = std::vector<std::string>;
+
+  std::vector<Command> servers;
+  Command adapter;  // empty: none
+  std::vector<std::string> environment;
+  sim::NamedTexts files;
+};
+
+// `directory`: the node's, where its `files` will be. Throws BadInput.
+ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const std::string& directory);
+
+// REQUIRES: the scenario has a `program`.
+const std::string& program_of(const sim::Scenario& scenario, core::Member member);
+
+}  // namespace tools::program

@@ -1,0 +1,181 @@
+// setsockopt() and getsockopt().
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include "sim/process/sockets/socket_call.hpp"
+
+namespace tools::program {
+namespace {
+
+using core::Duration;
+using sim::sockets::Options;
+
+struct KnownOption {
+  int level, name;
+  int standard = 0;
+  void (*apply)(Options&, int value) = nullptr;  // null: it is only kept, as it changes nothing that is simulated
+  std::size_t size = sizeof(int);
+};
+
+template <bool Options::*Flag>
+void set_flag(Options& options, int value) {
+  options.*Flag = value != 0;
+}
+
+template <int Options::*Number>
+void set_number(Options& options, int value) {
+  options.*Number = value;
+}
+
+template <Duration Options::*Time, int Milliseconds>
+void set_time(Options& options, int value) {
+  options.*Time = Duration::ms(Milliseconds) * value;
+}
+
+template <std::size_t Options::*Size>
+void set_buffer(Options& options, int value) {
+  options.*Size = std::clamp(static_cast<std::size_t>(value) * 2, Options::kLeastBuffer, Options::kMostBuffer);
+}
+
+const KnownOption* known_option(int level, int name) {
+  static const std::vector<KnownOption> kKnown{
+      {SOL_SOCKET, SO_REUSEADDR, 0, set_flag<&Options::reuse_address>},
+      {SOL_SOCKET, SO_REUSEPORT, 0, set_flag<&Options::reuse_port>},
+      {SOL_SOCKET, SO_KEEPALIVE, 0, set_flag<&Options::keepalive>},
+      {SOL_SOCKET, SO_BROADCAST, 0, set_flag<&Options::broadcast>},
+      {SOL_SOCKET, SO_SNDBUF, 0, set_buffer<&Options::send_buffer>},
+      {SOL_SOCKET, SO_RCVBUF, 0, set_buffer<&Options::receive_buffer>},
+      {SOL_SOCKET, SO_LINGER, 0, nullptr, sizeof(linger)},
+      {SOL_SOCKET, SO_RCVTIMEO, 0, nullptr, sizeof(timeval)},
+      {SOL_SOCKET, SO_SNDTIMEO, 0, nullptr, sizeof(timeval)},
+      {SOL_SOCKET, SO_PRIORITY},
+      {SOL_SOCKET, SO_OOBINLINE},
+      {SOL_SOCKET, SO_INCOMING_NAPI_ID},
+      {IPPROTO_TCP, TCP_KEEPIDLE, 7200, set_time<&Options::keep_idle, 1000>},
+      {IPPROTO_TCP, TCP_KEEPINTVL, 75, set_time<&Options::keep_interval, 1000>},
+      {IPPROTO_TCP, TCP_KEEPCNT, 9, set_number<&Options::keep_count>},
+      {IPPROTO_TCP, TCP_SYNCNT, 6, set_number<&Options::syn_retries>},
+      {IPPROTO_TCP, TCP_USER_TIMEOUT, 0, set_time<&Options::user_timeout, 1>},
+      {IPPROTO_TCP, TCP_NODELAY},
+      {IPPROTO_TCP, TCP_CORK},
+      {IPPROTO_TCP, TCP_QUICKACK, 1},
+      {IPPROTO_TCP, TCP_MAXSEG, 1448},
+      {IPPROTO_TCP, TCP_DEFER_ACCEPT},
+      {IPPROTO_TCP, TCP_FASTOPEN},
+      {IPPROTO_TCP, TCP_NOTSENT_LOWAT},
+      {IPPROTO_IP, IP_MULTICAST_LOOP, 1, set_flag<&Options::multicast_loop>},
+      {IPPROTO_IP, IP_MULTICAST_ALL, 1, set_flag<&Options::multicast_all>},
+      {IPPROTO_IP, IP_MULTICAST_TTL, 1, set_number<&Options::multicast_ttl>},
+      {IPPROTO_IP, IP_MULTICAST_IF},
+      {IPPROTO_IP, IP_PKTINFO},
+      {IPPROTO_IP, IP_TOS},
+      {IPPROTO_IP, IP_TTL, 64},
+      {IPPROTO_IP, IP_MTU_DISCOVER, 1},
+      {IPPROTO_IP, IP_RECVERR},
+      {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT},
+      {IPPROTO_IPV6, IPV6_V6ONLY, 0, set_flag<&Options::v6_only>},
+      {IPPROTO_IPV6, IPV6_RECVPKTINFO},
+      {IPPROTO_IPV6, IPV6_TCLASS},
+      {IPPROTO_IPV6, IPV6_UNICAST_HOPS, 64},
+      {IPPROTO_IPV6, IPV6_MULTICAST_HOPS, 1}};
+  const auto found =
+      std::ranges::find_if(kKnown, [&](const KnownOption& one) { return one.level == level && one.name == name; });
+  return found == kKnown.end() ? nullptr : &*found;
+}
+
+bool has_level(const SocketCall& on, int level) {
+  return (level != IPPROTO_TCP || on.is_stream()) && (level != IPPROTO_IPV6 || on.socket.v6);
+}
+
+void warn_of_option(const SocketCall& on, const std::string& result) {
+  static const std::map<int, std::string> kLevels{{SOL_SOCKET, "SOL_SOCKET"},
+                                                  {IPPROTO_IP, "IPPROTO_IP"},
+                                                  {IPPROTO_TCP, "IPPROTO_TCP"},
+                                                  {IPPROTO_UDP, "IPPROTO_UDP"},
+                                                  {IPPROTO_IPV6, "IPPROTO_IPV6"}};
+  const int level = on.call.number(1);
+  if (!on.bell.netlink)
+    on.call.machine.warn("uses socket option " + std::to_string(on.call.number(2)) + " of level " +
+                         (kLevels.contains(level) ? kLevels.at(level) : std::to_string(level)) +
+                         ", which is not simulated and " + result + "; turn it off if the server depends on it");
+}
+
+Answer change_groups(Options& options, in_addr address, bool joins) {
+  const sim::sockets::Ip group = ntohl(address.s_addr);
+  if (!joins) return {options.groups.erase(group) == 1 ? 0 : -EADDRNOTAVAIL};
+  if (!sim::sockets::is_multicast(group)) return {-EINVAL};
+  options.groups.insert(group);  // some join once for each interface
+  return {};
+}
+
+// Those that tell the state of the socket.
+std::optional<int> computed_option(const SocketCall& on, int name) {
+  switch (name) {
+    case SO_ERROR:
+      return std::exchange(on.socket.error, 0);
+    case SO_TYPE:
+      return on.is_stream() ? SOCK_STREAM : SOCK_DGRAM;
+    case SO_DOMAIN:
+      return on.socket.v6 ? AF_INET6 : AF_INET;
+    case SO_PROTOCOL:
+      return on.is_stream() ? IPPROTO_TCP : IPPROTO_UDP;
+    case SO_ACCEPTCONN:
+      return on.socket.listens() ? 1 : 0;
+    case SO_SNDBUF:
+      return static_cast<int>(on.socket.options.send_buffer);
+    case SO_RCVBUF:
+      return static_cast<int>(on.socket.options.receive_buffer);
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+Answer set_option(const SocketCall& on) {
+  const int level = on.call.number(1), name = on.call.number(2);
+  Options& options = on.socket.options;
+  std::string value(static_cast<std::size_t>(std::clamp(on.call.number(4), 0, 256)), '\0');
+  if (!read_memory(on.thread, on.call.argument(3), value.data(), value.size())) return {-EFAULT};
+  if (!has_level(on, level)) return {-ENOPROTOOPT};
+  if (level == IPPROTO_IP && (name == IP_ADD_MEMBERSHIP || name == IP_DROP_MEMBERSHIP))
+    return change_groups(options, value_in<in_addr>(value), name == IP_ADD_MEMBERSHIP);
+  if (level == IPPROTO_IP && (name == MCAST_JOIN_GROUP || name == MCAST_LEAVE_GROUP))
+    return change_groups(options, value_in<sockaddr_in>(bytes_of(value_in<group_req>(value).gr_group)).sin_addr,
+                         name == MCAST_JOIN_GROUP);
+
+  const KnownOption* const known = known_option(level, name);
+  if (known == nullptr) return warn_of_option(on, "has no effect"), Answer{};
+  const int number = value_in<int>(value);
+  if (value.size() < known->size && level != IPPROTO_IP) return {-EINVAL};
+  if (level == IPPROTO_TCP && known->apply != nullptr &&
+      (name == TCP_USER_TIMEOUT ? number < 0 : number < 1 || number > INT16_MAX))
+    return {-EINVAL};
+  if (known->apply != nullptr) known->apply(options, number);
+  if (level == SOL_SOCKET && name == SO_LINGER)
+    options.resets_on_close = number != 0 && value_in<linger>(value).l_linger == 0;
+  options.given[{level, name}] = std::move(value);
+  on.stack.on_new_options(on.socket);
+  return {};
+}
+
+Answer get_option(const SocketCall& on) {
+  const int level = on.call.number(1), name = on.call.number(2);
+  if (!has_level(on, level)) return {-EOPNOTSUPP};
+  std::string value{on.option(level, name)};
+  if (const std::optional<int> computed = level == SOL_SOCKET ? computed_option(on, name) : std::nullopt) {
+    value = bytes_of(*computed);
+  } else if (const KnownOption* const known = known_option(level, name)) {
+    if (value.empty()) value = bytes_of(known->standard);
+    value.resize(known->size);
+  } else {
+    return warn_of_option(on, "cannot be read"), Answer{-ENOPROTOOPT};
+  }
+  Buffer{on.call.argument(3), on.call.argument(4)}.fill(on.thread, value, false);
+  return {};
+}
+
+}  // namespace tools::program

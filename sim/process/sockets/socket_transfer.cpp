@@ -1,0 +1,227 @@
+// Moves bytes between a program's memory and its simulated sockets.
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+#include <csignal>
+
+#include "sim/process/sockets/socket_call.hpp"
+
+namespace tools::program {
+namespace {
+
+using For = SocketCall::For;
+using Parts = std::vector<MemoryPart>;
+
+// Calls `move(address, place in the range, size)` for each piece of a range of the parts. False: one has failed.
+bool for_range(const Parts& parts, std::size_t skip, std::size_t count, const auto& move) {
+  std::size_t done = 0;
+  for (const MemoryPart& part : parts) {
+    const std::size_t skipped = std::min(skip, part.size), size = std::min(part.size - skipped, count - done);
+    if (!move(part.at + skipped, done, size)) return false;
+    skip -= skipped, done += size;
+  }
+  return true;
+}
+
+bool scatter(const SocketCall& on, const Parts& parts, std::string_view bytes) {
+  return for_range(parts, on.call.thread.transferred, bytes.size(), [&](Address to, std::size_t at, std::size_t size) {
+    return write_memory(on.thread, to, bytes.data() + at, size);
+  });
+}
+
+bool gather(const SocketCall& on, const Parts& parts, std::string& bytes) {
+  return for_range(parts, on.call.thread.transferred, bytes.size(),
+                   [&](Address from, std::size_t at, std::size_t size) {
+                     return read_memory(on.thread, from, bytes.data() + at, size);
+                   });
+}
+
+// What a call has transferred before it waited counts more than what happens now.
+Answer result_of(const SocketCall& on, long otherwise) {
+  const auto done = static_cast<long>(std::exchange(on.call.thread.transferred, 0));
+  return {done > 0 ? done : otherwise};
+}
+
+// --- Receiving.
+
+Outcome receive_stream(const SocketCall& on, const Parts& parts, int flags) {
+  std::size_t& done = on.call.thread.transferred;
+  const bool peeks = (flags & MSG_PEEK) != 0, wants_all = (flags & MSG_WAITALL) != 0 && !peeks && on.may_wait(flags);
+  for (const std::size_t room = size_of(parts); done < room && (done == 0 || wants_all);) {
+    const long there = sim::sockets::Stack::readable(on.socket);
+    if (there == -EAGAIN) return on.wait(For::input, flags, EAGAIN);
+    if (there <= 0) return result_of(on, there);
+    const std::string_view bytes = on.socket.connection->input().substr(0, room - done);
+    if ((flags & MSG_TRUNC) == 0 && !scatter(on, parts, bytes)) return result_of(on, -EFAULT);
+    done += bytes.size();
+    if (!peeks) on.stack.consume(on.socket, bytes.size()), on.on_progress();
+  }
+  return result_of(on, 0);
+}
+
+std::string control_message(int level, int type, const std::string& data) {
+  std::string bytes = bytes_of(CMSG_LEN(data.size())) + bytes_of(level) + bytes_of(type) + data;
+  bytes.resize(CMSG_SPACE(data.size()));
+  return bytes;
+}
+
+std::string control_of(const SocketCall& on, const sim::sockets::Packet& packet) {
+  const bool local = sim::sockets::is_loopback(packet.to.ip);
+  std::string bytes;
+  if (value_in<int>(on.option(IPPROTO_IP, IP_PKTINFO)) != 0)
+    bytes += control_message(
+        IPPROTO_IP, IP_PKTINFO,
+        bytes_of(in_pktinfo{local ? 1 : 2, {htonl(local ? packet.to.ip : on.stack.address())}, {htonl(packet.to.ip)}}));
+  if (value_in<int>(on.option(IPPROTO_IPV6, IPV6_RECVPKTINFO)) != 0)
+    bytes += control_message(
+        IPPROTO_IPV6, IPV6_PKTINFO,
+        bytes_of(in6_pktinfo{value_in<sockaddr_in6>(on.address_bytes(packet.to)).sin6_addr, local ? 1U : 2U}));
+  return bytes;
+}
+
+// `header`: a msghdr, or 0.
+void complete_header(const SocketCall& on, Address header, std::string control, int flags) {
+  if (header == 0) return;
+  const auto given = read_value<msghdr>(on.thread, header);
+  if (control.size() > given.msg_controllen) control.clear(), flags |= MSG_CTRUNC;
+  write_memory(on.thread, reinterpret_cast<Address>(given.msg_control), control.data(), control.size());
+  write_value(on.thread, header + offsetof(msghdr, msg_controllen), control.size());
+  write_value(on.thread, header + offsetof(msghdr, msg_flags), flags);
+}
+
+Outcome receive(const SocketCall& on, const Parts& parts, int flags, Buffer sender = {}, Address header = 0) {
+  if ((flags & MSG_ERRQUEUE) != 0) return Answer{-EAGAIN};
+  if ((flags & MSG_OOB) != 0) return Answer{-EINVAL};
+  if (on.is_stream() || (on.socket.shut_read && on.socket.datagrams.empty())) {
+    sender.fill(on.thread, "");
+    complete_header(on, header, "", 0);
+    return on.is_stream() ? receive_stream(on, parts, flags) : Answer{on.may_wait(flags) ? 0 : -EAGAIN};
+  }
+  if (on.socket.error != 0) return Answer{-std::exchange(on.socket.error, 0)};
+  if (on.socket.datagrams.empty()) return on.wait(For::input, flags, EAGAIN);
+  const sim::sockets::Packet& packet = on.socket.datagrams.front();
+  const std::string_view bytes = std::string_view{packet.bytes}.substr(0, size_of(parts));
+  if (!scatter(on, parts, bytes)) return Answer{-EFAULT};
+  sender.fill(on.thread, on.address_bytes(packet.from));
+  complete_header(on, header, control_of(on, packet), bytes.size() < packet.bytes.size() ? MSG_TRUNC : 0);
+  const Answer size{(flags & MSG_TRUNC) != 0 ? std::ssize(packet.bytes) : std::ssize(bytes)};
+  if ((flags & MSG_PEEK) == 0) sim::sockets::Stack::pop_datagram(on.socket), on.on_progress();
+  return size;
+}
+
+// --- Sending.
+
+// `read` fills a string with the next bytes, or returns false.
+Outcome send_stream(const SocketCall& on, std::size_t size, int flags, const auto& read) {
+  std::size_t& done = on.call.thread.transferred;
+  do {
+    std::string bytes(std::min(size - done, on.socket.connection ? on.socket.connection->room() + 1 : 0), '\0');
+    if (!read(bytes)) return result_of(on, -EFAULT);
+    const long sent = on.stack.write(on.socket, bytes);
+    if (sent == -EAGAIN && (done == 0 || on.may_wait(flags))) return on.wait(For::output, flags, EAGAIN);
+    if (sent == -EPIPE && done == 0 && (flags & MSG_NOSIGNAL) == 0)
+      syscall(SYS_tgkill, on.call.process().id, on.thread, SIGPIPE);
+    if (sent < 0) return result_of(on, sent);
+    done += static_cast<std::size_t>(sent);
+    on.on_progress();
+  } while (done < size);
+  return result_of(on, 0);
+}
+
+Outcome send(const SocketCall& on, const Parts& parts, int flags, MemoryPart receiver = {}) {
+  if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0 || (!on.is_stream() && (flags & MSG_MORE) != 0)) {
+    on.call.machine.warn(
+        "sends with MSG_OOB, MSG_FASTOPEN or (for UDP) MSG_MORE, which are not simulated; send without them");
+    return Answer{-EOPNOTSUPP};
+  }
+  if (on.is_stream())
+    return send_stream(on, size_of(parts), flags, [&](std::string& bytes) { return gather(on, parts, bytes); });
+  std::string bytes(std::min(size_of(parts), sim::sockets::Stack::kMostDatagram + 1), '\0');
+  if (!gather(on, parts, bytes)) return Answer{-EFAULT};
+  if (on.bell.netlink) return answer_netlink(on, bytes), Answer{std::ssize(bytes)};
+  sim::sockets::Endpoint to = on.socket.peer;
+  if (receiver.at != 0 && static_cast<socklen_t>(receiver.size) != 0) {
+    if (const long failed = on.read_address(receiver.at, receiver.size, to); failed != 0) return Answer{failed};
+  } else if (to.port == 0) {
+    return Answer{-EDESTADDRREQ};
+  }
+  on.on_progress();
+  return Answer{on.stack.send_datagram(on.socket, to, std::move(bytes))};
+}
+
+Outcome send_file(const SocketCall& on) {
+  const Call& call = on.call;
+  const Descriptor file = copy_file(call.process(), call.number(1));
+  struct stat about {};
+  if (!on.is_stream() || fstat(file.get(), &about) != 0 || !S_ISREG(about.st_mode)) return Answer{-EINVAL};
+  const Address offset = call.argument(2);
+  const off_t from = offset != 0 ? read_value<off_t>(on.thread, offset) : lseek(file.get(), 0, SEEK_CUR);
+  const auto left = static_cast<std::size_t>(std::max<off_t>(about.st_size - from, 0));
+  if (!call.thread.on_return)
+    after_call(call, [call, offset, from, number = call.number(1)](long sent) {
+      if (sent > 0 && offset != 0) write_value(call.thread.id, offset, from + sent);
+      if (sent > 0 && offset == 0) lseek(copy_file(call.process(), number).get(), from + sent, SEEK_SET);
+    });
+  return send_stream(on, std::min<std::size_t>(call.argument(3), left), 0, [&](std::string& bytes) {
+    return pread(file.get(), bytes.data(), bytes.size(), from + static_cast<off_t>(call.thread.transferred)) ==
+           std::ssize(bytes);
+  });
+}
+
+// --- Messages with headers.
+
+Outcome transfer_message(const SocketCall& on, For what, Address at, int flags) {
+  const auto header = read_value<msghdr>(on.thread, at);
+  const Parts parts = read_parts(on.thread, reinterpret_cast<Address>(header.msg_iov), header.msg_iovlen);
+  const auto name = reinterpret_cast<Address>(header.msg_name);
+  if (what == For::output) return send(on, parts, flags, {name, header.msg_namelen});
+  return receive(on, parts, flags, {name, at + offsetof(msghdr, msg_namelen)}, at);
+}
+
+// Only the first one may wait.
+Outcome transfer_messages(const SocketCall& on, For what) {
+  const unsigned count = std::min(static_cast<unsigned>(on.call.number(2)), on.is_stream() ? 1U : 1024U);
+  unsigned done = 0;
+  for (; done < count && (done == 0 || what == For::output || on.socket.readiness().in); ++done) {
+    const Address at = on.call.argument(1) + done * sizeof(mmsghdr);
+    Outcome outcome = transfer_message(on, what, at, on.call.number(3));
+    const auto* answer = std::get_if<Answer>(&outcome);
+    if (answer == nullptr || answer->value < 0) return done > 0 ? Answer{done} : std::move(outcome);
+    write_value(on.thread, at + offsetof(mmsghdr, msg_len), static_cast<unsigned>(answer->value));
+  }
+  return Answer{done};
+}
+
+}  // namespace
+
+std::optional<Outcome> transfer(const SocketCall& on) {
+  const Call& call = on.call;
+  switch (call.which()) {
+    case SYS_read:
+    case SYS_readv:
+      return receive(on, memory_of(call), 0);
+    case SYS_recvfrom:
+      return receive(on, memory_of(call), call.number(3), {call.argument(4), call.argument(5)});
+    case SYS_recvmsg:
+      return transfer_message(on, For::input, call.argument(1), call.number(2));
+    case SYS_recvmmsg:
+      return transfer_messages(on, For::input);
+    case SYS_write:
+    case SYS_writev:
+      return send(on, memory_of(call), 0);
+    case SYS_sendto:
+      return send(on, memory_of(call), call.number(3), {call.argument(4), call.argument(5)});
+    case SYS_sendmsg:
+      return transfer_message(on, For::output, call.argument(1), call.number(2));
+    case SYS_sendmmsg:
+      return transfer_messages(on, For::output);
+    case SYS_sendfile:
+      return send_file(on);
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace tools::program

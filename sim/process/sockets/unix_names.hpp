@@ -1,0 +1,29 @@
+// Unix sockets are real. Their names stay within the computer, so that no server reaches a service of the real machine.
+#pragma once
+
+#include "sim/process/system/file_view.hpp"
+
+namespace tools::program {
+
+class UnixNames {
+ public:
+  // `unique`: a text that no other computer has. REQUIRES: the view outlives this.
+  UnixNames(FileView& view, const std::string& unique);
+
+  std::optional<Outcome> on_call(const Call& call);  // on a real socket
+
+  // Some socket has a name, so the computer's programs may talk to each other unseen.
+  [[nodiscard]] bool any_bound() const { return any_bound_; }
+
+ private:
+  // Replaces a sockaddr_un by one that lies in the room of this argument.
+  std::optional<Outcome> translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size);
+  std::optional<Outcome> translate_header(const Call& call);
+  [[nodiscard]] Outcome tell_name(const Call& call) const;
+
+  FileView& view_;
+  std::string prefix_;  // of abstract names
+  bool any_bound_ = false;
+};
+
+}  // namespace tools::program

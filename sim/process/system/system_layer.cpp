@@ -1,0 +1,131 @@
+#include "sim/process/system/system_layer.hpp"
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/sysinfo.h>
+#include <sys/utsname.h>
+
+#include <cerrno>
+#include <map>
+
+#include "sim/process/system/fixed_files.hpp"
+
+namespace tools::program {
+namespace {
+
+using SystemHandler = std::optional<Outcome> (*)(const Call&);
+
+template <long Result>
+std::optional<Outcome> always(const Call& /*call*/) {
+  return Answer{Result};
+}
+
+Answer answer_with(const Call& call, int argument, const auto& value) {
+  return {write_value(call.thread.id, call.argument(argument), value) ? 0 : -EFAULT};
+}
+
+std::optional<Outcome> name_machine(const Call& call) {
+  utsname name{"Linux", "", "6.1.0", "#1", "x86_64", "(none)"};
+  call.machine.name.copy(name.nodename, sizeof name.nodename - 1);
+  return answer_with(call, 0, name);
+}
+
+std::optional<Outcome> describe_machine(const Call& call) {
+  struct sysinfo about {};
+  about.uptime = uptime_of(call);
+  about.totalram = kMemory;
+  about.freeram = kFreeMemory;
+  about.mem_unit = about.procs = 1;
+  return answer_with(call, 0, about);
+}
+
+std::optional<Outcome> three_ids(const Call& call) {
+  for (const int argument : {0, 1, 2}) answer_with(call, argument, kUserId);
+  return Answer{};
+}
+
+std::optional<Outcome> process_group(const Call& call) {
+  return Answer{call.machine.threads.processes().front()->shown_id};
+}
+
+std::optional<Outcome> limit_files(const Call& call) {
+  const bool both = call.which() == SYS_prlimit64;
+  if (call.number(both ? 1 : 0) != RLIMIT_NOFILE) return std::nullopt;
+  if (call.which() != SYS_setrlimit) answer_with(call, both ? 3 : 1, rlimit{kOpenFiles, kOpenFiles});
+  return Answer{};
+}
+
+// An id from a stale file must not reach a process of the real machine.
+std::optional<Outcome> signal_own(const Call& call) {
+  const int target = call.number(0);
+  if (target == 0 || target == -1 || call.machine.threads.find_process(std::abs(target)) != nullptr)
+    return std::nullopt;
+  return Answer{-ESRCH};
+}
+
+std::optional<Outcome> set_owner(const Call& call) {
+  if (call.number(1) != F_SETOWN || call.number(2) == 0) return std::nullopt;
+  const Process* const owner = call.machine.threads.find_process(std::abs(call.number(2)));
+  if (owner == nullptr) return Answer{-ESRCH};
+  call.argument(2) = static_cast<RegisterValue>(owner->id);
+  return std::nullopt;
+}
+
+std::optional<Outcome> share_with_machine(const Call& call) {
+  call.machine.warn(
+      "uses System V IPC, which is that of the real machine and outlives a crash; configure it to use mmap");
+  return std::nullopt;
+}
+
+// A sleep may always last longer. Go's monitor thread sleeps 20 us at a time, which would be half of all stops. The C
+// library sleeps by another call.
+std::optional<Outcome> sleep_coarsely(const Call& call) {
+  constexpr core::Duration kLeast = core::Duration::ms(1);
+  if (read_duration(call.thread.id, call.argument(0)) >= kLeast) return std::nullopt;
+  return Wait{.until = call.machine.clock.now() + kLeast, .interruptible = false};
+}
+
+// Servers that spin for a while before they wait would yield a hundred times.
+std::optional<Outcome> yield_coarsely(const Call& call) {
+  return Wait{.until = call.machine.clock.now() + core::Duration::us(50), .interruptible = false};
+}
+
+const std::map<long, SystemHandler>& system_handlers() {
+  static const auto kAll = [] {
+    std::map<long, SystemHandler> all{{SYS_uname, name_machine},
+                                      {SYS_sysinfo, describe_machine},
+                                      {SYS_kill, signal_own},
+                                      {SYS_nanosleep, sleep_coarsely},
+                                      {SYS_sched_yield, yield_coarsely}};
+    const auto add = [&](SystemHandler handler, std::initializer_list<long> calls) {
+      for (const long call : calls) all[call] = handler;
+    };
+    add(always<kUserId>, {SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid});
+    add(set_owner, {SYS_fcntl});
+    add(share_with_machine, {SYS_shmget, SYS_semget, SYS_msgget});
+    add(three_ids, {SYS_getresuid, SYS_getresgid});
+    add(process_group, {SYS_getpgrp, SYS_getpgid, SYS_getsid});
+    add(limit_files, {SYS_prlimit64, SYS_getrlimit, SYS_setrlimit});
+    add(always<0>, {SYS_getgroups, SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
+                    SYS_chown, SYS_lchown, SYS_fchown, SYS_fchownat});
+    add(always<-EPERM>, {SYS_setgroups, SYS_sethostname, SYS_settimeofday, SYS_clock_settime, SYS_adjtimex,
+                         SYS_clock_adjtime, SYS_mount, SYS_chroot, SYS_reboot});
+    return all;
+  }();
+  return kAll;
+}
+
+}  // namespace
+
+std::vector<long> SystemLayer::numbers() const {
+  std::vector<long> all;
+  for (const auto& [number, handler] : system_handlers()) all.push_back(number);
+  return all;
+}
+
+std::optional<Outcome> SystemLayer::on_call(const Call& call) {
+  return system_handlers().at(call.which())(call);
+}
+
+}  // namespace tools::program

@@ -1,0 +1,24 @@
+// What lies below the processes of a node and outlives them: the files of programs, and the sockets of servers.
+// Built-in nodes have neither.
+#pragma once
+
+#include "sim/machine/disk.hpp"
+#include "sim/queue/event_queue.hpp"
+
+namespace sim {
+
+class Hardware {
+ public:
+  virtual ~Hardware() = default;
+
+  // The node's processes are gone. `writes`: what becomes of those that were not synced.
+  virtual void on_crash(Member /*member*/, Disk::OnCrash /*writes*/, bool /*power_off*/) {}
+  virtual void on_pause(Member /*member*/, bool /*paused*/) {}
+  // The fault `rollback`: the next start finds the files as they are now; if the node is down, as before its last
+  // start.
+  virtual void keep_old_copy(Member /*member*/) {}
+  // Due::Kind::kernel. It may bring the node's next timer forward.
+  virtual void on_due(const Due& /*due*/) {}
+};
+
+}  // namespace sim

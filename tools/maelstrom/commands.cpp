@@ -1,0 +1,123 @@
+#include "tools/maelstrom/commands.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/base/bad_input.hpp"
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/servers.hpp"
+#include "tools/maelstrom/test_programs.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// A word that names a file becomes its whole path, since each node works in a folder of its own. A program without a
+// slash is found as a shell finds it.
+std::string whole_path(const std::string& word, bool program, const fs::path& folder) {
+  if (word.starts_with('/') || (program && word.find('/') == std::string::npos)) return word;
+  std::error_code error;  // it may be any text
+  if (const fs::path file = folder / word; fs::is_regular_file(file, error))
+    return fs::absolute(file).lexically_normal();
+  if (!program && !fs::is_regular_file(word, error)) return word;
+  throw BadInput("there is no file " + word + " in " + (folder.empty() ? "this folder" : folder.string()) +
+                 ", from which paths count");
+}
+
+// `change` gets each word, and whether it is the program.
+std::string with_words(const std::string& command, const auto& change) {
+  auto words = sim::parse_command(command);
+  if (!words.value) throw BadInput("--program: " + words.problem);
+  for (std::string& word : *words.value) word = change(word, &word == &words.value->front());
+  return command_line(*words.value);
+}
+
+std::string with_whole_paths(const std::string& command, const fs::path& folder) {
+  return with_words(command, [&](const std::string& word, bool program) { return whole_path(word, program, folder); });
+}
+
+std::string replaced(std::string text, std::string_view placeholder, const std::string& value) {
+  for (std::size_t at = 0; (at = text.find(placeholder, at)) != std::string::npos; at += value.size())
+    text.replace(at, placeholder.size(), value);
+  return text;
+}
+
+class ServerCommands {
+ public:
+  explicit ServerCommands(const sim::Scenario& scenario)
+      : scenario_{scenario},
+        here_{fs::absolute(scenario.file.empty() ? "." : scenario.file).lexically_normal().parent_path()} {}
+
+  [[nodiscard]] std::string text(const std::string& given) const {
+    return replaced(given, sim::kHerePlaceholder, here_);
+  }
+
+  // A word names one of the node's `files`, or else a file beside the scenario, or else it is any text.
+  [[nodiscard]] std::string command(const std::string& given, core::Member member) const {
+    const auto meaning = [&](const std::string& word) {
+      return fs::path{sim::expand_placeholders(word, scenario_.group, member)}.lexically_normal();
+    };
+    return with_words(given, [&](const std::string& written, bool program) -> std::string {
+      std::string word = text(written);
+      const auto is_it = [&](const auto& file) { return meaning(file.first) == meaning(word); };
+      if (word.starts_with('/') || (program && word.find('/') == std::string::npos) ||
+          std::ranges::any_of(scenario_.servers->nodes[member].files, is_it))
+        return word;
+      std::error_code any_text;
+      return program || fs::is_regular_file(here_ / meaning(word), any_text)
+                 ? (here_ / word).lexically_normal().native()
+                 : word;
+    });
+  }
+
+ private:
+  const sim::Scenario& scenario_;
+  fs::path here_;
+};
+
+void put_in_program(sim::Servers& servers, const std::string& program) {
+  bool has_place = false;
+  for (sim::ServerSetup& node : servers.nodes)
+    for (std::string& command : node.commands) {
+      has_place = has_place || command.find(sim::kProgramPlaceholder) != std::string::npos;
+      command = replaced(command, sim::kProgramPlaceholder, program);
+    }
+  if (has_place && program.empty())
+    throw BadInput("has {program} in a server's command; say what that is, with --program");
+  for (sim::ServerSetup& node : servers.nodes)
+    if (!has_place && !program.empty() && !node.commands.empty()) node.commands.front() = program;
+}
+
+void complete_servers(sim::Scenario& scenario, const std::string& program) {
+  if (const std::string problem = sim::placeholder_problem(program); !problem.empty())
+    throw BadInput("--program: " + problem);
+  sim::Servers servers = *scenario.servers;
+  put_in_program(servers, program.empty() ? "" : with_whole_paths(program, {}));
+  const ServerCommands complete{scenario};
+  for (core::Member member = 0; member < servers.nodes.size(); ++member) {
+    sim::ServerSetup& node = servers.nodes[member];
+    for (std::string& command : node.commands) command = complete.command(command, member);
+    for (sim::NamedTexts* texts : {&node.env, &node.files})
+      for (auto& [name, text] : *texts) text = complete.text(text);
+    if (member < scenario.test->program.size())
+      scenario.test->program[member] = complete.command(scenario.test->program[member], member);
+  }
+  if (!servers.command.empty()) servers.command = complete.command(servers.command, 0);
+  scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
+}
+
+}  // namespace
+
+void complete_commands(sim::Scenario& scenario, const std::string& program) {
+  if (scenario.servers) return complete_servers(scenario, program);
+  std::vector<std::string>& commands = scenario.test->program;
+  if (!program.empty()) commands = {program};
+  if (commands.empty())
+    throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
+  for (std::string& command : commands)
+    command = with_whole_paths(command, program.empty() ? fs::path(scenario.file).parent_path() : fs::path());
+}
+
+}  // namespace tools
