@@ -12,7 +12,7 @@ constexpr std::size_t kLoad = 10;   // for each submission of a load, since plan
 
 // Random requests; those that the file lists are events.
 std::size_t requests(const Scenario& scenario) {
-  if (!scenario.test || !scenario.events.empty()) return 0;
+  if (!has_clients(scenario) || !scenario.events.empty()) return 0;
   const TestLoad& test = *scenario.test;
   return 1 + submissions({.interval = test.interval, .from = {}, .start = test.start, .stop = test.stop});
 }

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "sim/hunt/scenario_cost.hpp"
+#include "sim/scenario/servers.hpp"
 
 namespace sim {
 namespace {
@@ -113,6 +114,7 @@ bool has_each_fate_once(const std::vector<MessageFate>& fates) {
 
 bool possible(const Scenario& scenario) {
   const core::Config& group = scenario.group;
+  if (scenario.servers && scenario.servers->nodes.size() != group.size()) return false;  // their settings name nodes
   return has_valid_times(scenario) && has_each_fate_once(scenario.messages) &&
          std::any_of(group.members.begin(), group.members.end(), [](const auto& member) { return member.founder; }) &&
          std::all_of(scenario.faults.begin(), scenario.faults.end(),

@@ -121,7 +121,7 @@ void stop_at_failure(ShrinkSearch& search) {
 }
 
 void list_requests(ShrinkSearch& search) {
-  if (!search.best().events.empty() || search.over()) return;
+  if (!has_clients(search.best()) || !search.best().events.empty() || search.over()) return;
   search.begin("single requests");
   const Observed run = observe(search.best());
   for (const auto& [rule, which] : run.report.contradictions) {

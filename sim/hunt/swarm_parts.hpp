@@ -56,6 +56,8 @@ Duration rough_detection_time(const core::Timing& timing);
 // Appends faults that right programs survive. Crashes are among them if `given` has some. All end before the clients
 // stop. REQUIRES: the group and the test of `out` are complete.
 void draw_program_faults(Random& random, const Scenario& given, Scenario& out);
+// The same for servers, whose timeouts are longer, and whose leader may be known.
+void draw_server_faults(Random& random, const Scenario& given, Scenario& out);
 
 // The latency of a bad link or a bad network.
 Latency draw_latency(Random& random, Duration slowest);

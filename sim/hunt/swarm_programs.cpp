@@ -11,6 +11,7 @@
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/scenario/servers.hpp"
 
 namespace sim {
 namespace {
@@ -91,6 +92,15 @@ bool is_crash(const Fault& fault) {
   return std::holds_alternative<Crash>(fault.action) || std::holds_alternative<RollingRestart>(fault.action);
 }
 
+// The power fails only if the given scenario says that its programs survive the loss of writes.
+Action as_given(Random& random, Action action, const Scenario& given) {
+  auto* const crash = std::get_if<Crash>(&action);
+  if (crash == nullptr || !can_lose_writes(given)) return action;
+  crash->power_off = random.one_in(2);
+  if (random.one_in(3)) crash->who = {{.who = Atom::Who::all}};
+  return action;
+}
+
 // On a slow network messages overtake each other, a few come when all has changed, and several nodes time out before
 // they hear of one another.
 void draw_network(Random& random, LinkModel& network, Duration timeout) {
@@ -165,8 +175,30 @@ void draw_program_faults(Random& random, const Scenario& given, Scenario& out) {
     const Duration at = random.span(from, until);
     const auto trouble = static_cast<Trouble>(troubles.draw(random));
     out.faults.push_back({.trigger = At{at},
-                          .action = draw_action(random, trouble, nodes),
+                          .action = as_given(random, draw_action(random, trouble, nodes), given),
                           .lasts = std::max(Duration::ms(100), std::min(random.ms(100, 5'000), until - at))});
+  }
+}
+
+void draw_server_faults(Random& random, const Scenario& given, Scenario& out) {
+  using enum Trouble;
+  const Duration from = out.test->start + kCalmBefore, until = out.test->stop;
+  std::vector<Trouble> kinds{pause, drift, step};
+  if (out.group.size() > 1) kinds.insert(kinds.end(), {isolate, isolate, isolate, partition, partition, cut, link});
+  if (std::ranges::any_of(given.faults, is_crash)) kinds.insert(kinds.end(), 4, crash);
+  for (std::int64_t left = random.between(1, 3); left > 0 && from + Duration::s(1) < until; --left) {
+    const Trouble trouble = kinds[random.below(kinds.size())];
+    const Duration longest = trouble == pause ? std::min(until - from, Duration::s(8)) : until - from;
+    const Duration lasts = random.span(Duration::ms(100), random.one_in(3) ? longest / 5 : longest);
+    const Duration at = random.span(from, until - lasts);
+    Action action = draw_action(random, trouble, out.group.size());
+    if (observes_leaders(out) && random.one_in(2))
+      std::visit(
+          [](auto& one) {
+            if constexpr (requires { one.who; }) one.who = {{.who = Atom::Who::leader}};
+          },
+          action);
+    out.faults.push_back({.trigger = At{at}, .action = as_given(random, std::move(action), given), .lasts = lasts});
   }
 }
 

@@ -102,12 +102,15 @@ Scenario vary(const Scenario& scenario, std::uint64_t seed) {
   out.seed = seed;
   out.expect = general(scenario.expect);
   if (random.one_in(2)) vary_network(random, out.network);
-  if (!node_traits(scenario).tolerate_duplicates) out.network.duplicate_ppm = scenario.network.duplicate_ppm;
+  if (!node_traits(scenario).tolerate_duplicates && !scenario.servers)
+    out.network.duplicate_ppm = scenario.network.duplicate_ppm;
   if (random.one_in(2)) vary_workload(random, out);
   if (random.one_in(4)) std::erase_if(out.faults, [&](const Fault& f) { return !heals(f.action) && random.one_in(3); });
   if (!random.one_in(4))
     for (Fault& fault : out.faults) vary_fault(random, fault, out.duration);
-  if (random.one_in(2))
+  if (scenario.servers && (scenario.faults.empty() || random.one_in(2)))
+    draw_server_faults(random, scenario, out);
+  else if (!scenario.servers && random.one_in(2))
     node_traits(out).are_processes ? draw_program_faults(random, scenario, out) : add_faults(random, out);
   limit_clock_drift(out);
   if (out.test) end_in_test(out);

@@ -20,7 +20,7 @@ std::string validate_file(const std::string& file) {
   print_text(std::cerr, warnings);
   std::string lines;
   for (const sim::Scenario& scenario : variants) {
-    const bool lacks_program = scenario.test && scenario.test->program.empty();
+    const bool lacks_program = has_clients(scenario) && scenario.test->program.empty();
     lines += with_variant(scenario.file, scenario) + ": fine: " + sim::counted(scenario.group.size(), "node") + ", " +
              sim::show(scenario.duration) + ", " + sim::counted(scenario.faults.size(), "fault") +
              (lacks_program ? "; name the program to test with `run --program`" : "") +

@@ -66,7 +66,7 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
 bool says_nothing(const sim::Scenario& scenario, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
-  return (undecided || run.failure->signature == "nothing-answered") &&
+  return (undecided || run.failure->signature == "nothing-answered" || run.failure->signature == "pattern-unmatched") &&
          !sim::try_out(sim::without_trouble(scenario), scenario.seed);
 }
 

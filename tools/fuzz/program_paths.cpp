@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "sim/scenario/command_words.hpp"
+#include "sim/scenario/servers.hpp"
 #include "tools/base/style.hpp"
 
 namespace tools {
@@ -31,6 +32,17 @@ std::string command_from(const fs::path& file, const std::string& command) {
   for (const std::string& word : words)
     line += (line.empty() ? "" : " ") + shell_word(path_from(folder, word, &word == &words.front()));
   return line;
+}
+
+void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
+  if (!scenario.test) return;
+  for (std::string& command : scenario.test->program) command = command_from(file, command);
+  if (!scenario.servers) return;
+  sim::Servers servers = *scenario.servers;
+  for (sim::ServerSetup& node : servers.nodes)
+    for (std::string& command : node.commands) command = command_from(file, command);
+  if (!servers.command.empty()) servers.command = command_from(file, servers.command);
+  scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }
 
 }  // namespace tools

@@ -4,10 +4,15 @@
 #include <filesystem>
 #include <string>
 
+#include "sim/scenario/scenario.hpp"
+
 namespace tools {
 
 // A command line with whole paths, as it stands in `file`: files near it are named from its folder, so that both can be
 // moved together. REQUIRES: the command line is valid.
 std::string command_from(const std::filesystem::path& file, const std::string& command);
+
+// The same for all commands of a scenario.
+void name_commands_from(const std::filesystem::path& file, sim::Scenario& scenario);
 
 }  // namespace tools

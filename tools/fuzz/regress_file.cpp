@@ -23,8 +23,7 @@ sim::Scenario named(const ShrinkResult& result, const std::string& path) {
   sim::Scenario scenario = result.shrunk.scenario;
   scenario.file = path;
   scenario.name = std::filesystem::path(path).stem().string();
-  if (scenario.test)
-    for (std::string& command : scenario.test->program) command = command_from(path, command);
+  name_commands_from(path, scenario);
   return scenario;
 }
 
@@ -45,6 +44,7 @@ void check_fails_again(const std::string& text, const std::string& path, const S
     const sim::TestLoad& given = *result.shrunk.scenario.test;
     scenario->test->program = given.program;  // with whole paths
     scenario->test->launcher = given.launcher;
+    scenario->servers = result.shrunk.scenario.servers;
   }
   const auto again = scenario != nullptr ? sim::try_out(*scenario, scenario->seed) : std::nullopt;
   if (again && is_same(failure, *again)) return;

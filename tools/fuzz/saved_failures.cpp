@@ -18,8 +18,7 @@ namespace fs = std::filesystem;
 
 // Writes the scenario as it was generated.
 SavedFailure write_drawn(sim::Scenario scenario, const std::string& comment, const fs::path& path) {
-  if (scenario.test)
-    for (std::string& command : scenario.test->program) command = command_from(path, command);
+  name_commands_from(path, scenario);
   OutputFile file(path.string());
   file.write(scenario_yaml(scenario, comment));
   file.commit();

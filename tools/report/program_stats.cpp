@@ -57,8 +57,10 @@ std::string program_stats_text(const sim::Outcome& outcome) {
   text += latency_text("answers", operations.answers);
   text += latency_text("visible everywhere", operations.visibility);
   if (const std::uint64_t messages = message_count(outcome); messages > 0)
-    text += "  messages between nodes and services: " + std::to_string(messages) + ", " +
-            one_decimal(messages_per_operation(outcome)) + " for each operation\n";
+    text +=
+        "  messages between nodes and services: " + std::to_string(messages) +
+        (operations.counts.empty() ? "" : ", " + one_decimal(messages_per_operation(outcome)) + " for each operation") +
+        "\n";
   return text;
 }
 

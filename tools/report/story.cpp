@@ -38,7 +38,8 @@ std::string Story::text(const Result& result, const Style& style, const std::str
 
 std::string Story::title(const Result& result, const Style& style) const {
   const core::Config& group = scenario_.group;
-  const std::string rules = scenario_.test
+  const std::string rules = scenario_.servers && !has_clients(scenario_) ? " with servers"
+                            : scenario_.test
                                 ? ", test " + scenario_.test->test
                                 : ", quorum of " + std::to_string(group.quorum_of(core::founders_of(group).count()));
   std::string out = style.bold(with_variant(scenario_.name, scenario_)) + " · seed " + std::to_string(result.job.seed) +

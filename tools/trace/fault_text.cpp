@@ -18,7 +18,7 @@ std::string clock_fault_text(const sim::ClockFault& clock) {
   return drift + (drift.empty() || step.empty() ? "" : " and ") + step;
 }
 
-std::string disk_fault_text(const sim::DiskFault& disk) {
+std::string disk_fault_text(const sim::DiskFault& disk, bool of_programs) {
   switch (disk.what) {
     case sim::DiskFault::What::lose_unsynced:
       return "will lose all unsynced writes in a crash";
@@ -29,7 +29,7 @@ std::string disk_fault_text(const sim::DiskFault& disk) {
     case sim::DiskFault::What::rollback:
       return "will go back to an old copy at the next start";
     case sim::DiskFault::What::full:
-      return "is full: the next write will stop the node";
+      return of_programs ? "is full: writes fail" : "is full: the next write will stop the node";
     case sim::DiskFault::What::slow:
       return "is slow";
     case sim::DiskFault::What::hang:
@@ -46,7 +46,7 @@ std::string device_fault_text(const Record& record, const std::string& nodes, co
   const sim::Action& action = scenario.faults[record.number].action;
   if (const auto* clock = std::get_if<sim::ClockFault>(&action)) return device + clock_fault_text(*clock);
   const auto* disk = std::get_if<sim::DiskFault>(&action);
-  return device + (disk == nullptr ? "fails" : disk_fault_text(*disk));
+  return device + (disk == nullptr ? "fails" : disk_fault_text(*disk, scenario.test.has_value()));
 }
 
 }  // namespace
@@ -56,6 +56,7 @@ std::string fault_text(const Record& record, const sim::Scenario& scenario) {
   const std::string& name = more.text;
   if (name == "crash" || name == "restart" || name == "pause" || name == "rolling_restart") return "";
   const std::string nodes = members_text(more.nodes, scenario.group);
+  if (name == "power_off") return "the power of " + nodes + (record.kind == Kind::heal ? " is back" : " fails");
   if (name == "clock" || name == "disk") return device_fault_text(record, nodes, scenario);
   if (name == "liar") return "the lies of " + nodes + (record.kind == Kind::heal ? " end" : " begin");
   const std::string links = links_text(more.closed, scenario.group);
@@ -68,8 +69,8 @@ std::string fault_text(const Record& record, const sim::Scenario& scenario) {
 }
 
 bool is_instant_fault(const std::string& name) {
-  return name == "crash" || name == "rolling_restart" || name == "restart" || name == "disk" || name == "heal" ||
-         name == "remove";
+  return name == "crash" || name == "power_off" || name == "rolling_restart" || name == "restart" || name == "disk" ||
+         name == "heal" || name == "remove";
 }
 
 bool ends_fault_at(const Record& record, const std::vector<core::Member>& nodes) {

@@ -51,6 +51,15 @@ std::string template_of(const Fields& record) {
   return "{node}: " + record["kind"].get<std::string>();  // a trace of a newer program
 }
 
+// The packet of a server has its sockets and its text in its body.
+Fields with_packet(Fields record) {
+  const Fields body = record.value("body", Fields());
+  if (!body.contains("sockets") || body.contains("type")) return record;
+  for (const char* field : {"sockets", "text"})
+    if (body.contains(field) && body[field].is_string()) record[field] = body[field];
+  return record;
+}
+
 // `complete` becomes false if a field has no value.
 std::string filled(std::string_view text, const Fields& record, bool& complete) {
   constexpr std::string_view kOpening = "{[<", kClosing = "}]>";
@@ -85,7 +94,7 @@ std::string filled(std::string_view text, const Fields& record, bool& complete) 
 
 std::string record_text(const Fields& record) {
   bool complete = true;
-  return filled(template_of(record), record, complete);
+  return filled(template_of(record), with_packet(record), complete);
 }
 
 std::string predicate_text(const Fields& record) {
@@ -96,7 +105,7 @@ std::string predicate_text(const Fields& record) {
       break;
     }
   bool complete = true;
-  return filled(text, record, complete);
+  return filled(text, with_packet(record), complete);
 }
 
 std::string seconds_text(core::Instant at) {

@@ -1,5 +1,6 @@
 // The tooltip: a short text about the record under the pointer.
 import { KIND } from '../trace/kinds';
+import { packetOf } from '../trace/text';
 import { NOBODY, NOWHERE, type Trace } from '../trace/trace';
 import { exact, rough } from './ticks';
 
@@ -37,6 +38,9 @@ function details(trace: Trace, place: number): string[] {
   const lines: string[] = [];
   const ways = route(trace, place);
   if (ways !== '') lines.push(ways);
+  const { sockets, text } = packetOf(trace.fields(place));
+  if (sockets !== undefined) lines.push(sockets);
+  if (text !== undefined) lines.push(text.length > 60 ? `${text.slice(0, 60)}…` : text);
   const numbers: string[] = [];
   if (trace.seq[place]) numbers.push(`number ${trace.seq[place]}`);
   if (trace.event[place]) numbers.push(`event ${trace.events[trace.event[place]!]}`);

@@ -29,6 +29,11 @@ function testOf(trace: Trace): Body | undefined {
 
 export const testsPrograms = (trace: Trace): boolean => testOf(trace) !== undefined;
 
+export function runsServers(trace: Trace): boolean {
+  const config = trace.header.config as { server?: unknown; nodes?: { server?: unknown }[] } | undefined;
+  return (config?.server ?? config?.nodes?.[0]?.server) !== undefined;
+}
+
 function bodyOf(trace: Trace, place: number): Body | undefined {
   return place === NOWHERE ? undefined : (trace.fields(place).body as Body | undefined);
 }

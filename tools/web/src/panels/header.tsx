@@ -5,7 +5,7 @@ import { KIND } from '../trace/kinds';
 import { leadersOf } from '../trace/outcome';
 import type { Trace } from '../trace/trace';
 import { span } from '../trace/words';
-import { accounts, current, ofPrograms, shownAccount, trace, traces } from '../report/state';
+import { accounts, current, hasClients, ofPrograms, shownAccount, trace, traces } from '../report/state';
 import { stories } from '../report/stories';
 import { switchToTrace } from '../report/look';
 import { Copy } from './copy';
@@ -63,7 +63,7 @@ function Figures({ trace: all }: { trace: Trace }) {
     ['records', all.size.toLocaleString('en')],
   ];
   const deliveries = count(all, KIND.deliver);
-  if (ofPrograms.value) figures.push(['operations', operations.value.length.toLocaleString('en')]);
+  if (hasClients.value) figures.push(['operations', operations.value.length.toLocaleString('en')]);
   if (!ofPrograms.value || deliveries > 0) figures.push(['deliveries', deliveries.toLocaleString('en')]);
   if (!ofPrograms.value) figures.push(['elections', leadersOf(all).length], ['epochs', highestEpoch(all)]);
   const digest = all.end?.digest ?? '';

@@ -1,15 +1,15 @@
 // The tabs below the diagram.
 import type { ComponentChildren } from 'preact';
 import { Operations } from '../operations/panel';
-import { ofPrograms, tab, traces, type Tab } from '../report/state';
+import { hasClients, ofPrograms, tab, traces, type Tab } from '../report/state';
 import { Compare } from './compare';
 import { Strips } from './strips';
 import { Table } from './table';
 
 export function Tabs() {
-  const tabs: [Tab, string][] = ofPrograms.value
-    ? [['operations', 'Operations'], ['events', 'Records']]
-    : [['events', 'Records'], ['phi', 'Suspicion φ']];
+  const tabs: [Tab, string][] = [['events', 'Records']];
+  if (hasClients.value) tabs.unshift(['operations', 'Operations']);
+  if (!ofPrograms.value) tabs.push(['phi', 'Suspicion φ']);
   if (traces.value.length > 1) tabs.push(['compare', 'Differences']);
   const contents: Record<Tab, () => ComponentChildren> = {
     operations: () => <Operations />,

@@ -19,7 +19,7 @@ export function showTraces(traces: Trace[], accounts: TraceAccount[]): void {
     state.cursor.value = traces.length > 1 ? Math.min(state.cursor.value, traces[0]!.until) : 0;
     state.accounts.value = accounts;
     state.traces.value = traces;
-    if (state.ofPrograms.value) state.tab.value = 'operations';
+    if (state.hasClients.value) state.tab.value = 'operations';
     state.axis.value = 'time';
     state.view.value = { from: 0, to: traces[0]?.until ?? 1 };
   });

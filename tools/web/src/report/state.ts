@@ -1,6 +1,6 @@
 // The state of the page as signals. The parts of the page read and set them; they do not call each other.
 import { computed, signal } from '@preact/signals';
-import { testsPrograms } from '../operations/history';
+import { runsServers, testsPrograms } from '../operations/history';
 import { causalCone, lane } from '../trace/causes';
 import { firstDifference } from '../trace/compare';
 import { hideHeartbeats, hideNodes, matches, parse } from '../trace/filters';
@@ -25,7 +25,8 @@ export const traces = signal<Trace[]>([]);
 export const current = signal(0);
 export const trace = computed<Trace | null>(() => traces.value[current.value] ?? null);
 /** Its nodes are programs, which have no leaders, epochs or suspicions to show. */
-export const ofPrograms = computed(() => trace.value !== null && testsPrograms(trace.value));
+export const ofPrograms = computed(() => hasClients.value || (trace.value !== null && runsServers(trace.value)));
+export const hasClients = computed(() => trace.value !== null && testsPrograms(trace.value));
 export const shownAccount = computed(() => accounts.value[current.value]);
 /** The scenario as the address has it; '' while the page shows the run that the program wrote into it. */
 export const linkedScenario = signal('');

@@ -8,7 +8,7 @@ import { ordersAround, type Order } from '../trace/orders';
 import { NOWHERE, type Trace } from '../trace/trace';
 import type { Explanation, Thread } from './account';
 import { zoomToRecords, select } from './look';
-import { chain, ofPrograms, openCard, selected, shownAccount, trace, view } from './state';
+import { chain, hasClients, openCard, selected, shownAccount, trace, view } from './state';
 
 export interface Story extends Explanation {
   /** The place of the violation's record; NOWHERE if it was found after the end of the run. */
@@ -85,7 +85,7 @@ export function open(number: number): void {
   const one = stories.value[number];
   if (one === undefined) return;
   openCard.value = number;
-  if (ofPrograms.value && one.place !== NOWHERE && showOperations(one)) return;
+  if (hasClients.value && one.place !== NOWHERE && showOperations(one)) return;
   const at = witnessOf(one);
   const around = chainOf(trace.value!, one);
   const near = around.filter((place) => trace.value!.at[place]! > one.at - NEAR);

@@ -8,12 +8,19 @@ const MOST = 6; // items of a list; a longer one is cut
 
 /** Of a record as it stands in a trace. `node` may be a list: "n1 and n2 crash". */
 export function recordText(record: Fields): string {
-  return fill(templateOf(record), record);
+  return fill(templateOf(record), { ...record, ...packetOf(record) });
 }
 
 /** Without the node, for places that show it beside the text: "delivers n1:7 as #12". */
 export function predicateText(record: Fields): string {
-  return fill(templateOf(record).replace(/^\{(node|to)\}:? /, ''), record);
+  return fill(templateOf(record).replace(/^\{(node|to)\}:? /, ''), { ...record, ...packetOf(record) });
+}
+
+/** The packet of a server has its sockets and its text in its body. */
+export function packetOf(record: Fields): { sockets?: string; text?: string } {
+  const { sockets, text, type } = (record.body ?? {}) as Fields;
+  if (typeof sockets !== 'string' || type !== undefined) return {};
+  return typeof text === 'string' ? { sockets, text } : { sockets };
 }
 
 function templateOf(record: Fields): string {
