@@ -134,6 +134,10 @@ set_tests_properties(attacks PROPERTIES RUN_SERIAL TRUE)  # a node that is starv
 add_test(NAME operations COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/operations/run $<TARGET_FILE:bellwether>)
 set_tests_properties(operations PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 
+# Servers in the simulator.
+add_test(NAME servers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/servers/run $<TARGET_FILE:bellwether>)
+set_tests_properties(servers PROPERTIES SKIP_RETURN_CODE 77)
+
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
@@ -173,7 +177,7 @@ add_test(NAME determinism COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism --quic
 set_tests_properties(determinism PROPERTIES PROCESSORS 2)
 
 # They take the longest, so they begin first.
-set_tests_properties(pages_playground pages_report pages_diagram programs guides install determinism
+set_tests_properties(pages_playground pages_report pages_diagram programs servers guides install determinism
   PROPERTIES LABELS slow COST 200)
 set_tests_properties(tools tools_2 engine PROPERTIES COST 100)
 

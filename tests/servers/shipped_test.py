@@ -1,0 +1,45 @@
+"""The scenarios in scenarios/servers, and the other commands on them."""
+
+import json
+import shutil
+
+from lab import SHIPPED, Lab
+
+
+class Shipped(Lab):
+    def test_each_passes_and_repeats_from_another_directory(self):
+        copy = shutil.copytree(SHIPPED, self.directory / "a copy")
+        for name in ("bully", "etcd", "redis-sentinel", "nats", "bellwether"):
+            with self.subTest(name):
+                files = SHIPPED / f"{name}.yaml", copy / f"{name}.yaml"
+                first, second = json.loads(self.call("run", *files, "-j", 2, "--json"))["results"]
+                self.assertEqual((first["digest"], first["warnings"]), (second["digest"], []))
+
+    def test_etcd_with_serializable_reads_is_refuted(self):
+        run = self.replay(SHIPPED / "etcd.yaml", "--set", "env.READS=serializable", code=1)
+        self.assertEqual(run.violated, {"not-linearizable"})
+
+    def test_fuzz_finds_the_lost_writes_of_sentinel(self):
+        text = self.call("fuzz", SHIPPED / "redis-sentinel.yaml", "--first", "--no-shrink", "--out", "found", code=1)
+        self.assertIn("lost-add", text)
+
+    def test_a_split_brain_is_found_shrunk_and_explained(self):
+        shutil.copy(SHIPPED / "bully.py", self.directory)
+        (self.directory / "calm.yaml").write_text((SHIPPED / "bully.yaml").read_text().partition("faults:")[0])
+        self.call("run", "calm.yaml")
+        self.call("fuzz", "calm.yaml", "--first", "--out", "found", code=1)
+        (found,) = (self.directory / "found").glob("*.yaml")
+        self.assertIn("4 nodes, 1 fault;", found.read_text())
+        self.assertIn("../bully.py", found.read_text())
+        self.assertIn("<-- evidence", self.call("explain", found, code=1))
+        self.replay(found, code=1)
+        self.assertIn('"COORDINATOR"', self.call("logs", "trace.jsonl", "--kinds", "recv"))
+
+    def test_submissions_are_graded_as_servers(self):
+        self.write(nodes=2, server="{program} {number}", observe={"leader": r"term (?<epoch>\d+)"})
+        (self.directory / "rubric.yml").write_text("- {scenario: test.yaml, seeds: 1..2, points: 4}\n")
+        (self.directory / "class").mkdir()
+        for name, term in (("right", "$1"), ("wrong", "1")):
+            (self.directory / "class" / name).write_text(f"#!/bin/sh\necho term {term}; sleep 100\n")
+            (self.directory / "class" / name).chmod(0o755)
+        self.assertRegex(self.call("grade", "rubric.yml", "class", code=1), r"right +4 +4\s+wrong +0 +0")

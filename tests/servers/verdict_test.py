@@ -1,0 +1,86 @@
+"""Patterns, the judging command, and servers that end."""
+
+import sys
+
+from lab import Lab
+
+DELIVER = {"deliver": r"#(?<seq>\w+) (?<event>.*)"}
+LEADERS = {"leader": "lead", "follower": "follow"}
+GREEN = {"exclusive": {"green": {"from": "green", "until": "red"}}}
+
+
+class Verdict(Lab):
+    def judge(self, observe, n1, n2, violated=(), **keys):
+        """Each node prints one of its comma-separated lines each second, n2 half a second later."""
+        run = self.simulate(f"""
+            time.sleep(0.5 * (NAME == "n2"))
+            for line in dict(n1={n1!r}, n2={n2!r})[NAME].split(",")[int(time.time() % 100):]:
+                print(line), time.sleep(1)
+        """, nodes=2, observe=observe, code=int(bool(violated)), **keys)
+        self.assertEqual(run.violated, set(violated))
+        return run
+
+    def test_deliveries(self):
+        self.judge(DELIVER, "#1 a,#2 b", "#1 a")
+        self.judge(DELIVER, "#0 a,#1 b", "#0 a")
+        self.assertIn("'c' at number 2, where another node delivered 'b'",
+                      self.judge(DELIVER, "#1 a,#2 b", "#1 a,#2 c", ["prefix_agreement"]).details)
+        self.judge(DELIVER, "#1 a,#900000000000 b", "", ["no_gap"])
+        self.judge(DELIVER, "#1 a,#2 a", "", ["integrity"])
+        self.judge(DELIVER, "#one a", "", ["not-a-number"])
+        self.judge({"deliver": "(?<text>.+)"}, "a,a,b", "a,a")
+        self.judge({"deliver": "(?<text>.+)"}, "a,a,b", "a,b", ["prefix_agreement"])
+
+    def test_a_restart_may_repeat_deliveries_but_not_skip_them(self):
+        crash = [{"at": "1500ms", "crash": "n1", "for": "500ms"}]
+        for observe in (DELIVER, {"deliver": " (?<event>.+)"}):
+            for then, violated in (("#1 a,#2 b", []), ("#3 c", []), (",,#4 d", ["no_gap"])):
+                self.judge(observe, "#1 a,#2 b," + then, "#1 a,#2 b,#3 c,#4 d", violated, faults=crash)
+
+    def test_leaders_with_epochs(self):
+        observe = {"leader": r"term (?<epoch>\d+)"}
+        self.judge(observe, "term 1", "term 1", ["epoch_leader"])
+        run = self.judge(observe, "term 7", "term 0", faults=[{"at": "5s", "crash": "leader"}])
+        self.assertEqual([one["node"] for one in run.records if one["kind"] == "crash"], ["n1"])
+
+    def test_leaders_without_epochs(self):
+        self.judge(LEADERS, "lead,follow", "lead")
+        self.judge(LEADERS | {"handover": "0s"}, "lead,follow", "lead", ["two-leaders"])
+        self.judge(LEADERS, "lead,lead,follow", "lead", ["two-leaders"])
+        self.judge(LEADERS, "lead", "follow,lead", ["two-leaders"])
+        pause = [{"at": "300ms", "pause": "n1", "for": "5s"}]
+        self.judge(LEADERS, "lead,follow", "lead", faults=pause)
+        self.judge(LEADERS, "lead,,,follow", "lead", ["two-leaders"], faults=pause)
+
+    def test_exclusive_states(self):
+        self.judge(GREEN, "green,green,red", "red,,green")
+        self.judge(GREEN, "green", "red,green", faults=[{"at": "1s", "crash": "n1"}])
+        self.judge(GREEN, "green,red", "red,green", ["exclusive"], faults=[{"at": "500ms", "pause": "n1"}])
+
+    def test_a_pattern_that_never_matches_fails(self):
+        self.assertIn("exclusive.green.until", self.judge(GREEN, "green", "", ["pattern-unmatched"]).details)
+
+    def test_wrong_patterns_are_refused(self):
+        for observe, words in (({"leader": "a("}, "no regular expression"), ({"deliver": "x"}, "does not capture"),
+                               ({"leader": "(?<epoc>.)"}, "did you mean 'epoch'")):
+            self.assertIn(words, self.call("run", self.write(observe=observe), code=2))
+
+    def test_a_server_that_ends_fails(self):
+        run = self.simulate("print('bye'); sys.exit()", code=1)
+        self.assertEqual(run.violated, {"server-ended"})
+        self.assertIn("bye", run.details)
+
+    def test_a_run_without_rules_says_so(self):
+        self.assertIn("not tested", self.call("run", self.write()))
+
+    def test_a_command_gets_the_trace_and_the_directories(self):
+        (self.directory / "check.py").write_text(
+            "import sys\n"
+            "assert 'hello' in open(sys.argv[1]).read()\n"
+            "states = sorted({open(node + '/state').read() for node in sys.argv[2:]})\n"
+            "sys.exit(f'they differ: {states}' if len(states) > 1 else 0)\n")
+        keys = {"nodes": 2, "expect": {"command": f"{sys.executable} check.py"}}
+        self.simulate("print('hello'); open('state', 'w').write('same')", **keys)
+        run = self.simulate("print('hello'); open('state', 'w').write(NAME)", code=1, **keys)
+        self.assertIn("they differ: ['n1', 'n2']", run.details)
+        self.assertIn("executable", self.call("run", self.write(expect={"command": "./check.py"}), code=2))
