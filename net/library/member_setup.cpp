@@ -18,7 +18,7 @@ namespace {
   throw tools::BadInput("bellwether: MemberOptions::" + option + ": " + what);
 }
 
-const std::string& checked_name(const std::string& option, const std::string& name) {
+std::string checked_name(const std::string& option, const std::string& name) {
   if (const std::string wrong = net::wrong_in_name(name); !wrong.empty())
     refuse(option, "'" + name + "': a name " + wrong);
   return name;

@@ -44,8 +44,8 @@ void TransportPort::send(std::size_t to, char kind, std::string_view content) {
 
 void TransportPort::on_message(std::string_view bytes) {
   if (bytes.size() <= kChecksumBytes) return;
-  const std::string_view content = bytes.substr(kChecksumBytes);
-  if (core::checksum(content) != net::get_fixed(bytes.data(), kChecksumBytes)) return;
+  const std::string_view checksum = bytes.substr(0, kChecksumBytes), content = bytes.substr(kChecksumBytes);
+  if (core::checksum(content) != net::get_fixed(checksum.data(), checksum.size())) return;
   const std::lock_guard lock{mutex_};
   if (io_ == nullptr || queued_bytes_ > kMostQueuedBytes) return;
   queued_bytes_ += kBytesOfHandler + content.size();

@@ -31,7 +31,7 @@ struct Text final : bellwether::Application {
   std::string text;
 };
 
-Decision decided(std::future<Decision> future) {
+Decision decided(auto&& future) {
   REQUIRE(future.wait_for(60s) == std::future_status::ready);
   return future.get();
 }
@@ -86,7 +86,7 @@ struct Group {
 
   tests::Folder folder{"library_member"};
   boost::asio::io_context io;
-  net::Addresses addresses = tests::free_addresses(io, 3);
+  std::vector<boost::asio::ip::tcp::endpoint> addresses = tests::free_addresses(io, 3);
   tests::UnreliableNetwork network;
   std::atomic<int> rolled_back = 0;
   std::array<std::optional<Member>, 3> members;
@@ -101,7 +101,7 @@ TEST_CASE("Member: a transport may lose, damage, duplicate and reorder, also acr
   for (std::size_t round = 0; round < 4; ++round) {
     std::vector<std::future<Decision>> decisions;
     for (char c = 'a'; c <= 'z'; ++c) decisions.push_back(group[round % 3].submit({"append", {c}})), all += c;
-    for (std::future<Decision>& decision : decisions) CHECK(decided(std::move(decision)));
+    for (std::future<Decision>& decision : decisions) CHECK(decided(decision));
     group.kill(2 - round % 3);
     group.start(2 - round % 3);
   }
@@ -137,7 +137,7 @@ TEST_CASE("Member: over a transport, a directory that was emptied or is an old c
   wait_until([&] { return group.rolled_back > 0; });
   CHECK(later.wait_for(2s) == std::future_status::timeout);
   group.network.isolate(2, false);
-  CHECK(decided(std::move(later)));
+  CHECK(decided(later));
   for (std::size_t i = 0; i < 3; ++i) CHECK(append(group[i]) == "123");
 }
 
@@ -160,7 +160,7 @@ TEST_CASE("Member: a stop answers everybody, and an accepted event may still be 
   Group group;
   std::future<Decision> alone = group.start(0).submit({"append", "1"});
   CHECK(group[0].stop() == bellwether::Ending::stopped);
-  CHECK(decided(std::move(alone)).outcome == Outcome::unknown);
+  CHECK(decided(alone).outcome == Outcome::unknown);
   CHECK(decided(group[0].submit({"append", "2"})).outcome == Outcome::rejected);
   CHECK(group[0].status().state == bellwether::Status::State::stopped);
   CHECK_THROWS_WITH(group[0].read<Text>([](const Text&) {}), Catch::Contains("has stopped"));

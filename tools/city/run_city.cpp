@@ -31,7 +31,9 @@ class CityTerminal {
 
  private:
   [[nodiscard]] core::Duration elapsed() const { return net::machine_time() - started_; }
-  void tell(const std::string& text) const { std::cout << sim::in_seconds(elapsed()) << "  " << text << std::endl; }
+  void tell(const std::string& text) const {
+    std::cout << sim::in_seconds(elapsed()) << "  " << text << '\n' << std::flush;
+  }
 
   // Waits a little for them. False: the user wants to end.
   bool read_keys() {

@@ -22,6 +22,7 @@ namespace {
 // Otherwise each program would be blamed for what is wrong with the scenarios, or with this machine.
 void check_scenarios(const Rubric& rubric) {
   std::vector<sim::Scenario> scenarios;
+  scenarios.reserve(rubric.items.size());
   for (const RubricItem& item : rubric.items) scenarios.push_back(item.scenario);
   attach_programs(scenarios, "true");
 }
