@@ -28,6 +28,11 @@ class Computer(Lab):
         second = self.replay(file, cwd="/", umask=0o77, env=os.environ | {"TMPDIR": self.directory, "OTHER": "x"})
         self.assertEqual(first.records, second.records)
 
+    def test_the_environment_has_one_size_whatever_the_path(self):
+        file = self.write("print(len(os.environ['PATH']))")
+        for path in ("/usr/bin", "/usr/bin:/usr/local/games"):
+            self.assertEqual(self.replay(file, env=os.environ | {"PATH": path}).lines(), ["1024"])
+
     def test_output_comes_line_by_line_and_in_order(self):
         run = self.simulate(r"""
             import ctypes

@@ -33,11 +33,19 @@ std::string how_to_install(const std::string& program) {
   return "; install it, or give its path. On Debian, `apt-file search bin/" + program + "` names its package";
 }
 
-// Of the caller's variables only PATH is passed on. Debian has some servers in /usr/sbin.
+// The caller's PATH, /usr/sbin, where Debian has some servers, and this program's directory. Slashes bring it to a
+// round length: a program copies its environment, and the size of its heap decides when it collects garbage.
+std::string search_path(const std::filesystem::path& own_program) {
+  constexpr std::size_t kRound = 1024;
+  const char* const given = std::getenv("PATH");
+  std::string path = given != nullptr ? given : "/usr/bin:/bin";
+  path += ":/usr/sbin:" + own_program.parent_path().native();
+  path.append(kRound - (path.size() % kRound), '/');
+  return path;
+}
+
 std::map<std::string, std::string> usual_variables(const std::filesystem::path& own_program) {
-  const char* const path = std::getenv("PATH");
-  return {{"PATH",
-           std::string{path != nullptr ? path : "/usr/bin:/bin"} + ":/usr/sbin:" + own_program.parent_path().native()},
+  return {{"PATH", search_path(own_program)},
           {"HOME", "/node"},
           {"TMPDIR", "/node"},
           {"USER", "node"},
