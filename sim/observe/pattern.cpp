@@ -12,8 +12,8 @@
 namespace sim {
 namespace {
 
-PCRE2_SPTR units(const char* text) {
-  return reinterpret_cast<PCRE2_SPTR>(text);
+PCRE2_SPTR units(std::string_view text) {
+  return reinterpret_cast<PCRE2_SPTR>(text.data());
 }
 
 std::string error_text(int code) {
@@ -44,8 +44,7 @@ Pattern::Pattern(std::string key, std::string text, const Words& groups)
     : key_{std::move(key)}, text_{std::move(text)}, compiled_{std::make_unique<Compiled>()} {
   int error = 0;
   PCRE2_SIZE at = 0;
-  compiled_->code.reset(
-      pcre2_compile(units(text_.data()), text_.size(), PCRE2_UTF | PCRE2_DUPNAMES, &error, &at, nullptr));
+  compiled_->code.reset(pcre2_compile(units(text_), text_.size(), PCRE2_UTF | PCRE2_DUPNAMES, &error, &at, nullptr));
   if (!compiled_->code)
     throw tools::BadInput(description() + " is no regular expression: " + error_text(error) + " at character " +
                           std::to_string(at) + "; a backslash makes a sign ordinary");
@@ -61,7 +60,7 @@ Pattern::~Pattern() = default;
 bool Pattern::matches(std::string_view line) {
   if (!given()) return false;
   const int result =
-      pcre2_match(compiled_->code.get(), units(line.data()), line.size(), 0, 0, compiled_->match.get(), nullptr);
+      pcre2_match(compiled_->code.get(), units(line), line.size(), 0, 0, compiled_->match.get(), nullptr);
   if (result == PCRE2_ERROR_NOMATCH) return false;
   if (result < 0)
     throw tools::BadInput(description() + " fails on the line " + sim::quoted(line) + ": " + error_text(result) +

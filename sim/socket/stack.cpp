@@ -61,7 +61,7 @@ void Stack::close(Socket& socket) {
     socket.connection->release(now_);
     settle(socket);
   } else {
-    sockets_.erase(SocketId{socket.id});
+    sockets_.erase(sockets_.find(socket.id));
   }
   deliver_own();
 }

@@ -154,7 +154,7 @@ void Stack::settle(Socket& socket) {
   if (connection.state() != State::closed) return;
   const auto entry = connections_.find(key_of(socket.local, socket.peer));
   if (entry != connections_.end() && entry->second == &socket) connections_.erase(entry);
-  if (socket.released || (socket.listener != 0 && !connection.was_open())) sockets_.erase(SocketId{socket.id});
+  if (socket.released || (socket.listener != 0 && !connection.was_open())) sockets_.erase(sockets_.find(socket.id));
 }
 
 }  // namespace sim::sockets

@@ -81,7 +81,8 @@ void ServerActor::run_server(std::size_t index, core::Instant now, core::Effects
   constexpr std::size_t kEachLine = 100;  // bytes that it takes to keep one
   computer_.settle();
   for (const std::string& printed : servers_[index].run(now)) {
-    if ((site_.printed += printed.size() + kEachLine) > kMostOutput)
+    site_.printed += printed.size() + kEachLine;
+    if (site_.printed > kMostOutput)
       return report_flood(computer_.name() + " and the others had printed 64 MB; lower their log level", out);
     std::string line = plain_text(printed);
     out.fact({.kind = core::Kind::log, .node = self_}, core::Details{.text = line});

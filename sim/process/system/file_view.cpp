@@ -73,7 +73,7 @@ std::optional<std::string> FileView::write_fixed(const Call& call, const std::st
   const std::optional<std::string> text = fixed_file(path, call, subnet_, self_);
   if (!text) return std::nullopt;
   constexpr std::string_view kOwn = "/proc/self";
-  const std::string real =
+  std::string real =
       copies_ +
       (is_within(path, kOwn) ? "/proc/" + std::to_string(call.process().shown_id) + path.substr(kOwn.size()) : path);
   if (const auto [known, fresh] = written_.try_emplace(real); fresh || known->second != *text) {
