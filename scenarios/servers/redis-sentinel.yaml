@@ -23,6 +23,8 @@ files:
     repl-diskless-sync-delay 0
   sentinel.conf: |
     sentinel monitor main 10.0.0.1 6379 2
+    sentinel known-replica main 10.0.0.2 6379
+    sentinel known-replica main 10.0.0.3 6379
     sentinel down-after-milliseconds main 2000
     sentinel failover-timeout main 4000
 program: python3 redis_sentinel.py

@@ -188,9 +188,11 @@ void draw_server_faults(Random& random, const Scenario& given, Scenario& out) {
   if (std::ranges::any_of(given.faults, is_crash)) kinds.insert(kinds.end(), 4, crash);
   for (std::int64_t left = random.between(1, 3); left > 0 && from + Duration::s(1) < until; --left) {
     const Trouble trouble = kinds[random.below(kinds.size())];
-    const Duration longest = trouble == pause ? std::min(until - from, Duration::s(8)) : until - from;
+    // TCP may stay silent after a cut for as long as the cut has lasted. The last reads must come later.
+    const Duration recovered = until + std::min(recovery_time(*out.test, out.duration) / 2, until - from);
+    const Duration longest = std::min((recovered - from) / 2, trouble == pause ? Duration::s(8) : until);
     const Duration lasts = random.span(Duration::ms(100), random.one_in(3) ? longest / 5 : longest);
-    const Duration at = random.span(from, until - lasts);
+    const Duration at = random.span(from, std::min(until - lasts, recovered - lasts * 2));
     Action action = draw_action(random, trouble, out.group.size());
     if (observes_leaders(out) && random.one_in(2))
       std::visit(
