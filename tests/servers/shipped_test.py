@@ -31,7 +31,7 @@ class Shipped(Lab):
         (found,) = (self.directory / "found").glob("*.yaml")
         self.assertIn("4 nodes, 1 fault;", found.read_text())
         self.assertIn("../bully.py", found.read_text())
-        self.assertIn("<-- evidence", self.call("explain", found, code=1))
+        self.assertRegex(self.call("explain", found, code=1), r"(?s)leads epoch.*receives UDP.*<-- evidence")
         self.replay(found, code=1)
         self.assertIn('"COORDINATOR"', self.call("logs", "trace.jsonl", "--kinds", "recv"))
 

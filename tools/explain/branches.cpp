@@ -45,6 +45,7 @@ class BranchFinder {
   [[nodiscard]] std::vector<Branch> branches() const {
     const std::vector<RecordIndex> evidence = evidence_for(graph_, violation_);
     if (evidence.empty()) return without_evidence();
+    if (scenario_.servers) return of_servers(evidence);
     std::vector<Branch> branches;
     for (const RecordIndex index : evidence) branches.push_back(branch_to(index));
     if (branches.size() == 2) connect(branches);
@@ -58,6 +59,20 @@ class BranchFinder {
 
   [[nodiscard]] Branch branch_to(RecordIndex index) const {
     return {"Why " + StepText{graph_, scenario_}.of(index), index, causes_.of(index)};
+  }
+
+  // The protocol is unknown: so each side has what its node last received, missed and printed.
+  [[nodiscard]] std::vector<Branch> of_servers(const std::vector<RecordIndex>& evidence) const {
+    std::vector<Branch> branches{disturbances()};
+    for (const RecordIndex index : evidence) {
+      Branch branch{"Before " + StepText{graph_, scenario_}.of(index), index, {index}};
+      for (const Kind kind : {Kind::recv, Kind::drop, Kind::log})
+        branch.records.insert(
+            graph_.last([&](const Record& r) { return r.kind == kind && r.node == graph_.at(index).node; }, index));
+      branch.records.erase(kNoRecord);
+      branches.push_back(std::move(branch));
+    }
+    return branches;
   }
 
   [[nodiscard]] Branch missing_delivery(RecordIndex submit, Member node, RecordIndex until) const {
@@ -98,7 +113,8 @@ class BranchFinder {
   [[nodiscard]] Branch disturbances() const {
     Branch branch{"What has disturbed the programs", kNoRecord, {}};
     for (RecordIndex index = 0; index < violation_; ++index)
-      if (disturbs(graph_.at(index)) && graph_.at(index).at <= happened_at(graph_.at(violation_)))
+      if ((disturbs(graph_.at(index)) || graph_.at(index).kind == Kind::role) &&
+          graph_.at(index).at <= happened_at(graph_.at(violation_)))
         branch.records.insert(index);
     return branch;
   }

@@ -59,8 +59,7 @@ class RequestSteps {
 
   [[nodiscard]] ExplanationStep step_of(RecordIndex index) const {
     const core::Record& record = graph_.at(index);
-    const bool has_body = core::is_about_message(record.kind) && record.more != nullptr &&
-                          (!scenario_.servers || record.kind == core::Kind::drop);
+    const bool has_body = core::is_about_message(record.kind) && record.more != nullptr && !scenario_.servers;
     const std::string body = has_body ? "; it is " + cut(record.more->fact, kMostQuoted) : "";
     return {record.at, StepText{graph_, scenario_}.of(index) + body, false, index};
   }

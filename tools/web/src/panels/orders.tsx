@@ -1,6 +1,6 @@
 // What each node delivered, side by side, around the first sequence number at which they differ.
 import { select } from '../report/look';
-import { selected } from '../report/state';
+import { ofPrograms, selected } from '../report/state';
 import type { Order } from '../trace/orders';
 import { NOWHERE, type Trace } from '../trace/trace';
 
@@ -33,7 +33,7 @@ export function Orders({ trace, orders }: { trace: Trace; orders: Order[] }) {
           ))}
         </tbody>
       </table>
-      <p class="quiet">Events are named NODE:COUNT. With @EPOCH:1 a leader begins its epoch.</p>
+      {!ofPrograms.value && <p class="quiet">Events are named NODE:COUNT. With @EPOCH:1 a leader begins its epoch.</p>}
       {lanes.length > MOST && <p class="quiet">and at {lanes.length - MOST} more nodes</p>}
     </div>
   );
