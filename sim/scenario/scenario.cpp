@@ -93,9 +93,8 @@ bool can_lose_writes(const Scenario& scenario) {
 }
 
 bool simulates_files(const Scenario& scenario) {
-  using What = DiskFault::What;
-  return scenario.servers || can_lose_writes(scenario) || has_disk_fault(scenario, What::full) ||
-         has_disk_fault(scenario, What::slow) || has_disk_fault(scenario, What::hang);
+  return scenario.servers || can_lose_writes(scenario) || has_disk_fault(scenario, DiskFault::What::full) ||
+         has_disk_fault(scenario, DiskFault::What::slow) || has_disk_fault(scenario, DiskFault::What::hang);
 }
 
 bool has_liar(const Scenario& scenario) {
