@@ -1,6 +1,7 @@
 """The scenarios in scenarios/servers, and the other commands on them."""
 
 import json
+import os
 import shutil
 
 from lab import SHIPPED, Lab
@@ -14,6 +15,11 @@ class Shipped(Lab):
                 files = SHIPPED / f"{name}.yaml", copy / f"{name}.yaml"
                 first, second = json.loads(self.call("run", *files, "-j", 2, "--json"))["results"]
                 self.assertEqual((first["digest"], first["warnings"]), (second["digest"], []))
+
+    def test_of_the_environment_only_the_path_counts(self):
+        file, bare = SHIPPED / "bellwether.yaml", {"PATH": os.environ["PATH"]}
+        full = os.environ | {"TZ": "Asia/Kathmandu", "BALLAST": "0" * 100_000}
+        self.assertEqual(self.replay(file, env=bare).result["digest"], self.replay(file, env=full).result["digest"])
 
     def test_etcd_with_serializable_reads_is_refuted(self):
         run = self.replay(SHIPPED / "etcd.yaml", "--set", "env.READS=serializable", code=1)
