@@ -23,7 +23,7 @@ struct QueuedSubmission {
 
 // Inputs that arrived while the host was paused, and messages of the node to itself. They are handled in the order of
 // the members.
-struct Backlog {
+struct HostBacklog {
   bool start = false;            // Node::start() has not been called yet
   bool timers = false;           // a timer ran out
   bool leave = false;            // the node was asked to leave the group
@@ -53,7 +53,7 @@ struct alignas(core::kCacheLine) SimulatedHost {
   std::uint64_t awaited_sync = 0;   // insertion number of the disk sync in progress; 0: none
   std::deque<EffectBatch> waiting;  // steps with effects that wait for syncs or a pause, oldest first
   std::size_t all_written = 0;      // so many of them, from the front, have written all they can
-  Backlog backlog;
+  HostBacklog backlog;
 
   [[nodiscard]] bool accepts_input() const { return status.state == ProcessState::up; }
 };
