@@ -38,7 +38,8 @@ std::optional<Participation::Source> Participation::on_recovery(const Context& c
   if (count < c.config.quorum_of(newest.voters.count())) return std::nullopt;
   amnesia_->epoch = newest.epoch;
   amnesia_->wanted = newest.last.seq;
-  if (newest.voters.has(c.self)) log_end_ = newest.last.seq;  // if that log removes this node, it admits it again
+  amnesia_->votes = newest.voters.has(c.self);
+  log_end_ = newest.last.seq;  // a removal in that log is of an earlier life of this node, or of another in its place
   c.timers.stop(Timer::recover);
   c.timers.set(Timer::heartbeat, c.now);
   return Source{leader->first, newest.epoch, newest.heartbeat_count};
@@ -64,6 +65,7 @@ void Participation::on_voters_delivered(const Context& c, Seq seq, const Voters&
 
 void Participation::on_removed(const Context& c, Seq seq) {
   if (leaving_ || seq <= log_end_) return;
+  if (amnesia_ && !amnesia_->votes) return;  // a snapshot may be newer than log_end_, and still hide such a removal
   leaving_ = retiring_ = true;
   c.out.fact(Record{.kind = Kind::leave, .node = c.self});
 }

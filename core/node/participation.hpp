@@ -25,6 +25,7 @@ class Participation {
   [[nodiscard]] bool leaving() const { return leaving_; }
   [[nodiscard]] bool retiring() const { return retiring_; }
   [[nodiscard]] bool recovering() const { return amnesia_.has_value(); }
+  [[nodiscard]] Seq log_end() const { return log_end_; }
   // It recovers and has its answers: it follows the leader of this epoch to get the log.
   [[nodiscard]] bool fetches_log() const { return amnesia_ && amnesia_->epoch != 0; }
   // It will not lead, nor keep others from it.
@@ -89,10 +90,11 @@ class Participation {
     bool asked = false;  // all peers, at least once
     Epoch epoch = 0;     // of the leader whose log it fetches; 0: still asking
     Seq wanted = 0;      // the node has recovered when its log equals the leader's up to here
+    bool votes = true;   // false: by that log this node has no vote to lose
 
     static void fields(auto& m, auto&& visit) {
       visit("nonce", m.nonce), visit("answers", m.answers), visit("asked", m.asked), visit("epoch", m.epoch);
-      visit("wanted", m.wanted);
+      visit("wanted", m.wanted), visit("votes", m.votes);
     }
   };
 

@@ -26,10 +26,25 @@ std::uint8_t rank_of(const Step& step) {
     case Step::Kind::crash:
       return rank(4);
     case Step::Kind::restart:
+    case Step::Kind::replace:
       return rank(5);
     default:
       return 0;
   }
+}
+
+// As in a live group: the present leader has delivered that the member has no vote, and gives it none.
+bool has_free_place(const State& state, Member member) {
+  if (state.processes[member]->process->is_newcomer) return false;
+  std::uint32_t newest = 0;
+  for (Member node = 0; node < state.size; ++node) newest = std::max(newest, state.processes[node]->promised);
+  for (Member node = 0; node < state.size; ++node) {
+    if (!state.up(node) || state.node(node).role() != core::Role::leader || state.node(node).epoch() != newest)
+      continue;
+    const core::ReplicatedLog& log = state.node(node).parts().log;
+    return !log.voters().has(member) && log.voters().since() <= log.delivered();
+  }
+  return false;
 }
 
 void add_external(const State& state, std::vector<Step>& out) {
@@ -40,6 +55,7 @@ void add_external(const State& state, std::vector<Step>& out) {
   for (Member node = 0; node < state.size; ++node) {
     if (!state.up(node)) {
       add({.kind = Kind::restart, .node = node});
+      if (state.left.replace && has_free_place(state, node)) add({.kind = Kind::replace, .node = node});
       continue;
     }
     for (Member peer = 0; peer < state.size; ++peer)

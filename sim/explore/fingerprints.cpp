@@ -89,6 +89,8 @@ void set_fingerprints(Outline& outline, core::Member member, const core::Timing&
   for (const Output& held : process.held) hash_output(hasher, held);
   const bool disk_counts = !outline.up || process.disk_hangs;
   if (disk_counts) hash_disk(hasher, *process.disk);
+  if (process.is_newcomer) hasher.word(1);
+  if (process.disk->recovering) hasher.word(process.incarnation);  // the nonce of its questions is drawn from that
   outline.fingerprint = hasher.digest();
 
   if (!disk_counts) hash_disk(hasher, *process.disk);
@@ -99,7 +101,7 @@ void set_fingerprints(Outline& outline, core::Member member, const core::Timing&
     if (outline.up && process.node->due(timer) != core::Instant::never()) running |= set_of(timer);
   hasher.word(running & process.immediate_timers), hasher.word(running & process.slow_timers);
   if (outline.up) hasher.word(heartbeats_that_count(process, timing));
-  if (process.voters_may_change) hasher.word(process.log_at_start);  // see Participation::on_voters_delivered()
+  if (outline.up && process.voters_may_change) hasher.word(process.node->parts().participation.log_end());
   outline.key = hasher.key();
 }
 

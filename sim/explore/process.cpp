@@ -54,6 +54,15 @@ bool cuts(const core::WriteAheadRecord& record, const core::Log& log) {
   return written != nullptr && written->entries.front().seq <= log.size();
 }
 
+// The new incarnation follows from the disk alone, since the key of a process lacks the number of its restarts.
+void replace(Process& process, core::Member member) {
+  constexpr std::uint64_t kBeyondRestarts = 10'000;
+  const std::uint64_t memory = core::crash_count(process.disk->crashes, member) + kBeyondRestarts;
+  process.disk = std::make_shared<core::PersistentState>(core::PersistentState::forgotten(member, memory));
+  process.incarnation = memory - 1;
+  process.is_newcomer = true;
+}
+
 void end(Process& process) {
   process.node.reset();
   process.disk_hangs = false;
@@ -109,13 +118,19 @@ void ProcessRunner::give(Process& process, const Input& input) {
     case Step::Kind::sync:
       return sync(process, step);
     case Step::Kind::restart:
-      start(process, step.node);
+      start(process, step.node, false);
+      break;
+    case Step::Kind::replace:
+      replace(process, step.node);
+      reaction_.cuts_log = true;
+      start(process, step.node, true);
       break;
     case Step::Kind::fire:
       process.now = process.now + kLong;
       process.node->on_timer(process.now, step.timer, *effects_);
       break;
     case Step::Kind::leave:
+      process.is_newcomer = false;
       process.node->leave(process.now, *effects_);
       break;
     case Step::Kind::submit: {
@@ -133,13 +148,13 @@ void ProcessRunner::give(Process& process, const Input& input) {
   run_effects(process, step);
 }
 
-void ProcessRunner::start(Process& process, core::Member member) {
+void ProcessRunner::start(Process& process, core::Member member, bool forgot) {
   const bool first = ++process.incarnation == 1;
   process.now = process.now + kLong;
-  process.log_at_start = process.disk->log.size();
   process.node.emplace(config_, member, *process.disk,
                        core::Rng::stream(seed_, core::Purpose::node, {member, process.incarnation}));
   effects_->fact({.kind = first ? core::Kind::start : core::Kind::restart,
+                  .forgot = forgot,
                   .node = member,
                   .seq = process.disk->applied(),
                   .number = process.incarnation});
@@ -163,6 +178,8 @@ void ProcessRunner::sync(Process& process, const Step& step) {
 void ProcessRunner::run_effects(Process& process, const Step& step) {
   if (!process.disk_hangs) process.node->on_own_messages(process.now, *effects_);
   reaction_.inconsistency = process.node->inconsistency();
+  if (process.is_newcomer && process.node->parts().participation.leaving())
+    reaction_.inconsistency = "a new member leaves, because the one before it in its place has left";
   if (process.disk_hangs) return hold_effects(process, step);
   for (const core::Effect& effect : effects_->list()) {
     if (effect.kind == core::Effect::Kind::send && effect.to == step.node) continue;  // the node has had it

@@ -34,7 +34,7 @@ struct Process {
   bool disk_hangs = false;
   std::vector<Output> held;  // while its disk hangs: effects that wait for the writes before them, oldest first
   std::uint64_t incarnation = 0;
-  core::Seq log_at_start = 0;                             // its size
+  bool is_newcomer = false;  // it has taken the place of another, and was not asked to leave
   bool disk_may_hang = false, voters_may_change = false;  // in this search; if so, its key has more in it
   core::Instant now;  // its own clock: stands still, except that each timer that runs out moves it far ahead
   TimerSet immediate_timers = 0;  // that were set to run out at once
@@ -91,7 +91,7 @@ class ProcessRunner {
 
  private:
   void give(Process& process, const Input& input);
-  void start(Process& process, core::Member member);
+  void start(Process& process, core::Member member, bool forgot);
   void sync(Process& process, const Step& step);
   void run_effects(Process& process, const Step& step);
   void hold_effects(Process& process, const Step& step);

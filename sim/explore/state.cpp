@@ -16,6 +16,7 @@ Bounds unlimited() {
           .leaves = Bounds::kAny,
           .late = Bounds::kAny,
           .anytime = true,
+          .replace = true,
           .epochs = UINT64_MAX};
 }
 

@@ -24,6 +24,7 @@ struct Bounds {
   unsigned late = 0;    // links whose messages arrive after those of other links; otherwise the oldest arrives first
   unsigned together = kAny;  // limit for the sum of all these
   bool anytime = false;      // external events may come at any time; otherwise only while the group is at rest
+  bool replace = false;      // a new member may take the place of one that has left, once for each that leaves
   core::Epoch epochs = 3;    // states in which a node has promised a higher epoch are not followed
 
   [[nodiscard]] bool allow(Counter counter) const { return together > 0 && this->*counter > 0; }

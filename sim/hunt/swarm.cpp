@@ -310,10 +310,11 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   bulk ? draw_bulk(random, out, calm) : draw_loads(random, out, calm, scale.haste);
   draw_events(random, out, calm);
   const Duration begin = draw_silence(random, out, scale.haste);
-  const Flags stays = draw_moves(random, out, calm);
+  Flags stays = draw_moves(random, out, calm);
   for (int i = 0; i < scale.draws_of_faults; ++i) draw_all_faults(random, out, begin, calm);
   draw_gray_failures(seed, out, begin, calm);
   draw_liar(seed, out, begin, calm, scale);
+  if (const Member replaced = draw_replacements(seed, out, calm); replaced != core::kNobody) stays[replaced] = false;
   const Duration waits = backlog(out, calm);
   out.expect.settle = out.expect.settle + waits, out.duration = out.duration + waits;
   const bool clean = draw_calm(random, out, stays, calm);

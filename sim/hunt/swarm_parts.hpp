@@ -46,6 +46,10 @@ void draw_pattern_when(Random& random, Scenario& scenario, const When& when);
 // longer. Uses a random stream of its own, so the rest of the scenario is the same with and without them.
 void draw_gray_failures(std::uint64_t seed, Scenario& scenario, Duration begin, Duration end);
 
+// Has one member of some scenarios replaced, up to three times: it is removed, dead or alive, and a node with an empty
+// disk takes its place. Returns that member, or kNobody. Uses a random stream of its own.
+Member draw_replacements(std::uint64_t seed, Scenario& scenario, Duration end);
+
 // Gives the scenario a load, one kind of trouble until `end`, and a calm. REQUIRES: it has three nodes or more, and
 // neither faults nor events; end >= 10 s.
 void draw_strain(Random& random, Scenario& scenario, Duration end);

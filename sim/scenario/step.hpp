@@ -29,6 +29,7 @@ struct Step {
     hang,       // writes of `node` are not synced from now on
     sync,       // ... and now they are
     leave,      // `node` begins to leave the group; then it stops, and joins anew if it restarts
+    replace,    // a new member with an empty disk takes the place of `node`, which is down and has no vote
   } kind{};
   core::Member node = 0;
   core::Member peer = core::kNobody;
@@ -47,8 +48,9 @@ inline constexpr std::array kFired{core::Timer::heartbeat,    core::Timer::candi
 
 // The kind's key in a file.
 constexpr std::string_view name_of(Step::Kind kind) {
-  constexpr std::array<std::string_view, 12> names{"deliver", "fire",  "submit",  "lose", "duplicate", "suspect",
-                                                   "delay",   "crash", "restart", "hang", "sync",      "leave"};
+  constexpr std::array<std::string_view, 13> names{"deliver", "fire",  "submit", "lose",    "duplicate",
+                                                   "suspect", "delay", "crash",  "restart", "hang",
+                                                   "sync",    "leave", "replace"};
   return names[static_cast<std::size_t>(kind)];
 }
 
@@ -56,7 +58,7 @@ constexpr std::string_view name_of(Step::Kind kind) {
 inline constexpr std::array kPlannedKinds{Step::Kind::deliver, Step::Kind::fire,      Step::Kind::submit,
                                           Step::Kind::lose,    Step::Kind::duplicate, Step::Kind::suspect,
                                           Step::Kind::crash,   Step::Kind::restart,   Step::Kind::hang,
-                                          Step::Kind::sync,    Step::Kind::leave};
+                                          Step::Kind::sync,    Step::Kind::leave,     Step::Kind::replace};
 
 constexpr bool concerns_message(Step::Kind kind) {
   return kind == Step::Kind::deliver || kind == Step::Kind::lose || kind == Step::Kind::duplicate;
@@ -65,7 +67,7 @@ constexpr bool concerns_message(Step::Kind kind) {
 // `node` can crash in the middle of the step.
 constexpr bool can_be_cut(Step::Kind kind) {
   return kind != Step::Kind::lose && kind != Step::Kind::delay && kind != Step::Kind::crash &&
-         kind != Step::Kind::restart && kind != Step::Kind::hang;
+         kind != Step::Kind::restart && kind != Step::Kind::hang && kind != Step::Kind::replace;
 }
 
 // When steps are replayed in the simulator, each comes so long after the one before, and the end after the last.

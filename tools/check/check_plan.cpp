@@ -42,7 +42,7 @@ sim::Scenario group_of_size(std::size_t nodes) {
 }
 
 std::vector<Scope> default_scopes() {
-  constexpr sim::Bounds any_kind{.duplicates = 1, .hangs = 1, .leaves = 1, .late = 1, .together = 3};
+  constexpr sim::Bounds any_kind{.duplicates = 1, .hangs = 1, .leaves = 1, .late = 1, .together = 3, .replace = true};
   return {{group_of_size(3), {}}, {group_of_size(3), any_kind}, {group_of_size(4), any_kind}};
 }
 

@@ -24,8 +24,8 @@ std::string bounds_in_words(const sim::Bounds& bounds) {
   return crashes + ", " + counted(bounds.losses, "lost message") + ", " +
          counted(bounds.duplicates, "duplicated message") + ", " + counted(bounds.suspicions, "wrong suspicion") +
          (bounds.hangs == 0 ? "" : ", " + counted(bounds.hangs, "hanging disk")) +
-         (bounds.leaves == 0 ? "" : ", " + counted(bounds.leaves, "leaving node")) + " and " +
-         counted(bounds.submits, "submission") +
+         (bounds.leaves == 0 ? "" : ", " + counted(bounds.leaves, "leaving node")) +
+         (bounds.replace ? " that may be replaced" : "") + " and " + counted(bounds.submits, "submission") +
          (bounds.together < bounds.total() ? ", at most " + with_commas(bounds.together) + " of these in a run" : "") +
          ", all " + (bounds.anytime ? "at any time" : "but losses only while the group is at rest") + ", " + order +
          ", epochs up to " + with_commas(bounds.epochs);
@@ -187,7 +187,7 @@ Json bounds_json(const sim::Bounds& bounds) {
           {"hangs", bounds.hangs},           {"leaves", bounds.leaves},
           {"submits", bounds.submits},       {"late", late},
           {"epochs", bounds.epochs},         {"together", bounds.most_together()},
-          {"anytime", bounds.anytime}};
+          {"anytime", bounds.anytime},       {"replace", bounds.replace}};
 }
 
 std::string with_commas(std::uint64_t number) {

@@ -24,6 +24,9 @@ void add_bound_flags(CLI::App& command, sim::Bounds& bounds) {
              "How many disks may stop syncing; a crash then loses what they have written (0)");
   add_number(command, "--leaves", bounds.leaves, limits,
              "How often a node may leave the group, and then join again (0)");
+  command
+      .add_flag("--replace", bounds.replace, "A new member with an empty disk may take the place of one that has left")
+      ->needs("--leaves");
   add_number(command, "--submits", bounds.submits, limits, "How many events are submitted (2)");
   add_flag_with(command, "--late", "N|any",
                 "How many links may deliver later than others (0); `any`: messages arrive in any order",
@@ -59,7 +62,7 @@ void add_check(CLI::App& command, Invocation& invocation) {
   command.add_flag("--json", options->json, "Print the result as one JSON document");
   command.footer(
       "Without a file or bounds, three searches: the bounds above; and three and four nodes with --together 3, where\n"
-      "a message may also arrive twice or late, a disk hang, and a node leave.\n"
+      "a message may also arrive twice or late, a disk hang, and a node leave and be replaced.\n"
       "Examples:\n"
       "  bellwether check --time 60s                     as much of these as a minute allows\n"
       "  bellwether check --losses 0 --submits 1         everything within these bounds, in some seconds\n"

@@ -211,6 +211,9 @@ Json steps() {
            value("The disk that hangs has synced what was written until now, and works again.", kSomeName, "n2"))
       .add("leave",
            value("This node begins to leave the group. Then it stops; a restart makes it join anew.", kSomeName, "n2"))
+      .add("replace",
+           value("A new member with an empty disk takes the place of this node, which is down and has no vote.",
+                 kSomeName, "n2"))
       .add("from", value("The sender of the message.", kSomeName, "n3"))
       .add("node", value("With fire and suspect: the node that does it.", kSomeName, "n1"))
       .one_of(format::texts_of(format::kStepKinds));
