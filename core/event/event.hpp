@@ -30,6 +30,15 @@ struct Event {
 
 // The type of the events by which a live group admits a member: see net/discovery/membership.hpp.
 constexpr std::string_view kMemberAdmitted = "member_admitted";
+// Opens the key-value store of a live group: see core/apps/key_value/on_demand_store.hpp.
+constexpr std::string_view kStoreOpened = "bellwether.store_opened";
+// A node that has delivered it has all that was acknowledged before the backup began.
+constexpr std::string_view kBackupStarted = "bellwether.backup_started";
+
+// Applications of users get no such events.
+constexpr bool is_of_live_group(std::string_view type) {
+  return type == kMemberAdmitted || type == kStoreOpened || type == kBackupStarted;
+}
 
 using EventRef = std::shared_ptr<const Event>;
 

@@ -21,8 +21,9 @@ std::unique_ptr<bellwether::Application> UserApplication::make() const {
   return made;
 }
 
-void UserApplication::apply(const Event& event, AppOutput& /*out*/) {
-  if (event.type != kMemberAdmitted) app_->apply({event.type, event.payload});
+void UserApplication::apply(const Event& event, AppOutput& out) {
+  if (is_of_live_group(event.type)) return;
+  if (auto result = app_->execute({event.type, event.payload})) out.reply(event, std::move(*result));
 }
 
 bool UserApplication::restore(std::string_view bytes) {

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -86,6 +87,8 @@ struct Details {
   // violation, if it is found only when the run is over:
   Instant happened = Instant::never();  // when it happened
   std::vector<EventId> requests{};      // of clients, which contradict each other
+  // application: the rest of the result. A batch may have thousands of reads of one large value.
+  std::shared_ptr<const std::string> rest{};
 };
 
 struct Record {

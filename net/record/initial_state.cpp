@@ -14,6 +14,8 @@
 namespace net {
 namespace {
 
+constexpr char kWithStoreOnDemand = 'K';  // the last byte, if the node has that application
+
 void visit_all(auto&& visit, auto&... fields) {
   (visit(fields), ...);
 }
@@ -122,6 +124,7 @@ std::string encode(const InitialState& initial_state) {
   out.put(initial_state.config.members.size());
   for (const core::MemberInfo& info : initial_state.config.members) member(info, one);
   put(out, initial_state.durable);
+  if (initial_state.config.apps.of<core::KeyValuePlan>().on_demand) out.put(kWithStoreOnDemand);
   return out.take();
 }
 
@@ -139,9 +142,10 @@ std::optional<InitialState> decode_initial_state(std::string_view bytes, Recordi
   initial_state.config.members.resize(members);
   for (core::MemberInfo& info : initial_state.config.members) member(info, one);
   initial_state.rng = core::Rng{state};
-  if (!get(in, initial_state.durable, members, version == RecordingVersion::b5195b8f) || !in.done() ||
-      !valid(initial_state))
-    return std::nullopt;
+  if (!get(in, initial_state.durable, members, version == RecordingVersion::b5195b8f)) return std::nullopt;
+  const bool on_demand = in.left() == std::string_view{&kWithStoreOnDemand, 1};
+  initial_state.config.apps.of<core::KeyValuePlan>().on_demand = on_demand;
+  if (!(on_demand || in.done()) || !valid(initial_state)) return std::nullopt;
   return initial_state;
 }
 

@@ -41,6 +41,7 @@ class ReplicaCheck::Replica final : public core::UserApplication {
   [[nodiscard]] std::unique_ptr<Application> clone() const override { return std::make_unique<Replica>(*this); }
   void apply(const core::Event& event, core::AppOutput& out) override {
     const std::string before = save();
+    const std::size_t facts = out.facts.size();
     try {
       UserApplication::apply(event, out);
     } catch (const std::exception& error) {
@@ -48,6 +49,7 @@ class ReplicaCheck::Replica final : public core::UserApplication {
                                                 error.what() + "\" for " + check_.event_text(event)};
     }
     check_.on_applied(self_, before, event, save());
+    check_.on_reply(self_, before, event, out.facts.size() > facts ? out.facts.back().details.detail : "");
   }
 
  private:
@@ -89,6 +91,17 @@ void ReplicaCheck::on_applied(core::Member member, const std::string& before, co
                                                    core::name_of(group_, next->second.at) + ", but " + shown(after) +
                                                    " at " + core::name_of(group_, member) +
                                                    "; apply() depends on more than the state and the event"};
+}
+
+void ReplicaCheck::on_reply(core::Member member, const std::string& before, const core::Event& event,
+                            const std::string& reply) {
+  const core::Digest from = digest_of(before, event.type, event.payload);
+  const Seen now{member, digest_of(reply), shown(reply)};
+  const Seen& first = replies_.try_emplace({from.high, from.low, event.id}, now).first->second;
+  if (first.digest == now.digest) return;
+  throw ApplicationFailure{"replicas_diverge", "in the state " + shown(before) + ", the reply to " + event_text(event) +
+                                                   " is " + first.excerpt + " at " + core::name_of(group_, first.at) +
+                                                   ", but " + now.excerpt + " at " + core::name_of(group_, member)};
 }
 
 // Any state may become a snapshot, and a member may begin from that. So each is tried, also where the run takes none.

@@ -44,6 +44,7 @@ class ReplicaCheck final : public core::RecordSink {
   // Each gets saved states.
   void on_start(core::Member member, const std::string& state);
   void on_applied(core::Member member, const std::string& before, const core::Event& event, const std::string& after);
+  void on_reply(core::Member member, const std::string& before, const core::Event& event, const std::string& reply);
   void apply_to_restored(core::Member member, const std::string& before, const core::Event& event,
                          const std::string& after) const;
   void require_restorable(core::Member member, const std::string& state, core::UserApplication& fresh) const;
@@ -54,6 +55,7 @@ class ReplicaCheck final : public core::RecordSink {
   core::Instant now_;
   std::optional<Seen> initial_;
   std::map<std::tuple<std::uint64_t, std::uint64_t, core::EventId>, Seen> next_;  // by digest of state and event
+  decltype(next_) replies_;
   std::uint64_t applied_ = 0;
   bool changed_ = false;
 };

@@ -10,7 +10,7 @@
 //   kv.get      KEY                 reads it: through the log, too, so never an old value
 //   kv.cas      KEY EXPECTED VALUE  compare-and-set: sets the key if it has the expected value
 //
-// Keys and values are words without spaces. A key that was never set has the value "none".
+// A key that was never set has the value "none". operation.hpp has a second form, for text that is no single word.
 #pragma once
 
 #include <map>
@@ -21,6 +21,7 @@
 
 #include "core/app/application.hpp"
 #include "core/apps/key_value/key_value_plan.hpp"
+#include "core/apps/key_value/operation.hpp"
 #include "core/event/submission.hpp"
 
 namespace core {
@@ -35,14 +36,18 @@ class KeyValueStore final : public Application {
   bool restore(std::string_view bytes) override;
   void hash(Hasher& out) const override;
 
+  using Value = std::shared_ptr<const std::string>;
+  struct Outcome {
+    bool ok = false;
+    Value value{};  // that a get, or a cas that fails, has found
+  };
+  Outcome execute(const KeyValueOperation& operation);
+
   // What this node has applied so far. Another node may be ahead: to be sure, submit a kv.get.
   [[nodiscard]] std::string value_of(const std::string& key) const;
 
  private:
-  std::map<std::string, std::string> values_;  // sorted: every node saves and hashes the same bytes
+  std::map<std::string, Value> values_;  // sorted: every node saves and hashes the same bytes
 };
-
-// The event for an operation in words: "put x 1", "get x", "cas x 1 2". Nothing if it is not one.
-std::optional<Submission> key_value_event(std::string_view operation);
 
 }  // namespace core

@@ -4,8 +4,10 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace bellwether {
 
@@ -30,6 +32,21 @@ class Application {
   // Replaces the whole state by one that save() has returned, here or at another member. False: these are no such
   // bytes; the instance is not used again.
   virtual bool restore(std::string_view bytes) = 0;
+
+  // Calls apply(), and returns what that has given to reply(). For tests; the library calls it too.
+  std::optional<std::string> execute(const Event& event) {
+    reply_.reset();
+    apply(event);
+    return std::exchange(reply_, std::nullopt);
+  }
+
+ protected:
+  // For apply(): the result of its event, which reaches whoever has submitted it. The last call counts. Like the state,
+  // it must be the same at all members.
+  void reply(std::string result) { reply_ = std::move(result); }
+
+ private:
+  std::optional<std::string> reply_;
 };
 
 // Makes an instance in its initial state. It is called often: instances are also made to copy and to check a state.
