@@ -2,11 +2,22 @@
 
 #include <chrono>
 
+#include "net/wire/json_value.hpp"
+
 namespace tools {
 namespace {
 
 namespace asio = boost::asio;
 using boost::system::error_code;
+
+// A line of a car, an ambulance, a hospital or a lamp that was started with another --group.
+bool is_for_other_group(std::string_view line, const std::string& group) {
+  const auto has = [&](std::string_view word) { return line.find(word) != std::string_view::npos; };
+  if (line.size() > net::kMaxDispatchLine || !has(R"("group")") || !(has(R"("client_id")") || has(R"("LAMP")")))
+    return false;
+  const std::string named = net::text_or_empty(net::parse_received(line), "group");
+  return !named.empty() && named != group;
+}
 
 // Seconds since 1970, as the original system writes them. Nothing depends on them.
 double wall_clock() {
@@ -57,7 +68,7 @@ void ClientServices::open_beacons(const asio::ip::address_v4& host) {
 void ClientServices::send_beacon() {
   if (closed_) return;
   gateway_.directory().set_own_clients(gateway_.clients());
-  beacons_->send(gateway_.directory().beacon(wall_clock()));
+  beacons_->send(gateway_.directory().beacon(wall_clock(), options_.group));
   beacon_timer_.expires_after(std::chrono::nanoseconds(options_.discovery.interval.ns));
   beacon_timer_.async_wait(lifetime_.guard([this](error_code error) {
     if (!error) send_beacon();
@@ -95,6 +106,10 @@ void ClientServices::run_lights() {
 }
 
 bool ClientServices::on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) {
+  if (is_for_other_group(line, options_.group)) {
+    connection->send(net::dumped({{"type", "ERROR"}, {"reason", "this node is of group " + options_.group}}));
+    return true;
+  }
   if (gateway_.on_line(line, connection)) return true;
   const auto on_report = [this](const core::LampReport& report) {
     runtime_.engine.step(net::DeviceReport{core::bytes_of(report)});

@@ -63,7 +63,7 @@ Json ServerDirectory::leader_info(double wall_clock) const {
   return nullptr;
 }
 
-std::string ServerDirectory::beacon(double wall_clock) const {
+std::string ServerDirectory::beacon(double wall_clock, const std::string& group) const {
   const Server self = node_.servers().front();
   Json ambulances = Json::object(), hospitals = Json::object();
   if (const core::Dispatch* city = node_.dispatch(); city != nullptr) {
@@ -75,6 +75,7 @@ std::string ServerDirectory::beacon(double wall_clock) const {
     });
   }
   return dumped({{"type", "server_beacon"},
+                 {"group", group},
                  {"server_id", self.id},
                  {"host", self.host},
                  {"tcp_port", self.tcp_port},

@@ -22,7 +22,7 @@ class ServerDirectory {
   Server assign();
 
   // {"type":"server_beacon",...}: how original clients find the group. To keep it short, it names only a few units.
-  [[nodiscard]] std::string beacon(double wall_clock) const;
+  [[nodiscard]] std::string beacon(double wall_clock, const std::string& group = "bellwether") const;
   // The answer of the original registry to {"request_type":"get_registry"} and similar requests.
   [[nodiscard]] std::string registry(std::string_view request, double wall_clock) const;
 

@@ -27,22 +27,36 @@ asio::ip::address_v4 v4_of(const std::string& host) {
 
 }  // namespace
 
-Discovery::Discovery(asio::io_context& io, DiscoveryOptions options, const Address& own_address, std::string group,
-                     Handlers handlers, Credentials* credentials)
+Discovery::Discovery(asio::io_context& io, DiscoveryOptions options, const std::string& host,
+                     const Address& own_address, std::string group, Handlers handlers, Credentials* credentials)
     : io_{io},
       options_{std::move(options)},
       own_address_{own_address},
+      seeds_{options_.seeds, tcp_endpoint(own_address).address().is_v6() ? Family::v6 : Family::v4},
       group_{std::move(group)},
       handlers_{std::move(handlers)},
       credentials_{credentials},
-      timer_{io} {
+      timer_{io},
+      seed_timer_{io} {
   if (credentials != nullptr) seal_.emplace(credentials->keys, credentials->self);
-  const auto host = v4_of(own_address_.host);
+  const auto here = v4_of(host);
   const auto heard = [this](std::string_view bytes, const udp::endpoint& from) { on_datagram(bytes, text_of(from)); };
   if (options_.multicast)
-    channels_.emplace_back(io, host, udp::endpoint(options_.multicast_group, options_.multicast_port), heard);
-  if (options_.beacon) channels_.emplace_back(io, host, udp::endpoint(broadcast_of(host), options_.beacon_port), heard);
+    channels_.emplace_back(io, here, udp::endpoint(options_.multicast_group, options_.multicast_port), heard);
+  if (options_.beacon) channels_.emplace_back(io, here, udp::endpoint(broadcast_of(here), options_.beacon_port), heard);
   schedule({});
+  await_seeds();
+}
+
+// Each seed is asked as soon as its first lookup has ended.
+void Discovery::await_seeds() {
+  const bool settled = seeds_.settled();
+  if (seeds_.endpoints().size() > seeds_asked_) announce_soon();
+  if (settled) return;
+  seed_timer_.expires_after(std::chrono::milliseconds(20));
+  seed_timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
+    if (!error) await_seeds();
+  }));
 }
 
 void Discovery::announce_soon() {
@@ -66,7 +80,11 @@ void Discovery::announce() {
   last_sent_ = machine_time();
   const std::string line = encode(handlers_.announcement());
   if (line.size() <= Announcement::kMaxBytes) send_to_all(seal_ ? seal_->seal(line) : line);
-  for (const auto& seed : options_.seeds) ask(seed, line);
+  const auto seeds = seeds_.endpoints();
+  seeds_asked_ = seeds.size();
+  for (const auto& seed : seeds) ask(seed, line);
+  for (const std::string& name : seeds_.unknown())
+    handlers_.log("no host of the name " + name + " is known; this seed is looked up again");
   if (const Address member = handlers_.next_member(); !member.host.empty()) ask(tcp_endpoint(member), line);
 }
 

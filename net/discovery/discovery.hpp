@@ -8,6 +8,7 @@
 #include <list>
 #include <map>
 
+#include "net/client/host_names.hpp"
 #include "net/discovery/announcement.hpp"
 #include "net/discovery/datagram_channel.hpp"
 #include "net/port/lifetime_token.hpp"
@@ -17,7 +18,7 @@ namespace net {
 
 struct DiscoveryOptions {
   bool multicast = false, beacon = false;
-  std::vector<asio::ip::tcp::endpoint> seeds{};
+  std::vector<HostPort> seeds{};
   asio::ip::address_v4 multicast_group{{239, 255, 255, 250}};
   std::uint16_t multicast_port = 5007, beacon_port = 9999;
   core::Duration interval = core::Duration::s(2);
@@ -36,9 +37,9 @@ class Discovery {
   };
 
   // Starts to send and to listen. Throws boost::system::system_error if a channel cannot be opened. `credentials`: null
-  // believes everybody. REQUIRES: they outlive this.
-  Discovery(asio::io_context& io, DiscoveryOptions options, const Address& own_address, std::string group,
-            Handlers handlers, Credentials* credentials);
+  // believes everybody. `host`: at which the node listens. REQUIRES: they and the address outlive this.
+  Discovery(asio::io_context& io, DiscoveryOptions options, const std::string& host, const Address& own_address,
+            std::string group, Handlers handlers, Credentials* credentials);
   Discovery(const Discovery&) = delete;
   Discovery& operator=(const Discovery&) = delete;
 
@@ -52,6 +53,7 @@ class Discovery {
 
  private:
   void announce();
+  void await_seeds();
   void send_to_all(std::string_view datagram);
   void on_datagram(std::string_view bytes, const std::string& from);
   void ask(const asio::ip::tcp::endpoint& node, const std::string& line);
@@ -66,13 +68,15 @@ class Discovery {
 
   asio::io_context& io_;
   DiscoveryOptions options_;
-  Address own_address_;
+  const Address& own_address_;
+  HostNames seeds_;
   std::string group_;
   Handlers handlers_;
   Credentials* credentials_;
   std::optional<DatagramSeal> seal_;
   std::list<DatagramChannel> channels_;
-  asio::steady_timer timer_;
+  asio::steady_timer timer_, seed_timer_;
+  std::size_t seeds_asked_ = 0;
   core::Instant last_sent_{};
   std::map<core::Id128, Recent> recent_;
   LifetimeToken lifetime_;

@@ -11,7 +11,7 @@ namespace {
 // Empty: nothing.
 std::string wrong_in(const Event& event) {
   if (event.type.size() > net::kMaxText) return "its type has more than " + std::to_string(net::kMaxText) + " bytes";
-  if (event.type == core::kMemberAdmitted) return "its type is the group's own";
+  if (core::is_of_live_group(event.type)) return "its type is the group's own";
   if (event.payload.size() > net::kMaxPayload)
     return "its payload has more than " + std::to_string(net::kMaxPayload) + " bytes";
   return "";

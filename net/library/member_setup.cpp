@@ -49,7 +49,8 @@ core::Config settings_of(const MemberOptions& options, const AppFactory& app) {
 void add_sockets(const MemberOptions& options, tools::NodeOptions& node) {
   if (!options.members.empty()) refuse("members", "is for a Transport; with sockets, give `expect` and `seeds`");
   const boost::asio::ip::address host = tools::address_of("MemberOptions::host", options.host);
-  if (host.is_unspecified())
+  if (!options.advertise.empty()) node.advertise = tools::advertised_of("MemberOptions::advertise", options.advertise);
+  if (host.is_unspecified() && !node.advertise)
     refuse("host", options.host + " is every address; give the one at which others find this member");
   if (options.port == 0) refuse("port", "is 0; give one at which the others can find this member");
   if (options.expect > net::kMaxPlaces) refuse("expect", "is more than " + std::to_string(net::kMaxPlaces));
@@ -59,7 +60,7 @@ void add_sockets(const MemberOptions& options, tools::NodeOptions& node) {
   node.expect = options.expect;
   if (options.id) node.id = core::Id128{0, *options.id};
   for (const std::string& seed : options.seeds)
-    node.discovery.seeds.push_back(tools::endpoint_of("MemberOptions::seeds", seed));
+    node.discovery.seeds.push_back(tools::host_port_of("MemberOptions::seeds", seed));
   node.key = {options.key, options.insecure};
   node.key.file = tools::key_file_of(node.key, node.host);
   if (options.insecure) return;

@@ -3,14 +3,24 @@
 #include "core/app/applications.hpp"
 #include "core/app/payload.hpp"
 #include "core/apps/city/city.hpp"
+#include "core/apps/key_value/on_demand_store.hpp"
 #include "core/base/bad_input.hpp"
 
 namespace tools {
 namespace {
 
+// See core::Applications::save().
+std::string without_store(const std::string& states) {
+  constexpr std::string_view head = core::OnDemandStore::kStateHead;
+  const auto both = core::value_in<std::pair<std::string, std::string>>(states);
+  if (both && both->second.starts_with(head)) return both->first;
+  return states.starts_with(head) ? "" : states;
+}
+
 std::string settings_in(const core::Snapshot& snapshot) {
-  if (snapshot.applications.empty()) return "--dispatch off and without `lights`";
-  const auto city = core::value_in<core::CityState>(snapshot.applications);
+  const std::string state = without_store(snapshot.applications);
+  if (state.empty()) return "--dispatch off and without `lights`";
+  const auto city = core::value_in<core::CityState>(state);
   if (!city) return "other applications";
   const auto& crossings = city->lights.intersections();
   if (crossings.empty()) return "--dispatch on and without `lights`";

@@ -1,6 +1,7 @@
 #include "net/member/delivered_events.hpp"
 
 #include "core/group/names.hpp"
+#include "net/member/event_data.hpp"
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
 
@@ -34,11 +35,13 @@ net::Json DeliveredEvents::from(core::Seq seq) const {
       seq > base ? node_.log().piece(seq - 1, recorded_, net::EventHistory::kFileBytes) : history_.read(seq);
   if (entries.empty() && seq <= base && base <= recorded_) return {{"type", "GONE"}, {"next", next()}};
   net::Json events = net::Json::array();
-  for (const auto& [number, epoch, event] : entries)
+  for (const auto& [number, epoch, event] : entries) {
     events.push_back({{"seq", number},
                       {"id", core::name_of(config_, event->id)},
                       {"type", event->type},
                       {"payload", net::json_of_bytes(event->payload)}});
+    if (net::Json data = event_data(config_, *event); !data.is_null()) events.back()["data"] = std::move(data);
+  }
   return {{"type", "EVENTS"}, {"has_leader", node_.leader() != core::kNobody}, {"events", std::move(events)}};
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "net/discovery/endpoints.hpp"
+#include "net/mesh/endpoint_text.hpp"
 
 namespace tools {
 namespace {
@@ -37,7 +38,7 @@ MembershipManager::MembershipManager(boost::asio::io_context& io, const NodeOpti
       throttled_log_{throttled_log},
       credentials_{credentials},
       on_change_{std::move(on_change)},
-      self_{data.file.self, {options.host, options.tcp_port, options.udp_port, data.file.boots}},
+      self_{data.file.self, {"", 0, 0, data.file.boots}},
       bootstrap_{{.group = options.group,
                   .expect = options.expect,
                   .places = options.places,
@@ -51,6 +52,7 @@ MembershipManager::MembershipManager(boost::asio::io_context& io, const NodeOpti
 // A node whose address has changed asks at the old one first. Its folder may have been copied, and the original may
 // run: then the group must not hear of this process.
 void MembershipManager::start() {
+  if (!own_address_.update(self_.address)) return after_a_tick(&MembershipManager::start);
   const auto& membership = data_.file.membership;
   const core::Member place = membership ? membership->place_of(self_.identity.id) : core::kNobody;
   const net::Address known = place == core::kNobody ? net::Address{} : membership->peers()[place].address;
@@ -72,7 +74,7 @@ void MembershipManager::open_discovery() {
       [this] { return announcement(); }, [this](const net::Announcement& received) { on_announcement(received); },
       [this] { return next_member(); }, [this](const std::string& text) { throttled_log_(text); }};
   try {
-    discovery_.emplace(io_, options_.discovery, self_.address, options_.group, handlers, credentials_);
+    discovery_.emplace(io_, options_.discovery, options_.host, self_.address, options_.group, handlers, credentials_);
   } catch (const boost::system::system_error& error) {
     throw BadInput("bellwether: discovery: " + error.code().message() +
                    "; another program may use the port exclusively, or --host is on no network: choose another way " +
@@ -103,7 +105,7 @@ void MembershipManager::outdate(const net::Address& earlier) {
 // have it, the group goes on with the later incarnation: an old folder has a lower one than the node that has replaced
 // it.
 void MembershipManager::on_twin(const Twin& twin) {
-  const std::string at = twin.address.host + ":" + std::to_string(twin.address.tcp_port);
+  const std::string at = net::text_of(twin.address.host, twin.address.tcp_port);
   const std::string runs = "bellwether: " + self_.identity.name + " runs already, at " + at;
   const std::string advice = "; one folder must not be used as two nodes: give each node a folder and an id of its own";
   const auto start = [](const net::Address& of) { return std::tuple(of.boot, of.host, of.tcp_port); };
@@ -221,6 +223,10 @@ void MembershipManager::update_own_address(const net::Address& known) {
 }
 
 void MembershipManager::on_timer() {
+  if (own_address_.update(self_.address)) {
+    outdate(self_.address);
+    on_membership_change();
+  }
   if (bootstrap_.on_timer(net::machine_time())) on_bootstrap_change();
   if (twin_ == TwinSearch::waits && net::machine_time() >= address_due_) {  // nobody knows where it was
     twin_ = TwinSearch::done;
@@ -237,9 +243,13 @@ void MembershipManager::on_timer() {
   const bool member = file.membership && file.membership->place_of(self_.identity.id) != core::kNobody;
   // Before it has heard who the members are, it may be one that has lost its memory.
   if (file.bootstrap.founded && (member ? !admission_.agreed() : heard_members_)) admission_.ask(*file.membership);
+  after_a_tick(&MembershipManager::on_timer);
+}
+
+void MembershipManager::after_a_tick(void (MembershipManager::*then)()) {
   timer_.expires_after(std::chrono::milliseconds(100));
-  timer_.async_wait([this](boost::system::error_code error) {
-    if (!error) on_timer();
+  timer_.async_wait([this, then](boost::system::error_code error) {
+    if (!error) (this->*then)();
   });
 }
 
@@ -269,7 +279,7 @@ std::string MembershipManager::admit(const net::Peer& newcomer, const Submit& su
 bool MembershipManager::on_delivery(const core::Record& delivery) {
   const auto admitted = net::admitted_by(*delivery.event);
   if (!data_.file.membership->apply(delivery.seq, admitted ? &*admitted : nullptr)) return false;
-  log_(admitted->identity.name + " is at " + admitted->address.host + ":" + std::to_string(admitted->address.tcp_port));
+  log_(admitted->identity.name + " is at " + net::text_of(admitted->address.host, admitted->address.tcp_port));
   on_membership_change();
   return true;
 }

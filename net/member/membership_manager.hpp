@@ -15,6 +15,7 @@
 #include "net/member/admission_client.hpp"
 #include "net/member/data_directory.hpp"
 #include "net/member/find_twin.hpp"
+#include "net/member/own_address.hpp"
 #include "net/port/clock.hpp"
 
 namespace tools {
@@ -76,6 +77,7 @@ class MembershipManager {
   void seek_twin(const net::Address& known);
   [[nodiscard]] bool seeks_twin() const { return twin_ == TwinSearch::waits || twin_ == TwinSearch::asks; }
   void update_own_address(const net::Address& known);
+  void after_a_tick(void (MembershipManager::*then)());
   void on_timer();
   [[nodiscard]] std::string search_text() const;
 
@@ -86,6 +88,7 @@ class MembershipManager {
   ThrottledLog& throttled_log_;
   net::Credentials* credentials_;
   OnChange on_change_;
+  OwnAddress own_address_{options_, throttled_log_};
   net::Peer self_;
   net::Bootstrap bootstrap_;
   net::OtherFounding other_founding_{data_.file};

@@ -40,8 +40,9 @@ struct NodeOptions {
   bool stdio = false;  // messages go through stdin and stdout; addresses and discovery have no effect then
   std::string host = "127.0.0.1";
   std::uint16_t tcp_port = 8888, udp_port = 8888;
-  std::string data;    // folder
-  bool moved = false;  // the folder was copied to where it is, and is the newest copy
+  std::optional<net::HostPort> advertise;  // what others use in place of `host` and `tcp_port`
+  std::string data;                        // folder
+  bool moved = false;                      // the folder was copied to where it is, and is the newest copy
   std::string group = "bellwether";
   std::size_t expect = 0, places = 16;
   net::DiscoveryOptions discovery;
@@ -59,7 +60,7 @@ struct NodeOptions {
 
 // How a command finds the nodes of a group: these, or all that are discovered.
 struct ContactOptions {
-  std::vector<boost::asio::ip::tcp::endpoint> nodes;
+  std::vector<net::HostPort> nodes;
   std::string group = "bellwether";
   std::string host = "127.0.0.1";  // the address of the network to listen to
   net::DiscoveryOptions discovery;

@@ -39,10 +39,12 @@ NodeRuntime::NodeRuntime(boost::asio::io_context& io, core::Config group_config,
                 {std::filesystem::path(options.data) / "history", options.output.history_mb << 20},
                 recovered.incarnation == 1} {}
 
-void NodeRuntime::begin(boost::asio::ip::tcp::acceptor acceptor, net::LineHandler& line_handler,
+void NodeRuntime::begin(boost::asio::ip::tcp::acceptor acceptor, std::uint16_t udp_port, net::LineHandler& line_handler,
                         const net::Membership& membership) {
   gate.attach(engine);
-  sockets.open(gate, std::move(acceptor), &line_handler, endpoints_of(membership, &net::udp_endpoint));
+  auto datagrams = endpoints_of(membership, &net::udp_endpoint);
+  datagrams[self] = {acceptor.local_endpoint().address(), udp_port};  // others may know it by another address
+  sockets.open(gate, std::move(acceptor), &line_handler, std::move(datagrams));
   engine.step(net::Start{});
 }
 

@@ -18,7 +18,7 @@ struct NodeRuntime {
 
   // Listens, connects to the others and starts the node. Throws boost::system::system_error if it cannot listen for
   // datagrams.
-  void begin(boost::asio::ip::tcp::acceptor acceptor, net::LineHandler& line_handler,
+  void begin(boost::asio::ip::tcp::acceptor acceptor, std::uint16_t udp_port, net::LineHandler& line_handler,
              const net::Membership& membership);
   void update_addresses(const net::Membership& membership);
 

@@ -3,6 +3,7 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 
+#include "core/apps/key_value/on_demand_store.hpp"
 #include "net/member/node_status.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/wire/hex.hpp"
@@ -49,9 +50,14 @@ core::Member member_named(const std::string& name, const net::Membership& member
   return found;
 }
 
+// Null: the group has none.
+const core::OnDemandStore* store_of(const core::Node& node) {
+  return static_cast<const core::OnDemandStore*>(node.application(core::OnDemandStore::kName));
+}
+
 [[noreturn]] void refuse_datagram_port(const NodeOptions& options, const boost::system::system_error& error) {
-  throw BadInput("bellwether: cannot listen for datagrams at " + options.host + ":" + std::to_string(options.udp_port) +
-                 ": " + error.code().message() + "; choose another --udp-port");
+  throw BadInput("bellwether: cannot listen for datagrams at " + net::text_of(options.host, options.udp_port) + ": " +
+                 error.code().message() + "; choose another --udp-port");
 }
 
 }  // namespace
@@ -105,7 +111,7 @@ void NodeServer::start_member(core::Member self) {
     services_.reset(new Services{{io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
                                  {io_, *runtime_, *file.membership, log_, key_.credentials()},
                                  {io_, *runtime_, log_}});
-    runtime_->begin(early_listener_.release(), *this, *file.membership);
+    runtime_->begin(early_listener_.release(), options_.udp_port, *this, *file.membership);
     for (const auto& extension : extensions_) extension->on_started();
     services_->checks.begin();
   } catch (const boost::system::system_error& error) {
@@ -136,6 +142,23 @@ std::string NodeServer::unavailable_because() const {
   if (runtime_ != nullptr) return retiring_ ? "this node is stopping; ask another" : "";
   if (data_.file.bootstrap.founded) return "this node is not a member yet: it asks to be admitted";
   return "there is no group yet: this node has " + membership_.progress();
+}
+
+// A group has its id once all voters run a release that has the store, and from then on refuses older ones.
+std::string NodeServer::store_problem() const {
+  if (store_of(runtime_->engine.node()) == nullptr)
+    throw net::BadValue("is for the key-value store, which this group does not run");
+  return data_.file.group_id() != 0 ? "" : "the key-value store opens when all voters are upgraded and running";
+}
+
+core::EventId NodeServer::submit(const core::Submission& event) {
+  net::Engine& running = runtime_->engine;
+  if (!store_opened_ && core::key_value_kind(event.type) && data_.file.group_id() != 0) {
+    const core::OnDemandStore* const store = store_of(running.node());
+    store_opened_ = store == nullptr || store->is_open() ||
+                    running.step(core::Submission{{}, std::string{core::kStoreOpened}, ""}).number != 0;
+  }
+  return running.step(event);
 }
 
 Json NodeServer::events_from(core::Seq from) const {
@@ -203,6 +226,7 @@ void NodeServer::on_delivery(const core::Record& delivery) {
 }
 
 bool NodeServer::on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) {
+  if (api_.on_plain_line(line, connection)) return true;
   for (const auto& extension : extensions_)
     if (extension->on_line(line, connection)) return true;
   return api_.on_line(line, connection);

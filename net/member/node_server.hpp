@@ -52,7 +52,8 @@ class NodeServer final : public Session,
   [[nodiscard]] std::string unavailable_because() const override;
   net::Json on_check(const net::Json& check) override { return services_ ? services_->checks.answer(check) : status(); }
   [[nodiscard]] const core::Config& config() const override { return runtime_->config; }
-  core::EventId submit(const core::Submission& event) override { return runtime_->engine.step(event); }
+  core::EventId submit(const core::Submission& event) override;
+  [[nodiscard]] std::string store_problem() const override;
   [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
     return core::check_causes(runtime_->engine.node().parts(), runtime_->config, runtime_->self, causes);
   }
@@ -91,6 +92,7 @@ class NodeServer final : public Session,
   std::unique_ptr<Services> services_;    // while the node is a member
   Extensions extensions_;
   bool retiring_ = false;
+  bool store_opened_ = false;  // before any event that this process submits from now on
   bool submits_held_ = false;  // as soon as the present batch of records is complete
 };
 

@@ -143,6 +143,8 @@ void PeerChecks::draw_id() {
 
 void PeerChecks::acquire(net::GroupId id) {
   data_.file.acquired_id = id;
+  for (core::Member peer = 0; peer < peers_.size(); ++peer)
+    if (runtime_.gate.open_for(peer) == 0U) runtime_.gate.shut(peer);  // of an older release
   data_.save();
   log_("group " + data_.file.group + " has the id " + net::hex_of(id));
 }

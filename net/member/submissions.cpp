@@ -28,7 +28,9 @@ void OwnSubmissions::submit_to(net::Engine& engine) {
 }
 
 void OwnSubmissions::on_record(const core::Node& node, const core::Record& record) {
-  if (record.kind == core::Kind::ack) decide(record.id, {Outcome::applied, record.seq});
+  if (undecided_.empty()) return;
+  results_.on(record);
+  if (record.kind == core::Kind::ack) decide(record.id, {Outcome::applied, record.seq, "", results_.of(record.seq)});
   if (record.kind == core::Kind::reject) decide(record.id, {Outcome::rejected, 0, record.more->text});
   if (record.kind == core::Kind::snapshot)
     for (const auto& [id, own] : undecided_)

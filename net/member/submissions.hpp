@@ -7,6 +7,7 @@
 #include <map>
 #include <vector>
 
+#include "net/api/event_results.hpp"
 #include "net/runtime/engine.hpp"
 
 namespace tools {
@@ -37,6 +38,7 @@ class OwnSubmissions {
  private:
   void decide(core::EventId id, const bellwether::Decision& decision);
 
+  net::EventResults results_;
   std::deque<OwnEvent> queued_;
   std::map<core::EventId, OwnEvent> undecided_;
   std::vector<core::EventId> covered_;

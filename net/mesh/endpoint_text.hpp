@@ -6,10 +6,14 @@
 
 namespace net {
 
-// "127.0.0.1:7000"
+// "127.0.0.1:7000", "[::1]:7000"
+inline std::string text_of(const std::string& host, std::uint16_t port) {
+  return (host.find(':') == std::string::npos ? host : '[' + host + ']') + ':' + std::to_string(port);
+}
+
 template <class Protocol>
 std::string text_of(const boost::asio::ip::basic_endpoint<Protocol>& endpoint) {
-  return endpoint.address().to_string() + ":" + std::to_string(endpoint.port());
+  return text_of(endpoint.address().to_string(), endpoint.port());
 }
 
 }  // namespace net

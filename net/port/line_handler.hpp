@@ -7,13 +7,16 @@
 
 namespace net {
 
-// The connection of one client.
+// The connection of one client. After the client has closed its sending side, it stays open for answers as long as
+// somebody owns it.
 class ClientConnection {
  public:
   // `line` has no line end. A client that does not read its answers is disconnected when too much is queued.
   virtual void send(std::string line) = 0;
   // Closes the connection once all answers are written.
   virtual void close_when_sent() = 0;
+  // False: what is sent is dropped.
+  [[nodiscard]] virtual bool is_open() const { return true; }
   // The client has shown that it has the group's key, or everybody is trusted.
   [[nodiscard]] virtual bool trusted() const = 0;
 

@@ -18,7 +18,7 @@ struct TestConnection final : net::ClientConnection {
 };
 
 struct TestNode final : net::NodeApi {
-  std::string name = "demo", closed_reason;
+  std::string name = "demo", closed_reason, store_closed;
   core::Config members = tests::group_of(3);
   std::vector<core::Submission> events;
   std::vector<net::Peer> admitted;
@@ -55,6 +55,7 @@ struct TestNode final : net::NodeApi {
   [[nodiscard]] const core::Event* event_at(core::Seq seq) const override {
     return delivered.contains(seq) ? &delivered.at(seq) : nullptr;
   }
+  [[nodiscard]] std::string store_problem() const override { return store_closed; }
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }
   [[nodiscard]] bool decided(core::EventId own) const override { return own.number <= settled; }

@@ -1,4 +1,4 @@
-// Flags whose value is an address. Names of hosts are looked up.
+// Flags whose value is an address.
 #pragma once
 
 #include "net/member/addresses.hpp"
@@ -15,10 +15,10 @@ inline CLI::Option* add_host(CLI::App& command, const std::string& names, std::s
 }
 
 // Any number of HOST:PORT, separated by commas or each with its own flag.
-inline CLI::Option* add_endpoints(CLI::App& command, const std::string& name,
-                                  std::vector<boost::asio::ip::tcp::endpoint>& values, const char* help) {
+inline CLI::Option* add_endpoints(CLI::App& command, const std::string& name, std::vector<net::HostPort>& values,
+                                  const char* help) {
   const auto read = [name, &values](const std::vector<std::string>& texts) {
-    for (const std::string& text : texts) values.push_back(endpoint_of(name, text));
+    for (const std::string& text : texts) values.push_back(host_port_of(name, text));
   };
   return command.add_option_function<std::vector<std::string>>(name, read, help)
       ->type_name("HOST:PORT")

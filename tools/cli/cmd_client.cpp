@@ -52,6 +52,10 @@ void add_seconds(CLI::App& command, const char* names, Duration& value, const ch
 
 void add_connection_flags(CLI::App& command, ClientOptions& options) {
   add_endpoints(command, "--server", options.search.servers, "A node to ask, instead of listening to beacons");
+  command
+      .add_option("--group", options.search.group,
+                  "Use only nodes of this group; if left out, of the first that is heard")
+      ->type_name("NAME");
   add_token_flag(command, options.search.token);
   add_host(command, "--host", options.search.host, "Listen to beacons at this address (127.0.0.1)");
   add_number(command, "--beacon-port,--beacon_port", options.search.beacon_port, kPorts, "9999 if left out")

@@ -14,7 +14,7 @@ namespace tools {
 namespace {
 
 ExitCode submit(const SubmitOptions& options) {
-  auto nodes = find_nodes(options.contact);
+  NodeList nodes{options.contact};
   if (nodes.empty()) {
     std::cerr << none_found(options.contact);
     return ExitCode::failed;
@@ -31,7 +31,8 @@ void add_submit(CLI::App& command, Invocation& invocation) {
   command.add_option("--type", options->type, "The type of the events (message)")->type_name("TYPE");
   command
       .add_option("--client", options->client,
-                  "A name for this input: if it is submitted again under the same name, the group orders no line twice")
+                  "A name for this input: if it is submitted again under the same name, the group orders no line "
+                  "twice; see below for the limits")
       ->type_name("NAME");
   command.add_flag("--chain", options->chain, "Each event depends on the one before it");
   add_duration(command, "--timeout", options->timeout, "A node that does not answer for so long counts as dead (30s)");
@@ -44,6 +45,10 @@ void add_submit(CLI::App& command, Invocation& invocation) {
       "was disconnected and only knows that the event has one. When a node dies or does not answer for --timeout,\n"
       "the events that it has not acknowledged go to the next node, like the rest; none is ordered twice. If no\n"
       "node accepts them for 15 s, they are uncertain: they may be in the order or not.\n"
+      "If the application replies to an event, its result follows as JSON.\n"
+      "The group knows the last 1,000 names of clients, and each run without --client takes one. The lines of a name\n"
+      "that it has forgotten are ordered again. It keeps 10,000 results of all clients together: an older line is\n"
+      "not ordered again, but is reported as rejected, since it cannot be compared.\n"
       "Exit codes: 0 all were acknowledged, 1 one was rejected or is uncertain, 2 bad usage, 130 interrupted.");
   command.callback([options, &invocation, &command] {
     check_contact(command, options->contact);

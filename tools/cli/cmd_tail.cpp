@@ -27,12 +27,13 @@ void add_tail(CLI::App& command, Invocation& invocation) {
       "  bellwether tail --to 127.0.0.1:7001 --cursor seen >> events.jsonl     goes on where it was\n"
       "Prints {\"seq\", \"id\", \"type\", \"payload\"} for each event, in order and without gaps, and waits for more.\n"
       "The group's own entries are among them; their ids begin with @. A payload that is not UTF-8 is a list of\n"
-      "bytes. If a node fails, another one is asked. After kill -9, --cursor may repeat the last events.\n"
+      "bytes. Events of dispatch and of the key-value store also have \"data\": their payload as JSON.\n"
+      "If a node fails, another one is asked. After kill -9, --cursor may repeat the last events.\n"
       "Exit codes: 0 all of --count were printed, 1 no node answers at first, none has the next event any more\n"
       "(see `node --history`), or the group has another history than the cursor, 2 bad usage, 130 interrupted.");
   command.callback([options, &invocation, &command] {
     check_contact(command, options->contact);
-    auto nodes = find_nodes(options->contact);
+    NodeList nodes{options->contact};
     if (nodes.empty()) std::cerr << none_found(options->contact);
     invocation.exit_code = nodes.empty() ? ExitCode::failed : Consumer(*options, std::move(nodes)).run();
   });

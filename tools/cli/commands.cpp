@@ -34,6 +34,7 @@ constexpr Command kCommands[] = {
     {"status", "Show the state of a live group", LATER(add_status)},
     {"submit", "Submit each line of stdin as an event to a live group", LATER(add_submit)},
     {"tail", "Print the delivered events of a live group, without gaps", LATER(add_tail)},
+    {"kv", "Write and read the key-value store of a live group", LATER(add_kv)},
     {"remove", "Remove a member from a live group, dead or not", LATER(add_remove)},
     {"client", "Run a car, an ambulance, a hospital or a lamp of a live group", LATER(add_client)},
     {"bench", "Measure the speed, where possible as a share of a lower bound", LATER(add_bench)},

@@ -9,6 +9,7 @@
 
 #include "core/apps/city/plan.hpp"
 #include "core/base/time.hpp"
+#include "net/client/host_names.hpp"
 
 namespace tools {
 
@@ -21,11 +22,12 @@ struct LampOptions {
 
 // How a client finds a node of its group.
 struct ServerSearch {
-  std::vector<boost::asio::ip::tcp::endpoint> servers;  // none: it listens to beacons
-  std::string host = "127.0.0.1";                       // the address of the network to listen to
+  std::vector<net::HostPort> servers;  // none: it listens to beacons
+  std::string host = "127.0.0.1";      // the address of the network to listen to
   std::uint16_t beacon_port = 9999;
   core::Duration timeout = core::Duration::s(15);
   std::string token{};  // that they ask for
+  std::string group{};  // "": any
 };
 
 struct ClientOptions {

@@ -60,7 +60,7 @@ std::string describe(const net::Json& event) {
 
 Clients::Clients(const ClientOptions& options)
     : options_{options},
-      finder_{options.search.servers, options.search.token},
+      finder_{options.search.servers, options.search.token, options.search.group},
       signals_{io_, SIGINT, SIGTERM},
       timer_{io_},
       keys_{STDIN_FILENO},

@@ -18,7 +18,7 @@ class Light {
  public:
   explicit Light(const ClientOptions& options)
       : options_{options},
-        finder_{options.search.servers, options.search.token},
+        finder_{options.search.servers, options.search.token, options.search.group},
         lamp_{io_, finder_, options.lamp->name, options.lamp->plan,
               [this](const net::Json& event) { on_event(event); }},
         signals_{io_, SIGINT, SIGTERM},

@@ -16,9 +16,10 @@ void listen_for_servers(net::Finder& finder, boost::asio::io_context& io, const 
 }
 
 const char* nobody_answered(const net::Finder& finder) {
-  return finder.servers() == 0 ? "found no server; does a group run with `bellwether node --discovery beacon`, or "
-                                 "is --server HOST:PORT missing?\n"
-                               : "no server has accepted this client; see `bellwether status`\n";
+  return finder.servers() == 0
+             ? "found no server; does a group run with `bellwether node --discovery beacon`, or "
+               "is --server HOST:PORT missing?\n"
+             : "no server has accepted this client; see `bellwether status`, and check --server and --group\n";
 }
 
 }  // namespace tools

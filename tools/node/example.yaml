@@ -9,6 +9,7 @@ host: 127.0.0.1               # where others find this node; an address that oth
 # key: group.key              # from `bellwether keygen`
 # tcp_port: 8888              # for members and clients
 # udp_port: 8888              # for heartbeats; as tcp_port if left out
+# advertise: n1.example:8888  # the address that others use, behind NAT or with `host: 0.0.0.0`
 # data: /var/lib/bellwether   # the folder for the node's state
 # id: 3                       # a whole number or a UUID; the highest leads. Made once and kept if left out
 # name: n3

@@ -10,7 +10,6 @@
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/base/interrupt.hpp"
-#include "tools/remote/find_nodes.hpp"
 
 namespace tools {
 
@@ -18,7 +17,7 @@ using net::Json;
 
 namespace {
 
-constexpr int kIdleMs = 20, kNextNodeMs = 100, kAnswerMs = 2'000;
+constexpr int kIdleMs = 20, kNextNodeMs = 100;
 constexpr core::Duration kFirstAnswerWithin = core::Duration::s(5);
 
 // 0: there is no such number.
@@ -54,7 +53,7 @@ std::string wait_for_events(const Json& answer) {
 
 }  // namespace
 
-Consumer::Consumer(const TailOptions& options, std::vector<Endpoint> nodes)
+Consumer::Consumer(const TailOptions& options, NodeList nodes)
     : options_{options}, nodes_{std::move(nodes)}, socket_{options.contact}, left_{options.count} {
   cursor_.next = options.from;
   cursor_.load(options.cursor);
@@ -69,12 +68,12 @@ ExitCode Consumer::run() {
   catch_interrupts();
   const core::Instant begun = net::machine_time();
   for (; goes_on(); ++turn_) {
-    const Endpoint node = nodes_[turn_ % nodes_.size()];
+    const Endpoint node = nodes_.next();
     std::string problem = read_from(node);
     if (!goes_on()) break;
     if (!socket_.denial().empty()) problem = socket_.denial();
     if (std::exchange(problems_[node], problem) != problem) std::cerr << net::text_of(node) << ' ' << problem << '\n';
-    if (std::ranges::all_of(nodes_, [&](const Endpoint& one) { return gone_.contains(one); })) {
+    if (std::ranges::all_of(nodes_.all(), [&](const Endpoint& one) { return gone_.contains(one); })) {
       std::cerr << "no node has event " << cursor_.next << " any more; go on with --from "
                 << std::ranges::min_element(gone_, {}, [](const auto& one) { return one.second; })->second
                 << ", and let the nodes keep more with --history\n";
@@ -98,7 +97,8 @@ std::string Consumer::read_from(const Endpoint& node) {
   std::string problem = greet();
   if (problem.empty()) problem = compare_previous();
   while (problem.empty() && goes_on()) {
-    Json answer = ask({{"type", "TAIL"}, {"from", cursor_.next}});
+    if (nodes_.wants_status()) nodes_.learn(socket_.ask({{"type", "STATUS"}}));
+    Json answer = socket_.ask({{"type", "TAIL"}, {"from", cursor_.next}});
     const std::string type = net::text_or_empty(answer, "type");
     if (type == "GONE" && cursor_.next == 0) {
       cursor_.next = seq_at(answer, "next");
@@ -115,13 +115,13 @@ std::string Consumer::read_from(const Endpoint& node) {
 }
 
 std::string Consumer::greet() {
-  const Json status = ask({{"type", "STATUS"}});
+  const Json status = socket_.ask({{"type", "STATUS"}});
   if (net::text_or_empty(status, "type") != "STATUS") return problem_with(status);
   answered_ = true;
   group_id_ = net::text_or_empty(status, "group_id");
   if (!group_id_.empty() && cursor_.group_id != Cursor::kUnknown && group_id_ != cursor_.group_id)
     return other_history("is of the group with the id " + group_id_ + ", not of " + cursor_.group_id);
-  add_peers_in(status, nodes_);
+  nodes_.learn(status);
   // Its id is not known yet, and it may become a member between two requests.
   return status.contains("progress") ? "is not a member yet" : "";
 }
@@ -130,7 +130,7 @@ std::string Consumer::greet() {
 std::string Consumer::compare_previous() {
   core::Instant beyond_since = net::machine_time();
   while (cursor_.has_read && goes_on()) {
-    Json answer = ask({{"type", "TAIL"}, {"from", cursor_.next - 1}});
+    Json answer = socket_.ask({{"type", "TAIL"}, {"from", cursor_.next - 1}});
     if (answer["type"] == "GONE") return "";
     const Json& events = answer["events"];
     if (!events.is_array() || (!events.empty() && !events[0].is_object())) return problem_with(answer);
@@ -153,16 +153,6 @@ std::string Consumer::compare_previous() {
 std::string Consumer::other_history(const std::string& why) {
   if (!differs_since_) differs_since_ = turn_;
   return why;
-}
-
-Json Consumer::ask(Json request) {
-  request["group"] = options_.contact.group;
-  socket_.send(net::dumped(request));
-  std::optional<std::string> line;
-  while (!(line = socket_.next_line()))
-    if (!socket_.open() || !socket_.wait(kAnswerMs).socket) return Json::object();
-  Json answer = net::parse_received(*line);
-  return answer.is_object() ? std::move(answer) : Json::object();
 }
 
 bool Consumer::print(const Json& events) {

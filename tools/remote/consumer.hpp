@@ -6,6 +6,7 @@
 
 #include "tools/base/exit_code.hpp"
 #include "tools/remote/cursor.hpp"
+#include "tools/remote/find_nodes.hpp"
 #include "tools/remote/line_socket.hpp"
 
 namespace tools {
@@ -21,13 +22,12 @@ class Consumer {
  public:
   using Endpoint = boost::asio::ip::tcp::endpoint;
   // Both throw BadInput if the cursor cannot be read or written. REQUIRES: there are nodes.
-  Consumer(const TailOptions& options, std::vector<Endpoint> nodes);
+  Consumer(const TailOptions& options, NodeList nodes);
   ExitCode run();
 
  private:
   [[nodiscard]] bool goes_on() const;
   std::string read_from(const Endpoint& node);  // returns why it has stopped
-  net::Json ask(net::Json request);             // an object; empty: there was no answer
   bool print(const net::Json& events);          // false: they are not the next ones
   // These return why the node is given up; empty: it is not.
   std::string greet();
@@ -35,7 +35,7 @@ class Consumer {
   std::string other_history(const std::string& why);
 
   const TailOptions& options_;
-  std::vector<Endpoint> nodes_;
+  NodeList nodes_;
   LineSocket socket_;
   Cursor cursor_;
   std::string group_id_;                      // of the present node

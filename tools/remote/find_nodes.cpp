@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <chrono>
+#include <iostream>
 #include <list>
+#include <thread>
 
 #include "net/discovery/endpoints.hpp"
 #include "net/member/key_file.hpp"
+#include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/base/exit_code.hpp"
 
@@ -14,6 +17,12 @@ namespace tools {
 namespace {
 
 using Endpoints = std::vector<boost::asio::ip::tcp::endpoint>;
+
+std::vector<net::HostPort> named_in(const ContactOptions& contact) {
+  std::vector<net::HostPort> named = contact.discovery.seeds;
+  named.insert(named.end(), contact.nodes.begin(), contact.nodes.end());
+  return named;
+}
 
 // Listens for one interval of announcements and half a second, and for another interval if no node was found.
 Endpoints listen_for(const ContactOptions& contact) {
@@ -55,25 +64,55 @@ std::unique_ptr<net::Credentials> credentials_of(const ContactOptions& contact) 
   return std::make_unique<net::Credentials>(read_keys(file, contact.group), net::Sender{});
 }
 
-Endpoints find_nodes(const ContactOptions& contact) {
-  Endpoints named = contact.discovery.seeds;
-  named.insert(named.end(), contact.nodes.begin(), contact.nodes.end());
-  return named.empty() ? listen_for(contact) : named;
-}
-
 std::unique_ptr<net::Credentials> named_key_of(const ContactOptions& contact) {
   return contact.key.file.empty() ? nullptr : credentials_of(contact);
 }
 
-void add_peers_in(const net::Json& status, Endpoints& nodes) {
+NodeList::NodeList(const ContactOptions& contact)
+    : named_{named_in(contact)}, status_due_{net::machine_time() + core::Duration::s(1)} {
+  if (named_.size() == 0) members_ = listen_for(contact);
+  while (!named_.settled() && (named_.endpoints().empty() || net::machine_time() < status_due_))
+    std::this_thread::sleep_for(std::chrono::microseconds(200));
+  update();
+  for (const std::string& name : named_.unknown()) {
+    const std::string text = "bellwether: '" + name + "' is no IP address, and no host of that name is known";
+    if (empty()) throw BadInput(text);
+    std::cerr << text << '\n';
+  }
+}
+
+void NodeList::update() {
+  all_.clear();
+  for (const Endpoints& some : {named_.endpoints(), members_})
+    for (const Endpoint& node : some)
+      if (std::ranges::count(all_, node) == 0) all_.push_back(node);
+}
+
+NodeList::Endpoint NodeList::next() {
+  update();
+  if (next_ >= all_.size()) next_ = 0;
+  return all_[next_++];
+}
+
+void NodeList::learn(const net::Json& status) {
+  bool replaces = status.value("leader", net::Json()).is_string();
   for (const net::Json& peer : status.value("peers", net::Json::array())) {
     boost::system::error_code error;
     const auto host = boost::asio::ip::make_address(net::text_or_empty(peer, "host"), error);
     const net::Json port = peer.is_object() ? peer.value("tcp_port", net::Json()) : net::Json();
     if (error || !port.is_number_unsigned() || port.get<std::uint64_t>() > UINT16_MAX) continue;
-    const Endpoints::value_type address(host, port.get<std::uint16_t>());
-    if (std::ranges::find(nodes, address) == nodes.end()) nodes.push_back(address);
+    if (std::exchange(replaces, false)) members_.clear();
+    const Endpoint address(host, port.get<std::uint16_t>());
+    if (std::ranges::count(members_, address) == 0) members_.push_back(address);
   }
+  update();
+}
+
+bool NodeList::wants_status() {
+  const core::Instant now = net::machine_time();
+  if (now < status_due_) return false;
+  status_due_ = now + core::Duration::s(1);
+  return true;
 }
 
 std::string none_found(const ContactOptions& contact) {

@@ -10,8 +10,33 @@
 
 namespace tools {
 
-// Returns the nodes that the options name, or else those that announce themselves within a few seconds.
-std::vector<boost::asio::ip::tcp::endpoint> find_nodes(const ContactOptions& contact);
+// The nodes that the options name, or else those that announce themselves within a few seconds; and the members that
+// these know. So one address is enough.
+class NodeList {
+ public:
+  using Endpoint = boost::asio::ip::tcp::endpoint;
+
+  // Warns of names that are unknown. Throws BadInput if all are.
+  explicit NodeList(const ContactOptions& contact);
+
+  [[nodiscard]] const std::vector<Endpoint>& all() const { return all_; }
+  [[nodiscard]] std::size_t size() const { return all_.size(); }
+  [[nodiscard]] bool empty() const { return all_.empty(); }
+  // Each in turn; names are looked up again meanwhile. REQUIRES: not empty.
+  Endpoint next();
+  // Takes the members from an answer to STATUS. Others are dropped if that node follows a leader.
+  void learn(const net::Json& status);
+  // True once a second. A command that stays connected then asks for the status: all members may be replaced meanwhile.
+  bool wants_status();
+
+ private:
+  void update();
+
+  net::HostNames named_;
+  std::vector<Endpoint> members_, all_;
+  std::size_t next_ = 0;
+  core::Instant status_due_;
+};
 
 // With what the command shows that it belongs to the group; null: with --insecure. Throws BadInput.
 std::unique_ptr<net::Credentials> credentials_of(const ContactOptions& contact);
@@ -19,10 +44,7 @@ std::unique_ptr<net::Credentials> credentials_of(const ContactOptions& contact);
 // The same, but null without --key: clients need none.
 std::unique_ptr<net::Credentials> named_key_of(const ContactOptions& contact);
 
-// Adds the members that an answer to STATUS names, unless they are there already. So one address is enough.
-void add_peers_in(const net::Json& status, std::vector<boost::asio::ip::tcp::endpoint>& nodes);
-
-// For stderr, if find_nodes() finds none.
+// For stderr, if the list is empty.
 std::string none_found(const ContactOptions& contact);
 
 }  // namespace tools

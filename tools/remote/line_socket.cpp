@@ -4,13 +4,15 @@
 
 #include <array>
 
+#include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
 #include "tools/remote/find_nodes.hpp"
 
 namespace tools {
 
 LineSocket::LineSocket(const ContactOptions& contact)
-    : credentials_{named_key_of(contact)},
+    : group_{contact.group},
+      credentials_{named_key_of(contact)},
       link_{io_,
             {.token = contact.key.token,
              .credentials = credentials_.get(),
@@ -55,6 +57,17 @@ LineSocket::Ready LineSocket::wait(int timeout_ms, int other) {
   poll(files.data(), files.size(), before || !open() ? 0 : timeout_ms);
   if (files[0].revents != 0) run_ready_handlers();
   return {.socket = before || files[0].revents != 0, .other = files[1].revents != 0};
+}
+
+net::Json LineSocket::ask(net::Json request, core::Duration patience) {
+  request["group"] = group_;
+  send(net::dumped(request));
+  const auto ms = static_cast<int>(std::clamp<std::int64_t>(patience.ns / 1'000'000, 1, INT32_MAX));
+  std::optional<std::string> line;
+  while (!(line = next_line()))
+    if (!open() || !wait(ms).socket) return close(), net::Json::object();  // a late answer would pass for the next
+  net::Json answer = net::parse_received(*line);
+  return answer.is_object() ? std::move(answer) : net::Json::object();
 }
 
 std::optional<std::string> LineSocket::next_line() {

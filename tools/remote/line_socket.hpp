@@ -30,6 +30,8 @@ class LineSocket {
     bool socket = false, other = false;
   };
   Ready wait(int timeout_ms, int other = -1);
+  // Sends a request to the group of the options, and waits for the next line. An object; empty: none came in time.
+  net::Json ask(net::Json request, core::Duration patience = core::Duration::s(2));
   // The next received line, without its end.
   std::optional<std::string> next_line();
   // The node has refused the key or the token: why, for people; empty: it has not.
@@ -41,6 +43,7 @@ class LineSocket {
   void on_line(const std::string& line);
   bool run_ready_handlers();
 
+  const std::string group_;
   const std::unique_ptr<net::Credentials> credentials_;  // null: not encrypted
   boost::asio::io_context io_;
   net::LineLink link_;

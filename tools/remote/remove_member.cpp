@@ -35,7 +35,7 @@ Json ask_for_removal(const boost::asio::ip::tcp::endpoint& node, const RemoveOpt
 }  // namespace
 
 ExitCode remove_member(const RemoveOptions& options) {
-  const auto nodes = find_nodes(options.contact);
+  const auto nodes = NodeList{options.contact}.all();
   const auto credentials = credentials_of(options.contact);
   std::string problem = "no node of group " + options.contact.group + " answers";
   const core::Instant end = net::machine_time() + kRemovalTimeout;

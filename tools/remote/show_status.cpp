@@ -78,7 +78,7 @@ std::vector<std::string> row(const Json& status) {
   Json node = status["node"];
   node["member"] = status.value("member", Json());
   const Json log = status.value("log", Json::object()), buffers = status.value("buffers", Json::object());
-  const std::string at = cell_text(node["host"]) + ":" + cell_text(node["tcp_port"]);
+  const std::string at = net::text_of(cell_text(node["host"]), node["tcp_port"].get<std::uint16_t>());
   if (status.value("state", "") != "member")
     return {name_in(node), at,  cell_text(status.value("state", Json())),      "-", "-", "-", "-",
             "-",           "-", cell_text(status.value("progress", Json("-")))};
@@ -137,11 +137,11 @@ void show(Answers& answers, bool as_json) {
 }  // namespace
 
 ExitCode show_status(const StatusOptions& options) {
-  auto nodes = find_nodes(options.contact);
+  NodeList nodes{options.contact};
   Answers answers;
-  ask(options.contact, nodes, answers);
-  for (const Json& one : answers.status) add_peers_in(one, nodes);
-  ask(options.contact, nodes, answers);
+  ask(options.contact, nodes.all(), answers);
+  for (const Json& one : answers.status) nodes.learn(one);
+  ask(options.contact, nodes.all(), answers);
   try {
     show(answers, options.json);
   } catch (const Json::exception&) {

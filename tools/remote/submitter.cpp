@@ -11,10 +11,10 @@
 #include "net/mesh/endpoint_text.hpp"
 #include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
+#include "net/wire/plain_json.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/interrupt.hpp"
-#include "tools/remote/find_nodes.hpp"
 
 namespace tools {
 namespace {
@@ -32,11 +32,21 @@ std::string random_name() {
   return "submit-" + std::to_string(std::uint64_t{device()} << 32 | device());
 }
 
+// Up to the type of the event, without the two closing braces.
+std::string head_of_requests(const SubmitOptions& options) {
+  std::string head = net::dumped({{"type", "SUBMIT_EVENT"},
+                                  {"group", options.contact.group},
+                                  {"client", options.client.empty() ? random_name() : options.client},
+                                  {"event", {{"type", options.type}}}});
+  head.resize(head.size() - 2);
+  return head;
+}
+
 }  // namespace
 
-Submitter::Submitter(const SubmitOptions& options, std::vector<Endpoint> nodes, int input)
+Submitter::Submitter(const SubmitOptions& options, NodeList nodes, int input)
     : options_{options},
-      client_{options.client.empty() ? random_name() : options.client},
+      head_{head_of_requests(options)},
       nodes_{std::move(nodes)},
       input_{input},
       socket_{options.contact} {}
@@ -72,7 +82,7 @@ bool Submitter::connect() {
       continue;
     }
     next_connect_ = now + kConnectInterval;
-    session_ = {.node = nodes_[next_node_++ % nodes_.size()], .connected = now};
+    session_ = {.node = nodes_.next(), .connected = now};
     if (socket_.connect(session_.node)) {
       socket_.send(R"({"type":"STATUS"})");
       return true;
@@ -120,8 +130,10 @@ void Submitter::wait_for_input() {
 }
 
 void Submitter::read_answers() {
-  while (const auto answer = socket_.next_line()) on_answer(*answer);
-  std::cout.flush();
+  while (const auto answer = socket_.next_line())
+    if (!on_plain_ack(*answer)) on_answer(*answer);
+  if (!output_.empty()) on_success();
+  flush_output();
   if (!socket_.open()) return disconnect("has closed the connection");
   if (session_.closing && pending_.empty()) socket_.close();
 }
@@ -135,38 +147,66 @@ void Submitter::on_timeout() {
 
 void Submitter::queue_lines() {
   while (queued_.size() + pending_.size() < kMaxPending) {
-    const auto text = input_.next_line();
+    auto text = input_.next_line();
     if (!text) break;
-    const Line line{++lines_read_, *text};
+    ++lines_read_;
     if (text->size() <= net::kMaxPayload) {
-      queued_.push_back(line);
+      queued_.push_back({lines_read_, std::move(*text)});
       continue;
     }
     const std::string reason = "longer than " + std::to_string(net::kMaxPayload) + " bytes";
-    print({line.number, ""}, {{"rejected", reason}}, "rejected: " + reason, false);
+    print_failed(lines_read_, {{"rejected", reason}}, "rejected: " + reason);
   }
 }
 
 void Submitter::send_lines() {
   queue_lines();
   if (!socket_.open() || !session_.is_node || session_.closing) return;
-  for (; !queued_.empty(); queued_.pop_front()) submit(queued_.front());
+  for (; !queued_.empty(); queued_.pop_front()) submit(std::move(queued_.front()));
+  if (nodes_.wants_status()) socket_.send(R"({"type":"STATUS"})");
 }
 
-void Submitter::submit(const Line& line) {
-  Json event{{"type", options_.type}, {"payload", net::json_of_bytes(line.text)}};
+void Submitter::submit(Line line) {
+  net::append_json(request_.assign(head_).append(R"(,"payload":)"), line.text);
   // The node links the events of one connection. The first of them names the last one of the connection before. What
   // follows a repetition is not linked: if the first copy was ordered, the group rejects the second, and all that
   // depends on it. A node keeps the order of its own events anyway.
-  if (options_.chain && !session_.repeated) event["chain"] = true;
+  if (options_.chain && !session_.repeated) request_ += R"(,"chain":true)";
   session_.repeated = line.submitted;
-  if (options_.chain && !session_.submitted && !last_event_.empty()) event["depends_on"] = {last_event_};
+  if (options_.chain && !session_.submitted && !last_event_.empty())
+    request_ += R"(,"depends_on":)" + net::dumped(Json::array({last_event_}));
   session_.submitted = true;
-  const Json request{{"type", "SUBMIT_EVENT"}, {"group", options_.contact.group}, {"request", line.number},
-                     {"client", client_},      {"number", line.number},           {"event", event}};
-  socket_.send(request.dump());
+  net::append_json(request_ += R"(},"request":)", line.number);
+  net::append_json(request_ += R"(,"number":)", line.number);
+  socket_.send(request_ += '}');
   if (pending_.empty()) session_.last_answer = net::machine_time();
-  pending_.emplace(line.number, line).first->second.submitted = true;
+  line.submitted = true;
+  const std::uint64_t number = line.number;
+  pending_.emplace_hint(pending_.end(), number, std::move(line));
+}
+
+// The usual answer: to the oldest line, and without a result. False: it is another one.
+bool Submitter::on_plain_ack(std::string_view text) {
+  net::PlainJsonReader in{text};
+  std::string_view type, event;
+  std::uint64_t line = 0, seq = 0;
+  const auto field = [&](std::string_view key) {
+    if (key == "type") return in.word(type);
+    if (key == "event") return in.word(event);
+    return key == "request" ? in.number(line) : key == "seq" && in.number(seq);
+  };
+  if (!in.object(field) || !in.end() || type != "ACK" || pending_.empty() || pending_.begin()->first != line)
+    return false;
+  pending_.erase(pending_.begin());
+  last_event_ = event;
+  print_accepted(line, seq, "");
+  return true;
+}
+
+void Submitter::on_success() {
+  session_.last_answer = last_success_ = net::machine_time();
+  timeouts_ = 0;
+  problem_shown_ = false;
 }
 
 void Submitter::on_answer(const std::string& text) {
@@ -175,7 +215,7 @@ void Submitter::on_answer(const std::string& text) {
   const Json type = answer.value("type", Json());
   if (type == "STATUS") {
     session_.is_node = true;
-    return add_peers_in(answer, nodes_);
+    return nodes_.learn(answer);
   }
   const Json request = answer.value("request", Json());
   const auto found = request.is_number_unsigned() ? pending_.find(request.get<std::uint64_t>()) : pending_.end();
@@ -192,15 +232,16 @@ void Submitter::on_answer(const std::string& text) {
 }
 
 void Submitter::on_decision(const Json& answer, const Line& line) {
-  last_success_ = net::machine_time();
-  problem_shown_ = false;
+  on_success();
   if (answer.value("type", Json()) != "ACK") {
     const std::string reason = answer.contains("reason") ? net::text_or_empty(answer, "reason") : "no reason given";
-    return print(line, {{"rejected", reason}}, "rejected: " + reason, false);
+    return print_failed(line.number, {{"rejected", reason}}, "rejected: " + reason);
   }
   last_event_ = net::text_or_empty(answer, "event");
   const Json seq = answer.value("seq", Json());
-  print(line, {{"event", last_event_}, {"seq", seq}}, last_event_ + "  " + (seq.is_null() ? "-" : seq.dump()), true);
+  const Json result = answer.value("result", Json());
+  print_accepted(line.number, seq.is_number_unsigned() ? seq.get<core::Seq>() : 0,
+                 result.is_null() ? "" : net::dumped(result));
 }
 
 // The line was certainly not accepted, so it can be submitted again: to another node, or to this one a little later.
@@ -229,23 +270,43 @@ void Submitter::report_uncertain() {
     auto next = std::next(first);
     while (!options_.json && next != pending_.end() && next->first == last + 1) last = (next++)->first;
     const std::string range = last == first->first ? "" : ", and so is all up to line " + std::to_string(last);
-    print(first->second, {{"uncertain", true}}, "uncertain: it may be ordered or not" + range, false);
+    print_failed(first->first, {{"uncertain", true}}, "uncertain: it may be ordered or not" + range);
     first = next;
   }
   pending_.clear();
 }
 
-void Submitter::print(const Line& line, const Json& fields, const std::string& text, bool accepted) {
-  failed_ |= !accepted;
+void Submitter::print_accepted(std::uint64_t line, core::Seq seq, std::string_view result) {
   if (options_.json) {
-    Json json{{"line", line.number}};
+    net::append_json(output_ += R"({"line":)", line);
+    net::append_json(output_ += R"(,"event":)", last_event_);
+    output_ += R"(,"seq":)";
+  } else {
+    output_.append(last_event_).append("  ");
+  }
+  if (seq == 0)
+    output_ += options_.json ? "null" : "-";
+  else
+    net::append_json(output_, seq);
+  if (!result.empty()) output_.append(options_.json ? R"(,"result":)" : "  ").append(result);
+  output_ += options_.json ? "}\n" : "\n";
+}
+
+void Submitter::print_failed(std::uint64_t line, const Json& fields, const std::string& text) {
+  failed_ = true;
+  flush_output();
+  if (options_.json) {
+    Json json{{"line", line}};
     json.update(fields);
     std::cout << json.dump() << '\n';
-  } else if (accepted) {
-    std::cout << text << '\n';
   } else {
-    std::cerr << "line " << line.number << " is " << text << '\n';
+    std::cerr << "line " << line << " is " << text << '\n';
   }
+}
+
+void Submitter::flush_output() {
+  std::cout << output_ << std::flush;
+  output_.clear();
 }
 
 }  // namespace tools

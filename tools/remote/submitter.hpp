@@ -11,6 +11,7 @@
 #include "net/discovery/peer.hpp"
 #include "net/member/node_options.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/remote/find_nodes.hpp"
 #include "tools/remote/line_socket.hpp"
 #include "tools/remote/line_source.hpp"
 
@@ -21,7 +22,7 @@ class Submitter {
   using Endpoint = boost::asio::ip::tcp::endpoint;
 
   // `input`: a file descriptor.
-  Submitter(const SubmitOptions& options, std::vector<Endpoint> nodes, int input);
+  Submitter(const SubmitOptions& options, NodeList nodes, int input);
 
   // Runs to the end of the input and the last answer.
   ExitCode run();
@@ -50,20 +51,25 @@ class Submitter {
   void read_answers();
   void on_timeout();
   void on_answer(const std::string& answer);
+  bool on_plain_ack(std::string_view text);
+  void on_success();
   void on_decision(const net::Json& answer, const Line& line);
   void on_refusal(Line line, const std::string& reason);
   void queue_lines();
   void send_lines();
-  void submit(const Line& line);
+  void submit(Line line);
   void show_problem(core::Instant now);
   void give_up();
   void report_uncertain();
-  void print(const Line& line, const net::Json& fields, const std::string& text, bool accepted);
+  // `seq`: 0 if it is unknown. `result`: as JSON; empty: there is none.
+  void print_accepted(std::uint64_t line, core::Seq seq, std::string_view result);
+  void print_failed(std::uint64_t line, const net::Json& fields, const std::string& text);
+  void flush_output();
 
   const SubmitOptions& options_;
-  const std::string client_;
-  std::vector<Endpoint> nodes_;
-  std::size_t next_node_ = 0;
+  const std::string head_;        // with which all requests begin
+  std::string request_, output_;  // buffers; the output is printed once all answers that have come are read
+  NodeList nodes_;
   LineSource input_;
   LineSocket socket_;
   Session session_;

@@ -91,10 +91,11 @@ void Client::reconnect(const std::string& why) {
 }
 
 void Client::send(const Request& request) {
-  const Json line{{"client_id", role_.id()},
-                  {"client_type", role_.type()},
-                  {"status", request.status},
-                  {"payload", request.payload}};
+  Json line{{"client_id", role_.id()},
+            {"client_type", role_.type()},
+            {"status", request.status},
+            {"payload", request.payload}};
+  if (!finder_.group().empty()) line["group"] = finder_.group();
   link_.send(line.dump());
 }
 

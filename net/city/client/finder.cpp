@@ -33,6 +33,9 @@ void Finder::on_beacon(std::string_view beacon) {
   const Json id = message.value("server_id", Json{});
   const auto at = endpoint_in(message, "tcp_port");
   if (!id.is_string() || !at) return;
+  const std::string group = text_or_empty(message, "group");  // servers of older releases name none
+  if (first_group_.empty()) first_group_ = group;
+  if (group_.empty() ? !group.empty() && group != first_group_ : group != group_) return;
   servers_[id.get<std::string>()] = {*at, machine_time()};
   if (const auto leader = endpoint_in(message.value("leader_info", Json{}), "port")) leader_ = leader;
 }
@@ -44,7 +47,7 @@ std::size_t Finder::servers() const {
 std::optional<Finder::Endpoint> Finder::next_server() {
   if (const auto leader = std::exchange(leader_, std::nullopt)) return leader;
   std::erase_if(servers_, [](const auto& server) { return server.second.last_heard + kTimeout < machine_time(); });
-  std::vector<Endpoint> all = known_;
+  std::vector<Endpoint> all = known_.endpoints();
   for (const auto& [id, server] : servers_) all.push_back(server.at);
   if (all.empty()) return std::nullopt;
   return all[turn_++ % all.size()];

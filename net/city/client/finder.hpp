@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "net/client/host_names.hpp"
 #include "net/discovery/datagram_channel.hpp"
 
 namespace net {
@@ -16,9 +17,11 @@ class Finder {
  public:
   using Endpoint = asio::ip::tcp::endpoint;
 
-  // `known`: configured servers. `token`: that they ask for; empty: none.
-  explicit Finder(std::vector<Endpoint> known, std::string token = "")
-      : known_{std::move(known)}, token_{std::move(token)} {}
+  // `known`: configured servers. `token`: that they ask for; empty: none. `group`: only its servers count; empty: those
+  // of the first group that is heard.
+  explicit Finder(const std::vector<HostPort>& known, std::string token = "", std::string group = "")
+      : known_{known}, token_{std::move(token)}, group_{std::move(group)} {}
+
   // Listens for beacons on this port, at the interface with the address `host`. A server is forgotten after seven
   // seconds without a beacon. Throws boost::system::system_error if the port cannot be opened.
   void listen(asio::io_context& io, const asio::ip::address_v4& host, std::uint16_t port);
@@ -27,6 +30,7 @@ class Finder {
   std::optional<Endpoint> next_server();
   [[nodiscard]] std::size_t servers() const;
   [[nodiscard]] const std::string& token() const { return token_; }
+  [[nodiscard]] const std::string& group() const { return group_; }
 
  private:
   struct Server {
@@ -35,8 +39,9 @@ class Finder {
   };
   void on_beacon(std::string_view beacon);
 
-  std::vector<Endpoint> known_;
-  std::string token_;
+  HostNames known_;
+  std::string token_, group_;
+  std::string first_group_;                // that a beacon has named
   std::map<std::string, Server> servers_;  // by id
   std::optional<Endpoint> leader_;
   std::size_t turn_ = 0;

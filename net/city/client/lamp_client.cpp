@@ -72,7 +72,9 @@ void LampClient::on_error(const Json& message) {
 }
 
 void LampClient::report() {
-  link_.send(to_json(lamp_.report(now_()), plan_).dump());
+  Json line = to_json(lamp_.report(now_()), plan_);
+  if (!finder_.group().empty()) line["group"] = finder_.group();
+  link_.send(line.dump());
 }
 
 void LampClient::reconnect(const std::string& why) {

@@ -42,6 +42,7 @@ struct MemberOptions {
   std::optional<std::uint64_t> id{};  // the highest leads; if left out, it is made once and kept
   std::string key{};                  // a file from `bellwether keygen`; needed unless `host` is loopback
   bool insecure = false;              // no key: anyone who reaches the port is trusted
+  std::string advertise{};            // HOST:PORT that others use, where it is not the one listened at
 
   // With a Transport: the names of all members, in the same order at each. The last one that runs leads.
   std::vector<std::string> members{};
@@ -67,8 +68,9 @@ struct Decision {
     unknown,   // this member stopped first; the event may still be applied, also after a restart
   };
   Outcome outcome = Outcome::unknown;
-  std::uint64_t seq = 0;  // applied: its place in the order; 0 if it came here within a snapshot
-  std::string reason{};   // rejected, unknown
+  std::uint64_t seq = 0;                // applied: its place in the order; 0 if it came here within a snapshot
+  std::string reason{};                 // rejected, unknown
+  std::optional<std::string> result{};  // applied: what the application gave to reply(); lost if `seq` is 0
 
   explicit operator bool() const { return outcome == Outcome::applied; }
 };

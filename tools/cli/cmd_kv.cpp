@@ -1,0 +1,58 @@
+// The flags of `kv`.
+#include <memory>
+
+#include "tools/cli/address_flags.hpp"
+#include "tools/cli/commands.hpp"
+#include "tools/cli/discovery_flags.hpp"
+#include "tools/remote/key_value_client.hpp"
+
+namespace tools {
+namespace {
+
+void take_values(core::KeyValueOperation& operation, const std::vector<std::string>& values) {
+  using enum core::KeyValueOperation::Kind;
+  const std::size_t wanted = operation.kind == get ? 0 : operation.kind == put || operation.if_missing ? 1 : 2;
+  if (values.size() != wanted || (operation.if_missing && operation.kind != cas))
+    wrong_usage("kv: write `put KEY VALUE`, `get KEY`, `cas KEY OLD NEW` or `cas KEY NEW --missing`");
+  if (wanted > 0) operation.value = values.back();
+  if (wanted > 1) operation.expected = values.front();
+}
+
+}  // namespace
+
+void add_kv(CLI::App& command, Invocation& invocation) {
+  using enum core::KeyValueOperation::Kind;
+  const auto options = std::make_shared<KeyValueOptions>();
+  const auto values = std::make_shared<std::vector<std::string>>();
+  const auto add_value = [values](const std::string&, const std::string& text) { values->push_back(text); };
+  add_choice(command, "OPERATION", options->operation.kind, {{"put", put}, {"get", get}, {"cas", cas}},
+             "Set a key, read it, or compare and set it")
+      ->required();
+  command.add_option("KEY", options->operation.key, "Any text")->required();
+  add_flag_with(command, "VALUE", "TEXT", "put: the value; cas: the one that the key must have", add_value);
+  add_flag_with(command, "NEW", "TEXT", "cas: the value that it gets", add_value);
+  command.add_flag("--missing", options->operation.if_missing,
+                   "cas: the key must have no value; give only the new one");
+  add_endpoints(command, "--to", options->contact.nodes, "Nodes to ask; they name the rest of the group")
+      ->allow_extra_args(false);
+  add_contact_flags(command, options->contact);
+  add_duration(command, "--timeout", options->timeout, "How long to try (15s)");
+  command.add_flag("--json", options->json, "Print the outcome as a JSON object");
+  command.footer(
+      "Examples:\n"
+      "  bellwether kv put colour purple --to 127.0.0.1:7001\n"
+      "  bellwether kv get colour --to 127.0.0.1:7002\n"
+      "  bellwether kv cas colour purple 'light green' --to 127.0.0.1:7003\n"
+      "  bellwether kv cas owner me --missing --to 127.0.0.1:7001\n"
+      "  bellwether kv --to 127.0.0.1:7001 -- put flags --verbose        text that begins with a dash\n"
+      "The store is linearizable: `get` sees every write that had succeeded before, at whichever node.\n"
+      "Exit codes: 0 done, 1 the key is missing or `cas` has found another value, 2 bad usage or no node accepts it,\n"
+      "3 the node has failed during a write, which may or may not take effect.");
+  command.callback([options, values, &invocation, &command] {
+    take_values(options->operation, *values);
+    check_contact(command, options->contact);
+    invocation.exit_code = run_key_value(*options);
+  });
+}
+
+}  // namespace tools

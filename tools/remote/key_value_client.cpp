@@ -1,0 +1,65 @@
+#include "tools/remote/key_value_client.hpp"
+
+#include <iostream>
+
+#include "net/wire/json_value.hpp"
+#include "tools/remote/serving_node.hpp"
+
+namespace tools {
+namespace {
+
+using Verb = core::KeyValueOperation::Kind;
+
+net::Json request_for(const core::KeyValueOperation& operation) {
+  const Verb verb = operation.kind;
+  net::Json request{{"type", verb == Verb::put   ? "KV_PUT"
+                             : verb == Verb::get ? "KV_GET"
+                                                 : "KV_CAS"},
+                    {"key", net::json_of_bytes(operation.key)}};
+  if (verb != Verb::get) request["value"] = net::json_of_bytes(operation.value);
+  if (verb == Verb::cas) request["old"] = operation.expected ? net::json_of_bytes(*operation.expected) : net::Json();
+  return request;
+}
+
+ExitCode print_outcome(const KeyValueOptions& options, net::Json answer) {
+  const bool ok = answer.value("ok", net::Json()) == true;
+  const net::Json value = answer.value("value", net::Json());
+  if (options.json) {
+    answer.erase("type"), answer.erase("request");
+    std::cout << net::dumped(answer) << '\n';
+  } else if (!ok) {
+    std::cerr << "the key " << net::dumped(options.operation.key)
+              << (value.is_null() ? " is missing" : " has the value " + net::dumped(value)) << '\n';
+  } else if (options.operation.kind == Verb::get) {
+    std::string bytes;
+    net::JsonReader{core::Config{}}.get(value, bytes);
+    std::cout << bytes << '\n';
+  }
+  return ok ? ExitCode::held : ExitCode::failed;
+}
+
+}  // namespace
+
+// A write is sent again only if it was certainly not accepted. A node that has crashed with it may order it much later,
+// when the group would no longer know it for a repetition.
+ExitCode run_key_value(const KeyValueOptions& options) {
+  const bool reads = options.operation.kind == Verb::get;
+  ServingNode node{options.contact, options.timeout};
+  while (node.next()) {
+    const core::Duration patience = std::max(reads ? core::Duration{} : node.time_left(), core::Duration::s(3));
+    const net::Json answer = node.ask(request_for(options.operation), patience);
+    const std::string type = net::text_or_empty(answer, "type");
+    if (type == "ACK") return print_outcome(options, answer);
+    const bool uncertain = type.empty() || answer.contains("uncertain");
+    if (uncertain && !reads) {
+      std::cerr << node.problem() << "; it is uncertain whether the write takes effect, now or later\n";
+      return ExitCode::uncertain;
+    }
+    if (net::text_or_empty(answer, "reason").starts_with("type KV_"))
+      throw BadInput("bellwether: kv: a node runs a release without the key-value store; upgrade all members");
+    if (type == "ERROR" && !uncertain && !answer.contains("closed")) break;
+  }
+  throw BadInput("bellwether: kv: nothing was done: " + node.problem());
+}
+
+}  // namespace tools

@@ -1,0 +1,49 @@
+#include "tools/remote/serving_node.hpp"
+
+#include <thread>
+
+#include "net/mesh/endpoint_text.hpp"
+#include "net/port/clock.hpp"
+#include "net/wire/json_value.hpp"
+#include "tools/base/interrupt.hpp"
+
+namespace tools {
+
+ServingNode::ServingNode(const ContactOptions& contact, core::Duration timeout)
+    : nodes_{contact},
+      socket_{contact},
+      end_{net::machine_time() + timeout},
+      problem_{"no node of group " + contact.group + " was found"} {}
+
+core::Duration ServingNode::time_left() const {
+  return end_ - net::machine_time();
+}
+
+std::optional<net::Json> ServingNode::next() {
+  for (std::size_t refusals = 0; refusals < nodes_.size() && time_left().ns > 0 && !interrupted();) {
+    if (tried_++ >= nodes_.size()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    const NodeList::Endpoint node = nodes_.next();
+    address_ = net::text_of(node);
+    if (!socket_.connect(node) && socket_.denial().empty()) {
+      if (!reached_) problem_ = address_ + " cannot be reached";
+      continue;
+    }
+    reached_ = true;
+    net::Json status = ask({{"type", "STATUS"}}, core::Duration::s(2));
+    if (!socket_.denial().empty() || status.contains("reason")) ++refusals;
+    if (net::text_or_empty(status, "type") != "STATUS") continue;
+    nodes_.learn(status);
+    if (status["leader"].is_string() && !status.contains("stalled")) return status;
+    problem_ = address_ + (status.contains("stalled") ? " is stalled" : " knows no leader");
+  }
+  return std::nullopt;
+}
+
+net::Json ServingNode::ask(const net::Json& request, core::Duration patience) {
+  net::Json answer = socket_.ask(request, patience);
+  if (answer.empty()) problem_ = address_ + ' ' + (socket_.denial().empty() ? "does not answer" : socket_.denial());
+  if (answer.contains("reason")) problem_ = address_ + ": " + net::text_or_empty(answer, "reason");
+  return answer;
+}
+
+}  // namespace tools
