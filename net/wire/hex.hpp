@@ -2,20 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace net {
 
-inline std::string hex_of(std::string_view bytes) {
-  std::string text;
-  for (const char byte : bytes) {
-    const auto value = static_cast<unsigned char>(byte);
-    text += "0123456789abcdef"[value >> 4];
-    text += "0123456789abcdef"[value & 15];
-  }
-  return text;
-}
+std::string hex_of(std::string_view bytes);
+// Nothing: they are not pairs of such digits.
+std::optional<std::string> bytes_in_hex(std::string_view digits);
 
 // 16 digits.
 inline std::string hex_of(std::uint64_t number) {

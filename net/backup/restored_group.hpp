@@ -1,0 +1,16 @@
+// Founds a group from a backup. `restore` leaves the file in a data directory, and the node does the rest at its first
+// start, when its identity is known. The new group keeps the places of the old one, so that events keep their ids.
+#pragma once
+
+#include "net/backup/backup_format.hpp"
+
+namespace net {
+
+constexpr const char* kRestoreFile = "restore.backup";
+
+// Makes `file.self` the only member of a group with a new id.
+void found_restored_group(const Backup& backup, GroupFile& file);
+// Its state: that of the backup, and one more entry, by which it is the only voter.
+core::PersistentState restored_state(Backup backup, core::Member self, std::uint64_t incarnation);
+
+}  // namespace net
