@@ -66,6 +66,11 @@ void PeerTable::on_settings(const Context& c, Member from, const SettingsTold& m
   c.out.fact(Record{.kind = Kind::refused, .node = c.self, .peer = from}, Details{.text = std::move(text)});
 }
 
+std::string PeerTable::other_settings(Member peer) const {
+  const auto found = logged_mismatch_.find(peer);
+  return config_mismatches_.contains(peer) && found != logged_mismatch_.end() ? found->second : "";
+}
+
 void PeerTable::on_link_down(const Context& c, Member peer) {
   if (links_.suspect(peer)) log_suspicion(c, peer, Duration{});
 }

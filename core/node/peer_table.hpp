@@ -53,6 +53,8 @@ class PeerTable {
   void prefetch(Member peer) const { links_.prefetch(peer), prefetch_all_of(views_[peer]); }
   [[nodiscard]] const FailureDetector& links() const { return links_; }
   [[nodiscard]] const PeerView& view(Member peer) const { return views_[peer]; }
+  // What differs in the settings of the peer; empty: nothing, as far as is known.
+  [[nodiscard]] std::string other_settings(Member peer) const;
   // Voters that hear this node and are heard by it make a quorum. Without that it neither claims nor goes on leading.
   [[nodiscard]] bool sees_quorum(const Voters& voters, std::size_t quorum) const {
     if (views_.size() < quorum + links_.broken_links()) return false;  // so the sets are seldom needed

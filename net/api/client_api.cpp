@@ -76,9 +76,10 @@ Json ClientApi::answer(const std::string& type, const Json& request,
   if (type == "AUTH") return {};  // this node needs no token
   if (type == "STATUS") return node_.status();
   if (type == "CHECK") return node_.on_check(request);
-  if (!is_event_request(type) && type != "TAIL" && type != "ADMIT" && type != "REMOVE")
-    return error("type " + type +
-                 " is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, TAIL, ADMIT, REMOVE, SIGHTING");
+  if (!is_event_request(type) && type != "TAIL" && type != "BACKUP" && type != "ADMIT" && type != "REMOVE")
+    return error(
+        "type " + type +
+        " is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, TAIL, BACKUP, ADMIT, REMOVE, SIGHTING");
   std::string why = node_.unavailable_because();
   if (why.empty() && type.starts_with("KV_")) why = node_.store_problem();
   if (!why.empty()) {
@@ -93,6 +94,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
     return submit(read, connection);
   }
   if (type == "TAIL") return node_.events_from(request.contains("from") ? number_at(request, "from") : 0);
+  if (type == "BACKUP") return node_.backup(number_at(request, "piece"), connection);
   if (type == "REMOVE") return node_.remove(text_at(request, "node"));
   why = node_.admit(peer_in(field_at(request, "node")));
   return why.empty() ? Json{{"type", "ADMITTING"}} : error(why);

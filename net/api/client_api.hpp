@@ -50,6 +50,8 @@ class NodeApi {
   [[nodiscard]] virtual const core::Event* event_at(core::Seq seq) const = 0;
   // The group has decided this event, which was submitted here.
   [[nodiscard]] virtual bool decided(core::EventId own) const = 0;
+  // The answer to BACKUP. Throws BadValue.
+  virtual Json backup(std::uint64_t piece, const std::shared_ptr<ClientConnection>& client) = 0;
   // Proposes a new member. Returns why that is impossible; empty: it is proposed.
   virtual std::string admit(const Peer& newcomer) = 0;
   // Asks the group to remove a member, dead or not. Returns the answer; throws BadValue if it cannot be removed, or if

@@ -17,7 +17,7 @@ namespace net {
 namespace {
 
 constexpr const char* kFormat = "bellwether-group";
-constexpr std::uint64_t kGroupFileVersion = 3;  // 2 has no id of the group, and no starts
+constexpr std::uint64_t kGroupFileVersion = 4;  // 3 reuses no place; 2 also has no id of the group, and no starts
 constexpr std::uint64_t kUncheckedVersion = 1;  // has no checksum, and no second copy
 
 std::string checksum_of(Json json) {

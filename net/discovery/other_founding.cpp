@@ -10,6 +10,7 @@ bool OtherFounding::on_announcement(core::Instant now, const Announcement& annou
   const core::Id128 node = announcement.node.identity.id;
   if (!other && node != own_.self.id && ours_.size() < kMaxPlaces) ours_[node] = now;
   if (!other || !announcement.membership || theirs_.size() >= kMaxPlaces) return other;
+  if (announcement.membership->config().restores < own_.membership->config().restores) return true;
   // Another group may well have a member with this id, elsewhere.
   const core::Member there = announcement.membership->place_of(own_.self.id),
                      here = own_.membership->place_of(own_.self.id);

@@ -1,5 +1,6 @@
 // Notices that this node is in the wrong one of two groups that both count it as a member: its folder is that of an
-// earlier founding, or it has founded a group anew while the others were down. The smaller side gives up.
+// earlier founding, or it has founded a group anew while the others were down. The smaller side gives up, unless it was
+// restored later.
 #pragma once
 
 #include <map>

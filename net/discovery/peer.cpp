@@ -118,6 +118,7 @@ Json to_json(const BootstrapConfig& config) {
   for (const Identity& identity : config.founders) founders.push_back(to_json(identity));
   Json json{{"founders", founders}, {"places", config.places}};
   if (config.id != 0) json["id"] = hex_of(config.id);
+  if (config.restores != 0) json["restores"] = config.restores;
   return json;
 }
 
@@ -149,6 +150,7 @@ BootstrapConfig bootstrap_config_in(const Json& json) {
   BootstrapConfig config;
   config.places = number_at(json, "places", kMaxPlaces);
   config.id = group_id_at(json, "id");
+  if (json.contains("restores")) config.restores = number_at(json, "restores", UINT32_MAX);
   for (const Json& one : list_at(json, "founders", kMaxPlaces)) config.founders.push_back(identity_in(one));
   const auto& founders = config.founders;
   const bool sorted = std::adjacent_find(founders.begin(), founders.end(), [](const Identity& a, const Identity& b) {

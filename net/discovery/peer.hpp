@@ -56,6 +56,8 @@ struct BootstrapConfig {
   std::vector<Identity> founders;
   std::size_t places = 0;
   GroupId id = 0;  // 0: a founder was of release c8f2b2e2 or older
+  std::uint64_t restores =
+      0;  // how often the group was founded anew from a backup; its founders are those of the first
   friend bool operator==(const BootstrapConfig&, const BootstrapConfig&) = default;
 
   [[nodiscard]] bool contains(core::Id128 node) const;

@@ -15,6 +15,8 @@ Json PeerCheck::to_json(const char* type, const std::string& group) const {
             {"group_id", hex_of(group_id)},
             {"from", from},
             {"to", to},
+            {"from_since", from_since},
+            {"to_since", to_since},
             {"start", start},
             {"last_event", last_event},
             {"datagrams", datagrams}};
@@ -30,6 +32,8 @@ PeerCheck PeerCheck::from_json(const Json& json, std::size_t members) {
                   .start = number_at(json, "start"),
                   .last_event = number_at(json, "last_event"),
                   .datagrams = number_at(json, "datagrams")};
+  if (json.contains("to_since"))
+    check.from_since = number_at(json, "from_since"), check.to_since = number_at(json, "to_since");
   SeenPeer::fields(check.disk, [&](const char* key, std::uint64_t& value) {
     value = number_at(field_at(json, "disk"), key, core::kCounterLimit / 2);
   });

@@ -11,10 +11,11 @@ namespace net {
 struct PeerCheck {
   GroupId founding_id = 0, group_id = 0;  // see GroupFile
   core::Member from = 0, to = 0;
-  std::uint64_t start = 0;       // of the sender
-  SeenPeer disk{};               // of the member that is checked
-  std::uint64_t last_event = 0;  // CHECK: the highest number of an event of that memory in the sender's log
-  std::uint64_t datagrams = 0;   // that have come from the receiver
+  core::Seq from_since = 0, to_since = 0;  // which of the members that have had these places: see Tenure
+  std::uint64_t start = 0;                 // of the sender
+  SeenPeer disk{};                         // of the member that is checked
+  std::uint64_t last_event = 0;            // CHECK: the highest number of an event of that memory in the sender's log
+  std::uint64_t datagrams = 0;             // that have come from the receiver
 
   [[nodiscard]] Json to_json(const char* type, const std::string& group) const;
   static PeerCheck from_json(const Json& json, std::size_t members);  // throws BadValue

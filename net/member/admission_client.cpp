@@ -9,17 +9,22 @@ namespace tools {
 
 using net::Json;
 
-void AdmissionClient::ask(const net::Membership& membership) {
+void AdmissionClient::ask(const net::Membership& membership, const std::map<core::Id128, net::Peer>& heard) {
   constexpr core::Duration interval = core::Duration::ms(500);
   const core::Instant now = net::machine_time();
   if (now - asked_ < interval) return;
+  std::vector<net::Peer> members = membership.peers();
+  std::erase_if(members,
+                [&](const net::Peer& one) { return one.address.host.empty() || one.identity.id == self_.identity.id; });
+  const auto is_silent = [&](const net::Peer& one) { return !heard.contains(one.identity.id); };
+  if (!std::ranges::all_of(members, is_silent)) std::erase_if(members, is_silent);
+  if (members.empty()) return;
   asked_ = now;
-  const net::Peer& member = membership.peers()[requests_++ % membership.peers().size()];
-  if (member.address.host.empty() || member.identity.id == self_.identity.id) return;
+  const net::Peer& member = members[requests_++ % members.size()];
   const Json request{{"type", "ADMIT"}, {"group", group_}, {"node", net::to_json(self_)}};
   const auto on_answer = [this, name = member.identity.name](const net::LineCall::Answer& answer) {
     const Json json = net::parse_received(answer.line);
-    if (!json.is_object()) return;
+    if (!json.is_object() || net::text_or_empty(json, "reason") == kAskTheLeader) return void(asked_ = {});
     if (net::text_or_empty(json, "type") == "ADMITTING") agreed_ = true;
     if (json.contains("reason")) log_(name + " does not admit this node: " + net::text_or_empty(json, "reason"));
   };

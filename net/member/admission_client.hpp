@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/asio/io_context.hpp>
+#include <map>
 #include <string>
 #include <utility>
 
@@ -12,6 +13,8 @@
 
 namespace tools {
 
+constexpr std::string_view kAskTheLeader = "only the leader gives a used place away; ask another";
+
 class AdmissionClient {
  public:
   // `log` gets the reason when a member refuses. REQUIRES: io, self and log outlive this.
@@ -19,8 +22,9 @@ class AdmissionClient {
                   net::Credentials* credentials)
       : io_{io}, group_{std::move(group)}, self_{self}, log_{log}, credentials_{credentials} {}
 
-  // Asks the next member, at most every 500 ms.
-  void ask(const net::Membership& membership);
+  // Asks the next member; 500 ms after the last, unless that was not there or not the right one. If some have announced
+  // themselves, only those are asked.
+  void ask(const net::Membership& membership, const std::map<core::Id128, net::Peer>& heard);
   // A member has agreed to the last change of address.
   [[nodiscard]] bool agreed() const { return agreed_; }
   void address_changed() { agreed_ = false; }

@@ -10,7 +10,10 @@
 #include <cstring>
 
 #include "core/base/bad_input.hpp"
+#include "net/backup/backup_reader.hpp"
+#include "net/backup/restored_group.hpp"
 #include "net/member/changed_settings.hpp"
+#include "net/store/event_history.hpp"
 #include "net/store/old_snapshot.hpp"
 #include "net/store/set_aside.hpp"
 #include "net/store/sync_path.hpp"
@@ -48,7 +51,19 @@ int lock_file(const fs::path& file) {
                  ": another process is a node with this folder; stop that one, or choose another --data");
 }
 
-// The name of each new folder is on the disk, too.
+net::Backup read_restore_file(const fs::path& folder, net::BackupReader::OnHistory on_history = {}) {
+  const fs::path file = folder / net::kRestoreFile;
+  try {
+    net::BackupReader reader{std::move(on_history)};
+    net::read_in_pieces(file, [&](std::string_view bytes) { reader.feed(bytes); });
+    return reader.finish();
+  } catch (const net::BadBackup& bad) {
+    throw BadInput("bellwether: " + file.string() + ": " + bad.what() + "; empty the folder, and `restore` again");
+  }
+}
+
+}  // namespace
+
 void make_folders(const fs::path& folder) {
   std::error_code error, ignored;
   fs::path existing = fs::absolute(folder, ignored);
@@ -61,12 +76,11 @@ void make_folders(const fs::path& folder) {
     if (access(parent.c_str(), R_OK) == 0) net::sync_path(parent);
 }
 
-}  // namespace
-
 DataDirectory::DataDirectory(const NodeOptions& options, Log log)
     : path_{options.data},
       copied_{options.moved ? net::CopiedStore::use : net::CopiedStore::refuse},
-      log_{std::move(log)} {
+      log_{std::move(log)},
+      history_bytes_{options.output.history_mb << 20} {
   make_folders(path_);
   for (const char* name : {"", "lock", "group.json", "group.json.copy", "peers.seen", "history"})
     net::require_access(path_ / name);
@@ -96,7 +110,11 @@ void DataDirectory::load_identity(const NodeOptions& options) {
   if (!found) {
     file.group = options.group;
     file.self = identity_of(options);
-    return;
+    if (!fs::exists(path_ / net::kRestoreFile)) return;
+    const net::Backup backup = read_restore_file(path_);
+    if (backup.snapshot != nullptr)
+      refuse_changed_settings(path_, net::config_of(backup.charter, options.settings), backup.snapshot->state);
+    return net::found_restored_group(backup, file);
   }
   file = std::move(*found);
   const std::string here = "bellwether: " + path_.string() + ": belongs to " + file.self.name;
@@ -126,9 +144,41 @@ void DataDirectory::check_store(const NodeOptions& options) const {
   if (snapshot) refuse_changed_settings(path_, config, *snapshot);
 }
 
+void DataDirectory::give_up_place() {
+  file.incarnation = 0;
+  file.bootstrap.lost_state = true;
+  save();
+}
+
+bool DataDirectory::awaits_restore() const {
+  return file.starts.empty() && file.bootstrap.founded && file.bootstrap.config->restores > 0 &&
+         fs::exists(path_ / net::kRestoreFile);
+}
+
+// Can be repeated after a crash, until the group's file has a start.
+void DataDirectory::restore(RecoveredState& state, const core::Config& config, core::Member self) {
+  fs::remove_all(path_ / "history");
+  net::EventHistory history{path_ / "history", history_bytes_};
+  net::Backup backup = read_restore_file(path_, [&](std::span<const core::Entry> entries) { history.fill(entries); });
+  if (backup.snapshot != nullptr) refuse_changed_settings(path_, config, backup.snapshot->state);
+  log_("founds a new group from a backup of " + backup.group + " that ends with event " +
+       std::to_string(backup.log.size()));
+  state.incarnation = file.boots;
+  state.durable = net::restored_state(std::move(backup), self, state.incarnation);
+  if (config.storage != core::Storage::durable) return;
+  net::RecoveredStore made = net::recover_store(path_ / "store.db", {config, self, file.group}, copied_, 0, file.boots);
+  made.store->forget(state.incarnation);
+  made.state = made.store->load();
+  net::take_up(state.durable, made);
+  state.store = std::move(made.store);
+  syncfs(lock_);  // no other member has the history
+}
+
 RecoveredState DataDirectory::recover(const core::Config& config, core::Member self) {
   RecoveredState state;
-  if (config.storage == core::Storage::durable) {
+  if (awaits_restore()) {
+    restore(state, config, self);
+  } else if (config.storage == core::Storage::durable) {
     load(state, config, self);
   } else {
     const bool first = file.incarnation == 0 && !file.bootstrap.lost_state;
@@ -142,6 +192,7 @@ RecoveredState DataDirectory::recover(const core::Config& config, core::Member s
   file.incarnation = state.incarnation;
   file.bootstrap.lost_state = false;
   save();
+  if (file.bootstrap.founded && file.bootstrap.config->restores > 0) fs::remove(path_ / net::kRestoreFile);
   return state;
 }
 
@@ -150,11 +201,14 @@ void DataDirectory::load(RecoveredState& state, const core::Config& config, core
   const std::uint64_t fresh = std::max(file.incarnation + 1, file.boots);
   const fs::path store = path_ / "store.db";
   const net::StoreOwner owner{config, self, file.group};
+  if (file.incarnation == 0 && !file.starts.empty() && fs::exists(store))  // see give_up_place()
+    log_("the store of its former place is kept as " + net::set_aside(store, net::SetAside::outdated, last_boot_));
   const bool lost = file.bootstrap.lost_state, is_new = file.incarnation == 0 && !fs::exists(store);
   net::RecoveredStore recovered =
       net::recover_store(store, owner, copied_, lost && !is_new ? UINT64_MAX : file.incarnation, fresh);
   if (recovered.damage.empty() && lost) {
-    recovered.damage = path_.string() + ": is not the folder in which this member has been before";
+    if (!file.membership || file.membership->tenure_of(self).since == 0)
+      recovered.damage = path_.string() + ": is not the folder in which this member has been before";
     recovered.store->forget(fresh);
     recovered.state = recovered.store->load();
   }

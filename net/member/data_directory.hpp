@@ -22,6 +22,9 @@ struct RecoveredState {
   core::DiskPosition position;
 };
 
+// The name of each new folder is on the disk, too. Throws BadInput.
+void make_folders(const std::filesystem::path& folder);
+
 class DataDirectory {
  public:
   // Creates the directory if it is missing. A node that has one keeps its identity; a new node gets it from `options`.
@@ -39,6 +42,11 @@ class DataDirectory {
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   void save() const { net::write_group_file(path_ / "group.json", file); }
 
+  // The group has given the member's place away. The node is a newcomer again, and its store will be set aside.
+  void give_up_place();
+  // The node is the first member of a restored group, and its state is still in the backup.
+  [[nodiscard]] bool awaits_restore() const;
+
   // Starts the next incarnation of the member. A store that is damaged or old is moved away: the
   // node gets the state from the others.
   // Throws net::StoreError. REQUIRES: config outlives the store.
@@ -46,13 +54,14 @@ class DataDirectory {
 
  private:
   void load_identity(const NodeOptions& options);
+  void restore(RecoveredState& state, const core::Config& config, core::Member self);
   void check_store(const NodeOptions& options) const;
   void load(RecoveredState& state, const core::Config& config, core::Member self);
 
   std::filesystem::path path_;
   net::CopiedStore copied_;
   Log log_;
-  std::uint64_t last_boot_ = 0;
+  std::uint64_t history_bytes_, last_boot_ = 0;
   int lock_ = -1;
 };
 

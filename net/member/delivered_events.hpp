@@ -18,6 +18,7 @@ class DeliveredEvents {
   [[nodiscard]] net::Json from(core::Seq seq) const;
   // Null: the node does not have it. Valid until the next call, or the next input of the node.
   [[nodiscard]] const core::Event* at(core::Seq seq) const;
+  [[nodiscard]] const net::EventHistory& history() const { return history_; }
   [[nodiscard]] core::Seq last() const { return recorded_; }
 
   // The first event from this one on that the history lacks, and that the log has dropped; 0: there is none.

@@ -59,14 +59,18 @@ void MemberHost::run() {
 
 void MemberHost::run_sessions() {
   while (true) {
+    std::string reason = "this member's directory had gone back in time";
     try {
       life_->session->begin();
       return net::run_event_loop(life_->io);
     } catch (const tools::RolledBack& old) {
       setup_.log(old.what());
+    } catch (const tools::Displaced& displaced) {
+      setup_.log(reason = displaced.what());
+      if (!displaced.joins_again) return void(ending_ = Ending::left);
     }
     close();
-    submissions_.abandon_undecided("this member's directory had gone back in time");
+    submissions_.abandon_undecided(reason);
     if (retiring_) return;
     open();
   }

@@ -15,17 +15,6 @@ constexpr core::Duration kAddressTimeout = core::Duration::s(3);  // to learn wh
 // Members look for a missing voter once a second at least: see PeerChecks.
 constexpr core::Duration kFoundingDelay = core::Duration::ms(1'200);
 
-// Why there is no place for a newcomer with this name; empty: there is one.
-std::string full_or_taken(const net::Membership& membership, const std::string& name) {
-  if (!membership.complete()) return "it does not know all members yet; ask another";
-  for (const net::Peer& peer : membership.peers())
-    if (peer.identity.name == name)
-      return "the group has a member called " + name + " already, whose id is " + net::text_of(peer.identity.id) +
-             "; give this node another --name, or that --id if it is to replace that member";
-  if (!membership.full()) return "";
-  return "all " + std::to_string(membership.config().places) + " places of the group are taken";
-}
-
 }  // namespace
 
 MembershipManager::MembershipManager(boost::asio::io_context& io, const NodeOptions& options, DataDirectory& data,
@@ -143,7 +132,9 @@ void MembershipManager::on_announcement(const net::Announcement& announcement) {
   auto& membership = data_.file.membership;
   if (!membership) return;
   heard_members_ |= announcement.membership.has_value();
-  const bool merged = announcement.membership && membership->merge(*announcement.membership);
+  // An older release would pass on a list without the places that were given away.
+  const bool believed = announcement.group_id || data_.file.group_id() == 0;
+  const bool merged = announcement.membership && believed && membership->merge(*announcement.membership);
   // A node that does not say that its group is founded may have been given a member's id by mistake.
   const bool moved = announcement.founded && membership->update_address(announcement.node);
   if (moved || merged) on_membership_change();
@@ -153,7 +144,10 @@ void MembershipManager::on_announcement(const net::Announcement& announcement) {
 net::Address MembershipManager::next_member() {
   if (!data_.file.membership) return {};
   const auto& peers = data_.file.membership->peers();
-  return peers[members_asked_++ % peers.size()].address;
+  if (runtime_ == nullptr || runtime_->engine.node().leader() == core::kNobody)
+    return peers[members_asked_++ % peers.size()].address;
+  turn_ = runtime_->next_member(turn_);
+  return turn_ < peers.size() ? peers[turn_].address : net::Address{};
 }
 
 std::string MembershipManager::on_request(const net::Json& announcement) {
@@ -166,17 +160,32 @@ void MembershipManager::on_bootstrap_change() {
   if (file.bootstrap.founded && !file.membership) {
     file.membership.emplace(*file.bootstrap.config);
     for (const auto& [id, peer] : known_) file.membership->update_address(peer);
-    log_("group " + file.group + " was founded by " + net::founder_names(*file.bootstrap.config));
+    log_("group " + file.group +
+         (file.bootstrap.config->restores > 0 ? " was restored from a backup"
+                                              : " was founded by " + net::founder_names(*file.bootstrap.config)));
   }
   on_membership_change();
 }
 
+bool MembershipManager::is_displaced() const {
+  return runtime_ != nullptr && data_.file.membership->tenure_of(runtime_->self) != tenure_;
+}
+
 void MembershipManager::on_membership_change() {
   net::GroupFile& file = data_.file;
+  if (is_displaced()) {
+    data_.give_up_place();
+    return on_change_(core::kNobody);
+  }
   const core::Member place = file.membership ? file.membership->place_of(self_.identity.id) : core::kNobody;
+  if (place == core::kNobody && twin_ != TwinSearch::asks) twin_ = TwinSearch::none;  // a founder's id, but no place
   if (place != core::kNobody) {
+    if (const net::Tenure tenure = file.membership->tenure_of(place); file.incarnation == 0 && tenure.since != 0) {
+      file.bootstrap.lost_state = true;
+      outdate({"", 0, 0, tenure.after});
+    }
     const net::Address known = file.membership->peers()[place].address;
-    if (file.incarnation == 0 && was_member_elsewhere(known)) {
+    if (file.incarnation == 0 && !data_.awaits_restore() && was_member_elsewhere(known)) {
       file.bootstrap.lost_state = true;
       if (twin_ != TwinSearch::done) seek_twin(known);
     }
@@ -242,7 +251,8 @@ void MembershipManager::on_timer() {
   if (!file.bootstrap.founded) throttled_log_(search_text());
   const bool member = file.membership && file.membership->place_of(self_.identity.id) != core::kNobody;
   // Before it has heard who the members are, it may be one that has lost its memory.
-  if (file.bootstrap.founded && (member ? !admission_.agreed() : heard_members_)) admission_.ask(*file.membership);
+  if (file.bootstrap.founded && (member ? !admission_.agreed() : heard_members_))
+    admission_.ask(*file.membership, known_);
   after_a_tick(&MembershipManager::on_timer);
 }
 
@@ -262,23 +272,17 @@ std::string MembershipManager::search_text() const {
   return text;
 }
 
-std::string MembershipManager::admit(const net::Peer& newcomer, const Submit& submit) {
+bool MembershipManager::on_admission_request(const net::Peer& node) {
   net::Membership& membership = *data_.file.membership;
-  const core::Member place = membership.place_of(newcomer.identity.id);
-  if (place == core::kNobody) {
-    if (const std::string why = full_or_taken(membership, newcomer.identity.name); !why.empty()) return why;
-  } else {
-    const bool known = membership.peers()[place].address == newcomer.address;
-    if (membership.update_address(newcomer)) on_membership_change();
-    if (known) return "";
-  }
-  const core::Submission event{{}, std::string(net::kMemberAdmitted), net::to_json(newcomer).dump()};
-  return submit(event).number == 0 ? "it accepts no events now; ask another" : "";
+  const core::Member place = membership.place_of(node.identity.id);
+  const bool known = place != core::kNobody && membership.peers()[place].address == node.address;
+  if (membership.update_address(node)) on_membership_change();
+  return !known;
 }
 
 bool MembershipManager::on_delivery(const core::Record& delivery) {
+  if (!data_.file.membership->apply(delivery.seq, *delivery.event)) return false;
   const auto admitted = net::admitted_by(*delivery.event);
-  if (!data_.file.membership->apply(delivery.seq, admitted ? &*admitted : nullptr)) return false;
   log_(admitted->identity.name + " is at " + net::text_of(admitted->address.host, admitted->address.tcp_port));
   on_membership_change();
   return true;
@@ -289,15 +293,17 @@ void MembershipManager::on_snapshot(core::Seq seq) {
   discovery_->announce_soon();  // the answers tell who was admitted
 }
 
-void MembershipManager::read_log(const core::PersistentState& state) {
+void MembershipManager::on_member(const NodeRuntime& runtime) {
   net::Membership& membership = *data_.file.membership;
+  runtime_ = &runtime;
+  tenure_ = membership.tenure_of(runtime.self);
+  const core::PersistentState& state = runtime.recovered.durable;
   const core::Seq applied = state.applied();
   if (state.log.base().seq <= membership.as_of())
-    for (core::Seq seq = membership.as_of() + 1; seq <= std::min(applied, state.log.size()); ++seq) {
-      const auto admitted = net::admitted_by(*state.log.at(seq).event);
-      membership.apply(seq, admitted ? &*admitted : nullptr);
-    }
+    for (core::Seq seq = membership.as_of() + 1; seq <= std::min(applied, state.log.size()); ++seq)
+      membership.apply(seq, *state.log.at(seq).event);
   membership.skip_to(applied);
+  if (is_displaced()) on_membership_change();
 }
 
 }  // namespace tools

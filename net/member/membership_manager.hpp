@@ -15,6 +15,7 @@
 #include "net/member/admission_client.hpp"
 #include "net/member/data_directory.hpp"
 #include "net/member/find_twin.hpp"
+#include "net/member/node_runtime.hpp"
 #include "net/member/own_address.hpp"
 #include "net/port/clock.hpp"
 
@@ -22,7 +23,8 @@ namespace tools {
 
 class MembershipManager {
  public:
-  // Called when the membership or an address has changed. `place`: this node's; kNobody: it is no member yet.
+  // Called when the membership or an address has changed. `place`: this node's; kNobody: it is no member yet, or its
+  // place was given away.
   using OnChange = std::function<void(core::Member place)>;
 
   // REQUIRES: all outlive the manager.
@@ -45,16 +47,16 @@ class MembershipManager {
 
   // Tells the process at a member's address of this group.
   void introduce(const net::Address& to) { discovery_->send_announcement(to); }
-  // Submits the event that admits a node or changes its address, unless the address is known. Returns why that is
-  // impossible; empty: it was done.
-  using Submit = std::function<core::EventId(const core::Submission&)>;
-  std::string admit(const net::Peer& newcomer, const Submit& submit);
+  // A node asks to be admitted. If it is a member, its address is taken. False: it is one, and that address was known.
+  bool on_admission_request(const net::Peer& node);
+
   // To be called with each event that the node delivers. True: it has admitted a member.
   bool on_delivery(const core::Record& delivery);
   // The node has received a snapshot instead of the events up to this one.
   void on_snapshot(core::Seq seq);
   // Applies the events that the node had delivered before it was stopped, and that the data directory misses.
-  void read_log(const core::PersistentState& state);
+  // REQUIRES: the runtime stays while the io_context runs.
+  void on_member(const NodeRuntime& runtime);
 
  private:
   // The search for another process that is this node, before one that has lost its memory takes its place: it waits for
@@ -73,6 +75,7 @@ class MembershipManager {
   void on_twin(const Twin& twin);
   void on_bootstrap_change();
   void on_membership_change();
+  [[nodiscard]] bool is_displaced() const;
   [[nodiscard]] bool was_member_elsewhere(const net::Address& known) const;
   void seek_twin(const net::Address& known);
   [[nodiscard]] bool seeks_twin() const { return twin_ == TwinSearch::waits || twin_ == TwinSearch::asks; }
@@ -96,6 +99,9 @@ class MembershipManager {
   TwinSearch twin_ = TwinSearch::none;
   core::Instant address_due_{};  // the search waits no longer than this
   std::size_t members_asked_ = 0;
+  core::Member turn_ = 0;
+  const NodeRuntime* runtime_ = nullptr;
+  net::Tenure tenure_;          // with which the runtime began
   bool heard_members_ = false;  // from a node that knows them all
   AdmissionClient admission_;
   boost::asio::steady_timer timer_;

@@ -45,13 +45,36 @@ void NodeRuntime::begin(boost::asio::ip::tcp::acceptor acceptor, std::uint16_t u
   auto datagrams = endpoints_of(membership, &net::udp_endpoint);
   datagrams[self] = {acceptor.local_endpoint().address(), udp_port};  // others may know it by another address
   sockets.open(gate, std::move(acceptor), &line_handler, std::move(datagrams));
+  update_members(membership);
   engine.step(net::Start{});
 }
 
-void NodeRuntime::update_addresses(const net::Membership& membership) {
-  for (std::size_t i = 0; i < membership.peers().size(); ++i)
-    if (const net::Address& address = membership.peers()[i].address; !address.host.empty())
-      sockets.set_address(static_cast<core::Member>(i), net::tcp_endpoint(address), net::udp_endpoint(address));
+void NodeRuntime::update_members(const net::Membership& membership) {
+  for (std::size_t i = 0; i < membership.peers().size(); ++i) {
+    const auto place = static_cast<core::Member>(i);
+    const auto& [identity, address] = membership.peers()[i];
+    if (!identity.name.empty()) named.members[i].name = identity.name;
+    if (std::exchange(tenures[i], membership.tenure_of(place)) != membership.tenure_of(place) && place != self)
+      gate.on_link_down(place);
+    if (!address.host.empty()) sockets.set_address(place, net::tcp_endpoint(address), net::udp_endpoint(address));
+  }
+}
+
+bool NodeRuntime::is_former(core::Member member) const {
+  const core::Node& node = engine.node();
+  if (member == self || node.voters().has(member)) return false;
+  return !gate.open_for(member) || (!node.parts().peers.links().hears(member) && other_settings(member).empty());
+}
+
+core::Member NodeRuntime::next_member(core::Member before) const {
+  core::Member next = before;
+  do next = static_cast<core::Member>((next + 1U) % config.size());
+  while (is_former(next));
+  return next;
+}
+
+std::string NodeRuntime::other_settings(core::Member peer) const {
+  return gate.open_for(peer) ? engine.node().parts().peers.other_settings(peer) : "";
 }
 
 }  // namespace tools

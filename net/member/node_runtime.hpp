@@ -20,10 +20,20 @@ struct NodeRuntime {
   // datagrams.
   void begin(boost::asio::ip::tcp::acceptor acceptor, std::uint16_t udp_port, net::LineHandler& line_handler,
              const net::Membership& membership);
-  void update_addresses(const net::Membership& membership);
+  // Takes the addresses and names. A member that has lost its place is heard no more.
+  void update_members(const net::Membership& membership);
+
+  // It has no vote and does not run, as far as this node knows; or the place was never used.
+  [[nodiscard]] bool is_former(core::Member member) const;
+  // The members that are not former ones, in turn.
+  [[nodiscard]] core::Member next_member(core::Member before) const;
+  // What differs in the settings of a peer that runs; empty: nothing.
+  [[nodiscard]] std::string other_settings(core::Member peer) const;
 
   const core::Config config;
   const core::Member self;
+  core::Config named = config;  // for people: with the members' own names. Ids of events keep those of the places
+  std::vector<net::Tenure> tenures = std::vector<net::Tenure>(config.size());
   RecoveredState recovered;
   net::Clock clock;
   net::MessageCodec codec;

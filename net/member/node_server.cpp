@@ -40,7 +40,8 @@ core::Member member_named(const std::string& name, const net::Membership& member
   for (core::Member member = 0; member < membership.peers().size(); ++member) {
     const net::Identity& identity = membership.peers()[member].identity;
     const std::string id = net::text_of(identity.id);
-    if (name != identity.name && name != config.members[member].name && name != id) continue;
+    const bool by_place = name == config.members[member].name && !config.members[member].founder;
+    if (identity.name.empty() || (name != identity.name && !by_place && name != id)) continue;
     found = member;
     ids += (ids.empty() ? "" : " or ") + id;
   }
@@ -82,17 +83,13 @@ NodeServer::NodeServer(const SessionContext& context, const ExtensionFactory& ex
   if (extensions) extensions_ = extensions({io_, options_, *this, key_.credentials(), log_, throttled_log_});
 }
 
-std::string NodeServer::name_of(core::Member member) const {
-  const std::vector<net::Peer>& peers = data_.file.membership->peers();
-  const bool known = member < peers.size() && !peers[member].identity.name.empty();
-  return known ? peers[member].identity.name : config().members[member].name;
-}
-
 void NodeServer::on_membership_change(core::Member place) {
-  if (runtime_ != nullptr)
-    runtime_->update_addresses(*data_.file.membership);
-  else if (place != core::kNobody)
-    start_member(place);
+  if (place != core::kNobody)
+    return runtime_ == nullptr ? start_member(place) : runtime_->update_members(*data_.file.membership);
+  if (runtime_ == nullptr) return;
+  const core::NodeParts& node = runtime_->engine.node().parts();
+  const bool began_without_vote = !node.log.voters().has(runtime_->self) && !began_with_vote_;
+  throw Displaced{!node.participation.leaving() && (node.participation.recovering() || began_without_vote)};
 }
 
 void NodeServer::start_member(core::Member self) {
@@ -101,7 +98,8 @@ void NodeServer::start_member(core::Member self) {
       io_, net::config_of(*file.bootstrap.config, options_.settings), self, options_, data_,
       static_cast<core::RecordSink&>(*this), static_cast<net::DeviceTransport&>(*this),
       [this](const std::string& text) { throttled_log_("rejects " + text); }, key_.credentials());
-  membership_.read_log(runtime_->recovered.durable);
+  began_with_vote_ = runtime_->engine.node().voters().has(self) && !runtime_->recovered.durable.recovering;
+  membership_.on_member(*runtime_);
   log_(file.self.name + " is member " + runtime_->config.members[self].name + ", incarnation " +
        std::to_string(runtime_->recovered.incarnation));
   const auto introduce = [this](const net::Address& to) { membership_.introduce(to); };
@@ -110,7 +108,9 @@ void NodeServer::start_member(core::Member self) {
     runtime_->recovered.durable = {};  // the engine has its own copy
     services_.reset(new Services{{io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
                                  {io_, *runtime_, *file.membership, log_, key_.credentials()},
-                                 {io_, *runtime_, log_}});
+                                 {io_, *runtime_, log_},
+                                 {*runtime_, *file.membership, file},
+                                 {*runtime_, file}});
     runtime_->begin(early_listener_.release(), options_.udp_port, *this, *file.membership);
     for (const auto& extension : extensions_) extension->on_started();
     services_->checks.begin();
@@ -180,7 +180,7 @@ void NodeServer::start_hold_timer() {
 }
 
 std::string NodeServer::admit(const net::Peer& newcomer) {
-  return membership_.admit(newcomer, [this](const core::Submission& event) { return submit(event); });
+  return membership_.on_admission_request(newcomer) ? services_->admissions.admit(newcomer) : "";
 }
 
 Json NodeServer::remove(const std::string& name) {
@@ -195,7 +195,8 @@ Json NodeServer::remove(const std::string& name) {
   const core::Member leader = node.leader();
   return {{"type", "REMOVING"},
           {"node", name},
-          {"leader", leader == core::kNobody ? Json() : Json(core::name_of(config(), leader))}};
+          {"id", net::text_of(data_.file.membership->peers()[member].identity.id)},
+          {"leader", leader == core::kNobody ? Json() : Json(name_of(leader))}};
 }
 
 void NodeServer::on(const core::Record& record) {
@@ -208,7 +209,7 @@ void NodeServer::on(const core::Record& record) {
     asio::post(io_, [this] { api_.acknowledge_covered(); });  // after all records of the snapshot
   }
   for (const auto& extension : extensions_) extension->on_record(record);
-  log_record(config(), runtime_->self, record, log_, throttled_log_);
+  log_record(runtime_->named, runtime_->self, record, log_, throttled_log_);
   records_.on(record);
 }
 
@@ -221,6 +222,8 @@ void NodeServer::on_delivery(const core::Record& delivery) {
     });
   const std::uint64_t snapshot_every = config().snapshot_every;
   const bool saved = membership_.on_delivery(delivery);
+  services_->admissions.on_delivery(*delivery.event);
+  services_->backups.drop_abandoned();
   const bool durable = runtime_->recovered.store != nullptr;
   if (!saved && durable && snapshot_every != 0 && delivery.seq % snapshot_every == 0) data_.save();
 }

@@ -7,6 +7,8 @@
 
 #include "core/base/bad_input.hpp"
 #include "net/api/client_api.hpp"
+#include "net/member/admissions.hpp"
+#include "net/member/backup_service.hpp"
 #include "net/member/early_listener.hpp"
 #include "net/member/extension.hpp"
 #include "net/member/history_copier.hpp"
@@ -34,7 +36,7 @@ class NodeServer final : public Session,
   void begin() override { membership_.start(); }
   [[nodiscard]] net::Engine* engine() override { return runtime_ == nullptr ? nullptr : &runtime_->engine; }
   [[nodiscard]] core::Member self() const override { return runtime_->self; }
-  [[nodiscard]] std::string name_of(core::Member member) const override;
+  [[nodiscard]] std::string name_of(core::Member member) const override { return runtime_->named.members[member].name; }
   void on_retire() override;
   [[nodiscard]] bool has_waiting_clients() const override { return api_.waiting() > 0; }
 
@@ -44,6 +46,8 @@ class NodeServer final : public Session,
     PeerChecks checks;
     HistoryCopier history;
     ProgressWatch progress;
+    Admissions admissions;
+    BackupService backups;
   };
 
   [[nodiscard]] const std::string& group() const override { return data_.file.group; }
@@ -67,6 +71,9 @@ class NodeServer final : public Session,
   [[nodiscard]] bool retiring() const override { return retiring_; }
   [[nodiscard]] bool decided(core::EventId own) const override { return is_decided(runtime_->engine.node(), own); }
   std::string admit(const net::Peer& newcomer) override;
+  net::Json backup(std::uint64_t piece, const std::shared_ptr<net::ClientConnection>& client) override {
+    return services_->backups.answer(piece, client);
+  }
   net::Json remove(const std::string& name) override;
 
   void on(const core::Record& record) override;
@@ -91,6 +98,7 @@ class NodeServer final : public Session,
   std::unique_ptr<NodeRuntime> runtime_;  // while the node is a member
   std::unique_ptr<Services> services_;    // while the node is a member
   Extensions extensions_;
+  bool began_with_vote_ = false;
   bool retiring_ = false;
   bool store_opened_ = false;  // before any event that this process submits from now on
   bool submits_held_ = false;  // as soon as the present batch of records is complete

@@ -27,7 +27,8 @@ Json peers_of(const NodeRuntime& runtime, const net::Membership& membership, cor
   Json peers = Json::array();
   for (std::size_t i = 0; i < membership.peers().size(); ++i) {
     const auto peer = static_cast<core::Member>(i);
-    Json one{{"member", runtime.config.members[i].name}};
+    if (runtime.is_former(peer) || membership.peers()[i].identity.name.empty()) continue;
+    Json one{{"member", runtime.named.members[i].name}, {"place", i}};
     one.update(net::to_json(membership.peers()[i]));
     const bool silent = peer != runtime.self && node.parts().peers.links().suspects(peer);
     one["suspected"] = silent;
@@ -36,6 +37,7 @@ Json peers_of(const NodeRuntime& runtime, const net::Membership& membership, cor
     one["sent"] = to_json(runtime.sockets.sent_to(peer));
     one["received"] = to_json(runtime.sockets.received_from(peer));
     one["waiting_bytes"] = runtime.sockets.queued_bytes(peer);
+    if (const std::string other = runtime.other_settings(peer); !other.empty()) one["other_settings"] = other;
     peers.push_back(std::move(one));
   }
   return peers;
@@ -51,16 +53,16 @@ Json threshold_of(const core::Timing& timing) {
 
 void add_member_status(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now, Json& out) {
   const core::Node& node = runtime.engine.node();
-  out["member"] = runtime.config.members[runtime.self].name;
+  out["member"] = runtime.named.members[runtime.self].name;
   out["role"] = core::name_of(node.role());
   out["epoch"] = node.epoch();
-  out["leader"] = node.leader() == core::kNobody ? Json() : Json(core::name_of(runtime.config, node.leader()));
+  out["leader"] = node.leader() == core::kNobody ? Json() : Json(core::name_of(runtime.named, node.leader()));
   out["hears_quorum"] = node.heartbeat().sees_quorum;
   out["commit"] = node.commit();
   out["delivered"] = node.parts().log.delivered();
   out["log"] = {{"first", node.log().base().seq + 1}, {"last", node.log().size()}};
   out["buffers"] = {{"outbox", node.parts().events.outbox().pending().size()}, {"hold_back", node.parts().held_back()}};
-  out["voters"] = names_of(runtime.config, node.voters());
+  out["voters"] = names_of(runtime.named, node.voters());
   out["incarnation"] = runtime.recovered.incarnation;
   out["storage"] = runtime.config.storage == core::Storage::durable ? "durable" : "volatile";
   out["phi_threshold"] = threshold_of(runtime.config.timing);

@@ -34,7 +34,7 @@ void PeerChecks::on_timer() {
     const bool wanted = node.voters().has(peer) || runtime_.sockets.is_connected(peer);
     if (missing && wanted && now >= peers_[peer].due) ask(peer);
   }
-  if (++ticks_ % kTicksPerTurn == 0) ask(static_cast<core::Member>(ticks_ / kTicksPerTurn % members().size()));
+  if (++ticks_ % kTicksPerTurn == 0) ask(turn_ = runtime_.next_member(turn_));
   if (data_.file.group_id() == 0) draw_id();
   runtime_.seen.save();
   timer_.expires_after(kCheckTick);
@@ -48,6 +48,8 @@ net::PeerCheck PeerChecks::check_for(core::Member peer) const {
           .group_id = data_.file.group_id(),
           .from = runtime_.self,
           .to = peer,
+          .from_since = since_of(runtime_.self),
+          .to_since = since_of(peer),
           .start = data_.file.starts.back(),
           .datagrams = runtime_.sockets.datagrams_from(peer)};
 }
@@ -59,12 +61,15 @@ void PeerChecks::ask(core::Member peer) {
   net::PeerCheck check = check_for(peer);
   disk_.add_seen(check);
   net::LineCall::begin(io_, net::tcp_endpoint(members()[peer].address), check.to_json("CHECK", data_.file.group).dump(),
-                       lifetime_.guard([this, peer](const net::LineCall::Answer& answer) { on_answer(peer, answer); }),
+                       lifetime_.guard([this, peer, since = check.to_since](const net::LineCall::Answer& answer) {
+                         peers_[peer].pending = false;
+                         if (since == since_of(peer)) on_answer(peer, answer);
+                       }),
                        credentials_);
 }
 
 void PeerChecks::on_answer(core::Member peer, const net::LineCall::Answer& answer) {
-  peers_[peer].pending = peers_[peer].without_id = false;
+  peers_[peer].without_id = false;
   const net::Address& address = members()[peer].address;
   if (!answer.error.empty()) {
     runtime_.sockets.datagrams_to(peer).on_silence();
@@ -96,7 +101,12 @@ void PeerChecks::on_checked(core::Member peer, const net::PeerCheck& checked) {
   if (checked.is_of_other_founding(file))
     return refuse(peer, "it is of another founding of group " + file.group + ", with the id " +
                             net::hex_of(checked.group_id) + "; here it is " + net::hex_of(file.group_id()));
-  if (checked.from != peer) return refuse(peer, "another member runs at its address");
+  if (checked.from != peer) return refuse(peer, runtime_.is_former(peer) ? "" : "another member runs at its address");
+  if (checked.to != runtime_.self ||
+      !has_same_tenures(checked)) {  // the one that has missed an admission learns of it so
+    runtime_.gate.shut(peer);
+    return on_stranger_(members()[peer].address);
+  }
   if (checked.group_id != file.group_id()) return;
   peers_[peer].without_id = checked.group_id == 0;
   runtime_.seen.on_report(peer, checked.disk);
@@ -120,7 +130,8 @@ void PeerChecks::refuse(core::Member peer, const std::string& why) {
 net::Json PeerChecks::answer(const net::Json& request) {
   const net::GroupFile& file = data_.file;
   const auto check = net::PeerCheck::from_json(request, net::kMaxPlaces);
-  const bool ours = !check.is_of_other_founding(file) && check.to == runtime_.self && check.from < peers_.size();
+  const bool ours = !check.is_of_other_founding(file) && check.to == runtime_.self && check.from < peers_.size() &&
+                    has_same_tenures(check);
   if (ours && (check.group_id != 0 || file.group_id() == 0)) {
     disk_.check_own_disk(check);
     if (check.group_id != file.group_id()) acquire(check.group_id);

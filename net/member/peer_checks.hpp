@@ -43,6 +43,10 @@ class PeerChecks {
   void refuse(core::Member peer, const std::string& why);
   void draw_id();
   void acquire(net::GroupId id);
+  [[nodiscard]] core::Seq since_of(core::Member place) const { return data_.file.membership->tenure_of(place).since; }
+  [[nodiscard]] bool has_same_tenures(const net::PeerCheck& check) const {
+    return check.from_since == since_of(check.from) && check.to_since == since_of(check.to);
+  }
   [[nodiscard]] const std::vector<net::Peer>& members() const { return data_.file.membership->peers(); }
 
   boost::asio::io_context& io_;
@@ -54,6 +58,7 @@ class PeerChecks {
   DiskChecks disk_;
   std::vector<Peer> peers_;
   std::size_t ticks_ = 0;
+  core::Member turn_ = 0;
   boost::asio::steady_timer timer_;
   net::LifetimeToken lifetime_;
 };

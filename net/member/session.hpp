@@ -5,12 +5,24 @@
 #include <boost/asio/io_context.hpp>
 #include <functional>
 #include <memory>
+#include <stdexcept>
 #include <string>
 
 #include "net/member/data_directory.hpp"
 #include "net/runtime/engine.hpp"
 
 namespace tools {
+
+// Ends a session: the group has removed the member, and has given its place to another.
+struct Displaced : std::runtime_error {
+  explicit Displaced(bool again)
+      : std::runtime_error{again ? "another member has its place by now; it joins anew"
+                                 : "was removed from the group, where another member has its place, and stops; start "
+                                   "it again to join anew"},
+        joins_again{again} {}
+
+  bool joins_again;  // it knew that it had no vote, and was started to get one
+};
 
 class Session {
  public:

@@ -1,5 +1,6 @@
 #include "net/secure/datagram_seal.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "net/secure/mac.hpp"
@@ -11,7 +12,7 @@ namespace {
 constexpr std::string_view kBegin = R"({"type":"SEALED","seal":")", kMiddle = R"(","content":)", kEnd = "}";
 constexpr std::size_t kKeyDigits = 16, kDigits = 16, kHeadDigits = kKeyDigits + 4 * kDigits, kTagDigits = 32;
 constexpr std::size_t kContentAt = kBegin.size() + kHeadDigits + kTagDigits + kMiddle.size();
-constexpr std::size_t kMostSenders = 1'000;  // a bound, in case a member invents some
+constexpr std::size_t kMostSenders = 1'000;  // then the one that was silent for longest is forgotten
 constexpr std::uint64_t kWindow = 64;
 
 // The `index`-th number after the key's id. REQUIRES: hex digits.
@@ -64,10 +65,12 @@ DatagramSeal::Opened DatagramSeal::open(std::string_view datagram) {
   if (!same_secret(tag_of(*key, head, content), tag)) return {Problem::forged};
   const core::Id128 id{number_in(head, 0), number_in(head, 1)};
   const std::uint64_t start = number_in(head, 2);
-  if (senders_.size() >= kMostSenders && !senders_.contains(id)) return {Problem::repeated};
+  if (senders_.size() >= kMostSenders && !senders_.contains(id))
+    senders_.erase(std::ranges::min_element(senders_, {}, [](const auto& one) { return one.second.last_heard; }));
   Known& sender = senders_[id];
   if (start > sender.start) sender = {start};
   if (start < sender.start || !sender.window.accept(number_in(head, 3))) return {Problem::repeated};
+  sender.last_heard = ++opened_;
   return {Problem::none, content};
 }
 

@@ -53,11 +53,13 @@ class DatagramSeal {
   struct Known {
     std::uint64_t start = 0;
     ReplayWindow window{};
+    std::uint64_t last_heard = 0;  // by `opened_`
   };
 
   const GroupKeys& keys_;
   const Sender& self_;
   std::uint64_t count_ = 0;
+  std::uint64_t opened_ = 0;              // datagrams so far
   std::map<core::Id128, Known> senders_;  // only who has a key
 };
 

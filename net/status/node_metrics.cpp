@@ -58,7 +58,7 @@ void add_counts(Metrics& metrics, const RecordCounts& counts) {
 // One sample for each peer.
 void each_peer(Metrics& metrics, const NodeRuntime& runtime, const net::Membership& membership, auto&& value) {
   for (std::size_t i = 0; i < membership.peers().size(); ++i)
-    if (const auto peer = static_cast<core::Member>(i); peer != runtime.self)
+    if (const auto peer = static_cast<core::Member>(i); peer != runtime.self && !runtime.is_former(peer))
       metrics.sample(value(peer), {{"peer", runtime.config.members[peer].name}});
 }
 

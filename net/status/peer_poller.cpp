@@ -18,12 +18,14 @@ Json summary_of(const Json& status) {
   return summary;
 }
 
-void PeerPoller::poll(const net::Membership& membership, core::Member self) {
+void PeerPoller::poll(const net::Membership& membership, const NodeRuntime& runtime) {
   for (std::size_t i = 0; i < membership.peers().size(); ++i) {
     const auto member = static_cast<core::Member>(i);
     const net::Address& at = membership.peers()[i].address;
     Peer& one = peers_[member];
-    if (member == self || at.host.empty() || std::exchange(one.pending, true)) continue;
+    if (runtime.is_former(member)) one.status = nullptr, one.problem.clear();
+    if (member == runtime.self || runtime.is_former(member) || at.host.empty() || std::exchange(one.pending, true))
+      continue;
     one.asked = net::machine_time();
     net::LineCall::begin(
         io_, net::tcp_endpoint(at), R"({"type":"STATUS"})",

@@ -10,6 +10,7 @@
 #include "core/base/time.hpp"
 #include "net/client/line_call.hpp"
 #include "net/discovery/membership.hpp"
+#include "net/member/node_runtime.hpp"
 #include "net/port/lifetime_token.hpp"
 
 namespace tools {
@@ -21,7 +22,7 @@ class PeerPoller {
       : io_{io}, on_answer_{std::move(on_answer)}, credentials_{credentials} {}
 
   // Asks all members with a known address, but those that have not answered the last request yet.
-  void poll(const net::Membership& membership, core::Member self);
+  void poll(const net::Membership& membership, const NodeRuntime& runtime);
   // Its last answer: {"said":{...},"since_ms":12,"took_us":340,"trouble":null}. If it does not answer, `said` is null,
   // `trouble` has the reason, and `since_ms` tells for how long. Null as a whole: there is no result yet.
   [[nodiscard]] net::Json about(core::Member member, core::Instant now) const;

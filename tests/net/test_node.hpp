@@ -56,6 +56,7 @@ struct TestNode final : net::NodeApi {
     return delivered.contains(seq) ? &delivered.at(seq) : nullptr;
   }
   [[nodiscard]] std::string store_problem() const override { return store_closed; }
+  Json backup(std::uint64_t, const std::shared_ptr<net::ClientConnection>&) override { return status(); }
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }
   [[nodiscard]] bool decided(core::EventId own) const override { return own.number <= settled; }

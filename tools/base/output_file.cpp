@@ -84,6 +84,14 @@ void OutputFile::commit() {
   file_.reset();
 }
 
+void OutputFile::commit_durably() {
+  if (temporary_.empty()) return commit();
+  if (std::fflush(file_.get()) != 0 || fsync(fileno(file_.get())) != 0) fail();
+  commit();
+  const std::unique_ptr<std::FILE, Close> folder{std::fopen((target_.parent_path() / ".").c_str(), "r")};
+  if (folder != nullptr && fsync(fileno(folder.get())) != 0 && errno != EINVAL) fail();
+}
+
 void OutputFile::fail() const {
   throw BadInput(path_ + ": cannot be written: " + std::strerror(errno));
 }

@@ -25,6 +25,8 @@ class OutputFile : public ByteSink {
 
   void write(std::string_view bytes) override;  // commit() reports errors
   void commit() override;
+  // The same; a power failure leaves the old file or the new one, and once this has returned the new one.
+  void commit_durably();
 
  private:
   struct Close {

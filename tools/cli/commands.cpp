@@ -36,6 +36,8 @@ constexpr Command kCommands[] = {
     {"tail", "Print the delivered events of a live group, without gaps", LATER(add_tail)},
     {"kv", "Write and read the key-value store of a live group", LATER(add_kv)},
     {"remove", "Remove a member from a live group, dead or not", LATER(add_remove)},
+    {"backup", "Copy the state of a running group to a file", LATER(add_backup)},
+    {"restore", "Begin a new group from a backup, or from a surviving member", LATER(add_restore)},
     {"client", "Run a car, an ambulance, a hospital or a lamp of a live group", LATER(add_client)},
     {"bench", "Measure the speed, where possible as a share of a lower bound", LATER(add_bench)},
     {"manual", "Write the man pages", LATER(add_manual)},

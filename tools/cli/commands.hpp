@@ -21,6 +21,7 @@ struct Invocation {
 
 // Each adds flags to its command, and a callback that runs it; that throws BadInput. REQUIRES: `invocation` outlives
 // the command.
+void add_backup(CLI::App& command, Invocation& invocation);
 void add_bench(CLI::App& command, Invocation& invocation);
 void add_check(CLI::App& command, Invocation& invocation);
 void add_city(CLI::App& command, Invocation& invocation);
@@ -43,6 +44,7 @@ void add_manual(CLI::App& command, Invocation& invocation);
 void add_node(CLI::App& command, Invocation& invocation);
 void add_remove(CLI::App& command, Invocation& invocation);
 void add_replay(CLI::App& command, Invocation& invocation);
+void add_restore(CLI::App& command, Invocation& invocation);
 void add_run(CLI::App& command, Invocation& invocation);
 void add_schema(CLI::App& command, Invocation& invocation);
 void add_shrink(CLI::App& command, Invocation& invocation);

@@ -4,7 +4,7 @@
 
 group_name: demo
 expect: 3                     # start a new group of three members; left out: join an existing one
-places: 16                    # the largest number of members
+places: 16                    # the largest number of members at a time
 host: 127.0.0.1               # where others find this node; an address that other machines reach needs a key
 # key: group.key              # from `bellwether keygen`
 # tcp_port: 8888              # for members and clients

@@ -55,9 +55,20 @@ std::string cell_text(const Json& value) {
   return value.dump();
 }
 
-std::string name_in(const Json& node) {
-  const std::string name = cell_text(node["name"]), member = cell_text(node.value("member", Json()));
-  return member == "-" || member == name ? name : name + " (" + member + ")";
+// Nodes of release c8f2b2e2 call members by their places.
+std::string name_in(const Json& status, const Json& member) {
+  for (const Json& peer : status.value("peers", Json::array()))
+    if (peer.value("member", Json()) == member) return cell_text(peer.value("name", member));
+  return cell_text(member);
+}
+
+// The voters as the node knows them that has come furthest.
+std::vector<std::string> voters_in(const std::vector<Json>& status) {
+  const Json& newest =
+      *std::ranges::max_element(status, {}, [](const Json& one) { return one.value("commit", Json()); });
+  std::vector<std::string> names;
+  for (const Json& voter : newest.value("voters", Json::array())) names.push_back(name_in(newest, voter));
+  return names;
 }
 
 // The phi of each peer, as the node sees it: "n1 0.3".
@@ -76,17 +87,24 @@ std::string phis(const Json& status) {
 
 std::vector<std::string> row(const Json& status) {
   Json node = status["node"];
-  node["member"] = status.value("member", Json());
   const Json log = status.value("log", Json::object()), buffers = status.value("buffers", Json::object());
   const std::string at = net::text_of(cell_text(node["host"]), node["tcp_port"].get<std::uint16_t>());
   if (status.value("state", "") != "member")
-    return {name_in(node), at,  cell_text(status.value("state", Json())),      "-", "-", "-", "-",
-            "-",           "-", cell_text(status.value("progress", Json("-")))};
-  return {name_in(node),
+    return {cell_text(node["name"]),
+            at,
+            cell_text(status.value("state", Json())),
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            cell_text(status.value("progress", Json("-")))};
+  return {cell_text(node["name"]),
           at,
           cell_text(status["role"]),
           cell_text(status["epoch"]),
-          cell_text(status["leader"]),
+          name_in(status, status["leader"]),
           cell_text(status["commit"]),
           cell_text(log.value("first", Json())) + ".." + cell_text(log.value("last", Json())),
           cell_text(buffers.value("outbox", Json())) + "/" + cell_text(buffers.value("hold_back", Json())),
@@ -94,20 +112,23 @@ std::vector<std::string> row(const Json& status) {
           phis(status)};
 }
 
-// Members that others know of, and that have not answered.
-std::set<std::string> silent_members(const std::vector<Json>& status) {
-  std::set<std::string> names;
-  for (const Json& one : status)
-    for (const Json& voter : one.value("voters", Json::array())) names.insert(cell_text(voter));
-  for (const Json& one : status) names.erase(cell_text(one.value("member", Json())));
-  return names;
+void print_troubles(const Json& status) {
+  const std::string name = cell_text(status["node"]["name"]);
+  if (status.contains("trouble")) std::cout << name << ": " << cell_text(status["trouble"]) << '\n';
+  for (const Json& peer : status.value("peers", Json::array()))
+    if (peer.contains("other_settings"))
+      std::cout << name << ": ignores " << peer.value("name", "")
+                << ", whose settings differ: " << cell_text(peer["other_settings"]) << '\n';
 }
 
 void print_table(const std::vector<Json>& status) {
   std::vector<std::vector<std::string>> rows{
       {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "phi of the others"}};
   for (const Json& one : status) rows.push_back(row(one));
-  for (const std::string& name : silent_members(status)) rows.push_back({name, "-", "down"});
+  const std::vector<std::string> voters = voters_in(status);
+  for (const std::string& name : voters)
+    if (std::ranges::none_of(status, [&](const Json& one) { return one["node"]["name"] == name; }))
+      rows.push_back({name, "-", "down"});
   std::vector<std::size_t> widths(rows[0].size());
   for (const auto& cells : rows)
     for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
@@ -116,12 +137,10 @@ void print_table(const std::vector<Json>& status) {
     for (std::size_t i = 0; i < cells.size(); ++i) line += cells[i] + std::string(widths[i] + 2 - cells[i].size(), ' ');
     std::cout << line.substr(0, line.find_last_not_of(' ') + 1) << '\n';
   }
-  for (const Json& one : status)
-    if (one.contains("trouble"))
-      std::cout << cell_text(one["node"]["name"]) << ": " << cell_text(one["trouble"]) << '\n';
-  if (status.empty() || !status[0].contains("voters")) return;
+  for (const Json& one : status) print_troubles(one);
+  if (voters.empty()) return;
   std::cout << "voters:";
-  for (const Json& voter : status[0]["voters"]) std::cout << ' ' << cell_text(voter);
+  for (const std::string& voter : voters) std::cout << ' ' << voter;
   std::cout << '\n';
 }
 

@@ -1,0 +1,27 @@
+// Writes a backup to a file and checks it on the way. The file appears only when it is whole and on the disk.
+#pragma once
+
+#include "net/backup/backup_reader.hpp"
+#include "tools/base/output_file.hpp"
+#include "tools/base/status_line.hpp"
+
+namespace tools {
+
+class BackupCopy {
+ public:
+  // All throw BadInput if the file cannot be written, and net::BadBackup.
+  explicit BackupCopy(const std::string& path) : file_{path} {}
+  void add(std::string_view bytes);
+  net::Backup finish();
+
+  // What it contains, as lines for people.
+  [[nodiscard]] std::string describe(const net::Backup& backup) const;
+
+ private:
+  OutputFile file_;
+  net::BackupReader reader_;
+  StatusLine progress_{std::chrono::seconds(5)};
+  std::uint64_t bytes_ = 0;
+};
+
+}  // namespace tools

@@ -1,0 +1,69 @@
+#include "tools/backup/take_backup.hpp"
+
+#include <sys/stat.h>
+
+#include <iostream>
+#include <thread>
+
+#include "net/wire/hex.hpp"
+#include "net/wire/json_value.hpp"
+#include "tools/backup/backup_copy.hpp"
+#include "tools/remote/serving_node.hpp"
+
+namespace tools {
+namespace {
+
+// Once the node has delivered a new event, it has all that any member had acknowledged before.
+bool catch_up(ServingNode& node, core::Duration patience) {
+  const net::Json request{{"type", "SUBMIT_EVENT"}, {"event", {{"type", core::kBackupStarted}, {"payload", ""}}}};
+  return net::text_or_empty(node.ask(request, patience), "type") == "ACK";
+}
+
+// False: the node has failed meanwhile.
+bool copy_pieces(ServingNode& node, BackupCopy& copy, core::Duration patience) {
+  constexpr int kPauseMs = 10;
+  core::Duration waited;
+  for (std::uint64_t piece = 0; waited < patience; ++piece) {
+    const net::Json answer = node.ask({{"type", "BACKUP"}, {"piece", piece}}, patience);
+    if (net::text_or_empty(answer, "reason").starts_with("type BACKUP is unknown"))
+      throw BadInput("bellwether: backup: the node runs an older release; upgrade it, or stop it and copy its folder");
+    if (net::text_or_empty(answer, "type") != "BACKUP_PIECE") return false;
+    const std::string bytes = net::bytes_in_hex(net::text_or_empty(answer, "bytes")).value_or("");
+    copy.add(bytes);
+    if (answer.value("end", net::Json()) == true) return true;
+    if (!bytes.empty()) continue;
+    std::this_thread::sleep_for(std::chrono::milliseconds(kPauseMs));
+    waited = waited + core::Duration::ms(kPauseMs);
+  }
+  return false;
+}
+
+}  // namespace
+
+ExitCode take_backup(const BackupOptions& options) {
+  umask(077);  // it has all data of the group
+  const bool is_stream = OutputFile::is_in_place(options.file);
+  auto copy = std::make_unique<BackupCopy>(options.file);
+  ServingNode node{options.contact, options.timeout};
+  try {
+    for (std::size_t passed_over = 0; const auto status = node.next();) {
+      if (status->value("history_complete", net::Json()) != true && passed_over++ < node.nodes()) continue;
+      if (!catch_up(node, options.timeout / 3)) continue;
+      if (copy_pieces(node, *copy, options.timeout)) {
+        const std::string text = copy->describe(copy->finish());
+        (is_stream ? std::cerr : std::cout) << options.file << ": " << text;
+        return ExitCode::held;
+      }
+      if (is_stream) break;
+      copy.reset();  // the next one has the same temporary name
+      copy = std::make_unique<BackupCopy>(options.file);
+    }
+    std::cerr << "no backup was made: " << node.problem()
+              << "\nIf the majority is gone for good, stop a surviving member and `restore` from its folder.\n";
+  } catch (const net::BadBackup& bad) {
+    std::cerr << "no backup was made: what the node has sent " << bad.what() << '\n';
+  }
+  return ExitCode::failed;
+}
+
+}  // namespace tools
