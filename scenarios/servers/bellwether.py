@@ -1,8 +1,9 @@
-"""total-order on this node's `bellwether node`, by its client API."""
+"""total-order and lin-kv on this node's `bellwether node`, by its client API."""
 
 import contextlib
 import json
 import socket
+import sys
 
 from adapter import Body, error, send, serve
 
@@ -29,9 +30,20 @@ def report_deliveries() -> None:
                 send("judge", {"type": "deliver", "event": event["payload"], "seq": delivered})
 
 
+def operate(request: Body) -> Body:
+    names = {"key": "key", "value": "value", "from": "old", "to": "value"}
+    kind = {"read": "KV_GET", "write": "KV_PUT", "cas": "KV_CAS"}[request["type"]]
+    return call({"type": kind} | {ours: json.dumps(request[name]) for name, ours in names.items() if name in request})
+
+
 def handle(request: Body) -> Body:
-    answer = call({"type": "SUBMIT_EVENT", "event": {"payload": request["event"]}})
-    return {} if answer["type"] == "ACK" else error(11 if answer["type"] == "REJECT" else 0, answer["reason"])
+    is_event = "event" in request
+    answer = call({"type": "SUBMIT_EVENT", "event": {"payload": request["event"]}}) if is_event else operate(request)
+    if answer["type"] != "ACK":
+        return error(0 if "uncertain" in answer else 11, answer["reason"])
+    if is_event or answer["ok"]:
+        return {"value": json.loads(answer["value"])} if "value" in answer else {}
+    return error(20, "no key") if answer["value"] is None else error(22, "another value")
 
 
-serve(handle, report_deliveries)
+serve(handle, None if "lin-kv" in sys.argv else report_deliveries)

@@ -1,12 +1,15 @@
 """Real nodes in a scratch folder, under tests/isolated. Node i has the id i, the port 7000 + i and the folder ni."""
 import http.client
+import itertools
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import socket
 import subprocess
 import tempfile
+import threading
 import time
 
 TESTS = pathlib.Path(__file__).resolve().parent.parent
@@ -76,7 +79,8 @@ class Lab:
         return self.children[-1]
 
     def call(self, words, lines=""):
-        return subprocess.run([self.program, *words.split()], input=lines, text=True, capture_output=True, timeout=60)
+        return subprocess.run([self.program, *shlex.split(words)], input=lines, text=True, capture_output=True,
+                              timeout=60)
 
     def start(self, *ids, flags="", seeds=ALL, program=None):
         for i in ids:
@@ -115,6 +119,23 @@ class Lab:
     def status(self, i):
         return self.ask(i, {"type": "STATUS"})
 
+    def voters_are(self, *ids):
+        """Waits until each of them knows it."""
+        names = sorted(f"n{i}" for i in ids)
+
+        def knows(status):
+            return sorted(status.get("voters", [])) == names and status["role"] in ("leader", "follower")
+
+        until(lambda: all(knows(self.status(i)) for i in ids))
+
+    def remove(self, i, at):
+        done = self.call(f"remove n{i} --to {self.at(at)}")
+        assert done.returncode == 0, done.stderr
+
+    def kv(self, i, words):
+        done = self.call(f"kv --to {self.at(i)} {words}")
+        return done.returncode, done.stdout
+
     def offer(self, i, payload, seconds=5):
         return self.ask(i, {"type": "SUBMIT_EVENT", "event": {"payload": payload}}, seconds).get("seq")
 
@@ -144,6 +165,36 @@ class Lab:
         until(lambda: all("group_id" in self.status(i) for i in ALL))
         (only,) = {self.status(i)["group_id"] for i in ALL}
         return only
+
+
+class Load:
+    """One `submit` that gets the lines 1, 2, 3 ... while the block runs, and has to succeed."""
+
+    def __init__(self, lab, i, rate):
+        with open("acknowledged", "w") as out, open("submit.log", "w") as log:
+            self.process = subprocess.Popen([lab.program, "submit", "--json", "--to", lab.at(i)], text=True,
+                                            stdin=subprocess.PIPE, stdout=out, stderr=log)
+        lab.children.append(self.process)
+        self.done = threading.Event()
+        self.thread = threading.Thread(target=self.feed, args=[rate // 50], daemon=True)
+
+    def feed(self, at_once):
+        numbers = itertools.count(1)
+        with self.process.stdin as lines:
+            while not self.done.wait(0.02):
+                print(*itertools.islice(numbers, at_once), sep="\n", file=lines, flush=True)
+
+    def __enter__(self):
+        self.thread.start()
+        return self
+
+    def __exit__(self, failure, *_):
+        self.done.set()
+        assert failure or self.process.wait(60) == 0
+
+    def acknowledged(self):
+        """As Lab.events() has them."""
+        return {one["seq"]: str(one["line"]) for one in map(json.loads, text("acknowledged").split("\n")[:-1])}
 
 
 class OriginalClient:

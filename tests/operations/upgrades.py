@@ -29,10 +29,12 @@ def opens(lab, release):
     lab.spawn([lab.program, "client", "--type", "light", "--lamp", "1/north", "--server", lab.at(1)], "lamp.log")
     until(lambda: "GREEN" in text("lamp.log").upper())
     identity = lab.group_id()
+    assert lab.kv(1, "put colour purple") == (0, "")
     lab.stop(*ALL)
     lab.start(*ALL, flags="--config node.yaml")
     has_all(lab)
     assert lab.group_id() == identity
+    assert lab.kv(2, "get colour") == (0, "purple\n")
 
 
 def case_folders_of_b5195b8f(lab):
@@ -121,6 +123,8 @@ def case_rolling_upgrade(lab):
         try:
             for i in 1, 3, 2:  # an old node leads a new one, and a new one an old one
                 time.sleep(3)
+                assert lab.call(f"submit --type kv.put --to {lab.at(1)}", "early x\n").returncode == 0
+                assert lab.kv(1, "put early y --timeout 1s")[0] == 2
                 lab.stop(i, gently=True)
                 time.sleep(2)
                 lab.start(i)
@@ -133,5 +137,7 @@ def case_rolling_upgrade(lab):
     until(lambda: all(last in lab.events(i) for i in ALL) and lab.events(1) == lab.events(2) == lab.events(3))
     order = lab.events(1)
     assert len(acknowledged) > 300 and all(order[seq] == payload for seq, payload in acknowledged)
+    assert lab.kv(1, "put late z")[0] == 0
+    assert all(lab.kv(i, "get early")[0] == 1 and lab.kv(i, "get late") == (0, "z\n") for i in ALL)
     assert not any("lost its memory" in lab.log(i) for i in ALL)
     print(f"  {len(acknowledged)} acknowledged events are at all three, in one order")

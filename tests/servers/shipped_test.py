@@ -10,7 +10,7 @@ from lab import SHIPPED, Lab
 class Shipped(Lab):
     def test_each_passes_and_repeats_from_another_directory(self):
         copy = shutil.copytree(SHIPPED, self.directory / "a copy")
-        for name in ("bully", "etcd", "redis-sentinel", "nats", "bellwether"):
+        for name in ("bully", "etcd", "redis-sentinel", "nats", "bellwether", "bellwether-kv"):
             with self.subTest(name):
                 files = SHIPPED / f"{name}.yaml", copy / f"{name}.yaml"
                 first, second = json.loads(self.call("run", *files, "-j", 2, "--json"))["results"]

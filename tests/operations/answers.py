@@ -1,0 +1,76 @@
+"""Results of events, and the key-value store."""
+import concurrent.futures
+import json
+import shlex
+import signal
+import socket
+
+from lab import ALL, begin_call, shell, until
+
+
+def case_key_value(lab):
+    lab.configure("group: {snapshot_every: 10}")
+    lab.found(flags="--record recordings")
+    texts = ["purple", "two words", "", "none", "a\nb", " ", "grün", "--json", "[a,b]", "{}", "status", "-5", "++"]
+    for word in map(shlex.quote, texts):
+        assert lab.kv(1, f"-- get {word}") == (1, "")
+        assert lab.kv(1, f"-- cas {word} {word} x") == (1, "")
+        assert lab.kv(2, f"--missing -- cas {word} first") == (0, "")
+        assert lab.kv(2, f"--missing -- cas {word} second") == (1, "")
+        assert lab.kv(3, f"-- cas {word} first {word}") == (0, "")
+    assert lab.kv(1, "put run status") == (0, "")
+    assert [lab.kv(1, words)[0] for words in ("put a", "get a b", "cas a b", "get a --missing", "del a")] == [2] * 5
+    done = lab.call(f"submit --type kv.get --json --to {lab.at(2)}", "run\nabsent\na b\n")
+    assert [json.loads(line)["result"] for line in done.stdout.splitlines()] == ["ok status", "missing", "invalid"]
+    lab.stop(*ALL)
+    assert lab.call("replay recordings").returncode == 0
+    shell("rm -r n1")
+    lab.start(2, flags="--dispatch off")
+    lab.ends(2, "--dispatch on")
+    lab.start(*ALL)
+    for value in texts:
+        assert lab.kv(1, f"-- get {shlex.quote(value)}") == (0, value + "\n")
+
+
+def case_one_cas_wins(lab):
+    lab.found(flags="--dispatch off")
+    with concurrent.futures.ThreadPoolExecutor(9) as pool:
+        codes = list(pool.map(lambda n: lab.kv(n % 3 + 1, f"cas owner {n} --missing")[0], range(9)))
+    assert sorted(codes) == [0] + [1] * 8
+    request = {"type": "KV_CAS", "key": "owner", "old": str(codes.index(0)), "value": "me", "client": "c", "number": 1}
+    first = lab.ask(1, request)
+    assert first["ok"] and lab.ask(2, request) == first
+
+
+def case_no_answer_without_a_quorum(lab):
+    lab.configure("timing: {phi_acceptable_pause: 5s, election_timeout: 10s}")
+    lab.found()
+    assert lab.kv(3, "put x 1")[0] == 0
+    for i in 1, 2:
+        lab.nodes[i].send_signal(signal.SIGSTOP)
+    assert lab.kv(3, "put x 2 --timeout 1s") == (3, "")
+    assert lab.kv(3, "get x --timeout 1s") == (2, "")
+
+
+def case_half_close(lab):
+    lab.found()
+    for count, end in (1, ""), (1, "\n"), (3000, "\n"):
+        requests = [{"type": "SUBMIT_EVENT", "request": n, "event": {"payload": "x"}} for n in range(count)]
+        with socket.create_connection(("127.0.0.1", 7001), 30) as link:
+            link.sendall(("\n".join(map(json.dumps, requests)) + end).encode())
+            link.shutdown(socket.SHUT_WR)
+            answers = [json.loads(line) for line in link.makefile()]  # the node closes after the last
+        assert [(one["type"], one["request"]) for one in answers] == [("ACK", n) for n in range(count)]
+
+
+def case_dispatch_as_json(lab):
+    lab.found(1)
+    clients = begin_call(1, 1)
+    count = until(lambda: clients and lab.status(1)["delivered"])
+    events = [json.loads(line) for line in lab.call(f"tail --to {lab.at(1)} --count {count}").stdout.splitlines()]
+    data = {one["type"]: one["data"] for one in events if one["type"].startswith("dispatch.") and one["payload"]}
+    crash = data["dispatch.reported"]["crash"]
+    assert data["dispatch.reported"] == {"crash": crash, "car": "c", "latitude": 48.7, "longitude": 9.1}
+    assert data["dispatch.hospital_allocated"] == {"crash": crash, "step": "hospital_allocated", "ambulance": "a1",
+                                                   "hospital": "h"}
+    assert any(one.get("data", {}).get("beds") == 7 for one in events)
