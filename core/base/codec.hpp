@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <concepts>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <memory>
 #include <set>
@@ -143,6 +144,10 @@ class Reader {
   }
   template <class T>
   void get(std::vector<T>& values) {
+    each(values, [&] { get(values.emplace_back()); });
+  }
+  template <class T>
+  void get(std::deque<T>& values) {
     each(values, [&] { get(values.emplace_back()); });
   }
   template <class K, class V>

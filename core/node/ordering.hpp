@@ -34,6 +34,7 @@ void match(NodeParts& node, const Context& c, Seq seq);
 void start_applications(NodeParts& node, const Context& c);
 // Submits what the applications propose.
 void ask_applications(NodeParts& node, const Context& c);
-EventId submit(NodeParts& node, const Context& c, const Submission& submission);
+// `gathers`: the caller will call submit_pending().
+EventId submit(NodeParts& node, const Context& c, const Submission& submission, bool gathers = false);
 
 }  // namespace core

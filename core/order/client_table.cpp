@@ -40,7 +40,13 @@ void ClientTable::keep_result(const Event& event, Seq seq) {
   Client& client = clients_[event.client];
   const bool rejected = event.id.internal();
   Result result{rejected ? event.rejects : event.id, seq, rejected ? event.payload : ""};
-  if (!client.results.try_emplace(event.client_number, std::move(result)).second) return;
+  auto& results = client.results;
+  auto place = results.end();
+  if (!results.empty() && results.back().first >= event.client_number) {
+    place = std::ranges::lower_bound(results, event.client_number, {}, &Numbered::first);
+    if (place->first == event.client_number) return;
+  }
+  results.emplace(place, event.client_number, std::move(result));
   client.newest = ++numbered_;
   ++results_;
   if (clients_.size() > kMostClients) forget_idle_client();
@@ -60,15 +66,15 @@ void ClientTable::forget_a_result(Client& of) {
   Client* most = &of;
   if (of.results.size() * clients_.size() <= kMostResults)
     most = &std::ranges::max_element(clients_, {}, results)->second;
-  most->results.erase(most->results.begin());
+  most->results.pop_front();
   --results_;
 }
 
 const ClientTable::Result* ClientTable::result_of(const std::string& client, std::uint64_t number) const {
   const auto found = clients_.find(client);
   if (found == clients_.end()) return nullptr;
-  const auto result = found->second.results.find(number);
-  return result == found->second.results.end() ? nullptr : &result->second;
+  const auto result = std::ranges::lower_bound(found->second.results, number, {}, &Numbered::first);
+  return result == found->second.results.end() || result->first != number ? nullptr : &result->second;
 }
 
 bool ClientTable::repeats(const Event& event) const {
@@ -80,6 +86,8 @@ bool ClientTable::consistent() const {
   std::uint64_t results = 0;
   for (const auto& [name, client] : clients_) {
     if (client.results.empty()) return false;
+    if (std::ranges::adjacent_find(client.results, std::greater_equal{}, &Numbered::first) != client.results.end())
+      return false;
     results += client.results.size();
   }
   return results == results_;

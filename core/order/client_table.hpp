@@ -2,6 +2,7 @@
 // function of the entries applied so far. With it every new leader recognises events that are submitted again.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -62,9 +63,10 @@ class ClientTable {
   }
 
  private:
+  using Numbered = std::pair<std::uint64_t, Result>;
   struct Client {
-    std::map<std::uint64_t, Result> results;  // by number; never empty
-    std::uint64_t newest = 0;                 // how many events clients had numbered when its last one was decided
+    std::deque<Numbered> results;  // ascending; never empty
+    std::uint64_t newest = 0;      // how many events clients had numbered when its last one was decided
     static void fields(auto& m, auto&& visit) { visit("results", m.results), visit("newest", m.newest); }
   };
 

@@ -141,9 +141,8 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
     std::erase_if(last_, [](const auto& one) { return one.first.expired(); });
     last_.emplace(connection, id);
   }
-  waiting_.emplace_hint(waiting_.end(), id,
-                        Waiting{connection, std::move(request.id), request.operation, std::move(event.client),
-                                event.client_number, content_sum(event)});
+  waiting_.push_back({id, connection, std::move(request.id), request.operation, std::move(event.client),
+                      event.client_number, content_sum(event)});
   return Json();
 }
 
@@ -199,28 +198,36 @@ void ClientApi::on_hold_timer() {
 void ClientApi::on_record(const core::Record& record) {
   results_.on(record);
   // A node whose disk has gone back unnoticed gives its events numbers that others have had.
-  if (const auto own = record.kind == core::Kind::deliver ? waiting_.find(record.id) : waiting_.end();
-      own != waiting_.end() && own->second.content != content_sum(*record.event)) {
-    own->second.client.clear();
+  if (const auto own = record.kind == core::Kind::deliver ? find_waiting(record.id) : waiting_.end();
+      own != waiting_.end() && own->content != content_sum(*record.event)) {
+    own->client.clear();
     answer_waiting(record.id, 0, "another event has its id: this node's folder has gone back in time");
   }
   if (record.kind == core::Kind::ack) answer_waiting(record.id, record.seq, "");
   if (record.kind == core::Kind::reject) answer_waiting(record.id, 0, record.more->text);
   if (record.kind != core::Kind::snapshot) return;
-  for (const auto& [id, waiting] : waiting_)
-    if (node_.decided(id)) covered_.push_back(id);
+  for (const Waiting& waiting : waiting_)
+    if (node_.decided(waiting.event)) covered_.push_back(waiting.event);
 }
 
 void ClientApi::acknowledge_covered() {
   for (const core::EventId id : std::exchange(covered_, {})) answer_waiting(id, 0, "");
 }
 
+// Events are decided in order, so it is nearly always the first.
+std::deque<ClientApi::Waiting>::iterator ClientApi::find_waiting(core::EventId id) {
+  if (waiting_.empty() || waiting_.front().event == id) return waiting_.begin();
+  const auto found = std::ranges::lower_bound(waiting_, id, {}, &Waiting::event);
+  return found != waiting_.end() && found->event == id ? found : waiting_.end();
+}
+
 // Does nothing if no client waits for the event, or its connection is closed.
 void ClientApi::answer_waiting(core::EventId id, core::Seq seq, std::string_view reason) {
-  const auto found =
-      !waiting_.empty() && waiting_.begin()->first == id ? waiting_.extract(waiting_.begin()) : waiting_.extract(id);
-  if (!found || !found.mapped().connection->is_open()) return;
-  const Waiting& waiting = found.mapped();
+  const auto found = find_waiting(id);
+  if (found == waiting_.end()) return;
+  const Waiting waiting = std::move(*found);
+  waiting_.erase(found);
+  if (!waiting.connection->is_open()) return;
   const core::ClientTable::Result* const first =
       seq != 0 || waiting.client.empty() ? nullptr : node_.result_of(waiting.client, waiting.client_number);
   if (first == nullptr) return waiting.connection->send(decision_line(waiting, id, seq, reason));

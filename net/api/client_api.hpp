@@ -93,6 +93,7 @@ class ClientApi final : public LineHandler {
   };
   // An event that waits for the group.
   struct Waiting {
+    core::EventId event;
     std::shared_ptr<ClientConnection> connection;
     std::string id;
     std::optional<core::KeyValueOperation::Kind> operation;
@@ -107,6 +108,7 @@ class ClientApi final : public LineHandler {
   Json submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
   // The same, but in place of holding it returns nothing.
   std::optional<Json> try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
+  std::deque<Waiting>::iterator find_waiting(core::EventId id);
   // `seq`: 0 if it is unknown, or the event is rejected. `reason`: empty unless it is rejected.
   void answer_waiting(core::EventId id, core::Seq seq, std::string_view reason);
   [[nodiscard]] std::string decision_line(const Waiting& waiting, core::EventId id, core::Seq seq,
@@ -120,7 +122,7 @@ class ClientApi final : public LineHandler {
 
   NodeApi& node_;
   EventResults results_;
-  std::map<core::EventId, Waiting> waiting_;
+  std::deque<Waiting> waiting_;         // by ascending event
   std::vector<core::EventId> covered_;  // by a snapshot just received; rejected ones still get their own record
   std::map<Connection, core::EventId, std::owner_less<>> last_;     // the last event of each connection
   std::map<Connection, std::deque<Held>, std::owner_less<>> held_;  // no empty queues

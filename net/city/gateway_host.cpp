@@ -25,7 +25,7 @@ bool GatewayHost::on_line(std::string_view line, const std::shared_ptr<ClientCon
 }
 
 void GatewayHost::on_record(const core::Record& record) {
-  if (!serves()) return;
+  if (scheduled_ ? closed_ : !serves()) return;
   gateway_.on_record(record);
   schedule();
 }

@@ -24,7 +24,7 @@ class AdmissionClient {
 
   // Asks the next member; 500 ms after the last, unless that was not there or not the right one. If some have announced
   // themselves, only those are asked.
-  void ask(const net::Membership& membership, const std::map<core::Id128, net::Peer>& heard);
+  void ask(const net::Membership& membership, const std::map<core::Id128, net::Peer>& heard = {});
   // A member has agreed to the last change of address.
   [[nodiscard]] bool agreed() const { return agreed_; }
   void address_changed() { agreed_ = false; }

@@ -95,6 +95,7 @@ std::string log_text(const core::Config& config, core::Member self, const core::
 
 void log_record(const core::Config& config, core::Member self, const core::Record& record, const Log& log,
                 ThrottledLog& throttled_log) {
+  if (record.id.number != 0) return;  // most records are of events, and none of those is logged
   if (const std::string text = log_text(config, self, record); !text.empty())
     record.kind == Kind::lie || record.kind == Kind::refused ? throttled_log(text) : log(text);
 }

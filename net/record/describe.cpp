@@ -37,6 +37,8 @@ struct InputText {
   std::string operator()(const core::Submission& event) const {
     return "a submission of " + std::to_string(event.payload.size()) + " bytes";
   }
+  std::string operator()(const BeginGathering&) const { return "the beginning of several submissions"; }
+  std::string operator()(const EndGathering&) const { return "the end of several submissions"; }
   std::string operator()(const Leave&) const { return "the request to leave"; }
   std::string operator()(const Retire&) const { return "the request to retire"; }
   std::string operator()(const Remove& request) const {

@@ -25,6 +25,7 @@ Engine::Engine(asio::io_context& io, const Options& options, core::PersistentSta
 core::EventId Engine::step(const Input& input, std::string_view written) {
   if (stopped_) return {};
   started_ = true;
+  if (std::holds_alternative<core::Submission>(input) && ++submissions_ == 2) step(BeginGathering{});
   const core::Instant now = dependencies_.clock.now();
   if (dependencies_.observer != nullptr) dependencies_.observer->on_input(now, input, written);
   const core::EventId accepted = apply(node_, now, input, next_.effects);
@@ -47,6 +48,7 @@ void Engine::schedule() {
 }
 
 void Engine::execute() {
+  if (std::exchange(submissions_, 0) >= 2) step(EndGathering{});
   scheduled_ = false;
   send_early();
   if (!writing_) begin_batch();

@@ -108,6 +108,7 @@ class Engine final : public MessageHandler {
   core::Instant wakeup_ = core::Instant::never();  // when that expires
   std::uint64_t number_;                           // of the next message
   std::size_t commands_ = 0;                       // to devices, in `executing_`
+  std::size_t submissions_ = 0;  // since the last execute(); those after the first share their messages
   bool scheduled_ = false, writing_ = false, started_ = false, stopped_ = false;
   LifetimeToken lifetime_;
   std::optional<DiskThread> disk_;  // the last member: it ends first

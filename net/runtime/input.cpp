@@ -14,6 +14,8 @@ struct InputVisitor {
   void operator()(const LinkDown& broken) { node.on_link_down(now, broken.peer, out); }
   void operator()(const TimerFired&) { node.on_timers(now, out); }
   void operator()(const core::Submission& submission) { accepted = node.submit(now, submission, out); }
+  void operator()(const BeginGathering&) { node.begin_gathering(); }
+  void operator()(const EndGathering&) { node.end_gathering(now, out); }
   void operator()(const Leave&) { node.leave(now, out); }
   void operator()(const Retire&) { node.retire(now, out); }
   void operator()(const Remove& request) { node.remove(now, request.member, out); }

@@ -18,14 +18,13 @@ Json summary_of(const Json& status) {
   return summary;
 }
 
-void PeerPoller::poll(const net::Membership& membership, const NodeRuntime& runtime) {
+void PeerPoller::poll(const net::Membership& membership, core::Member self, const core::MemberSet& former) {
   for (std::size_t i = 0; i < membership.peers().size(); ++i) {
     const auto member = static_cast<core::Member>(i);
     const net::Address& at = membership.peers()[i].address;
     Peer& one = peers_[member];
-    if (runtime.is_former(member)) one.status = nullptr, one.problem.clear();
-    if (member == runtime.self || runtime.is_former(member) || at.host.empty() || std::exchange(one.pending, true))
-      continue;
+    if (former.has(member)) one.status = nullptr, one.problem.clear();
+    if (member == self || former.has(member) || at.host.empty() || std::exchange(one.pending, true)) continue;
     one.asked = net::machine_time();
     net::LineCall::begin(
         io_, net::tcp_endpoint(at), R"({"type":"STATUS"})",

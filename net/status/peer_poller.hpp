@@ -7,10 +7,10 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "core/base/member_set.hpp"
 #include "core/base/time.hpp"
 #include "net/client/line_call.hpp"
 #include "net/discovery/membership.hpp"
-#include "net/member/node_runtime.hpp"
 #include "net/port/lifetime_token.hpp"
 
 namespace tools {
@@ -22,7 +22,7 @@ class PeerPoller {
       : io_{io}, on_answer_{std::move(on_answer)}, credentials_{credentials} {}
 
   // Asks all members with a known address, but those that have not answered the last request yet.
-  void poll(const net::Membership& membership, const NodeRuntime& runtime);
+  void poll(const net::Membership& membership, core::Member self, const core::MemberSet& former = {});
   // Its last answer: {"said":{...},"since_ms":12,"took_us":340,"trouble":null}. If it does not answer, `said` is null,
   // `trouble` has the reason, and `since_ms` tells for how long. Null as a whole: there is no result yet.
   [[nodiscard]] net::Json about(core::Member member, core::Instant now) const;

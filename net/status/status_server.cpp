@@ -89,7 +89,10 @@ void StatusServer::on_timer() {
   sample(now);
   if (runtime_ != nullptr && now - polled_ >= (server_.listeners() > 0 ? kPollInterval : kIdlePollInterval)) {
     polled_ = now;
-    poller_.poll(*membership_, *runtime_);
+    core::MemberSet former{runtime_->config.size()};
+    for (core::Member member = 0; member < runtime_->config.size(); ++member)
+      if (runtime_->is_former(member)) former.insert(member);
+    poller_.poll(*membership_, runtime_->self, former);
   }
   send_events(now);
   timer_.expires_after(kInterval);

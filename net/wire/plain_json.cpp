@@ -1,6 +1,7 @@
 #include "net/wire/plain_json.hpp"
 
 #include <array>
+#include <bit>
 #include <charconv>
 #include <cstring>
 
@@ -19,7 +20,9 @@ std::size_t plain_length(std::string_view text) {
     std::memcpy(&word, text.data() + at, sizeof word);
     const std::uint64_t marks =
         word | (word - kEach * ' ') | ((word ^ (kEach * '"')) - kEach) | ((word ^ (kEach * '\\')) - kEach);
-    if ((marks & (kEach * 0x80)) != 0) break;
+    if ((marks & (kEach * 0x80)) == 0) continue;
+    if (std::endian::native != std::endian::little) break;
+    return at + static_cast<std::size_t>(std::countr_zero(marks & (kEach * 0x80))) / 8;
   }
   for (; at < text.size(); ++at)
     if (const auto byte = static_cast<unsigned char>(text[at]);

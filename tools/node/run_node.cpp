@@ -13,6 +13,7 @@
 #include "net/member/member_host.hpp"
 #include "net/member/node_server.hpp"
 #include "sim/process/open_files.hpp"
+#include "tools/base/heap.hpp"
 #include "tools/node/line_printer.hpp"
 #include "tools/node/node_extensions.hpp"
 #include "tools/node/stdio/stdio_node.hpp"
@@ -87,6 +88,7 @@ ExitCode run_member(const NodeOptions& options, const Log& log, std::string& nam
 
 ExitCode run_node(const NodeOptions& options) {
   allow_many_files();  // each client is one
+  keep_freed_memory();
   std::string name = options.name;
   LinePrinter printer(STDERR_FILENO);
   const Log log = [&](const std::string& text) {

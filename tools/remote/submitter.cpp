@@ -27,9 +27,13 @@ constexpr core::Duration kShowProblemAfter = core::Duration::s(1);
 constexpr int kPollMs = 500;
 
 // No other client has it.
+// Each copy of an event has the name, and up to 15 characters need no memory of their own.
 std::string random_name() {
+  constexpr std::string_view kLetters = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
   std::random_device device;
-  return "submit-" + std::to_string(std::uint64_t{device()} << 32 | device());
+  std::string name(15, ' ');
+  for (char& letter : name) letter = kLetters[device() % kLetters.size()];
+  return name;
 }
 
 // Up to the type of the event, without the two closing braces.
@@ -111,7 +115,7 @@ void Submitter::disconnect(const std::string& why) {
     if (!pending_.empty()) std::cerr << "; unanswered lines, which are submitted again: " << pending_.size();
     std::cerr << '\n';
   }
-  for (auto line = pending_.rbegin(); line != pending_.rend(); ++line) queued_.push_front(std::move(line->second));
+  for (auto line = pending_.rbegin(); line != pending_.rend(); ++line) queued_.push_front(std::move(*line));
   pending_.clear();
   socket_.close();
 }
@@ -181,8 +185,7 @@ void Submitter::submit(Line line) {
   socket_.send(request_ += '}');
   if (pending_.empty()) session_.last_answer = net::machine_time();
   line.submitted = true;
-  const std::uint64_t number = line.number;
-  pending_.emplace_hint(pending_.end(), number, std::move(line));
+  pending_.push_back(std::move(line));
 }
 
 // The usual answer: to the oldest line, and without a result. False: it is another one.
@@ -195,9 +198,9 @@ bool Submitter::on_plain_ack(std::string_view text) {
     if (key == "event") return in.word(event);
     return key == "request" ? in.number(line) : key == "seq" && in.number(seq);
   };
-  if (!in.object(field) || !in.end() || type != "ACK" || pending_.empty() || pending_.begin()->first != line)
+  if (!in.object(field) || !in.end() || type != "ACK" || pending_.empty() || pending_.front().number != line)
     return false;
-  pending_.erase(pending_.begin());
+  pending_.pop_front();
   last_event_ = event;
   print_accepted(line, seq, "");
   return true;
@@ -218,9 +221,11 @@ void Submitter::on_answer(const std::string& text) {
     return nodes_.learn(answer);
   }
   const Json request = answer.value("request", Json());
-  const auto found = request.is_number_unsigned() ? pending_.find(request.get<std::uint64_t>()) : pending_.end();
+  const auto found = request.is_number_unsigned()
+                         ? std::ranges::find(pending_, request.get<std::uint64_t>(), &Line::number)
+                         : pending_.end();
   if (found == pending_.end()) return;
-  Line line = std::move(found->second);
+  Line line = std::move(*found);
   pending_.erase(found);
   session_.last_answer = net::machine_time();
   timeouts_ = 0;
@@ -264,13 +269,14 @@ void Submitter::give_up() {
 // Reports all lines that no node has answered, consecutive ones together. Some may wait to be submitted again.
 void Submitter::report_uncertain() {
   for (; !queued_.empty() && queued_.front().submitted; queued_.pop_front())
-    pending_.emplace(queued_.front().number, std::move(queued_.front()));
+    pending_.push_back(std::move(queued_.front()));
+  std::ranges::sort(pending_, {}, &Line::number);
   for (auto first = pending_.begin(); first != pending_.end();) {
-    std::uint64_t last = first->first;
+    std::uint64_t last = first->number;
     auto next = std::next(first);
-    while (!options_.json && next != pending_.end() && next->first == last + 1) last = (next++)->first;
-    const std::string range = last == first->first ? "" : ", and so is all up to line " + std::to_string(last);
-    print_failed(first->first, {{"uncertain", true}}, "uncertain: it may be ordered or not" + range);
+    while (!options_.json && next != pending_.end() && next->number == last + 1) last = (next++)->number;
+    const std::string range = last == first->number ? "" : ", and so is all up to line " + std::to_string(last);
+    print_failed(first->number, {{"uncertain", true}}, "uncertain: it may be ordered or not" + range);
     first = next;
   }
   pending_.clear();

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <deque>
-#include <map>
 #include <nlohmann/json.hpp>
 
 #include "core/base/time.hpp"
@@ -73,8 +72,8 @@ class Submitter {
   LineSource input_;
   LineSocket socket_;
   Session session_;
-  std::deque<Line> queued_;                // read, but not submitted
-  std::map<std::uint64_t, Line> pending_;  // submitted, but not answered; by number
+  std::deque<Line> queued_;   // read, but not submitted
+  std::deque<Line> pending_;  // submitted, but not answered; by number
   std::uint64_t lines_read_ = 0;
   std::string last_event_;    // the id of the last accepted event
   std::size_t timeouts_ = 0;  // of how many nodes in a row
