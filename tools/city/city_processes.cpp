@@ -1,12 +1,8 @@
 #include "tools/city/city_processes.hpp"
 
-#include <fcntl.h>
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include <boost/asio/io_context.hpp>
-#include <iterator>
-#include <sstream>
 
 #include "net/client/line_call.hpp"
 #include "net/mesh/endpoint_text.hpp"
@@ -14,6 +10,7 @@
 #include "tools/base/exit_code.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/scenario_files.hpp"
+#include "tools/live/own_command.hpp"
 
 namespace tools {
 namespace {
@@ -65,23 +62,8 @@ void CityProcesses::start_clients() {
       add("light --lamp " + std::to_string(crossing) + side);
 }
 
-// The process works in the folder, where the group's key is made, too. Its stdin is the connection to this one.
 void CityProcesses::start(ChildProcess& process, const std::string& name, const std::string& arguments) {
-  std::istringstream line("bellwether " + arguments);
-  std::vector<std::string> words(std::istream_iterator<std::string>{line}, {});
-  std::vector<char*> argv;
-  for (std::string& word : words) argv.push_back(word.data());
-  argv.push_back(nullptr);
-  const std::filesystem::path folder = std::filesystem::absolute(folder_.path());
-  process.start(name, [&](int connection) {
-    setsid();  // Ctrl-C is for the parent alone
-    if (chdir(folder.c_str()) != 0) return;
-    setenv("XDG_STATE_HOME", folder.c_str(), 1);
-    dup2(connection, STDIN_FILENO);
-    dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDOUT_FILENO);
-    dup2(open((name + ".log").c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600), STDERR_FILENO);
-    execv("/proc/self/exe", argv.data());
-  });
+  start_own_command(process, folder_.path(), {name, arguments});
 }
 
 bool CityProcesses::runs(std::size_t node) {

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <stdexcept>
 
+#include "tools/bench/suites/live_client.hpp"
 #include "tools/bench/suites/live_floor.hpp"
 #include "tools/bench/suites/live_group.hpp"
 #include "tools/bench/suites/measure.hpp"
@@ -38,6 +39,15 @@ void saturated(benchmark::State& state, const LiveLoad& load) {
     const auto events = static_cast<double>(load.events);
     state.counters[kOfFloor] = bare_sequencer(load.events, kOutstanding, load.bytes + kHeader) / found.seconds;
     report(state, found.seconds / events, "event in order at all three");
+  });
+}
+
+void from_client(benchmark::State& state, core::Storage storage) {
+  constexpr std::size_t kLines = 200'000, kBytes = 100;
+  attempt(state, [&] {
+    const double seconds = submit_seconds(storage, kLines, kBytes);
+    state.counters[kOfFloor] = bare_sequencer(kLines, kOutstanding, kBytes + kHeader) / seconds;
+    report(state, seconds / kLines, "line of `submit` acknowledged");
   });
 }
 
@@ -88,7 +98,7 @@ void compared(benchmark::State& state, LiveLoad load, const Feature& feature) {
 void one_at_a_time(benchmark::State& state, const LiveLoad& load) {
   attempt(state, [&] {
     const std::vector<std::int64_t> ours = measure(load).latencies;
-    const std::vector<std::int64_t> bare = bare_udp_latencies(load.events, load.bytes + kHeader);
+    const std::vector<std::int64_t> bare = bare_quorum_latencies(load.events, load.bytes + kHeader);
     state.counters[kOfFloor] = seconds_at(bare, 50) / seconds_at(ours, 50);
     std::array<char, 100> label{};
     std::snprintf(label.data(), label.size(), "median time to the acknowledgement; p99 %.0f µs (floor: %.0f)",
@@ -137,6 +147,8 @@ const Feature kOneWithKey{&LiveLoad::key, median_latency_of,
 
 }  // namespace
 
+BENCHMARK_CAPTURE(from_client, volatile, Storage::memory)->Name("live/submit/volatile")->Iterations(1);
+BENCHMARK_CAPTURE(from_client, durable, Storage::durable)->Name("live/submit/durable")->Iterations(1);
 BENCHMARK_CAPTURE(saturated, volatile, kVolatile)->Name("live/volatile")->Iterations(1);
 BENCHMARK_CAPTURE(saturated, durable, kDurable)->Name("live/durable")->Iterations(1);
 BENCHMARK_CAPTURE(saturated, json, kJson)->Name("live/json")->Iterations(1);

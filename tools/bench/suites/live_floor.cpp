@@ -78,16 +78,11 @@ void send_all(int to, const char* bytes, std::size_t size) {
   _exit(0);
 }
 
-// Two ends that send datagrams to each other over the loopback. Neither waits for more than five seconds.
-std::array<int, 2> datagram_pair() {
-  const std::array ends{socket(AF_INET, SOCK_DGRAM, 0), socket(AF_INET, SOCK_DGRAM, 0)};
-  const std::array addresses{bind_anywhere(ends[0]), bind_anywhere(ends[1])};
-  const timeval patience{5, 0};
-  for (const std::size_t i : {0U, 1U}) {
-    connect_to(ends[i], addresses[1 - i]);
-    setsockopt(ends[i], SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
-  }
-  return ends;
+// One message. False: the connection has ended.
+bool relay(int from, int to, std::vector<char>& message) {
+  if (recv(from, message.data(), message.size(), MSG_WAITALL) != std::ssize(message)) return false;
+  send_all(to, message.data(), message.size());
+  return true;
 }
 
 pid_t process(auto&& work) {
@@ -113,17 +108,24 @@ BusyCore::~BusyCore() {
   end_process(child_);
 }
 
-std::vector<std::int64_t> bare_udp_latencies(std::size_t messages, std::size_t bytes) {
-  const auto there = datagram_pair(), other = datagram_pair();
+std::vector<std::int64_t> bare_quorum_latencies(std::size_t messages, std::size_t bytes) {
+  const auto there = connected(), other = connected();
+  const timeval patience{5, 0};
+  setsockopt(there[0], SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
   std::vector<char> buffer(bytes);
-  const std::array children{process([&] { pass_on(there[1], there[1], other[0]); }), process([&] {
-                              while (recv(other[1], buffer.data(), bytes, 0) > 0) {
-                              }
-                            })};
+  const auto lead = [&] {
+    while (relay(there[1], other[0], buffer) && relay(other[0], there[1], buffer)) {
+    }
+  };
+  const auto follow = [&] {
+    while (relay(other[1], other[1], buffer)) {
+    }
+  };
+  const std::array children{process(lead), process(follow)};
   std::vector<std::int64_t> latencies;
   while (latencies.size() < messages) {
     const auto began = std::chrono::steady_clock::now();
-    if (send(there[0], buffer.data(), bytes, 0) <= 0 || recv(there[0], buffer.data(), bytes, 0) <= 0) break;
+    if (send(there[0], buffer.data(), bytes, 0) <= 0 || recv(there[0], buffer.data(), bytes, MSG_WAITALL) <= 0) break;
     latencies.push_back(std::chrono::nanoseconds{std::chrono::steady_clock::now() - began}.count());
   }
   for (const pid_t child : children) end_process(child);

@@ -14,8 +14,9 @@ namespace bench {
 // again. Throws std::runtime_error if sockets or processes cannot be had.
 double bare_sequencer(std::size_t messages, std::size_t outstanding, std::size_t bytes);
 
-// The same over UDP, one message at a time. Returns how many ns each took until its sender had it back, ascending.
-std::vector<std::int64_t> bare_udp_latencies(std::size_t messages, std::size_t bytes);
+// The least that a quorum needs, one message at a time and over TCP as between members: from the sender to the leader,
+// to a third process, and back the same way. Returns how many ns each took, ascending.
+std::vector<std::int64_t> bare_quorum_latencies(std::size_t messages, std::size_t bytes);
 
 // While it exists, another process computes without a pause.
 class BusyCore {
