@@ -96,6 +96,8 @@ Json ClientApi::answer(const std::string& type, const Json& request,
   if (type == "TAIL") return node_.events_from(request.contains("from") ? number_at(request, "from") : 0);
   if (type == "BACKUP") return node_.backup(number_at(request, "piece"), connection);
   if (type == "REMOVE") return node_.remove(text_at(request, "node"));
+  if (request.contains("group_id") && request["group_id"] != node_.status()["group_id"])
+    return error("it is of another founding");
   why = node_.admit(peer_in(field_at(request, "node")));
   return why.empty() ? Json{{"type", "ADMITTING"}} : error(why);
 }

@@ -3,6 +3,7 @@
 #include "net/client/line_call.hpp"
 #include "net/discovery/endpoints.hpp"
 #include "net/port/clock.hpp"
+#include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 
 namespace tools {
@@ -21,7 +22,8 @@ void AdmissionClient::ask(const net::Membership& membership, const std::map<core
   if (members.empty()) return;
   asked_ = now;
   const net::Peer& member = members[requests_++ % members.size()];
-  const Json request{{"type", "ADMIT"}, {"group", group_}, {"node", net::to_json(self_)}};
+  Json request{{"type", "ADMIT"}, {"group", group_}, {"node", net::to_json(self_)}};
+  if (membership.config().id != 0) request["group_id"] = net::hex_of(membership.config().id);
   const auto on_answer = [this, name = member.identity.name](const net::LineCall::Answer& answer) {
     const Json json = net::parse_received(answer.line);
     if (!json.is_object() || net::text_or_empty(json, "reason") == kAskTheLeader) return void(asked_ = {});
