@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "net/client/line_call.hpp"
 #include "tests/net/addresses.hpp"
 #include "tests/net/unreliable_network.hpp"
 #include "tests/tools/folder.hpp"
@@ -24,6 +25,7 @@ struct Text final : bellwether::Application {
   void apply(const bellwether::Event& event) override {
     if (event.type == "throw") throw std::runtime_error("as it was asked to");
     text += event.payload;
+    if (event.type == "read") reply(text);
   }
   [[nodiscard]] std::string save() const override { return text; }
   bool restore(std::string_view bytes) override { return text = bytes, true; }
@@ -250,4 +252,18 @@ TEST_CASE("Member: wrong options are named, and another list of members changes 
   refused(
       transport, [](O& o) { o.moved = false; }, "another process");
   CHECK(append(group[0], "2") == "12");  // its transport was left alone
+}
+
+TEST_CASE("Member: a reply reaches the submitter, in the program and at the member's port") {
+  Group group;
+  Member& member = group.members[0].emplace(group.with_sockets(0, 1), make<Text>);
+  CHECK(decided(member.submit({"read"})).result == "");
+  CHECK_FALSE(decided(member.submit({"append", "ab"})).result);
+  CHECK(decided(member.submit({"read"})).result == "ab");
+  std::string line;
+  net::LineCall::begin(group.io, group.addresses[0],
+                       R"({"type":"SUBMIT_EVENT","event":{"type":"read","payload":[255]}})",
+                       [&](const net::LineCall::Answer& answer) { line = answer.line; });
+  group.io.run();
+  CHECK(line.ends_with(R"("result":[97,98,255]})"));
 }

@@ -118,3 +118,53 @@ TEST_CASE("ids are whole numbers or UUIDs") {
   CHECK_FALSE(net::id_in("-4"));
   CHECK_FALSE(net::id_in(""));
 }
+
+namespace {
+
+core::Event reuse(std::uint64_t id, core::Member place, core::Seq as_of) {
+  const core::Submission made = net::admission_of(peer(id), net::PlaceReuse{place, as_of, 77});
+  return {core::EventId::of(0, 1), {}, made.type, made.payload, {}};
+}
+
+core::Event new_voters() {
+  return {core::EventId::made_in(1, 2), {}, "voters_changed", "0 1", {}};
+}
+
+}  // namespace
+
+TEST_CASE("a used place is given away only if neither voters nor places have changed meanwhile") {
+  Membership membership = three();
+  membership.apply(5, new_voters());
+  CHECK_FALSE(membership.apply(6, reuse(7, 2, 4)));
+  CHECK(membership.apply(7, reuse(7, 2, 5)));
+  CHECK_FALSE(membership.apply(8, reuse(8, 2, 5)));
+  CHECK_FALSE(membership.apply(9, reuse(8, 4, 8)));  // never used
+  CHECK(membership.place_of({0, 7}) == 2);
+  CHECK(membership.tenure_of(2) == net::Tenure{7, 77});
+  CHECK_FALSE(membership.update_address(peer(3, 9000, 9)));
+}
+
+TEST_CASE("a node that has missed the reuse of a place decides later ones as the others do") {
+  Membership whole = three(), behind = three();
+  whole.apply(5, reuse(7, 2, 4));
+  whole.apply(6, reuse(3, 0, 5));  // the former member, in another place
+  whole.apply(10, new_voters());
+  const Membership told = Membership::from_json(whole.to_json());
+  behind.skip_to(10);
+  for (Membership* one : {&whole, &behind}) one->apply(11, reuse(8, 1, 9)), one->apply(12, reuse(9, 1, 10));
+  CHECK(behind.merge(told));
+  CHECK(behind.to_json() == whole.to_json());
+  CHECK(behind.place_of({0, 9}) == 1);
+  CHECK_FALSE(behind.merge(three()));
+}
+
+TEST_CASE("a restored group has one member, in a founder's place only under that name") {
+  const auto restored = [](std::uint64_t id) {
+    return Membership::from_json(
+        Membership::restored(bootstrap_config({1, 2, 3}), peer(id).identity, {9, 1}).to_json());
+  };
+  CHECK(restored(2).place_of({0, 2}) == 1);
+  CHECK(restored(0).place_of({0, 0}) == 3);
+  CHECK(restored(2).place_of({0, 1}) == core::kNobody);
+  CHECK(restored(2).full());
+}

@@ -220,3 +220,16 @@ TEST_CASE("a server with a certificate is no member") {
   tests::until(group.io, [&] { return answer && refused; });
   CHECK(answer->error.find("does not have this group's key") != std::string::npos);
 }
+
+TEST_CASE("datagrams of new members are accepted after a thousand others, and a steady one is not forgotten") {
+  const GroupKeys keys({kOne}, "demo");
+  net::Sender self{{7, 9}, 5};
+  DatagramSeal steady(keys, self), receiver(keys, self);
+  for (std::uint64_t id = 1; id <= 1'100; ++id) {
+    const std::string heartbeat = steady.seal("steady");
+    net::Sender newcomer{{0, id}, 6};
+    REQUIRE(receiver.open(heartbeat).problem == Problem::none);
+    REQUIRE(receiver.open(DatagramSeal(keys, newcomer).seal("new")).problem == Problem::none);
+    REQUIRE(receiver.open(heartbeat).problem == Problem::repeated);
+  }
+}

@@ -78,6 +78,19 @@ TEST_CASE("simulate: an apply that depends on more than state and event is repor
   CHECK_FALSE(verdict);
 }
 
+TEST_CASE("simulate: replies must be the same at all replicas") {
+  struct Replying final : Chain {
+    explicit Replying(std::uint64_t own) : bias{own} {}
+    void apply(const bellwether::Event& event) override { Chain::apply(event), reply(std::to_string(value + bias)); }
+    std::uint64_t bias;
+  };
+  std::uint64_t made = 0;
+  const auto right = [] { return std::make_unique<Replying>(0); };
+  const auto wrong = [&] { return std::make_unique<Replying>(++made); };
+  CHECK(simulate(kCrash, 1, right, numbered));
+  CHECK(has(simulate(kCrash, 1, wrong, numbered).detail, "the reply to event"));
+}
+
 TEST_CASE("simulate: replicas that begin differently are reported") {
   std::uint64_t made = 0;
   const auto factory = [&] {

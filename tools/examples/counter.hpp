@@ -1,4 +1,4 @@
-// A replicated counter. The event "add" has a whole number as its payload.
+// A replicated counter. The event "add" has a whole number as its payload; "get" is answered with the value.
 #pragma once
 
 #include <bellwether/application.hpp>
@@ -10,6 +10,7 @@ class Counter final : public bellwether::Application {
  public:
   void apply(const bellwether::Event& event) override {
     if (event.type == "add") value_ += number_in(event.payload).value_or(0);
+    if (event.type == "get") reply(std::to_string(value_));
   }
   [[nodiscard]] std::string save() const override { return std::to_string(value_); }
   bool restore(std::string_view bytes) override {
