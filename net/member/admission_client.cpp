@@ -27,7 +27,7 @@ void AdmissionClient::ask(const net::Membership& membership, const std::map<core
   const auto on_answer = [this, name = member.identity.name](const net::LineCall::Answer& answer) {
     const Json json = net::parse_received(answer.line);
     if (!json.is_object() || net::text_or_empty(json, "reason") == kAskTheLeader) return void(asked_ = {});
-    if (net::text_or_empty(json, "type") == "ADMITTING") agreed_ = true;
+    if (net::text_or_empty(json, "type") == "ADMITTING") agreed_ = has_news_ = true;
     if (json.contains("reason")) log_(name + " does not admit this node: " + net::text_or_empty(json, "reason"));
   };
   net::LineCall::begin(io_, net::tcp_endpoint(member.address), request.dump(), lifetime_.guard(on_answer),

@@ -27,6 +27,8 @@ class AdmissionClient {
   void ask(const net::Membership& membership, const std::map<core::Id128, net::Peer>& heard = {});
   // A member has agreed to the last change of address.
   [[nodiscard]] bool agreed() const { return agreed_; }
+  // True once after a member has agreed: the list of members is about to change.
+  bool take_news() { return std::exchange(has_news_, false); }
   void address_changed() { agreed_ = false; }
 
  private:
@@ -37,7 +39,7 @@ class AdmissionClient {
   net::Credentials* credentials_;
   std::size_t requests_ = 0;
   core::Instant asked_{};
-  bool agreed_ = true;
+  bool agreed_ = true, has_news_ = false;
   net::LifetimeToken lifetime_;
 };
 

@@ -9,16 +9,11 @@ void Admissions::on_delivery(const core::Event& event) {
   if (const auto admitted = net::admitted_by(event)) {
     const core::Member place = membership_.place_of(admitted->identity.id);
     if (place != core::kNobody && !runtime_.engine.node().voters().has(place))
-      reserved_[place] = net::machine_time() + kTimeToShowUp;
+      runtime_.awaited[place] = net::machine_time() + kTimeToShowUp;
   }
   if (!core::changes_voters(event)) return;
   const core::MemberSet voters = core::voters_in(event.payload, runtime_.config.size());
-  std::erase_if(reserved_, [&](const auto& one) { return voters.has(one.first); });
-}
-
-bool Admissions::is_free(core::Member place) const {
-  const auto reserved = reserved_.find(place);
-  return runtime_.is_former(place) && (reserved == reserved_.end() || reserved->second < net::machine_time());
+  std::erase_if(runtime_.awaited, [&](const auto& one) { return voters.has(one.first); });
 }
 
 std::string Admissions::admit(const net::Peer& newcomer) {
@@ -29,9 +24,9 @@ std::string Admissions::admit(const net::Peer& newcomer) {
   for (std::size_t i = 0; i < membership_.peers().size(); ++i) {
     const auto place = static_cast<core::Member>(i);
     const net::Identity& there = membership_.peers()[i].identity;
-    if (is_free(place)) free.push_back(place);
+    if (runtime_.is_former(place)) free.push_back(place);
     if (there.name != name) continue;
-    if (is_free(place)) return reuse(newcomer, place);
+    if (runtime_.is_former(place)) return reuse(newcomer, place);
     return "the group has a member called " + name + " already, whose id is " + net::text_of(there.id) +
            "; give this node another --name, or that --id if it is to replace that member";
   }

@@ -2,8 +2,6 @@
 // of a former member, the leader gives a used one away: only it knows that the member there is not about to get a vote.
 #pragma once
 
-#include <map>
-
 #include "net/member/node_runtime.hpp"
 
 namespace tools {
@@ -20,14 +18,12 @@ class Admissions {
   void on_delivery(const core::Event& event);
 
  private:
-  [[nodiscard]] bool is_free(core::Member place) const;
   std::string reuse(const net::Peer& newcomer, core::Member place);
   std::string submit(const core::Submission& admission);
 
   NodeRuntime& runtime_;
   const net::Membership& membership_;
   const net::GroupFile& file_;
-  std::map<core::Member, core::Instant> reserved_;  // until then, for newcomers that have had no vote yet
 };
 
 }  // namespace tools

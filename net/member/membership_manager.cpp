@@ -250,6 +250,7 @@ void MembershipManager::on_timer() {
   if (!problem().empty()) throttled_log_(problem());
   if (!file.bootstrap.founded) throttled_log_(search_text());
   const bool member = file.membership && file.membership->place_of(self_.identity.id) != core::kNobody;
+  if (admission_.take_news()) discovery_->announce_soon();  // the answers have this node's place
   // Before it has heard who the members are, it may be one that has lost its memory.
   if (file.bootstrap.founded && (member ? !admission_.agreed() : heard_members_))
     admission_.ask(*file.membership, known_);

@@ -63,6 +63,8 @@ void NodeRuntime::update_members(const net::Membership& membership) {
 bool NodeRuntime::is_former(core::Member member) const {
   const core::Node& node = engine.node();
   if (member == self || node.voters().has(member)) return false;
+  if (const auto until = awaited.find(member); until != awaited.end() && net::machine_time() < until->second)
+    return false;
   return !gate.open_for(member) || (!node.parts().peers.links().hears(member) && other_settings(member).empty());
 }
 

@@ -1,6 +1,8 @@
 // What a node has while it is a member of its group: its state, its sockets, and the engine between them.
 #pragma once
 
+#include <map>
+
 #include "net/member/data_directory.hpp"
 #include "net/member/delivered_events.hpp"
 #include "net/member/live_node.hpp"
@@ -23,7 +25,7 @@ struct NodeRuntime {
   // Takes the addresses and names. A member that has lost its place is heard no more.
   void update_members(const net::Membership& membership);
 
-  // It has no vote and does not run, as far as this node knows; or the place was never used.
+  // It has no vote, does not run and is not awaited, as far as this node knows; or the place was never used.
   [[nodiscard]] bool is_former(core::Member member) const;
   // The members that are not former ones, in turn.
   [[nodiscard]] core::Member next_member(core::Member before) const;
@@ -34,6 +36,7 @@ struct NodeRuntime {
   const core::Member self;
   core::Config named = config;  // for people: with the members' own names. Ids of events keep those of the places
   std::vector<net::Tenure> tenures = std::vector<net::Tenure>(config.size());
+  std::map<core::Member, core::Instant> awaited;  // newcomers that have had no vote yet, and until when
   RecoveredState recovered;
   net::Clock clock;
   net::MessageCodec codec;

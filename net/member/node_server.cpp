@@ -196,7 +196,7 @@ Json NodeServer::remove(const std::string& name) {
   return {{"type", "REMOVING"},
           {"node", name},
           {"id", net::text_of(data_.file.membership->peers()[member].identity.id)},
-          {"leader", leader == core::kNobody ? Json() : Json(name_of(leader))}};
+          {"leader", leader == core::kNobody ? Json() : Json(core::name_of(config(), leader))}};
 }
 
 void NodeServer::on(const core::Record& record) {
@@ -209,7 +209,8 @@ void NodeServer::on(const core::Record& record) {
     asio::post(io_, [this] { api_.acknowledge_covered(); });  // after all records of the snapshot
   }
   for (const auto& extension : extensions_) extension->on_record(record);
-  log_record(runtime_->named, runtime_->self, record, log_, throttled_log_);
+  if (record.kind != Kind::suspect || !runtime_->is_former(record.peer))
+    log_record(runtime_->named, runtime_->self, record, log_, throttled_log_);
   records_.on(record);
 }
 

@@ -28,7 +28,7 @@ Json peers_of(const NodeRuntime& runtime, const net::Membership& membership, cor
   for (std::size_t i = 0; i < membership.peers().size(); ++i) {
     const auto peer = static_cast<core::Member>(i);
     if (runtime.is_former(peer) || membership.peers()[i].identity.name.empty()) continue;
-    Json one{{"member", runtime.named.members[i].name}, {"place", i}};
+    Json one{{"member", runtime.config.members[i].name}};
     one.update(net::to_json(membership.peers()[i]));
     const bool silent = peer != runtime.self && node.parts().peers.links().suspects(peer);
     one["suspected"] = silent;
@@ -53,16 +53,21 @@ Json threshold_of(const core::Timing& timing) {
 
 void add_member_status(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now, Json& out) {
   const core::Node& node = runtime.engine.node();
-  out["member"] = runtime.named.members[runtime.self].name;
+  out["member"] = runtime.config.members[runtime.self].name;
   out["role"] = core::name_of(node.role());
   out["epoch"] = node.epoch();
-  out["leader"] = node.leader() == core::kNobody ? Json() : Json(core::name_of(runtime.named, node.leader()));
+  const auto leader_in = [&](const core::Config& names) {
+    return node.leader() == core::kNobody ? Json() : Json(core::name_of(names, node.leader()));
+  };
+  out["leader"] = leader_in(runtime.config);
+  out["leader_name"] = leader_in(runtime.named);
   out["hears_quorum"] = node.heartbeat().sees_quorum;
   out["commit"] = node.commit();
   out["delivered"] = node.parts().log.delivered();
   out["log"] = {{"first", node.log().base().seq + 1}, {"last", node.log().size()}};
   out["buffers"] = {{"outbox", node.parts().events.outbox().pending().size()}, {"hold_back", node.parts().held_back()}};
-  out["voters"] = names_of(runtime.named, node.voters());
+  out["voters"] = names_of(runtime.config, node.voters());
+  out["voter_names"] = names_of(runtime.named, node.voters());
   out["incarnation"] = runtime.recovered.incarnation;
   out["storage"] = runtime.config.storage == core::Storage::durable ? "durable" : "volatile";
   out["phi_threshold"] = threshold_of(runtime.config.timing);

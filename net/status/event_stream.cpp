@@ -30,7 +30,7 @@ Json dispatch_fields(const core::DispatchFact& fact) {
 }
 
 // The fields that the record has in traces; null if records of this kind are not sent one by one.
-Json fields_of(const core::Config& config, const core::Config& named, const Record& record) {
+Json fields_of(const core::Config& config, const Record& record) {
   switch (record.kind) {
     case Kind::start:
     case Kind::restart:
@@ -38,17 +38,17 @@ Json fields_of(const core::Config& config, const core::Config& named, const Reco
     case Kind::role:
       return {{"role", core::name_of(record.role)}, {"epoch", record.epoch}};
     case Kind::leader:
-      return {{"leader", name(named, record.peer)}, {"epoch", record.epoch}};
+      return {{"leader", name(config, record.peer)}, {"epoch", record.epoch}};
     case Kind::suspect:
     case Kind::trust:
-      return {{"peer", name(named, record.peer)}, {"phi_milli", record.phi_milli}};
+      return {{"peer", name(config, record.peer)}, {"phi_milli", record.phi_milli}};
     case Kind::snapshot:
       return {{"seq", record.seq}, {"epoch", record.epoch}};
     case Kind::reject:
       return {{"event", core::name_of(config, record.id)}, {"reason", record.more->text}};
     case Kind::lie:
     case Kind::refused:
-      return {{"peer", name(named, record.peer)}, {"reason", record.more->text}};
+      return {{"peer", name(config, record.peer)}, {"reason", record.more->text}};
     case Kind::dispatch:
       return dispatch_fields(core::fact_in<core::DispatchFact>(*record.more));
     case Kind::crash:
@@ -71,14 +71,14 @@ void EventStream::on(const core::Config& config, const Record& record) {
     type_ = record.event->type;
     return;
   }
-  const Json fields = fields_of(config, names(config), record);
+  const Json fields = fields_of(config, record);
   if (fields.is_null()) return;
   const bool frequent = record.kind == Kind::dispatch || record.kind == Kind::lie;
   if (frequent && new_frequent_++ >= kMostAtOnce) {
     ++left_out_;
     return;
   }
-  Json line = head_of(names(config), record);
+  Json line = head_of(config, record);
   line.update(fields);
   keep(line, frequent);
 }
@@ -100,7 +100,7 @@ void EventStream::drop_oldest() {
 void EventStream::add_deliveries(const core::Config& config, core::Instant now) {
   if (deliveries_ == 0 || now - deliveries_sent_ < kDeliveryInterval) return;
   deliveries_sent_ = now;
-  Json line = head_of(names(config), delivered_);
+  Json line = head_of(config, delivered_);
   line.update(Json{{"seq", delivered_.seq},
                    {"epoch", delivered_.epoch},
                    {"event", core::name_of(config, delivered_.id)},

@@ -30,14 +30,8 @@ class EventStream {
   std::string flush(const core::Config& config, core::Instant now);
   // The kept events after this id; all of them if the id is unknown.
   [[nodiscard]] std::string after(std::string_view id) const;
-  // Members get their names from there; events do not. REQUIRES: it outlives the stream.
-  void use_names(const core::Config& named) { named_ = &named; }
 
  private:
-  [[nodiscard]] const core::Config& names(const core::Config& config) const {
-    return named_ == nullptr ? config : *named_;
-  }
-
   struct Kept {
     std::uint64_t number;
     bool frequent;
@@ -56,7 +50,6 @@ class EventStream {
   std::string type_;                             // of its event
   std::uint64_t deliveries_ = 0;                 // since the last event about them
   core::Instant deliveries_sent_{};
-  const core::Config* named_ = nullptr;
 };
 
 }  // namespace tools

@@ -61,7 +61,6 @@ net::HttpSite StatusServer::site(std::string_view page, const std::string& name,
 void StatusServer::begin(const NodeRuntime& runtime, const net::Membership& membership) {
   runtime_ = &runtime;
   membership_ = &membership;
-  stream_.use_names(runtime.named);
   const std::uint64_t incarnation = runtime.recovered.incarnation;
   on({.kind = incarnation > 1 ? core::Kind::restart : core::Kind::start,
       .node = runtime.self,
@@ -131,7 +130,7 @@ Json StatusServer::status() const {
         lamps.push_back(lamp);
     const core::CityState* const city = core::city_of(runtime_->engine.node());
     out["rates"] = rates();
-    out["city"] = city == nullptr ? Json() : city_json(runtime_->named, *city, lamps);
+    out["city"] = city == nullptr ? Json() : city_json(runtime_->config, *city, lamps);
     out["members"] = all;
   }
   out["node"] = std::move(self);
@@ -145,7 +144,7 @@ Json StatusServer::members(const Json& self, core::Instant now) const {
     const auto member = static_cast<core::Member>(i);
     const net::Peer& who = membership_->peers()[i];
     if (runtime_->is_former(member) || who.identity.name.empty()) continue;
-    Json one{{"member", runtime_->named.members[i].name},
+    Json one{{"member", runtime_->config.members[i].name},
              {"name", who.identity.name},
              {"host", who.address.host},
              {"tcp_port", who.address.tcp_port},

@@ -124,7 +124,7 @@ class Lab:
         names = sorted(f"n{i}" for i in ids)
 
         def knows(status):
-            return sorted(status.get("voters", [])) == names and status["role"] in ("leader", "follower")
+            return sorted(status.get("voter_names", [])) == names and status["role"] in ("leader", "follower")
 
         until(lambda: all(knows(self.status(i)) for i in ids))
 

@@ -61,7 +61,7 @@ def case_all_places_change_hands(lab, flags=""):
             replace(lab, members, members[0], new)
     has_exactly(lab, members, load.acknowledged())
     assert lab.kv(10, "get kept") == (0, "yes\n")
-    assert {one["member"] for one in lab.get(10, "/status.json")[1]["members"]} == {"n8", "n9", "n10"}
+    assert {one["name"] for one in lab.get(10, "/status.json")[1]["members"]} == {"n8", "n9", "n10"}
     assert "no member named n1" in lab.call(f"remove n1 --to {lab.at(10)}").stderr
 
 
@@ -97,7 +97,7 @@ def case_predecessor_is_no_quorum(lab):
     lab.stop(1, 3)
     lab.remove(3, 2)
     lab.start(4)
-    until(lambda: "n4" in lab.status(2)["voters"])
+    until(lambda: "n4" in lab.status(2)["voter_names"])
     last = lab.put(4, "precious")
     lab.stop(2, 4, 5, 6)
     lab.start(1, 3)
@@ -128,7 +128,7 @@ def case_removed_member_returns_to_another_place(lab):
     lab.remove(1, 3)
     assert lab.nodes[1].wait(40) == 1
     lab.start(4, 5)  # they compete for one place
-    (winner,) = until(lambda: {"n4", "n5"} & set(lab.status(3)["voters"]))
+    (winner,) = until(lambda: {"n4", "n5"} & set(lab.status(3)["voter_names"]))
     lab.stop(9 - int(winner[1]))
     lab.remove(2, 3)
     lab.start(1)

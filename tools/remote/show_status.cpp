@@ -55,7 +55,7 @@ std::string cell_text(const Json& value) {
   return value.dump();
 }
 
-// Nodes of release c8f2b2e2 call members by their places.
+// The own name of the member in a place. Nodes of release c8f2b2e2 have it only in `peers`.
 std::string name_in(const Json& status, const Json& member) {
   for (const Json& peer : status.value("peers", Json::array()))
     if (peer.value("member", Json()) == member) return cell_text(peer.value("name", member));
