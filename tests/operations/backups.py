@@ -95,6 +95,8 @@ def case_restore_refuses(lab):
     lab.submit(1, 100)
     succeeds(lab, f"backup --to {lab.at(1)} -o backup")
     whole = pathlib.Path("backup").read_bytes()
+    shell(f"'{lab.program}' backup --to {lab.at(1)} -o - 2>log | '{lab.program}' restore - --data piped >log")
+    assert [lab.call(f"backup --to {lab.at(1)} -o {out}").returncode for out in ("/dev/full", "missing/x")] == [2, 2]
     os.mkdir("empty")
     for damaged in b"", b"text", whole[:-1], whole + b"\n", whole.replace(b"e50", b"e51"):
         pathlib.Path("damaged").write_bytes(damaged)

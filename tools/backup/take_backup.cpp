@@ -8,6 +8,7 @@
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/backup/backup_copy.hpp"
+#include "tools/base/output_place.hpp"
 #include "tools/remote/serving_node.hpp"
 
 namespace tools {
@@ -41,6 +42,7 @@ bool copy_pieces(ServingNode& node, BackupCopy& copy, core::Duration patience) {
 }  // namespace
 
 ExitCode take_backup(const BackupOptions& options) {
+  prepare_outputs({{"-o", options.file}}, {"the key", {options.contact.key.file}});
   umask(077);  // it has all data of the group
   const bool is_stream = OutputFile::is_in_place(options.file);
   auto copy = std::make_unique<BackupCopy>(options.file);
@@ -51,7 +53,7 @@ ExitCode take_backup(const BackupOptions& options) {
       if (!catch_up(node, options.timeout / 3)) continue;
       if (copy_pieces(node, *copy, options.timeout)) {
         const std::string text = copy->describe(copy->finish());
-        (is_stream ? std::cerr : std::cout) << options.file << ": " << text;
+        std::cout << options.file << ": " << text;
         return ExitCode::held;
       }
       if (is_stream) break;
