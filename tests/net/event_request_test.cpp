@@ -7,7 +7,7 @@
 
 TEST_CASE("whatever the fast reader takes for a submission, the general one reads alike") {
   const std::string usual = GENERATE(
-      R"({"type":"SUBMIT_EVENT","group":"demo","client":"c","event":{"payload":"hello, world"},"request":10,"number":7})",
+      R"({"type":"SUBMIT_EVENT","group":"demo","client":"c","event":{"payload":"hi, world"},"request":10,"number":7})",
       R"({"type": "SUBMIT_EVENT", "event": {"type": "lights_", "chain": true, "payload": "gr\u00fcn \"é\"\\"}})");
   REQUIRE(net::read_plain_request(usual, "demo"));
   const core::Config config = tests::group_of(3);

@@ -55,7 +55,7 @@ def case_newer_formats(lab):
     set_version(4)
     shell("""sed -i 's/"version": 4/"version": 5/' n1/group.json*""")
     refused(lab, "newer bellwether; start the node with that one")
-    shell("""sed -i 's/"version": 4/"version": 3/' n1/group.json*""")
+    shell("""sed -i 's/"version": 5/"version": 4/' n1/group.json*""")
     is_whole(lab)
 
 

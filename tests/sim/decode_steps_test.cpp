@@ -58,7 +58,7 @@ TEST_CASE("wrong steps") {
         "3:22: only one of submit and crash can be given; write one item for each");
   wrong("steps: [{node: n1}]\n",
         "3:9: steps: the action is missing; give deliver, fire, submit, lose, duplicate, suspect, "
-        "crash, restart, hang, sync or leave");
+        "crash, restart, hang, sync, leave or replace");
 }
 
 TEST_CASE("steps stand alone, in a small group that remembers") {

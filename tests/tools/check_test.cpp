@@ -72,7 +72,8 @@ TEST_CASE("without bounds, check also has four nodes and every kind of fault") {
   }
   CHECK(others[0]["nodes"] == 3);
   CHECK(others[1]["nodes"] == 4);
-  REQUIRE(folder.call("check --nodes 4 --duplicates 1 --hangs 1 --leaves 1 --late 1 --together 1 --json") == 0);
+  REQUIRE(folder.call("check --nodes 4 --duplicates 1 --hangs 1 --leaves 1 --replace --late 1 --together 1 --json") ==
+          0);
   CHECK(folder.json()["other_searches"].empty());
   CHECK(folder.json()["states"] == others[1]["states"]);
   REQUIRE(folder.call("check --together 2") == 0);

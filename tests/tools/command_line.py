@@ -43,7 +43,9 @@ INPUTS = [
 # These cannot be pipes.
 FILE_INPUTS = ["replay {}", "grade {} wrong", "maelstrom test -w echo --bin ./{}", "node --config {}",
                "status 127.0.0.1:1 --key {}", "submit --to 127.0.0.1:1 --key {}", "tail --to 127.0.0.1:1 --key {}",
-               "remove n1 --to 127.0.0.1:1 --key {}", "client --type car --server 127.0.0.1:1 --token {}"]
+               "remove n1 --to 127.0.0.1:1 --key {}", "client --type car --server 127.0.0.1:1 --token {}",
+               "kv get x --to 127.0.0.1:1 --key {}", "restore {} --data restored",
+               "backup --to 127.0.0.1:1 -o x --key {}"]
 TRACE, PAGE, XML, YAML = r"(\{[^\n]*\}\n)+", r"<!doctype html>.*</html>\n", r"<\?xml.*</testsuites>\n", r"#.*\nversion: 1\n.*"
 # The command, with {} for the output; one of its inputs; and what all of the output looks like.
 OUTPUTS = [

@@ -74,8 +74,8 @@ TEST_CASE("with --insecure, the same stranger is believed", "[live]") {
   group.extra = {"--insecure"};
   group.found(3);
   group.until([&] { return group.leader(0, 3) == "n3"; });
-  forge_claim(group, 0);
-  group.until([&] { return epoch_at(group, 0) >= 1000; });
+  // n1 may know its leader by hearsay, before it takes messages from n3.
+  group.until([&] { return forge_claim(group, 0), epoch_at(group, 0) >= 1000; });
 }
 
 TEST_CASE("the key of a group is changed while it runs", "[live]") {
