@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "net/wire/json_value.hpp"
+#include "net/wire/limits.hpp"
 #include "net/wire/plain_json.hpp"
 
 namespace net {

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "net/wire/json_value.hpp"
+#include "net/wire/limits.hpp"
 
 namespace tools {
 namespace {

@@ -4,6 +4,7 @@
 #include "core/apps/key_value/operation.hpp"
 #include "core/group/names.hpp"
 #include "net/wire/json_value.hpp"
+#include "net/wire/limits.hpp"
 
 namespace tools {
 namespace {

@@ -102,8 +102,8 @@ void PeerChecks::on_checked(core::Member peer, const net::PeerCheck& checked) {
     return refuse(peer, "it is of another founding of group " + file.group + ", with the id " +
                             net::hex_of(checked.group_id) + "; here it is " + net::hex_of(file.group_id()));
   if (checked.from != peer) return refuse(peer, runtime_.is_former(peer) ? "" : "another member runs at its address");
-  if (checked.to != runtime_.self ||
-      !has_same_tenures(checked)) {  // the one that has missed an admission learns of it so
+  // One of the two has missed that a place was given away. Announcements tell it.
+  if (checked.to != runtime_.self || !has_same_tenures(checked)) {
     runtime_.gate.shut(peer);
     return on_stranger_(members()[peer].address);
   }

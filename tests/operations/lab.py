@@ -129,7 +129,7 @@ class Lab:
         until(lambda: all(knows(self.status(i)) for i in ids))
 
     def remove(self, i, at):
-        done = self.call(f"remove n{i} --to {self.at(at)}")
+        done = self.call(f"remove n{i} --to {self.at(at)}" + (" --key key" if "--key" in self.flags else ""))
         assert done.returncode == 0, done.stderr
 
     def kv(self, i, words):
@@ -186,6 +186,7 @@ class Load:
 
     def __enter__(self):
         self.thread.start()
+        until(self.acknowledged)
         return self
 
     def __exit__(self, failure, *_):

@@ -35,6 +35,10 @@ def opens(lab, release):
     has_all(lab)
     assert lab.group_id() == identity
     assert lab.kv(2, "get colour") == (0, "purple\n")
+    lab.remove(1, 2)
+    lab.start(4, flags="--config node.yaml --name n1")
+    until(lambda: lab.status(4).get("role") == "follower")
+    assert lab.status(4)["member"] == "n1" and lab.kv(4, "get colour") == (0, "purple\n")
 
 
 def case_folders_of_b5195b8f(lab):
@@ -44,7 +48,7 @@ def case_folders_of_b5195b8f(lab):
 def case_folders_of_c8f2b2e2(lab):
     lab.flags += ["--key", "key"]
     opens(lab, "c8f2b2e2")
-    done = lab.call(f"tail --to {lab.at(1)} --cursor cursor --count 1")
+    done = lab.call(f"tail --to {lab.at(2)} --cursor cursor --count 1")
     assert json.loads(done.stdout)["seq"] == 6
 
 
