@@ -5,6 +5,7 @@
 #include <chrono>
 #include <fstream>
 #include <iterator>
+#include <sstream>
 #include <thread>
 
 #include "net/mesh/endpoint_text.hpp"
@@ -39,9 +40,10 @@ double submit_seconds(core::Storage storage, std::size_t lines, std::size_t byte
       "node --expect 3 --seed " + first + " --storage " + (storage == core::Storage::durable ? "durable" : "volatile");
   std::array<tools::ChildProcess, 3> nodes;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    const std::string id = std::to_string(i + 1), port = std::to_string(ports.addresses()[i].port());
-    tools::start_own_command(nodes[i], folder.path(),
-                             {"n" + id, command + " --id " + id + " --data n" + id + " --tcp-port " + port});
+    const std::string name = "n" + std::to_string(i + 1);
+    std::ostringstream arguments;
+    arguments << command << " --id " << i + 1 << " --data " << name << " --tcp-port " << ports.addresses()[i].port();
+    tools::start_own_command(nodes[i], folder.path(), {name, arguments.str()});
   }
   std::ofstream input(folder.path() / "lines");
   std::fill_n(std::ostream_iterator<std::string>{input, "\n"}, lines, std::string(bytes, '.'));
