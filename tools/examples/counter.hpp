@@ -9,8 +9,8 @@
 class Counter final : public bellwether::Application {
  public:
   void apply(const bellwether::Event& event) override {
-    if (event.type == "add") value_ += number_in(event.payload).value_or(0);
     if (event.type == "get") reply(std::to_string(value_));
+    if (event.type == "add") value_ += number_in(event.payload).value_or(0);
   }
   [[nodiscard]] std::string save() const override { return std::to_string(value_); }
   bool restore(std::string_view bytes) override {
