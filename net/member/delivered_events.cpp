@@ -13,6 +13,7 @@ DeliveredEvents::DeliveredEvents(const core::Node& node, const core::Config& con
   if (is_new) history_.clear();
   // The last process may have ended between a snapshot and the history of it.
   const core::Log& log = node.log();
+  history_.check_newest(log.base().seq, log.size());
   for (core::Seq seq = log.base().seq + 1; seq <= recorded_; ++seq)
     history_.add(seq, log.at(seq).epoch, *log.at(seq).event);
   history_.flush();
@@ -24,7 +25,8 @@ void DeliveredEvents::on(const core::Record& record) {
   recorded_ = record.seq;
   if (config_.snapshot_every == 0) return;
   if (record.kind == core::Kind::deliver) history_.add(record.seq, record.epoch, *record.event);
-  if (record.kind == core::Kind::snapshot || record.seq % config_.snapshot_every == 0) history_.flush();
+  if (record.kind == core::Kind::snapshot) history_.flush(net::EventHistory::Sync::now);  // the log has dropped them
+  if (record.seq % config_.snapshot_every == 0) history_.flush();
 }
 
 net::Json DeliveredEvents::from(core::Seq seq) const {

@@ -38,6 +38,7 @@ struct NodeRuntime {
   std::vector<net::Tenure> tenures = std::vector<net::Tenure>(config.size());
   std::map<core::Member, core::Instant> awaited;  // newcomers that have had no vote yet, and until when
   RecoveredState recovered;
+  std::unique_ptr<net::HistoryFirst> store;  // null: the group is volatile
   net::Clock clock;
   net::MessageCodec codec;
   net::Sockets sockets;

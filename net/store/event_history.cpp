@@ -19,7 +19,8 @@ std::string history_head(std::string_view entries) {
 
 }  // namespace
 
-EventHistory::EventHistory(fs::path folder, std::uint64_t limit) : folder_{std::move(folder)}, limit_{limit} {
+EventHistory::EventHistory(fs::path folder, std::uint64_t limit, HistoryFirst* store)
+    : folder_{std::move(folder)}, store_{store}, limit_{limit} {
   std::error_code error, unreadable;
   for (fs::directory_iterator next(folder_, error), end; next != end; next.increment(error)) {
     File file{.bytes = next->file_size(unreadable)};
@@ -28,6 +29,23 @@ EventHistory::EventHistory(fs::path folder, std::uint64_t limit) : folder_{std::
     if (!unreadable && path_of(file) == next->path()) keep(file);
   }
   drop_beyond(limit_);
+}
+
+// add() goes on after the last file, so those after a torn one are written again, too.
+void EventHistory::check_newest(core::Seq base, core::Seq end) {
+  bool torn = false;
+  for (auto file = files_.upper_bound(base); file != files_.end() && file->first <= end;) {
+    torn = torn || read(file->first).empty();
+    if (torn) {
+      std::error_code ignored;
+      fs::remove(path_of(file->second), ignored);
+      bytes_ -= file->second.bytes;
+      file = files_.erase(file);
+      continue;
+    }
+    if (store_ != nullptr) store_->on_written(path_of(file->second));
+    ++file;
+  }
 }
 
 fs::path EventHistory::path_of(const File& file) const {
@@ -44,9 +62,9 @@ void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& even
   if (unwritten_.bytes > kFileBytes) flush();
 }
 
-void EventHistory::flush() {
+void EventHistory::flush(Sync sync) {
   if (unwritten_.first == 0) return;
-  write(std::exchange(unwritten_, {}), std::exchange(entries_, {}).take());
+  write(std::exchange(unwritten_, {}), std::exchange(entries_, {}).take(), sync);
 }
 
 void EventHistory::fill(std::span<const core::Entry> entries) {
@@ -54,7 +72,7 @@ void EventHistory::fill(std::span<const core::Entry> entries) {
   const core::Seq first = entries.front().seq, last = std::min(entries.back().seq, next_after(first) - 1);
   core::Writer out;
   for (const core::Entry& entry : entries.first(last - first + 1)) out.put(entry);
-  write({first, last}, out.take());
+  write({first, last}, out.take(), Sync::now);
 }
 
 // A full history would drop at once what is older than its first file.
@@ -67,11 +85,19 @@ core::Seq EventHistory::first_missing(core::Seq from) const {
   return from;
 }
 
-void EventHistory::write(File file, const std::string& entries) {
+void EventHistory::write(File file, const std::string& entries, Sync sync) {
   const std::string head = history_head(entries);
   std::error_code ignored;
-  fs::create_directory(folder_, ignored);
-  std::ofstream(path_of(file), std::ios::binary) << head << entries;
+  if (fs::create_directory(folder_, ignored)) try_to_sync(folder_.parent_path());
+  const fs::path first_name = sync == Sync::now ? folder_ / "new" : path_of(file);
+  std::ofstream(first_name, std::ios::binary) << head << entries;
+  if (sync == Sync::now) {
+    try_to_sync(first_name);
+    fs::rename(first_name, path_of(file), ignored);
+    try_to_sync(folder_);
+  } else if (store_ != nullptr) {
+    store_->on_written(first_name);
+  }
   file.bytes = head.size() + entries.size();
   keep(file);
   drop_beyond(limit_);

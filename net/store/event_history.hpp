@@ -1,8 +1,9 @@
 // Delivered events for consumers that were away: the log drops them after two snapshots. They are kept in files of
 // consecutive entries, named FIRST-LAST; the oldest are deleted when the limit is reached.
 //
-// The protocol never reads them, so they are not synced, and a disk that fails stops nothing here. What is damaged or
-// could not be written is missing. So are the events that the node got as a snapshot, until fill() brings them.
+// The protocol never reads them, so a disk that fails stops nothing here. What is damaged or could not be written is
+// missing. So are the events that the node got as a snapshot, until fill() brings them. A file is synced only when the
+// log no longer has its entries: see history_first.hpp.
 #pragma once
 
 #include <filesystem>
@@ -11,21 +12,27 @@
 
 #include "core/base/codec.hpp"
 #include "core/event/event.hpp"
+#include "net/store/history_first.hpp"
 
 namespace net {
 
 class EventHistory {
  public:
   static constexpr std::size_t kFileBytes = 64 << 10;  // a file ends with the entry that exceeds this
+  enum class Sync : std::uint8_t { later, now };
 
   // `limit`: bytes; 0: nothing is kept. Goes on with the files in the folder, which is made when it is needed.
-  EventHistory(std::filesystem::path folder, std::uint64_t limit);
+  // `store` is told of new files; null: nothing outlives the process. REQUIRES: it outlives this.
+  EventHistory(std::filesystem::path folder, std::uint64_t limit, HistoryFirst* store = nullptr);
+
+  // At a start. The files of the entries after `base` up to `end`, which the log has, may be torn or not synced yet.
+  void check_newest(core::Seq base, core::Seq end);
 
   // A node delivers entries again after a restart: those that are here already are ignored.
   void add(core::Seq seq, core::Epoch epoch, const core::Event& event);
   // Writes what was added. Only what is written can be read.
-  void flush();
-  // Writes entries that are missing. REQUIRES: they are consecutive, and older than all that are not flushed.
+  void flush(Sync sync = Sync::later);
+  // Writes and syncs entries that are missing. REQUIRES: they are consecutive, and older than all that are not flushed.
   void fill(std::span<const core::Entry> entries);
   // The first entry from this one on that is in no file, and for which there would be room.
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
@@ -42,11 +49,12 @@ class EventHistory {
     std::uint64_t bytes = 0;
   };
   [[nodiscard]] std::filesystem::path path_of(const File& file) const;
-  void write(File file, const std::string& entries);
+  void write(File file, const std::string& entries, Sync sync);
   void keep(File file);
   void drop_beyond(std::uint64_t limit);
 
   std::filesystem::path folder_;
+  HistoryFirst* store_;
   std::uint64_t limit_, bytes_ = 0;
   std::map<core::Seq, File> files_;  // by their first entry
   File unwritten_;

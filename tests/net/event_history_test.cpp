@@ -30,6 +30,13 @@ TEST_CASE("the history of events survives a restart, and knows what it lacks") {
     CHECK(history.next_after(0) == 4);
     CHECK_FALSE(std::filesystem::exists(folder.path / "1-3"));
   }
+  SECTION("a file that a power failure has torn is written again from the log") {
+    folder.write("4-5", "");
+    history.check_newest(3, 10);
+    add(history, 4, 10);
+    CHECK(history.read(1).size() == 3);
+    CHECK(history.read(4).size() == 7);
+  }
   SECTION("no damaged event is returned") {
     const std::string whole = folder.read("1-3");
     for (std::size_t at = 0; at < whole.size(); ++at) {

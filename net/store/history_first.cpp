@@ -1,0 +1,32 @@
+#include "net/store/history_first.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "net/store/sqlite.hpp"
+#include "net/store/sync_path.hpp"
+
+namespace net {
+
+bool try_to_sync(const std::filesystem::path& path) try { return sync_path(path), true; } catch (const StoreError&) {
+  return false;
+}
+
+void HistoryFirst::on_written(std::filesystem::path file) {
+  const std::lock_guard lock{mutex_};
+  unsynced_.push_back(std::move(file));
+}
+
+void HistoryFirst::write(std::span<const core::WriteAheadRecord> records) {
+  const auto is_snapshot = [](const auto& record) { return std::holds_alternative<core::SnapshotTaken>(record); };
+  std::vector<std::filesystem::path> files;
+  if (std::ranges::any_of(records, is_snapshot)) {
+    const std::lock_guard lock{mutex_};
+    files.swap(unsynced_);
+  }
+  for (const std::filesystem::path& file : files) try_to_sync(file);
+  if (!files.empty()) try_to_sync(files.front().parent_path());
+  store_.write(records);
+}
+
+}  // namespace net
