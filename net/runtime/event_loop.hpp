@@ -10,7 +10,8 @@
 
 namespace net {
 
-// As io.run(). With less than 5,000 inputs a second it hardly polls, nor if its core is busy with other work.
+// As io.run(). With less than 5,000 inputs a second it hardly polls, nor if its core is busy with other work. On a
+// single core it never does.
 void run_event_loop(boost::asio::io_context& io);
 
 }  // namespace net
