@@ -49,6 +49,23 @@ TEST_CASE("the machinery that starts many processes says which shard it is") {
   CHECK(choose("2/5", kSlurm).from.empty());
 }
 
+TEST_CASE("tasks of srun and ranks of MPICH find their shards, but a batch script is no task") {
+  Variables script{{"SLURM_JOB_ID", "77"}, {"SLURM_PROCID", "0"}, {"SLURM_NTASKS", "16"}};
+  CHECK_FALSE(choose("", script).shard);
+  script["SLURM_STEP_NUM_TASKS"] = "1";
+  CHECK_FALSE(choose("", script).shard);
+  Variables step{{"SLURM_JOB_ID", "77"}, {"SLURM_PROCID", "2"}, {"SLURM_NTASKS", "16"}, {"SLURM_STEP_NUM_TASKS", "4"}};
+  CHECK(choose("", step).shard == shard(3, 4));
+  CHECK(choose("", {{"PMI_RANK", "1"}, {"PMI_SIZE", "2"}}).shard == shard(2, 2));
+  step.insert(kSlurm.begin(), kSlurm.end());
+  CHECK(choose("", step).shard == shard(11, 32));
+}
+
+TEST_CASE("a task of an array that is submitted again is not taken for the first") {
+  const Variables again{{"SLURM_ARRAY_TASK_ID", "3"}, {"SLURM_ARRAY_TASK_MIN", "3"}, {"SLURM_ARRAY_TASK_MAX", "3"}};
+  CHECK_THROWS_WITH(choose("*/4", again), Catch::Contains("say --shard I/4"));
+}
+
 TEST_CASE("Slurm's count follows from the range where it is not told") {
   Variables variables = kSlurm;
   variables.erase("SLURM_ARRAY_TASK_COUNT");

@@ -11,6 +11,7 @@ struct Found {
   std::uint64_t index = 1;  // from 1
   std::uint64_t count = 0;  // 0: unknown
   std::string from;
+  bool partial = false;  // an array that begins in the middle: it may be some tasks that were submitted again
 };
 
 // Reads the environment variables of tools that start many processes.
@@ -35,13 +36,23 @@ class Reader {
       wrong_usage("SLURM_ARRAY_TASK_ID: " + std::to_string(*id) +
                   " is not one of evenly spaced task ids; use --array=1-N, or say --shard I/N yourself");
     const std::uint64_t count = max && *max >= min ? (*max - min) / step + 1 : 0;
-    return Found{(*id - min) / step + 1, number("SLURM_ARRAY_TASK_COUNT").value_or(count), "SLURM_ARRAY_TASK_ID"};
+    return Found{(*id - min) / step + 1, number("SLURM_ARRAY_TASK_COUNT").value_or(count), "SLURM_ARRAY_TASK_ID",
+                 min > 1};
   }
 
   [[nodiscard]] std::optional<Found> open_mpi() const {
     const auto rank = number("OMPI_COMM_WORLD_RANK");
     if (!rank) return std::nullopt;
     return Found{*rank + 1, number("OMPI_COMM_WORLD_SIZE").value_or(0), "OMPI_COMM_WORLD_RANK"};
+  }
+
+  [[nodiscard]] std::optional<Found> mpich() const { return one_of_several("PMI_RANK", "PMI_SIZE"); }
+
+  // The script of sbatch has SLURM_PROCID and SLURM_NTASKS too, but runs only once, and is no step.
+  [[nodiscard]] std::optional<Found> srun() const {
+    const bool is_step = number("SLURM_STEP_NUM_TASKS").has_value();
+    if (!is_step && number("SLURM_JOB_ID")) return std::nullopt;
+    return one_of_several("SLURM_PROCID", is_step ? "SLURM_STEP_NUM_TASKS" : "SLURM_NTASKS");
   }
 
   // Kubernetes does not say how many jobs there are.
@@ -51,13 +62,26 @@ class Reader {
     return Found{*index + 1, 0, "JOB_COMPLETION_INDEX"};
   }
 
+  // The ranks within a task of an array share its part.
   [[nodiscard]] std::optional<Found> any() const {
-    for (const auto find : {&Reader::open_mpi, &Reader::slurm, &Reader::kubernetes})
-      if (const auto found = (this->*find)()) return found;
-    return std::nullopt;
+    const auto task = slurm();
+    for (const auto find : {&Reader::open_mpi, &Reader::mpich, &Reader::srun}) {
+      auto rank = (this->*find)();
+      if (!rank) continue;
+      if (!task || rank->count == 0) return rank;
+      return Found{(task->index - 1) * rank->count + rank->index, task->count * rank->count,
+                   task->from + " with " + rank->from, task->partial};
+    }
+    return task ? task : kubernetes();
   }
 
  private:
+  [[nodiscard]] std::optional<Found> one_of_several(const char* rank_name, const char* count_name) const {
+    const auto rank = number(rank_name), count = number(count_name);
+    if (!rank || count == 1 || (rank == 0 && !count)) return std::nullopt;
+    return Found{*rank + 1, count.value_or(0), rank_name};
+  }
+
   const Environment& environment_;
 };
 
@@ -85,7 +109,10 @@ ShardChoice choose_shard(const std::string& text, const Environment& environment
   if (!found)
     wrong_usage(
         "--shard: nothing in the environment says which shard this is (SLURM_ARRAY_TASK_ID, "
-        "OMPI_COMM_WORLD_RANK or JOB_COMPLETION_INDEX would)");
+        "SLURM_PROCID, OMPI_COMM_WORLD_RANK, PMI_RANK or JOB_COMPLETION_INDEX would)");
+  if (found->partial && count != 0 && found->count != 0 && count != found->count)
+    wrong_usage("--shard: this array has " + std::to_string(found->count) + " of " + std::to_string(count) +
+                " tasks, so its ids do not tell the shards; say --shard I/" + std::to_string(count) + " yourself");
   const std::uint64_t of = count != 0 ? count : found->count;
   if (of == 0)
     wrong_usage(found->from + " is set, but not how many shards there are; say --shard '*/N', or --shard 1/1 for all");
