@@ -35,13 +35,17 @@ bool Electorate::on(const Record& record) {
       leaving_.insert(record.node);
       return false;
     case Kind::role:
-      if (record.role == core::Role::recovering || !forgetful_.has(record.node)) return false;
-      forgetful_.erase(record.node);
-      update(record.at);
-      return true;
+      return record.role != core::Role::recovering && recover(record);
     default:
       return false;
   }
+}
+
+bool Electorate::recover(const Record& record) {
+  if (!forgetful_.has(record.node)) return false;
+  forgetful_.erase(record.node);
+  update(record.at);
+  return true;
 }
 
 bool Electorate::is_quorum(const BitSet& nodes) const {

@@ -23,6 +23,8 @@ class Electorate {
   // Uses start, restart, crash, leave and role records of the group's nodes. Returns true if a node that had lost its
   // memory has recovered it.
   bool on(const core::Record& record);
+  // The record shows that its node has its state, as when a program serves a client. True: it had lost it.
+  bool recover(const core::Record& record);
   // An entry was ordered. If it changes the voters, it counts as soon as it is in a log. So until it is delivered, or
   // replaced by an entry of a later epoch, a quorum must be one of the old voters and one of the new. Until that other
   // entry is committed, only nodes that include its leader can rely on it. Two leaders may have proposed something at

@@ -171,6 +171,7 @@ std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::st
   if (!expect.leader_at.empty()) answers.push_back(run.leader_times.answer());
   if (expect.leader_within) answers.push_back(leader_within(*expect.leader_within, run));
   if (expect.acked_within) answers.push_back(run.ack_times.answer(run.liveness));
+  if (expect.available_within) answers.push_back(run.availability.answer());
   if (expect.delivered_all) answers.push_back(delivered_all(run));
   if (expect.completed_all) answers.push_back(completed_all(run));
   if (!expect.at_least.empty()) answers.push_back(at_least(run));

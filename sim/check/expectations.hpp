@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/check/ack_times.hpp"
+#include "sim/check/availability.hpp"
 #include "sim/check/connectivity.hpp"
 #include "sim/check/dispatch.hpp"
 #include "sim/check/expected_leaders.hpp"
@@ -31,13 +32,14 @@ struct RunFacts {
   const DispatchChecker& dispatch;
   const LeaderTimes& leader_times;
   const AckTimes& ack_times;
+  const Availability& availability;
   const KindCounts& counts;
   const std::vector<core::EventId>& planned;  // the ids of Scenario::events; null: not accepted
   core::Instant end;
 };
 
 // The expectations that the scenario contains, in this order: named invariants, violations, final_leader, leader_at,
-// leader_within, acked_within, delivered, completed, at_least, at_most, order, faults.
+// leader_within, acked_within, available_within, delivered, completed, at_least, at_most, order, faults.
 std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::string>& fault_problems);
 
 }  // namespace sim

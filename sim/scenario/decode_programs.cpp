@@ -75,8 +75,10 @@ void check_fault(const Fault& fault, const yaml::Node& item, const Scenario& sce
                                ": which program leads, if any, is not known here; name a node, or say "
                                "random, highest or minority" +
                                (scenario.servers ? ", or add `observe: {leader: PATTERN}`" : ""));
-  if (std::holds_alternative<Remove>(fault.action))
-    problems.add(value_in(item, "remove"), "remove: programs are no members of a group; use crash");
+  if (std::holds_alternative<Remove>(fault.action) && (!scenario.servers || scenario.servers->removal.empty()))
+    problems.add(value_in(item, "remove"),
+                 scenario.servers ? "remove: say which command removes a server from its group, with `removal`"
+                                  : "remove: programs are no members of a group; use crash");
   if (std::holds_alternative<Liar>(fault.action))
     problems.add(value_in(item, "liar"),
                  "liar: only messages of bellwether's own protocol can be forged; leave it out");
@@ -138,6 +140,24 @@ void decode_test(Fields& fields, Context& context) {
   if (context.scenario.test)
     context.problems.add(fields.key("test"), "test: the workload has one already; write a file for each");
   context.scenario.test = std::move(load);
+}
+
+void decode_threads(const yaml::Node& node, Context& context) {
+  ThreadSwitches threads;
+  Fields fields(node, "threads", context.problems);
+  format::thread_keys(threads, KeyReader{fields, context});
+  fields.finish();
+  if (threads.until && *threads.until <= threads.from)
+    context.problems.add(fields.value("until"),
+                         "until: " + show(*threads.until) + " is not after from (" + show(threads.from) + ")");
+  if (!context.programs) fields.report("this is for programs and servers; the built-in nodes have no threads");
+  if (context.scenario.test) context.scenario.test->threads = threads;
+}
+
+void check_availability(const yaml::Node& root, Context& context) {
+  if (context.scenario.expect.available_within && !has_clients(context.scenario))
+    context.problems.add(value_in(value_in(root, "expect"), "available_within"),
+                         "available_within: this needs a `test` in the workload; for built-in nodes use acked_within");
 }
 
 void check_programs(const yaml::Node& root, Context& context) {

@@ -1,4 +1,4 @@
-// server, env, files, localhost, observe and expect.command: the nodes are computers that run servers.
+// server, env, files, localhost, removal, observe and expect.command: the nodes are computers that run servers.
 #include <algorithm>
 #include <set>
 
@@ -24,11 +24,11 @@ std::string decode_template(const yaml::Node& node, const std::string& key, Prob
   return node.text;
 }
 
-std::vector<std::string> decode_commands(const yaml::Node& node, Problems& problems) {
+std::vector<std::string> decode_commands(const yaml::Node& node, const std::string& key, Problems& problems) {
   std::vector<std::string> commands;
   for (const yaml::Node& item : node.list() ? std::span{node.items} : std::span{&node, 1}) {
-    commands.push_back(decode_template(item, "server", problems));
-    if (item.scalar()) read(item, "server", parse_command, problems);
+    commands.push_back(decode_template(item, key, problems));
+    if (item.scalar()) read(item, key, parse_command, problems);
   }
   return commands;
 }
@@ -60,7 +60,7 @@ NamedTexts decode_texts(const yaml::Node& map, const std::string& key, Problems&
 
 // The keys of this map replace those of `setup`.
 ServerSetup decode_setup(const yaml::Node& map, ServerSetup setup, Problems& problems) {
-  if (const yaml::Node* server = given_in(map, "server")) setup.commands = decode_commands(*server, problems);
+  if (const yaml::Node* server = given_in(map, "server")) setup.commands = decode_commands(*server, "server", problems);
   if (const yaml::Node* env = given_in(map, "env")) setup.env = decode_texts(*env, "env", problems);
   if (const yaml::Node* files = given_in(map, "files")) setup.files = decode_texts(*files, "files", problems);
   return setup;
@@ -99,7 +99,7 @@ void refuse_server_keys(const yaml::Node& root, Problems& problems) {
     if (given_in(map, key) != nullptr)
       problems.add(map.keys[map.index_of(key)], key + ": this is for servers; add `server`, or leave it out");
   };
-  for (const char* key : {"env", "files", "localhost", "observe"}) refuse_in(root, key);
+  for (const char* key : {"env", "files", "localhost", "removal", "observe"}) refuse_in(root, key);
   if (const yaml::Node* expect = given_in(root, "expect")) refuse_in(*expect, "command");
   for (const yaml::Node& node : value_in(root, "nodes").items)
     for (const char* key : {"env", "files"}) refuse_in(node, key);
@@ -132,11 +132,12 @@ bool runs_servers(const yaml::Node& root) {
 void decode_servers(const yaml::Node& root, Fields& fields, Context& context) {
   Servers servers;
   for (const char* key : {"server", "env", "files"}) fields.find(key);
-  format::localhost_keys(servers, KeyReader{fields, context});
+  format::server_keys(servers, KeyReader{fields, context});
   const yaml::Node* observe = fields.find("observe");
   if (!runs_servers(root)) return refuse_server_keys(root, context.problems);
 
   servers.nodes = decode_setups(root, context);
+  if (!servers.removal.empty()) decode_commands(fields.value("removal"), "removal", context.problems);
   if (observe != nullptr) servers.observe = decode_observe(*observe, context);
   if (const yaml::Node* command = given_in(value_in(root, "expect"), "command"))
     if (read(*command, "command", parse_command, context.problems)) servers.command = command->text;

@@ -18,6 +18,10 @@ void expect_keys(auto&& expect, auto&& key) {
       {"The longest time from `submit` to `ack` or `reject` of an event, while its node belongs to a quorum that is "
        "well (see the invariant `progress`).",
        "2s"});
+  key("available_within", expect.available_within, Span{},
+      {"For programs and servers: the longest time in which a node of a connected majority may serve none of its "
+       "requests. Each fault, its end, and each start of a node begins this time anew.",
+       "10s"});
   key("delivered", expect.delivered_all, kAll,
       {"Every event that is accepted early enough is delivered or rejected at every live node."});
   key("completed", expect.completed_all, kAll,

@@ -8,10 +8,13 @@ namespace sim::format {
 
 inline constexpr std::array kLocalhosts{Word{"own", false}, Word{"shared", true}};
 
-void localhost_keys(auto&& servers, auto&& key) {
+void server_keys(auto&& servers, auto&& key) {
   key("localhost", servers.shared_localhost, kLocalhosts,
       {"With `shared`, 127.0.0.1 leads to the node that has the port: for servers that expect each other on one "
        "machine."});
+  key("removal", servers.removal, Text{},
+      {"The command that the fault `remove` runs, at another node. Its placeholders describe the node to remove.",
+       "./remove-member.sh"});
 }
 
 // But for `exclusive`.

@@ -45,6 +45,9 @@ void test_keys(auto&& load, auto&& key) {
        "50s", "duration - settle, or later if the faults last longer"});
   key("concurrency", load.concurrency, Whole{1, 10'000},
       {"How many clients; each has one request at a time.", "10", "one for each node"});
+  key("burst", load.burst, Whole{1, 10'000},
+      {"Up to so many requests reach one node at the same instant, if it has as many free clients. The rate stays.",
+       "4"});
   key("topology", load.topology, OneOf{kTopologies}, {"For broadcast: which nodes are said to be neighbours."});
   key("availability", load.total_availability, kTotal, {"Each operation must succeed, whatever the faults."});
   key("consistency_models", load.consistency_model, SomeOf{kConsistencyModels},
@@ -52,6 +55,16 @@ void test_keys(auto&& load, auto&& key) {
   key("key_count", load.key_count, some, {"For transactions and kafka: keys in use at a time."});
   key("max_txn_length", load.max_txn_length, Whole{1, 1'000}, {"The most operations of a transaction."});
   key("max_writes_per_key", load.max_writes_per_key, some, {"So many writes to a key; then a new one replaces it."});
+}
+
+void thread_keys(auto&& threads, auto&& key) {
+  key("switch", threads.share_ppm, kShare,
+      {"The share of system calls and clock reads at which a thread is held back. With 0%, each runs until it waits.",
+       "0%, 20%"});
+  key("stall", threads.stall, Span{Duration::us(1), Duration::s(10)}, {"How long it is held back at most.", "10ms"});
+  key("node", threads.node, OneNode{}, {"Only this node switches threads.", "n1", "all nodes"});
+  key("from", threads.from, Span{Duration{}}, {"No switch comes earlier.", "2s"});
+  key("until", threads.until, Span{}, {"No switch comes later.", "3s", "the end of the run"});
 }
 
 // A single request.

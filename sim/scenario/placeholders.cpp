@@ -73,7 +73,7 @@ std::string placeholder_problem(std::string_view text) {
 
 std::string misspelt_placeholder(std::string_view text) {
   constexpr std::size_t kLongest = 12;
-  const Words known{"name", "number", "address", "here", "program"};
+  const Words known{"name", "number", "address", "here", "program", "bellwether"};
   for (std::size_t at = 0; at < text.size(); ++at) {
     const std::string_view rest = from_brace(text, at).substr(0, kLongest);
     const std::size_t end = rest.find('}');

@@ -9,8 +9,9 @@
 
 namespace sim {
 
-// These two are replaced before a run: by the scenario's directory, and by the value of --program.
-constexpr std::string_view kHerePlaceholder = "{here}", kProgramPlaceholder = "{program}";
+// These are replaced before a run: by the scenario's directory, by the value of --program, and by this program's path.
+constexpr std::string_view kHerePlaceholder = "{here}", kProgramPlaceholder = "{program}",
+                           kOwnPlaceholder = "{bellwether}";
 
 // The text for this member.
 std::string expand_placeholders(std::string_view text, const core::Config& group, core::Member self);

@@ -229,6 +229,16 @@ struct LightsLoad {
 
 class ProgramLauncher;  // sim/world/programs.hpp
 
+// Where the seed makes a program switch threads: see sim/process/thread_order.hpp.
+struct ThreadSwitches {
+  std::uint32_t share_ppm = 20'000;  // of system calls and clock reads; 0: each thread runs until it waits
+  Duration stall = Duration::ms(1);  // how long a thread is held back at most
+  Member node = core::kNobody;       // kNobody: all
+  Duration from{};
+  std::optional<Duration> until{};
+  friend bool operator==(const ThreadSwitches&, const ThreadSwitches&) = default;
+};
+
 // The nodes are programs of others, and clients test them by Maelstrom's protocol (tools/maelstrom). Names are
 // Maelstrom's, too.
 struct TestLoad {
@@ -244,6 +254,8 @@ struct TestLoad {
   std::uint32_t key_count = 10;                           // transactions and logs: keys in use at a time
   std::uint32_t max_txn_length = 4;                       // operations
   std::uint32_t max_writes_per_key = 16;                  // then a new key replaces it
+  std::uint32_t burst = 1;                                // so many requests at most reach a node together
+  ThreadSwitches threads{};
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were
@@ -296,7 +308,7 @@ struct Expect {
     FinalLeader leader;
   };
   std::vector<LeaderAt> leader_at;  // ascending, each time once
-  std::optional<Duration> acked_within;
+  std::optional<Duration> acked_within, available_within;
   bool delivered_all = false;
   bool completed_all = false;  // `completed: all`
   using Counts = std::vector<std::pair<core::Kind, std::uint64_t>>;

@@ -17,7 +17,7 @@ Duration first_leader_after(const Scenario& scenario) {
 // When the first event is submitted; forever(): none is. Applications submit events of their own.
 Duration first_submission(const Scenario& scenario) {
   if (scenario.dispatch || scenario.lights) return {};
-  Duration first = Duration::forever();
+  Duration first = has_clients(scenario) && scenario.events.empty() ? scenario.test->start : Duration::forever();
   for (const SubmitLoad& load : scenario.workload)
     if (load.start < load.stop) first = std::min(first, load.start);
   for (const PlannedEvent& event : scenario.events)

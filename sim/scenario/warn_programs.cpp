@@ -66,7 +66,7 @@ void warn_of_programs(const DecodedFile& file, Problems& warnings) {
   for (const yaml::Node& item : value_in(file.root, "workload").items)
     if (&value_in(item, "test") != &item) warn_of_test(file, item, warnings);
   warn_of_late_faults(file, warnings);
-  for (const char* key : {"nodes", "server", "env", "files", "program"})
+  for (const char* key : {"nodes", "server", "env", "files", "program", "removal"})
     if (const yaml::Node& value = value_in(file.root, key); file.scenario.servers && &value != &file.root)
       warn_of_placeholders(value, warnings);
 }

@@ -101,6 +101,12 @@ Json disk() {
   return keys.schema("The disks of the nodes.");
 }
 
+Json threads() {
+  MapSchema keys;
+  format::thread_keys(sim::ThreadSwitches{}, keys);
+  return keys.schema("For programs and servers: where the seed makes them switch threads.");
+}
+
 Json dispatch() {
   MapSchema away, keys;
   format::away_keys(sim::DispatchLoad::Away{}, away);
@@ -313,8 +319,9 @@ std::string scenario_schema() {
   format::head_keys(sim::Scenario{}, keys);
   keys.add("nodes", nodes(), true).add("program", program());
   add_server_setup(keys, "for each node");
-  format::localhost_keys(sim::Servers{}, keys);
+  format::server_keys(sim::Servers{}, keys);
   keys.add("observe", observe())
+      .add("threads", threads())
       .add("group", group())
       .add("timing", timing("How long nodes wait."))
       .add("network", network())

@@ -119,6 +119,9 @@ Json scenario_json(const sim::Scenario& scenario) {
   json["nodes"] = nodes(scenario);
   if (scenario.test && scenario.test->program.size() == 1) json["program"] = scenario.test->program.front();
   if (scenario.test && scenario.test->program.size() > 1) json["program"] = scenario.test->program;
+  if (scenario.test && scenario.test->threads != sim::ThreadSwitches{})
+    json["threads"] =
+        keys_json(scenario.group, [&](auto&& key) { sim::format::thread_keys(scenario.test->threads, key); });
   json["group"] = keys_json({}, [&](auto&& key) { sim::format::group_keys(scenario.group, key); });
   json["timing"] = timing(scenario.group.timing);
   if (scenario.steps.empty())

@@ -40,7 +40,8 @@ void add_servers_json(const sim::Servers& servers, Json& scenario) {
   add("server", &sim::ServerSetup::commands);
   add("env", &sim::ServerSetup::env);
   add("files", &sim::ServerSetup::files);
-  if (servers.shared_localhost) sim::format::localhost_keys(servers, KeyWriter{scenario, {}});
+  sim::format::server_keys(servers, KeyWriter{scenario, {}});
+  if (!servers.shared_localhost) scenario.erase("localhost");
   if (Json observe = observe_json(servers.observe); !observe.empty()) scenario["observe"] = std::move(observe);
   if (!servers.command.empty()) scenario["expect"]["command"] = servers.command;
 }

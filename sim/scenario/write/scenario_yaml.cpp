@@ -124,7 +124,7 @@ class YamlWriter {
   // On one line, if it fits, else one line for each key.
   void map(const std::string& name, const Json& map) {
     const std::string whole = name + ": " + flow_yaml(map);
-    if (whole.size() <= kWidth) return key(name, map);
+    if (whole.size() <= kWidth || !map.is_object()) return key(name, map);
     line(name + ":");
     for (const auto& [inner, value] : map.items()) line("  " + flow_yaml(inner) + ": " + flow_yaml(value));
   }
@@ -177,7 +177,7 @@ void write_servers(YamlWriter& text, const Json& json) {
     text.list("server", server);
   else if (!server.is_null())
     text.line("server: " + (server.is_string() ? sentence_yaml(server) : "[]"));
-  for (const char* key : {"env", "files", "localhost", "observe"}) text.map(key, json.value(key, Json()));
+  for (const char* key : {"env", "files", "localhost", "removal", "observe"}) text.map(key, json.value(key, Json()));
 }
 
 void write_network(YamlWriter& text, const Json& standard_link, Json links) {
@@ -218,6 +218,8 @@ std::string scenario_yaml(const sim::Scenario& scenario, const std::string& comm
   write_nodes(text, nodes(json["nodes"], standard["nodes"], json["timing"]));
   write_servers(text, json);
   if (scenario.test) write_program(text, scenario.test->program);
+  text.map("threads", without(json.value("threads", Json::object()),
+                              keys_json({}, [](auto&& key) { sim::format::thread_keys(sim::ThreadSwitches{}, key); })));
   text.map("group", without(json["group"], standard["group"]));
   text.map("timing", without(json["timing"], standard["timing"]));
   text.gap();
