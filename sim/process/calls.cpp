@@ -7,12 +7,19 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/process/open_files.hpp"
+
 namespace tools::program {
 namespace {
 
 constexpr std::size_t kHighestCall = 512;
 constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr std::int64_t kCentury = 100LL * 365 * 86'400;  // seconds
+
+// Under a low limit the host has no descriptors to spare.
+std::size_t most_kept_files() {
+  return allow_many_files().rlim_max < 16'384 ? 0 : 16;
+}
 
 }  // namespace
 
@@ -83,12 +90,26 @@ Descriptor copy_file(const Process& process, int number) {
   return Descriptor(static_cast<int>(syscall(SYS_pidfd_getfd, process.handle.get(), number, 0)));
 }
 
-const OpenFile& file_of(const Call& call) {
-  OpenFile& open = call.thread.file;
-  if (open.file) return open;
-  open.file = copy_file(call.process(), call.number(0));
-  if (!open.file || fstat(open.file.get(), &open.about) != 0) open = {};
+SharedFile file_at(Process& process, int number) {
+  if (const auto kept = process.files.find(number); kept != process.files.end()) return kept->second;
+  const auto open = std::make_shared<OpenFile>(OpenFile{copy_file(process, number)});
+  if (!open->file || fstat(open->file.get(), &open->about) != 0) return *open = {}, open;
+  const bool changes = S_ISREG(open->about.st_mode) || S_ISDIR(open->about.st_mode);
+  if (process.lookups_seen && !changes && process.files.size() < most_kept_files()) process.files[number] = open;
   return open;
+}
+
+Outcome close_files(const Call& call, unsigned first, unsigned last) {
+  std::erase_if(call.process().files, [&](const auto& kept) {
+    return first <= static_cast<unsigned>(kept.first) && static_cast<unsigned>(kept.first) <= last;
+  });
+  call.machine.files_closed = true;
+  return MakeCall{};
+}
+
+const OpenFile& file_of(const Call& call) {
+  if (!call.thread.file) call.thread.file = file_at(call.process(), call.number(0));
+  return *call.thread.file;
 }
 
 void after_call(const Call& call, std::function<void(long result)> step) {

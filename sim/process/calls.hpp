@@ -61,6 +61,10 @@ bool must_watch_lookups(const Call& call);
 // From now on lookup_calls() stop the process. The present call is made again afterwards.
 Outcome watch_lookups(const Call& call);
 
+// Writes to stderr stop a process only from when its threads can be switched there.
+bool must_watch_log(const Call& call);
+Outcome watch_log(const Call& call);
+
 // For a call that changes the file whose descriptor is its first argument.
 Outcome change_file(const Call& call);
 
@@ -82,7 +86,7 @@ class CallLayer {
   // No value: the call goes on to the next layer, with its arguments as they are now.
   virtual std::optional<Outcome> on_call(const Call& call) = 0;
   // Sets `revents` if it simulates this file, which is a descriptor of the host.
-  virtual bool poll(pollfd& /*file*/) { return false; }
+  virtual bool poll(pollfd& /*file*/, const struct stat& /*about*/) { return false; }
 };
 
 class CallTable {
@@ -105,6 +109,12 @@ core::Instant after(core::Instant now, core::Duration time);  // never() after f
 
 // A file of a process, for the host; empty if it is not open.
 Descriptor copy_file(const Process& process, int number);
+
+// The same with its status. Pipes, sockets and the like are kept until the process closes them, which saves the host
+// three system calls at most stops.
+SharedFile file_at(Process& process, int number);
+// For calls that close the descriptors from `first` to `last`.
+Outcome close_files(const Call& call, unsigned first, unsigned last);
 
 // The file whose descriptor is the first argument. It stays open while the call is handled.
 const OpenFile& file_of(const Call& call);

@@ -39,7 +39,7 @@ bool is_ready(const Descriptor& file, short events) {
 // Until the file is ready; the call is made then. One that must not wait is made soon, and fails.
 Outcome wait_for_file(const Call& call, short events, bool must_not_wait) {
   Wait wait{.at_end = Resume::make_call, .ready = [&process = call.process(), number = call.number(0), events] {
-              return is_ready(copy_file(process, number), events);
+              return is_ready(file_at(process, number)->file, events);
             }};
   if (must_not_wait) return end_in_vain(call, std::move(wait));
   return wait;
@@ -97,7 +97,7 @@ std::optional<std::string> written_text(const Call& call) {
 Outcome write_file(const Call& call) {
   const auto& [file, about] = file_of(call);
   if (!file) return MakeCall{};
-  if (S_ISREG(about.st_mode)) return change_file(call);
+  if (S_ISREG(about.st_mode)) return call.machine.streams.is_log(about) ? MakeCall{} : change_file(call);
   if (call.machine.streams.is_output(about)) {
     const std::optional<std::string> text = written_text(call);
     if (!text) return Answer{-EFAULT};
@@ -171,9 +171,10 @@ core::Duration from_milliseconds(int ms) {
 // As poll() without a timeout.
 long poll_in_host(const Call& call, std::vector<pollfd>& files) {
   for (pollfd& one : files) {
-    const Descriptor file = copy_file(call.process(), one.fd);
+    const SharedFile open = file_at(call.process(), one.fd);
+    const Descriptor& file = open->file;
     pollfd own{file.get(), one.events, static_cast<short>(one.fd < 0 ? 0 : POLLNVAL)};
-    const auto simulates = [&](CallLayer* layer) { return layer->poll(own); };
+    const auto simulates = [&](CallLayer* layer) { return layer->poll(own, open->about); };
     if (file && std::ranges::none_of(call.machine.layers, simulates)) poll(&own, 1, 0);
     one.revents = own.revents;
   }
@@ -261,9 +262,9 @@ Outcome wait_for_events(const Call& call) {
   call.argument(3) = signal_mask(call) == 0 ? 0 : 1;  // with 0 the kernel does not look for signals
   return wait_for_any(
       call, timeout,
-      [call, file = std::make_shared<Descriptor>(copy_file(call.process(), call.number(0)))]() -> long {
+      [call, file = file_at(call.process(), call.number(0))]() -> long {
         std::array<epoll_event, 1024> events;
-        const int count = epoll_wait(file->get(), events.data(), std::min<int>(call.number(2), events.size()), 0);
+        const int count = epoll_wait(file->file.get(), events.data(), std::min<int>(call.number(2), events.size()), 0);
         if (count < 0) return -errno;
         return write_memory(call.thread.id, call.argument(1), events.data(),
                             static_cast<std::size_t>(count) * sizeof(epoll_event))

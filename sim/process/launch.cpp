@@ -27,6 +27,7 @@
 
 #include "sim/process/call_filter.hpp"
 #include "sim/process/open_files.hpp"
+#include "sim/process/search_path.hpp"
 #include "sim/process/tracee.hpp"
 #include "sim/process/virtual_process.hpp"
 
@@ -98,6 +99,8 @@ std::vector<std::string> make_environment() {
   for (const char* text :
        {"DOTNET_EnableDiagnostics=0", "LANG=C.UTF-8", "PYTHONDONTWRITEBYTECODE=1", "TMPDIR=.", "TZ=UTC"})
     values[std::string(text, std::strchr(text, '='))] = text;
+  values.try_emplace("ERL_AFLAGS", "ERL_AFLAGS=" + std::string{kErlangFlags});
+  values["PATH"] = "PATH=" + programs_path();
   std::vector<std::string> all;
   for (auto& [name, text] : values) all.push_back(std::move(text));
   return all;
@@ -210,7 +213,7 @@ pid_t launch(const LaunchOptions& options) {
   if (options.command.empty()) throw ProgramError("there is no program to start");
   std::vector<std::string> command =
       options.environment.empty() ? absolute_arguments(options.command) : options.command;
-  command[0] = find_program(options.command[0], std::getenv("PATH"));
+  command[0] = find_program(options.command[0], programs_path().c_str());
   std::error_code error;  // the child will fail to enter it
   fs::create_directories(options.folder, error);
   const fs::path folder = fs::absolute(options.folder);

@@ -9,6 +9,9 @@
 
 namespace tools::program {
 
+// Erlang's schedulers spin before they sleep, which gains nothing where threads run one at a time.
+constexpr const char* kErlangFlags = "+sbwt none +sbwtdcpu none +sbwtdio none";
+
 struct LaunchOptions {
   std::vector<std::string> command;
   std::filesystem::path folder;

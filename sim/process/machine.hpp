@@ -11,6 +11,7 @@
 #include "sim/process/file_times.hpp"
 #include "sim/process/shared_memory.hpp"
 #include "sim/process/streams.hpp"
+#include "sim/process/thread_order.hpp"
 #include "sim/process/threads.hpp"
 #include "sim/process/timers.hpp"
 #include "sim/process/virtual_clock.hpp"
@@ -46,12 +47,19 @@ struct Machine {
   Timers timers;
   IdleBackoff idle;
   FileTimes file_times;
+  ThreadOrder order;
   SharedMemory shared_memory{};
   std::vector<std::string> warnings{};  // sentences for the program's author
   bool signals_sent = false;            // a waiting thread may have to take one
+  bool files_closed = false;            // since a layer has last looked
   std::vector<CallLayer*> layers{};
   bool on_terminal = false;  // see ProgramOptions
   bool woken = false;        // by a layer: a waiting thread may be able to go on
+
+  // Until its first line a program starts its runtime, and has no requests that could race.
+  [[nodiscard]] bool switches_threads() const {
+    return order.is_random() && threads.all().size() > 1 && (on_terminal || streams.has_printed());
+  }
 
   // `what` follows the name: "connects to the network". Each is kept once, with its first time.
   void warn(const std::string& what) {

@@ -135,6 +135,7 @@ bool Scheduler::on_call(Thread& thread) {
   thread.interruptions = 0;
   thread.call = thread.stopped;
   if (must_watch_lookups({machine_, thread})) return apply(thread, watch_lookups({machine_, thread}));
+  if (must_watch_log({machine_, thread})) return apply(thread, watch_log({machine_, thread}));
   const CallHandler* const handler = calls_.find(thread.call.orig_rax);
   if (handler == nullptr || handler->takes_time) {
     thread.timeless_calls = 0;
@@ -146,12 +147,39 @@ bool Scheduler::on_call(Thread& thread) {
     machine_.threads.pause(thread, Resume::handle_again);
     return false;
   }
-  if (machine_.threads.others_ready() && ++thread.stops > kMaxStops) {
+  if (!machine_.threads.ready().empty() && ++thread.stops > kMaxStops) {
+    thread.priority = std::min<std::uint64_t>(thread.priority, 1);
     machine_.threads.wake(thread, Resume::handle_again);
     return false;
   }
+  if (switches_here()) return hold_back(thread);
   machine_.clock.spend(VirtualClock::kStopCost);
-  return apply(thread, calls_.handle({machine_, thread}));
+  const std::size_t ready = machine_.threads.ready().size();
+  Outcome outcome = calls_.handle({machine_, thread});
+  const bool has_woken = machine_.threads.ready().size() > ready && std::holds_alternative<Answer>(outcome);
+  return apply(thread, std::move(outcome)) && (!has_woken || hand_over(thread));
+}
+
+bool Scheduler::switches_here() {
+  if (!machine_.clock.pass_point()) return false;
+  const bool switches = machine_.switches_threads();
+  machine_.clock.set_points(switches ? machine_.order.points_to_next_switch() : ThreadOrder::kNoSwitch);
+  return switches;
+}
+
+bool Scheduler::hold_back(Thread& thread) {
+  thread.priority = 0;
+  return apply(thread, Wait{.until = machine_.clock.now() + machine_.order.stall(),
+                            .at_end = Resume::handle_again,
+                            .interruptible = false,
+                            .keeps_file = true});
+}
+
+bool Scheduler::hand_over(Thread& thread) {
+  if (!machine_.switches_threads() || !machine_.order.hands_over()) return true;
+  if (const std::uint64_t own = priority_of(thread); own >= priority_of(*best_ready())) return true;
+  machine_.threads.wake(thread, Resume::go_on);
+  return false;
 }
 
 bool Scheduler::apply(Thread& thread, Outcome outcome) {
@@ -174,6 +202,8 @@ bool Scheduler::apply(Thread& thread, Outcome outcome) {
 bool Scheduler::on_event(Thread& thread, int event) {
   if (event == PTRACE_EVENT_EXEC) {
     thread.process->replaced = true;
+    thread.process->files.clear();
+    machine_.files_closed = true;
     thread.process->leader_left = false;
     thread.end_word = 0;
     complete_call(thread, 0);  // it does not return
@@ -192,7 +222,7 @@ bool Scheduler::on_new_thread(Thread& parent, int event) {
   if (std::erase(early_stops_, id) == 0 && !wait_for_stop(id)) return true;
   if (event == PTRACE_EVENT_CLONE) {
     machine_.threads.add_thread(id, *parent.process);
-    return true;
+    return hand_over(parent);
   }
   Process& child = machine_.threads.add_process(id, parent.process);
   machine_.threads.add_thread(id, child);

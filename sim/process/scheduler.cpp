@@ -100,27 +100,38 @@ std::optional<int> Scheduler::status() const {
 
 Thread* Scheduler::next() {
   for (;;) {
-    if (Thread* const ready = machine_.threads.take_ready(); ready != nullptr) return ready;
-    if (machine_.timers.fire(machine_.clock.now())) {
-      machine_.signals_sent = true;
-      newest_wait_ = nullptr;
-    }
+    if (!machine_.threads.ready().empty()) return machine_.threads.take_ready(best_ready());
+    if (machine_.timers.fire(machine_.clock.now(), machine_.signals_sent)) newest_wait_ = nullptr;
     if (wake_signalled() || wake_due() || wake_with_input()) continue;
     return machine_.clock.allows(VirtualClock::kStopCost) ? machine_.threads.take_paused() : nullptr;
   }
 }
 
+std::uint64_t Scheduler::priority_of(Thread& thread) {
+  if (thread.priority == 0) thread.priority = machine_.order.priority();
+  return thread.priority;
+}
+
+Thread* Scheduler::best_ready() {
+  Thread* best = machine_.threads.ready().front();
+  if (!machine_.switches_threads()) return best;
+  for (Thread* const one : machine_.threads.ready())
+    if (const std::uint64_t priority = priority_of(*one); priority > priority_of(*best)) best = one;
+  return best;
+}
+
 bool Scheduler::wake_signalled() {
   if (!machine_.signals_sent) return false;
   for (const auto& one : machine_.threads.all()) {
-    const bool can_take = one->wait ? one->wait->interruptible : one->next == Resume::handle_again;
-    if (!can_take || read_signals(one->id).deliverable() == 0) continue;
-    if (one->wait) {
+    const bool waits = one->wait && one->wait->interruptible;
+    Resume& next = one->wait ? one->wait->at_end : one->next;
+    if ((!waits && next != Resume::handle_again) || read_signals(one->id).deliverable() == 0) continue;
+    if (waits) {
       if (one->wait->on_signal) one->wait->on_signal();
       machine_.threads.wake(*one, Resume::take_signal);
       return true;
     }
-    one->next = Resume::restart;  // else it could begin to wait, and nobody would tell it of the signal
+    next = Resume::restart;  // else it could begin to wait, and nobody would tell it of the signal
   }
   machine_.signals_sent = false;
   return false;
@@ -157,6 +168,8 @@ void Scheduler::on_exit(pid_t id, int status) {
   process.ended = true;
   process.status = status;
   process.handle = Descriptor();
+  process.files.clear();
+  machine_.files_closed = true;
   machine_.signals_sent = true;  // SIGCHLD
 }
 

@@ -37,7 +37,9 @@ class Scheduler {
   bool wake_signalled();
   bool wake_due();
   bool wake_with_input();
-  Thread* next();  // null: all wait
+  Thread* next();        // null: all wait
+  Thread* best_ready();  // REQUIRES: some thread is ready
+  std::uint64_t priority_of(Thread& thread);
 
   // Runs one thread until it waits, ends, or lets others go first. The functions below return false if it does.
   void run(Thread& first);
@@ -45,6 +47,9 @@ class Scheduler {
   void return_child(Thread& parent);
   void interrupt(Thread& thread, long result);
   bool on_call(Thread& thread);
+  bool switches_here();
+  bool hold_back(Thread& thread);
+  bool hand_over(Thread& thread);  // after it may have made another thread ready
   bool apply(Thread& thread, Outcome outcome);
   bool on_event(Thread& thread, int event);
   bool on_new_thread(Thread& parent, int event);

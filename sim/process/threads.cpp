@@ -24,7 +24,11 @@ Process& ThreadTable::add_process(pid_t id, Process* parent) {
   process->shown_id = next_shown_id_++;
   process->handle = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)));
   process->parent = parent;
-  if (parent != nullptr) process->patches = parent->patches, process->lookups_seen = parent->lookups_seen;
+  if (parent != nullptr) {
+    process->patches = parent->patches;
+    process->lookups_seen = parent->lookups_seen;
+    process->log_seen = parent->log_seen;
+  }
   return *processes_.emplace_back(std::move(process));
 }
 
@@ -96,8 +100,9 @@ void ThreadTable::pause(Thread& thread, Resume how) {
   paused_.push_back(&thread);
 }
 
-Thread* ThreadTable::take_ready() {
-  return take_first(ready_);
+Thread* ThreadTable::take_ready(Thread* thread) {
+  std::erase(ready_, thread);
+  return thread;
 }
 
 Thread* ThreadTable::take_paused() {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -19,16 +20,24 @@
 
 namespace tools::program {
 
+struct OpenFile {
+  Descriptor file;  // empty: the program has no such descriptor
+  struct stat about {};
+};
+using SharedFile = std::shared_ptr<const OpenFile>;
+
 struct Process {
   pid_t id = 0;
   pid_t shown_id = 0;         // what the program sees; the same in each run
   Descriptor handle;          // a pidfd
   Process* parent = nullptr;  // null: not of this program
   InstructionPatches patches;
-  bool lookups_seen = false;  // see watch_lookups()
-  bool replaced = false;      // it has called exec, and so left the memory of its parent
-  bool ending = false;        // as a whole: none of its threads will run again
-  bool leader_left = false;   // its first thread has ended for the program, but others go on
+  std::map<int, SharedFile> files;  // see file_at()
+  bool lookups_seen = false;        // see watch_lookups()
+  bool log_seen = false;            // see watch_log()
+  bool replaced = false;            // it has called exec, and so left the memory of its parent
+  bool ending = false;              // as a whole: none of its threads will run again
+  bool leader_left = false;         // its first thread has ended for the program, but others go on
   bool ended = false;
   bool collected = false;  // its parent has waited for it
   int status = 0;          // as waitpid() gives it, once ended
@@ -64,11 +73,6 @@ struct Wait {
   bool keeps_file = false;    // Thread::file stays open, even if another thread closes its descriptor
 };
 
-struct OpenFile {
-  Descriptor file;  // empty: the program has no such descriptor
-  struct stat about {};
-};
-
 struct Thread {
   pid_t id = 0;
   pid_t shown_id = 0;  // what the program sees; the same in each run
@@ -77,15 +81,16 @@ struct Thread {
   Registers stopped{};                         // at the begin of its system call
   Registers call{};                            // the same, as changed by the host
   std::function<void(long result)> on_return;  // if set: completes what the present call leaves behind
-  OpenFile file;                               // see file_of()
+  SharedFile file;                             // see file_of()
   std::size_t transferred = 0;                 // bytes, by a call that waits to transfer more
   Resume next = Resume::go_on;
   long answer = 0;
-  std::optional<Wait> wait;  // empty: it runs or could run
-  Address end_word = 0;      // becomes 0 when the thread ends: pthread_join() waits for that; 0: unknown
-  int stops = 0;             // since it last waited or let others go first
-  int timeless_calls = 0;    // in a row
-  int interruptions = 0;     // by the watchdog, since its last system call
+  std::optional<Wait> wait;    // empty: it runs or could run
+  Address end_word = 0;        // becomes 0 when the thread ends: pthread_join() waits for that; 0: unknown
+  std::uint64_t priority = 0;  // see ThreadOrder; 0: not drawn yet
+  int stops = 0;               // since it last waited or let others go first
+  int timeless_calls = 0;      // in a row
+  int interruptions = 0;       // by the watchdog, since its last system call
 };
 
 class ThreadTable {
@@ -106,15 +111,15 @@ class ThreadTable {
   [[nodiscard]] std::size_t count(const Process& process) const;
 
   void wait(Thread& thread, Wait wait);
-  void wake(Thread& thread, Resume how, long answer = 0);  // it goes behind all that can run
-  [[nodiscard]] Thread* take_ready();                      // null: all wait
+  void wake(Thread& thread, Resume how, long answer = 0);                    // it goes behind all that can run
+  [[nodiscard]] const std::deque<Thread*>& ready() const { return ready_; }  // who could run longest first
+  Thread* take_ready(Thread* thread);
   // A thread has ended, and so a word of memory has changed. The kernel would wake who waits for that.
   void wake_joining();
   // It could run, but has run too far ahead of the simulation.
   void pause(Thread& thread, Resume how);
   [[nodiscard]] Thread* take_paused();  // null: none
   [[nodiscard]] bool any_paused() const { return !paused_.empty(); }
-  [[nodiscard]] bool others_ready() const { return !ready_.empty(); }
   // The thread that waits for the earliest time; null if none waits for a time.
   [[nodiscard]] Thread* first_due() const;
 

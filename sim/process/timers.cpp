@@ -54,12 +54,13 @@ core::Instant Timers::next_due() const {
   return next;
 }
 
-bool Timers::fire(core::Instant now) {
+bool Timers::fire(core::Instant now, bool& signals_sent) {
   bool fired = false;
   for (Timer& one : timers_) {
     if (one.due > now) continue;
     expire(one);
     fired = true;
+    signals_sent = signals_sent || !one.file;
     const std::int64_t interval = one.interval.ns;  // what it has slept through counts once
     one.due = interval > 0 ? one.due + one.interval * ((now - one.due).ns / interval + 1) : core::Instant::never();
   }

@@ -36,7 +36,7 @@ class Timers {
 
   [[nodiscard]] core::Instant next_due() const;
   // Lets all timers fire that are due. True if there were any.
-  bool fire(core::Instant now);
+  bool fire(core::Instant now, bool& signals_sent);
 
  private:
   std::vector<Timer> timers_;

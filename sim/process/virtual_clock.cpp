@@ -25,8 +25,11 @@ asm(R"(
   .globl bellwether_getcpu, bellwether_getrandom, bellwether_clock_code_end
   .hidden bellwether_clock_code, bellwether_clock_gettime, bellwether_gettimeofday, bellwether_time
   .hidden bellwether_getcpu, bellwether_getrandom, bellwether_clock_code_end
-bellwether_clock_code:           # rax = now, r8 = the page; carry: past the limit
+bellwether_clock_code:           # rax = now, r8 = the page; carry: past the limit, or the host may switch threads
   movabsq $0x555500000000, %r8
+  cmpq $2, 40(%r8)
+  jb 1f
+  decq 40(%r8)
   movq (%r8), %rax
   addq 16(%r8), %rax
   cmpq %rax, 8(%r8)
@@ -156,7 +159,7 @@ VirtualClock::VirtualClock(core::Instant now) : memory_(memfd_create("clock", MF
     place = mmap(nullptr, kAllPages, PROT_READ | PROT_WRITE, MAP_SHARED, memory_.get(), 0);
   if (place == MAP_FAILED) throw ProgramError("there is no memory for the program's clock");
   page_ = static_cast<Page*>(place);
-  *page_ = {now.ns, now.ns, kReadCost.ns, kRealtimeStart.ns, kMonotonicStart.ns};
+  *page_ = {now.ns, now.ns, kReadCost.ns, kRealtimeStart.ns, kMonotonicStart.ns, INT64_MAX};
   std::memcpy(static_cast<char*>(place) + kPageSize, bellwether_clock_code,
               static_cast<std::size_t>(bellwether_clock_code_end - bellwether_clock_code));
 }

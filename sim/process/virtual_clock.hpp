@@ -34,6 +34,11 @@ class VirtualClock {
   void spend(core::Duration time) { page_->now += time.ns; }
   [[nodiscard]] bool allows(core::Duration time) const { return page_->now + time.ns <= page_->limit; }
 
+  // Looks at the clock and calls of pass_point() count down from `points`. The look that would reach 0 makes a system
+  // call instead, and pass_point() returns true. REQUIRES: points > 0.
+  void set_points(std::int64_t points) { page_->points = points; }
+  [[nodiscard]] bool pass_point() { return --page_->points <= 0; }
+
   // Clocks that show the date are ahead by so much from now on.
   void set_date(core::Duration ahead) { page_->realtime_start = (kRealtimeStart + ahead).ns; }
 
@@ -52,7 +57,7 @@ class VirtualClock {
 
  private:
   struct Page {  // its layout is known to the code in virtual_clock.cpp
-    std::int64_t now, limit, read_cost, realtime_start, monotonic_start;
+    std::int64_t now, limit, read_cost, realtime_start, monotonic_start, points;
   };
 
   Descriptor memory_;

@@ -63,6 +63,7 @@ class VirtualProcess::Host {
                 .timers = {},
                 .idle = {},
                 .file_times = program::FileTimes(options.folder),
+                .order = {options.threads, core::mix64(randomness_of(options).next())},
                 .warnings = {},
                 .layers = options.layers,
                 .on_terminal = options.on_terminal},
@@ -99,6 +100,7 @@ void VirtualProcess::write_line(std::string line) {
 std::vector<std::string> VirtualProcess::run(core::Instant now) {
   program::Machine& machine = host_->machine;
   machine.clock.begin(now);
+  machine.clock.set_points(machine.order.begin_step(now));
   host_->has_run = !ended() && host_->scheduler.run();
   machine.file_times.apply();
   if (!ended() && machine.streams.has_endless_line()) {

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace tools {
 
@@ -33,7 +34,8 @@ struct ProgramOptions {
   std::vector<program::CallLayer*> layers{};  // they outlive the process
   // All its variables, as NAME=VALUE. If there are any, neither the caller's variables nor its folder matter.
   std::vector<std::string> environment{};
-  bool on_terminal = false;  // stderr is stdout, and no line there is a message
+  bool on_terminal = false;       // stderr is stdout, and no line there is a message
+  sim::ThreadSwitches threads{};  // its `node` is not looked at
 };
 
 // The program cannot be started. what() is a sentence that tells why and what to do.

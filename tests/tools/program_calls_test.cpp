@@ -243,3 +243,36 @@ int main() {
 )",
              ms(300), "1 7");
 }
+
+TEST_CASE("a descriptor that was closed or replaced is not the old one to the host", "[programs]") {
+  if (!tests::can_run("python3")) return;
+  const tests::Program program("python3", R"(
+import os, select
+print("started", flush=True)
+for close in (os.close, lambda end: os.dup2(0, end), lambda end: os.closerange(end, end + 1)):
+    out, into = os.pipe()
+    os.write(into, b"x")
+    os.read(out, 1)
+    close(into)
+    print(select.select([out], [], [], 1)[0] == [out] and os.read(out, 1), flush=True)
+    os.close(out)
+)");
+  CHECK(tests::texts(program.run(tests::ms(5'000))) == std::vector<std::string>{"started", "b''", "b''", "b''"});
+}
+
+TEST_CASE("a version manager is asked once, and its shims are passed by", "[programs]") {
+  if (!tests::can_run("python3")) return;
+  const tests::Folder folder{"program_shims"};
+  const std::string root = folder.path / ".pyenv";
+  const auto script = [&](const std::string& name, const std::string& text) {
+    std::filesystem::create_directories(std::filesystem::path{root + name}.parent_path());
+    folder.write(".pyenv" + name, "#!/bin/sh\n" + text + "\n");
+    std::filesystem::permissions(root + name, std::filesystem::perms::owner_all);
+  };
+  script("/bin/pyenv", "echo $1 >>" + root + "/asked; echo " + root + "/versions/1");
+  script("/shims/mine", "exit 1");
+  script("/versions/1/bin/mine", "exec python3 " SOURCE_DIR "/scenarios/programs/broadcast.py");
+  CHECK(folder.call("maelstrom test -w broadcast --bin mine --node-count 2 --time-limit 3",
+                    "PATH=" + root + "/shims:$PATH") == 0);
+  CHECK(folder.read(".pyenv/asked") == "prefix\n");
+}

@@ -77,15 +77,25 @@ class ServerCommands {
   fs::path here_;
 };
 
+// False: no command has the placeholder.
+bool put_in(sim::Servers& servers, std::string_view placeholder, const std::string& value) {
+  bool found = false;
+  const auto fill = [&](std::string& command) {
+    found = found || command.find(placeholder) != std::string::npos;
+    command = replaced(command, placeholder, value);
+  };
+  for (sim::ServerSetup& node : servers.nodes) std::ranges::for_each(node.commands, fill);
+  fill(servers.removal);
+  return found;
+}
+
 void put_in_program(sim::Servers& servers, const std::string& program) {
-  bool has_place = false;
-  for (sim::ServerSetup& node : servers.nodes)
-    for (std::string& command : node.commands) {
-      has_place = has_place || command.find(sim::kProgramPlaceholder) != std::string::npos;
-      command = replaced(command, sim::kProgramPlaceholder, program);
-    }
+  bool has_place = put_in(servers, sim::kProgramPlaceholder, program);
   if (has_place && program.empty())
     throw BadInput("has {program} in a server's command; say what that is, with --program");
+  const bool is_own = has_place || program.empty();
+  has_place |=
+      put_in(servers, sim::kOwnPlaceholder, is_own ? command_line({fs::read_symlink("/proc/self/exe")}) : program);
   for (sim::ServerSetup& node : servers.nodes)
     if (!has_place && !program.empty() && !node.commands.empty()) node.commands.front() = program;
 }
@@ -104,6 +114,7 @@ void complete_servers(sim::Scenario& scenario, const std::string& program) {
     if (member < scenario.test->program.size())
       scenario.test->program[member] = complete.command(scenario.test->program[member], member);
   }
+  if (!servers.removal.empty()) servers.removal = complete.command(servers.removal, 0);
   if (!servers.command.empty()) servers.command = complete.command(servers.command, 0);
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }

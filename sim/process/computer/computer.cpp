@@ -22,7 +22,8 @@ ProgramOptions Computer::options_for(const ServerPlan::Command& command, std::ui
           .seed = seed,
           .folder = directory_.path(),
           .layers = {&paths_, &status_, &system_, &sockets_, &disk_},
-          .environment = plan_.environment};
+          .environment = plan_.environment,
+          .threads = switches_of(site_.run.scenario, self_)};
 }
 
 void Computer::settle() {

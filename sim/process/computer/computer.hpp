@@ -17,7 +17,8 @@ struct Site {
   ComputerRun run;
   sim::sockets::Lan lan;
   sim::Observer observer;
-  std::size_t printed = 0;  // bytes, by all servers
+  std::size_t printed = 0;                           // bytes, by all servers
+  std::map<core::Member, core::Instant> removals{};  // when the newest of each node has begun
 };
 
 class Computer {

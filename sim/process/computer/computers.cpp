@@ -32,7 +32,8 @@ class Directories final : public Computers {
         .command = sim::parse_command(program::program_of(run_.scenario, start.member)).value.value(),
         .name = run_.scenario.group.members[start.member].name,
         .seed = random_for(run_, start).next(),
-        .folder = directory.path()};
+        .folder = directory.path(),
+        .threads = program::switches_of(run_.scenario, start.member)};
     if (simulates_files(run_.scenario))
       options.layers = {&disks_.try_emplace(start.member, directory, start.disk, run_.parts.timeline).first->second};
     return std::make_unique<ProgramActor>(run_.scenario.group, start.member, std::move(options), run_.output);

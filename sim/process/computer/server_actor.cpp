@@ -32,16 +32,24 @@ void ServerActor::plan_next_start(core::Instant now) {
   next_start_ = servers_.size() < computer_.plan().servers.size() ? now + delay : core::Instant::never();
 }
 
-void ServerActor::start_server(core::Instant now) try {
-  ProgramOptions options = computer_.options_for(computer_.plan().servers[servers_.size()], random_.next());
+void ServerActor::start_in(std::deque<VirtualProcess>& list, const ServerPlan::Command& command,
+                           core::Instant now) try {
+  ProgramOptions options = computer_.options_for(command, random_.next());
   options.started = now;
   options.on_terminal = true;
-  VirtualProcess& server = servers_.emplace_back(options);
-  server.set_wall_clock(wall_clock_ahead_);
-  server.wake();
-  plan_next_start(now);
+  VirtualProcess& process = list.emplace_back(options);
+  process.set_wall_clock(wall_clock_ahead_);
+  process.wake();
 } catch (const ProgramError& error) {
   throw BadInput("bellwether: " + computer_.name() + ": " + error.what());
+}
+
+// All nodes that run are told, and the first of the others does it.
+void ServerActor::remove(core::Instant now, core::Member member, core::Effects& /*out*/) {
+  if (member == self_) return;
+  core::Instant& begun = site_.removals.try_emplace(member, core::Instant::never()).first->second;
+  if (std::exchange(begun, site_.run.parts.timeline.now()) == site_.run.parts.timeline.now()) return;
+  start_in(commands_, server_plan(site_.run.scenario, member, computer_.directory().path()).removal, now);
 }
 
 void ServerActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
@@ -58,7 +66,9 @@ void ServerActor::on_timers(core::Instant now, core::Effects& out) {
   if (site_.lan.floods(self_))
     return report_flood(
         computer_.name() + " had sent 100000 packets within a second; does it send in a loop, or answer answers?", out);
-  if (next_start_ <= now) start_server(now);
+  if (next_start_ <= now) start_in(servers_, computer_.plan().servers[servers_.size()], now), plan_next_start(now);
+  for (VirtualProcess& command : commands_)
+    if (command.next_wakeup() <= now) run_process(command, now, out);
   for (std::size_t i = 0; i < servers_.size(); ++i)
     if (servers_[i].next_wakeup() <= now) run_server(i, now, out);
   if (adapter_ && adapter_->next_timer() <= now)
@@ -68,6 +78,7 @@ void ServerActor::on_timers(core::Instant now, core::Effects& out) {
 core::Instant ServerActor::next_timer() const {
   core::Instant next = adapter_ ? std::min(next_start_, adapter_->next_timer()) : next_start_;
   for (const VirtualProcess& server : servers_) next = std::min(next, server.next_wakeup());
+  for (const VirtualProcess& command : commands_) next = std::min(next, command.next_wakeup());
   return next;
 }
 
@@ -78,9 +89,14 @@ void ServerActor::set_wall_clock(core::Duration ahead) {
 }
 
 void ServerActor::run_server(std::size_t index, core::Instant now, core::Effects& out) {
+  run_process(servers_[index], now, out);
+  if (servers_[index].ended() && !site_.run.output.stopped) report_end(index, out);
+}
+
+void ServerActor::run_process(VirtualProcess& process, core::Instant now, core::Effects& out) {
   constexpr std::size_t kEachLine = 100;  // bytes that it takes to keep one
   computer_.settle();
-  for (const std::string& printed : servers_[index].run(now)) {
+  for (const std::string& printed : process.run(now)) {
     site_.printed += printed.size() + kEachLine;
     if (site_.printed > kMostOutput)
       return report_flood(computer_.name() + " and the others had printed 64 MB; lower their log level", out);
@@ -89,8 +105,7 @@ void ServerActor::run_server(std::size_t index, core::Instant now, core::Effects
     site_.observer.on_line(site_.run.parts.timeline.now(), self_, line, out);
     site_.run.output.log.push_back({self_, now, std::move(line)});
   }
-  if (servers_[index].ended()) return report_end(index, out);
-  after_run(servers_[index]);
+  after_run(process);
 }
 
 void ServerActor::after_run(const VirtualProcess& process) {
@@ -98,6 +113,8 @@ void ServerActor::after_run(const VirtualProcess& process) {
   computer_.settle();
   if (!process.has_run() || !computer_.sockets().has_unix_names()) return;
   for (VirtualProcess& other : servers_)
+    if (&other != &process) other.wake();
+  for (VirtualProcess& other : commands_)
     if (&other != &process) other.wake();
   if (adapter_ && &adapter_->process() != &process) adapter_->process().wake();
 }

@@ -25,12 +25,14 @@ class ServerActor final : public sim::Actor {
   void on_timers(core::Instant now, core::Effects& out) override;
   [[nodiscard]] core::Instant next_timer() const override;
   void on_device(core::Instant now, std::string_view report, core::Effects& out) override;
+  void remove(core::Instant now, core::Member member, core::Effects& out) override;
   void set_wall_clock(core::Duration ahead) override;
 
  private:
   void plan_next_start(core::Instant now);
-  void start_server(core::Instant now);
+  void start_in(std::deque<VirtualProcess>& list, const ServerPlan::Command& command, core::Instant now);
   void run_server(std::size_t index, core::Instant now, core::Effects& out);
+  void run_process(VirtualProcess& process, core::Instant now, core::Effects& out);
   void run_adapter(const auto& step);
   void after_run(const VirtualProcess& process);
   void report_end(std::size_t index, core::Effects& out) const;
@@ -42,6 +44,7 @@ class ServerActor final : public sim::Actor {
   core::Rng random_;
   core::Duration wall_clock_ahead_;
   std::deque<VirtualProcess> servers_;
+  std::deque<VirtualProcess> commands_;  // of operators, which may end
   core::Instant next_start_ = core::Instant::never();
   std::optional<ProgramActor> adapter_;
 };

@@ -5,6 +5,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/process/launch.hpp"
+#include "sim/process/search_path.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
@@ -37,9 +38,7 @@ std::string how_to_install(const std::string& program) {
 // round length: a program copies its environment, and the size of its heap decides when it collects garbage.
 std::string search_path(const std::filesystem::path& own_program) {
   constexpr std::size_t kRound = 1024;
-  const char* const given = std::getenv("PATH");
-  std::string path = given != nullptr ? given : "/usr/bin:/bin";
-  path += ":/usr/sbin:" + own_program.parent_path().native();
+  std::string path = programs_path() + ":/usr/sbin:" + own_program.parent_path().native();
   path.append(kRound - (path.size() % kRound), '/');
   return path;
 }
@@ -54,10 +53,17 @@ std::map<std::string, std::string> usual_variables(const std::filesystem::path& 
           {"TERM", "dumb"},
           {"NO_COLOR", "1"},
           {"PYTHONDONTWRITEBYTECODE", "1"},
+          {"ERL_AFLAGS", kErlangFlags},
           {"DOTNET_EnableDiagnostics", "0"}};
 }
 
 }  // namespace
+
+sim::ThreadSwitches switches_of(const sim::Scenario& scenario, core::Member member) {
+  sim::ThreadSwitches threads = scenario.test->threads;
+  if (threads.node != core::kNobody && threads.node != member) threads.share_ppm = 0;
+  return threads;
+}
 
 const std::string& program_of(const sim::Scenario& scenario, core::Member member) {
   const std::vector<std::string>& commands = scenario.test->program;
@@ -91,6 +97,7 @@ ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const
   ServerPlan plan;
   for (const std::string& line : setup.commands) plan.servers.push_back(command_of(line));
   if (has_clients(scenario)) plan.adapter = command_of(program_of(scenario, member));
+  if (!scenario.servers->removal.empty()) plan.removal = command_of(scenario.servers->removal);
   for (const auto& [key, value] : variables) plan.environment.emplace_back(key + "=") += value;
   for (const auto& [file, text] : setup.files) plan.files.emplace_back(expand(file), expand(text));
   return plan;

@@ -13,12 +13,15 @@ struct ServerPlan {
 
   std::vector<Command> servers;
   Command adapter;  // empty: none
+  Command removal;  // of this node, to be run at another
   std::vector<std::string> environment;
   sim::NamedTexts files;
 };
 
 // `directory`: the node's, where its `files` will be. Throws BadInput.
 ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const std::string& directory);
+
+sim::ThreadSwitches switches_of(const sim::Scenario& scenario, core::Member member);
 
 // REQUIRES: the scenario has a `program`.
 const std::string& program_of(const sim::Scenario& scenario, core::Member member);

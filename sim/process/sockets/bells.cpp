@@ -85,11 +85,6 @@ Bell* Bells::find(const struct stat& file) {
   return found == by_inode_.end() ? nullptr : found->second;
 }
 
-Bell* Bells::find(int file) {
-  struct stat about {};
-  return fstat(file, &about) == 0 ? find(about) : nullptr;
-}
-
 std::vector<const Bell*> Bells::exceptional() const {
   std::vector<const Bell*> found;
   for (const auto& [id, bell] : bells_)

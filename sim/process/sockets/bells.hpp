@@ -1,6 +1,7 @@
 // The descriptor of a simulated socket is only a bell: one end of a Unix stream that carries no data. A byte from the
 // host makes it readable, and ballast towards the host makes it not writable, so epoll works as ever.
-// The host never keeps the program's end. So the kernel counts dup, fork, close and exit, and hangs up after the last.
+// The host keeps the program's end no longer than the program does. So the kernel counts dup, fork, close and exit, and
+// hangs up after the last.
 #pragma once
 
 #include <filesystem>
@@ -42,7 +43,6 @@ class Bells {
   // The present call returns a new descriptor for the socket. Null: it fails, and the socket is closed.
   Bell* give(const Call& call, sim::sockets::Socket& socket, int flags);
   [[nodiscard]] Bell* find(const struct stat& file);
-  [[nodiscard]] Bell* find(int file);  // a descriptor of the host
   // Those with an error or a hang-up, which a bell cannot show.
   [[nodiscard]] std::vector<const Bell*> exceptional() const;
 

@@ -14,7 +14,7 @@ unsigned events_of(const sim::sockets::Socket& socket, unsigned wanted) {
 }
 
 void note_watch(const Call& call, Bells& bells) {
-  Bell* const bell = bells.find(copy_file(call.process(), call.number(2)).get());
+  Bell* const bell = bells.find(file_at(call.process(), call.number(2))->about);
   if (bell == nullptr) return;
   std::erase_if(bell->watches,
                 [&](const Bell::Watch& one) { return one.process == &call.process() && one.epoll == call.number(0); });

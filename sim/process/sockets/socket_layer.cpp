@@ -65,6 +65,7 @@ std::vector<long> SocketLayer::numbers() const {
 }
 
 std::optional<Outcome> SocketLayer::on_call(const Call& call) {
+  if (std::exchange(call.machine.files_closed, false)) bells_.close_unused();
   switch (call.which()) {
     case SYS_socket:
       return open(call);
@@ -83,12 +84,11 @@ std::optional<Outcome> SocketLayer::on_call(const Call& call) {
     default:
       return on_descriptor(call);
   }
-  bells_.close_unused();
   return std::nullopt;
 }
 
-bool SocketLayer::poll(pollfd& file) {
-  const Bell* const bell = bells_.find(file.fd);
+bool SocketLayer::poll(pollfd& file, const struct stat& about) {
+  const Bell* const bell = bells_.find(about);
   if (bell != nullptr) file.revents = static_cast<short>(events_of(bell->socket, static_cast<unsigned>(file.events)));
   return bell != nullptr;
 }
@@ -108,7 +108,6 @@ Outcome SocketLayer::open(const Call& call) {
                         ", which is not simulated; use TCP, UDP or Unix sockets");
     return Answer{internet ? -EPROTONOSUPPORT : -EAFNOSUPPORT};
   }
-  bells_.close_unused();
   using sim::sockets::Protocol;
   if (Bell* const bell =
           bells_.give(call, stack_.open(tcp ? Protocol::tcp : Protocol::udp, family == AF_INET6), call.number(1)))
@@ -124,7 +123,6 @@ std::optional<Outcome> SocketLayer::on_descriptor(const Call& call) {
     return ask_interface(call, stack_.address());
   Bell* const bell = bells_.find(about);
   if (bell == nullptr) return unix_.on_call(call);
-  bells_.close_unused();
   std::optional<Outcome> outcome = on_socket({call, stack_, *bell});
   bells_.ring();
   Bells::quiet(*bell, file);

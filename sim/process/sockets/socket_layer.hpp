@@ -15,7 +15,7 @@ class SocketLayer final : public CallLayer {
   [[nodiscard]] std::vector<long> numbers() const override;
   [[nodiscard]] bool takes_time() const override { return true; }
   std::optional<Outcome> on_call(const Call& call) override;
-  bool poll(pollfd& file) override;
+  bool poll(pollfd& file, const struct stat& about) override;
 
   [[nodiscard]] Bells& bells() { return bells_; }
   [[nodiscard]] bool has_unix_names() const { return unix_.any_bound(); }
