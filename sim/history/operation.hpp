@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/ids.hpp"
@@ -27,6 +28,8 @@ struct Operation {
   Result result = Result::unknown;
   bool last = false;         // one of the final reads, when all faults are over and the group has had time to recover
   std::uint64_t msg_id = 0;  // of the request: the client's first one has 1
+  // Of a read of a set, if not empty: its elements, in place of those in `answer`. See packed_elements.hpp.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> packed{};
 
   // "c3:12", request 12 of client c3: its name in traces.
   [[nodiscard]] std::string name() const { return "c" + std::to_string(client) + ":" + std::to_string(msg_id); }

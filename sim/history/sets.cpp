@@ -7,6 +7,7 @@
 #include <set>
 
 #include "sim/history/checkers.hpp"
+#include "sim/history/packed_elements.hpp"
 #include "sim/history/values.hpp"
 
 namespace tools {
@@ -48,7 +49,14 @@ class SetChecker {
   }
 
   void on_read(std::size_t i) {
-    for (const std::string& element : elements_in(i)) {
+    std::set<std::string> elements = elements_in(i);
+    if (!history_[i].packed.empty()) first_read_.resize(history_.size(), core::Instant::never());
+    each_packed(history_[i], [&](std::uint32_t element) {
+      if (first_read_[element] <= history_[i].end) return;  // this read says no more than that one
+      first_read_[element] = history_[i].end;
+      elements.insert(std::to_string(element));
+    });
+    for (const std::string& element : elements) {
       const auto sent = sent_.find(element);
       if (sent == sent_.end() || history_[sent->second].begin > history_[i].end)
         report_unsent(i, element);
@@ -99,6 +107,7 @@ class SetChecker {
   Contradictions& found_;
   std::map<std::string, std::size_t> sent_;   // by element: the first operation that sent it
   std::map<std::string, std::size_t> known_;  // by element: the first operation whose answer shows that it is there
+  std::vector<core::Instant> first_read_;     // by packed element: the earliest end of a read that has it
 };
 
 }  // namespace

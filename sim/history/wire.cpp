@@ -67,6 +67,11 @@ std::string write_line(std::uint64_t id, std::string_view src, std::string_view 
 }
 
 std::string mark_long_integers(std::string_view line) {
+  std::size_t digits = 0;  // in a row
+  const auto ends_long_one = [&](char one) {
+    return (digits = one >= '0' && one <= '9' ? digits + 1 : 0) >= kLongInteger;
+  };
+  if (std::none_of(line.begin(), line.end(), ends_long_one)) return std::string{line};
   std::string marked;
   for (std::size_t at = 0, end = 0; at < line.size(); at = end) {
     const bool number = line[at] == '-' || kDigits.find(line[at]) != std::string_view::npos;

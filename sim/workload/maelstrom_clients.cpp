@@ -6,6 +6,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/check/names.hpp"
+#include "sim/history/packed_elements.hpp"
 #include "sim/workload/answers.hpp"
 #include "sim/workload/history_problems.hpp"
 
@@ -78,7 +79,7 @@ void MaelstromClients::on_line(core::Instant now, core::Member from, std::string
     message.body = read_line(marked).message->body;
   if (to_judge || services_.contains(message.dest)) return on_service_request(now, from, message, out);
   if (member_of(message.dest) != core::kNobody) return;  // it came here for what is wrong with it, and is on its way
-  on_answer(now, from, message, out);
+  on_answer(now, from, std::move(message), out);
   ask(now, out);
 }
 
@@ -141,17 +142,24 @@ void MaelstromClients::ask_planned(core::Instant now, Output& out) {
 }
 
 // Jepsen draws the time between operations from a uniform distribution, and a random free client for each.
+void MaelstromClients::ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out) {
+  const std::size_t first = free[pace_.below(free.size())];
+  std::erase_if(free, [&](std::size_t i) { return i == first || clients_[i].node != clients_[first].node; });
+  free.resize(plan_.burst == 1 ? 0 : std::min<std::size_t>(free.size(), pace_.below(plan_.burst)));
+  free.push_back(first);
+  next_operation_ = now;
+  for (const std::size_t i : free) {
+    core::Rng rng = core::Rng::stream(seed_, core::Purpose::workload, {history_.size()});
+    const auto gap = static_cast<std::int64_t>(pace_.below(2 * static_cast<std::uint64_t>(plan_.interval.ns)));
+    next_operation_ = next_operation_ + core::Duration{gap};
+    start_operation(now, clients_[i], generator_->next(clients_[i].number, rng), false, out);
+  }
+}
+
 void MaelstromClients::ask_once(core::Instant now, Output& out) {
   if (now < plan_.last_operation() && !plan_.requests.empty()) return ask_planned(now, out);
   const std::vector<std::size_t> free = free_clients();
-  if (now < plan_.last_operation()) {
-    Client& client = clients_[free[pace_.below(free.size())]];
-    core::Rng rng = core::Rng::stream(seed_, core::Purpose::workload, {history_.size()});
-    next_operation_ =
-        now + core::Duration{static_cast<std::int64_t>(pace_.below(2 * static_cast<std::uint64_t>(plan_.interval.ns)))};
-    start_operation(now, client, generator_->next(client.number, rng), false, out);
-    return;
-  }
+  if (now < plan_.last_operation()) return ask_at_random(now, free, out);
   Client& client = clients_[*std::min_element(free.begin(), free.end(), [&](std::size_t a, std::size_t b) {
     return clients_[a].final_reads < clients_[b].final_reads;
   })];
@@ -180,22 +188,22 @@ void MaelstromClients::start_operation(core::Instant now, Client& client, Json r
 
 // --- Nodes answer, or do not.
 
-void MaelstromClients::on_answer(core::Instant now, core::Member from, const WireMessage& message, Output& out) {
+void MaelstromClients::on_answer(core::Instant now, core::Member from, WireMessage message, Output& out) {
   const std::optional<std::uint32_t> client = client_number(message.dest);
-  const std::string text = excerpt_of(body_text(message.body));
+  const auto text = [&] { return excerpt_of(body_text(message.body)); };
   if (!client || !requests_.sent(*client, 1))
     return report(now, from, "unknown-destination",
-                  "sent a message to " + excerpt_of(message.dest) + ", which is no node, service or client: " + text);
+                  "sent a message to " + excerpt_of(message.dest) + ", which is no node, service or client: " + text());
   const Json in_reply_to = message.body.value("in_reply_to", Json());
   const std::string type = type_in(message.body);
   if (in_reply_to.is_null() && !type.ends_with("_ok") && type != "error") return;  // no answer, and not meant as one
   if (!requests_.sent(*client, in_reply_to))
     return report(now, from, "unasked-answer",
                   "sent " + message.dest + " a message whose in_reply_to is " + body_text(in_reply_to) +
-                      ", which is the msg_id of none of its requests: " + text);
+                      ", which is the msg_id of none of its requests: " + text());
   const auto request = requests_.answer(*client, in_reply_to);
   if (!request) return;  // late or repeated
-  Json answer = message.body;
+  Json answer = std::move(message.body);
   answer.erase("in_reply_to");
   answer.erase("msg_id");
   out.facts.push_back(fact_of(core::Kind::answer, *request, answer));
@@ -239,6 +247,8 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   else
     operation.end = now;
   if (events_) events_->on_result(operation, out.facts);
+  if (!plan_.keeps_answers && (plan_.workload == "broadcast" || plan_.workload == "g-set"))
+    pack_elements(operation, history_.size());
   if (Json next = generator_->on_result(operation); !next.is_null() && plan_.requests.empty())
     start_operation(now, client, std::move(next), false, out);
 }
@@ -274,7 +284,8 @@ std::int64_t MaelstromClients::send_request(OpenRequests::Request request, const
   Json numbered = {{"type", body["type"]}, {"msg_id", request.msg_id}};
   numbered.update(body);
   const bool setup = request.client == kSetupClient;  // nothing may overtake `init`
-  send(request.node, client_name(request.client), numbered, setup ? core::Duration{} : short_delay(), out);
+  const bool at_once = setup || plan_.burst > 1;
+  send(request.node, client_name(request.client), numbered, at_once ? core::Duration{} : short_delay(), out);
   return request.msg_id;
 }
 

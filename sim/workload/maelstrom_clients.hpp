@@ -3,6 +3,7 @@
 // the seed.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -47,6 +48,8 @@ class MaelstromClients final : public sim::Outside {
   // The process of this node has ended.
   void on_end(core::Member node) { setup_.on_end(node); }
 
+  [[nodiscard]] bool has_read_all() const { return std::ranges::all_of(clients_, &Client::done); }  // at the end
+
   // Operations without a result yet are unknown.
   [[nodiscard]] const History& history() const { return history_; }
   [[nodiscard]] OperationStats stats() const { return stats_of(history_); }
@@ -64,6 +67,7 @@ class MaelstromClients final : public sim::Outside {
 
   void ask(core::Instant now, Output& out);
   void ask_once(core::Instant now, Output& out);
+  void ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out);
   void ask_planned(core::Instant now, Output& out);
   [[nodiscard]] core::Instant next_ask() const;
   [[nodiscard]] std::vector<std::size_t> free_clients() const;
@@ -71,7 +75,7 @@ class MaelstromClients final : public sim::Outside {
   [[nodiscard]] std::vector<PlannedRequest>::const_iterator next_planned() const;
   void start_operation(core::Instant now, Client& client, Json request, bool last, Output& out);
 
-  void on_answer(core::Instant now, core::Member from, const WireMessage& message, Output& out);
+  void on_answer(core::Instant now, core::Member from, WireMessage message, Output& out);
   void on_setup_answer(core::Instant now, const OpenRequests::Request& request, const Json& answer, Output& out);
   void on_timeout(core::Instant now, const OpenRequests::Request& request, Output& out);
   void on_setup_timeout(core::Instant now, const OpenRequests::Request& request, Output& out);

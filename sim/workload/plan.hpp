@@ -35,7 +35,9 @@ struct TestPlan {
   std::uint32_t max_txn_length = 4;       // micro-operations, > 0
   std::uint32_t max_writes_per_key = 16;  // then a new key replaces it, > 0
 
+  std::uint32_t burst = 1;          // so many requests at most reach a node together
   bool each_type_succeeds = false;  // as in Maelstrom, where even true refusals do not count
+  bool keeps_answers = false;       // the history has them as they came, however long: see packed_elements.hpp
 
   // What makes the plan unusable, as a sentence; empty: nothing.
   [[nodiscard]] std::string problem() const;

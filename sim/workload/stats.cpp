@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "sim/history/packed_elements.hpp"
 #include "sim/history/values.hpp"
 
 namespace tools {
@@ -26,9 +27,14 @@ const Json* elements_read(const Operation& operation) {
   return messages != operation.answer.end() && messages->is_array() ? &*messages : nullptr;
 }
 
-// `elements`: by their number. What nobody has added gets a higher one.
-void apply_read(const Operation& operation, const Json& read, Numbering& numbers, std::vector<SetElement>& elements) {
+// `elements`: by their number. What nobody has added gets a higher one. `of_packed`: the numbers of 0, 1, 2 and so on.
+void apply_read(const Operation& operation, const Json& read, Numbering& numbers, std::vector<std::uint32_t>& of_packed,
+                std::vector<SetElement>& elements) {
   std::vector<char> present(elements.size());
+  each_packed(operation, [&](std::uint32_t element) {
+    while (of_packed.size() <= element) of_packed.push_back(numbers.number(of_packed.size()));
+    if (of_packed[element] < present.size()) present[of_packed[element]] = 1;
+  });
   for (const Json& element : read)
     if (const std::uint32_t number = numbers.number(element); number < present.size()) present[number] = 1;
   for (std::size_t i = 0; i < elements.size(); ++i) {
@@ -49,8 +55,9 @@ std::vector<core::Duration> visibility_latencies(const History& history) {
       elements[number].known = std::min(elements[number].known, operation.end);
   }
   if (elements.empty()) return {};
+  std::vector<std::uint32_t> of_packed;
   for (const Operation& operation : history)
-    if (const Json* read = elements_read(operation)) apply_read(operation, *read, numbers, elements);
+    if (const Json* read = elements_read(operation)) apply_read(operation, *read, numbers, of_packed, elements);
 
   std::vector<core::Duration> latencies;
   for (const SetElement& element : elements) {

@@ -40,6 +40,7 @@ class ProgramNodes final : public Nodes {
   std::unique_ptr<Actor> start(const NodeStart& start) override { return programs_->start(start); }
   Devices& devices() override { return outside_; }
   Hardware& hardware() override { return programs_->hardware(); }
+  [[nodiscard]] bool done() const override { return programs_->done(); }
   void end() override {
     outside_.end();
     programs_->end();

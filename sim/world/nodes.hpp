@@ -39,6 +39,8 @@ class Nodes {
   virtual Devices& devices() = 0;    // lives as long as this
   virtual Hardware& hardware() = 0;  // likewise
   // The time is over: records what can be known only now.
+  // Their test has nothing left to do, and the run may end before its time.
+  [[nodiscard]] virtual bool done() const { return false; }
   virtual void end() {}
   // All processes are gone.
   virtual void add_report(Outcome& /*outcome*/) {}

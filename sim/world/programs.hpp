@@ -16,8 +16,9 @@ class Programs {
  public:
   virtual ~Programs() = default;
   virtual std::unique_ptr<Actor> start(const NodeStart& start) = 0;
-  virtual Outside& outside() = 0;    // lives as long as this
-  virtual Hardware& hardware() = 0;  // likewise
+  virtual Outside& outside() = 0;               // lives as long as this
+  virtual Hardware& hardware() = 0;             // likewise
+  [[nodiscard]] virtual bool done() const = 0;  // see Nodes
   // The time is over, and the outside has ended: records what can be known only now.
   virtual void end() = 0;
   // The run is over, and all processes are gone.

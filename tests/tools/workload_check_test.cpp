@@ -1,5 +1,7 @@
 #include <catch2/catch.hpp>
 
+#include "sim/history/packed_elements.hpp"
+#include "sim/workload/stats.hpp"
 #include "tests/tools/operations.hpp"
 
 using namespace operations;
@@ -158,4 +160,30 @@ TEST_CASE("thousands of adds with unknown result are no problem for a counter") 
   CHECK(detail("g-counter", history) ==
         "the final read at n1 is 10001, but the acknowledged adds make 0, and with those of unknown result the sum can "
         "be from 0 to 10000");
+}
+
+TEST_CASE("a long read of a set is kept as ranges, and judged as before") {
+  History whole;
+  for (int i = 0; i < 100; ++i)
+    whole.push_back(answered({{"type", "add"}, {"element", i}}, {{"type", "add_ok"}}, {10 * i, 10 * i + 5}));
+  whole[90].result = Operation::Result::unknown, whole[90].answer = nullptr, whole[90].end = core::Instant::never();
+  const auto elements = [](unsigned end, unsigned without) {
+    Json list = Json::array();
+    while (end-- > 0)
+      if (end != without) list.push_back(end);
+    return Json{{"type", "read_ok"}, {"value", list}};
+  };
+  whole.push_back(answered({{"type", "read"}}, elements(75, 7), {701, 702}));  // 71 to 74 are not sent yet
+  whole.push_back(answered({{"type", "read"}}, elements(100, 7), {1001, 1002}));
+  whole.push_back(final_read(elements(100, 90), {2000, 2001}));
+  sort_by_begin(whole);
+  History packed = whole;
+  for (Operation& one : packed) tools::pack_elements(one, packed.size());
+  CHECK(packed[101].packed == decltype(Operation::packed){{0, 7}, {8, 100}});
+  CHECK(packed[101].answer["value"].empty());
+  CHECK(broken("g-set", packed) == broken("g-set", whole));
+  CHECK(broken("g-set", packed).back() == "lost-add");
+  CHECK(detail("g-set", packed) == detail("g-set", whole));
+  CHECK(tools::stats_of(packed).visibility.max == core::Duration::ms(926));
+  CHECK(tools::stats_of(packed).visibility.count == tools::stats_of(whole).visibility.count);
 }

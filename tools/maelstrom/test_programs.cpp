@@ -105,6 +105,7 @@ class TestPrograms final : public sim::Programs {
       : scenario_{scenario},
         plan_{plan},
         store_{options.store},
+        ends_with_reads_{options.ends_with_reads},
         seed_{seed},
         check_{checker_for(scenario, plan.node_names, options.availability)} {
     output_.on_step = [] {
@@ -123,6 +124,8 @@ class TestPrograms final : public sim::Programs {
   std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override { return computers_->start(start); }
   sim::Outside& outside() override { return clients_ ? static_cast<sim::Outside&>(*clients_) : no_clients_; }
   sim::Hardware& hardware() override { return *computers_; }
+
+  [[nodiscard]] bool done() const override { return ends_with_reads_ && clients_->has_read_all(); }
 
   void end() override {
     notes_ = computers_->end();
@@ -146,6 +149,7 @@ class TestPrograms final : public sim::Programs {
   const sim::Scenario& scenario_;
   TestPlan plan_;
   std::string store_;
+  bool ends_with_reads_;
   std::uint64_t seed_;
   HistoryChecker check_;
   std::vector<Contradiction> contradictions_;  // that it has found
@@ -166,6 +170,7 @@ class TestLauncher final : public sim::ProgramLauncher {
                                                      const sim::RunParts& run) const override {
     TestPlan plan = plan_of(scenario);
     plan.each_type_succeeds = options_.each_type_succeeds;
+    plan.keeps_answers = !options_.store.empty();
     return std::make_unique<TestPrograms>(scenario, plan, seed, options_, run);
   }
 
@@ -196,7 +201,8 @@ TestPlan plan_of(const sim::Scenario& scenario) {
                 .node_names = {},
                 .key_count = test.key_count,
                 .max_txn_length = test.max_txn_length,
-                .max_writes_per_key = test.max_writes_per_key};
+                .max_writes_per_key = test.max_writes_per_key,
+                .burst = test.burst};
   for (const core::MemberInfo& member : scenario.group.members) plan.node_names.push_back(member.name);
   for (const sim::PlannedEvent& event : scenario.events) {
     PlannedRequest request{event.from, core::Instant{} + event.at, event.request};
