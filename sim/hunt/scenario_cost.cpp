@@ -117,8 +117,8 @@ std::size_t complexity(const Expect& expect, const core::Timing& timing) {
   return (expect.all_invariants ? 0U : 1U + expect.invariants.size()) + expect.violations.size() +
          expect.tolerated.size() + (expect.settle == timing.election_timeout * 3 ? 0 : 1) +
          (expect.final_leader ? 1U : 0U) + (expect.leader_within ? 1U : 0U) + (expect.delivered_all ? 1U : 0U) +
-         (expect.completed_all ? 1U : 0U) + (expect.acked_within ? 1U : 0U) + expect.at_least.size() +
-         expect.at_most.size() + expect.leader_at.size() + expect.order.size();
+         (expect.completed_all ? 1U : 0U) + (expect.acked_within ? 1U : 0U) + (expect.available_within ? 1U : 0U) +
+         expect.at_least.size() + expect.at_most.size() + expect.leader_at.size() + expect.order.size();
 }
 
 std::size_t complexity_of_sends(const Scenario& scenario) {

@@ -119,11 +119,12 @@ Shrunk shrink(Scenario failing, TestOracle& oracle, Effort effort) {
     for (const Pass pass : kRough) pass(search);
     return {named(search.best()), search.tried(), false};
   }
-  if (search.best().test) stop_at_failure(search);
+  if (search.best().test) stop_at_failure(search), simplify_races(search);
   run_passes(search);
   search.adopt_equal(sorted(search.best()));
   search.allow_more();
   const bool minimal = leave_out_last(search);
+  if (search.best().test) search.allow_more(), narrow_switches(search);
   return {named(search.best()), search.tried(), minimal};
 }
 

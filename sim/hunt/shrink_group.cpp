@@ -107,6 +107,7 @@ void expect_no_more(ShrinkSearch& search) {
   reset(search, &Expect::at_least);
   reset(search, &Expect::at_most);
   reset(search, &Expect::acked_within);
+  reset(search, &Expect::available_within);
   reset(search, &Expect::leader_at);
   reset(search, &Expect::order);
   change(search, [](Scenario& scenario) { scenario.expect.all_invariants = true, scenario.expect.invariants = {}; });

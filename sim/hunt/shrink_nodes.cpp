@@ -124,6 +124,7 @@ Scenario renumbered(const Scenario& scenario, const Become& become) {
     if (become[member] != core::kNobody) out.own_settings.emplace(become[member], own);
   renumber_leaders(out.expect, become);
   if (scenario.test && scenario.test->program.size() > 1) out.test->program = survivors(scenario.test->program, become);
+  if (out.test && out.test->threads.node != core::kNobody) out.test->threads.node = become[out.test->threads.node];
   return out;
 }
 

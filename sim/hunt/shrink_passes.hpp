@@ -25,6 +25,8 @@ void simplify_events(ShrinkSearch& search);  // sizes, causes
 void stop_at_failure(ShrinkSearch& search);  // clients ask nothing after the wrong answer
 void list_requests(ShrinkSearch& search);    // to programs: single ones in place of random ones
 void thin_test(ShrinkSearch& search);        // fewer random requests to programs
+void simplify_races(ShrinkSearch& search);   // no bursts of requests, the usual switches of threads
+void narrow_switches(ShrinkSearch& search);  // of threads; last, since each change of a time draws other switches
 void shorten_gaps(ShrinkSearch& search);     // less time between two events
 void round_times(ShrinkSearch& search);
 

@@ -7,6 +7,7 @@
 #include "sim/hunt/failure.hpp"
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
+#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/world/replay.hpp"
 
@@ -97,13 +98,19 @@ bool outlasts_test(const Scenario& scenario, const Fault& fault) {
   return disturbs(fault.action) && (begins_late || in_force(scenario, fault, stop));
 }
 
+bool may_strike_late(const Scenario& scenario) {
+  const auto waits_for_record = [](const Fault& fault) { return std::holds_alternative<When>(fault.trigger); };
+  return time_of_calm(scenario) >= scenario.test->stop && std::ranges::any_of(scenario.faults, waits_for_record);
+}
+
 }  // namespace
 
 Recovery recovery_in(const Scenario& scenario) {
   if (!scenario.test) return {};
   return {.time = scenario.duration - scenario.test->stop,
           .disturbed = std::any_of(scenario.faults.begin(), scenario.faults.end(),
-                                   [&](const Fault& fault) { return outlasts_test(scenario, fault); })};
+                                   [&](const Fault& fault) { return outlasts_test(scenario, fault); }),
+          .open = may_strike_late(scenario)};
 }
 
 void stop_at_failure(ShrinkSearch& search) {
@@ -113,7 +120,11 @@ void stop_at_failure(ShrinkSearch& search) {
   if (!failure) return;
   const Duration stop = kSecond * (failure->at.ns / kSecond.ns + 1), before = search.best().test->stop;
   if (stop >= before || stop <= search.best().test->start) return;
-  Scenario out = cut_to(search.best(), stop - Duration{1});
+  Scenario out = search.best();
+  for (Fault& fault : out.faults)
+    if (auto* at = std::get_if<At>(&fault.trigger); at != nullptr && std::holds_alternative<Calm>(fault.action))
+      at->at = std::min(at->at, stop - Duration::ms(1));
+  out = cut_to(std::move(out), stop - Duration{1});
   out.test->stop = stop;
   out.duration = stop + (search.best().duration - before);
   end_in_test(out);

@@ -16,6 +16,7 @@ namespace sim {
 struct Recovery {
   Duration time;           // between the last random request and the end
   bool disturbed = false;  // by faults that outlast the test
+  bool open = false;       // to faults that wait for a record, since no calm comes in time
 };
 Recovery recovery_in(const Scenario& scenario);  // nothing, if it tests no programs
 
@@ -34,8 +35,8 @@ class ShrinkSearch {
   [[nodiscard]] const Scenario& best() const { return best_; }
   [[nodiscard]] std::size_t tried() const { return tried_; }
   [[nodiscard]] bool over() const { return (work_ >= allowed_ && !oracle_.is_timed()) || oracle_.cancelled(); }
-  // Extends the limit of work, once, to show that nothing can be left out.
-  void allow_more() { allowed_ = kMostWork + kWorkOfProof; }
+  // Extends the limit of work for a last pass, such as to show that nothing can be left out.
+  void allow_more() { allowed_ += kWorkOfProof; }
   void begin(const std::string& pass) { oracle_.progress(pass, best_); }
 
   // Tries make(0) .. make(count - 1), each a Scenario or an optional one. Adopts the first that is smaller and still

@@ -5,10 +5,13 @@
 namespace sim {
 
 // New faults come last in the list, since each fault has the random stream of its index.
-Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed) {
+Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed, Duration timeout) {
   constexpr std::uint64_t kStrike = 12;  // the stream's key
   Random random{core::Rng::stream(seed, core::Purpose::fault, {kStrike})};
-  When when{place.kind, place.nth, {}};
+  When when{.kind = place.kind, .nth = place.nth, .plus = {}, .type = place.type};
+  if (scenario.test)
+    return strike_program(random, scenario, when, time_of_calm(scenario) - (place.at - core::Instant{}), timeout),
+           scenario;
   for (std::int64_t left = random.between(1, 3); left > 0; --left) {
     if (random.one_in(2)) when.plus = when.plus + random.ms(0, std::int64_t{2} << random.below(11));
     const bool pattern = scenario.group.size() > 1 && random.one_in(2);
@@ -22,7 +25,7 @@ Duration time_of_calm(const Scenario& scenario) {
   for (const Fault& fault : scenario.faults)
     if (const auto* at = std::get_if<At>(&fault.trigger); at != nullptr && std::holds_alternative<Calm>(fault.action))
       return at->at;
-  return scenario.duration;
+  return scenario.test ? scenario.test->stop : scenario.duration;
 }
 
 }  // namespace sim

@@ -3,7 +3,7 @@
 // Testing", ISSTA 2012).
 #pragma once
 
-#include "sim/hunt/program_timeout.hpp"
+#include "sim/hunt/program_probe.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
@@ -17,14 +17,8 @@ Scenario swarm(std::uint64_t seed);
 // (Yuan and others: "Simple Testing Can Prevent Most Critical Failures", OSDI 2014).
 Scenario small_swarm(std::uint64_t seed);
 
-// What random tests know of their programs.
-struct ProgramTraits {
-  Duration timeout = kUsualTimeout;  // the unit of all times
-  std::size_t nodes = 0;             // 0: they can be any number
-};
-
 // A random test of programs. `programs` names them and what the clients do; its group, network and faults are replaced.
-// Nodes crash only if they do so in `programs`. REQUIRES: it has a `test`.
+// Nodes crash, and lose power, only if they do so in `programs`. REQUIRES: it has a `test`.
 Scenario swarm(const Scenario& programs, std::uint64_t seed, const ProgramTraits& traits = {});
 
 // n0, n1 and so on, as with Maelstrom's --node-count.
@@ -35,18 +29,26 @@ std::vector<core::MemberInfo> numbered_from_zero(std::size_t count);
 // tolerates may be violated.
 Scenario vary(const Scenario& scenario, std::uint64_t seed);
 
+// The faults of a test as operations: those that follow each other within `expect.settle` belong together. Returns a
+// few of them in a random order, on other nodes, shorter, and often overlapping. One that destroys a disk's state or
+// removes a node keeps its times, and has `settle` of calm before and after it. All expectations remain.
+// REQUIRES: shuffle_problem() is empty.
+Scenario shuffle(const Scenario& scenario, std::uint64_t seed);
+std::string shuffle_problem(const Scenario& scenario);  // a clause, or ""
+
 // One record of a run: the nth of its kind, from 1.
 struct RecordPlace {
   core::Kind kind{};
   std::uint64_t nth = 1;
   core::Instant at;
+  std::string type{};  // if given, only records of this type are counted
 };
 
 // The scenario with a few more faults. With its own seed, it runs as before up to that record, which is of a node; the
-// faults strike then or soon after. REQUIRES: it has no `test`.
-Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed);
+// faults strike then or soon after. `timeout`: that of its programs, if it has any.
+Scenario strike_at(Scenario scenario, const RecordPlace& place, std::uint64_t seed, Duration timeout = kUsualTimeout);
 
-// When the faults of a random scenario end; of other scenarios, their duration.
+// When the faults of a random scenario end; of other scenarios, their duration or the end of their test.
 Duration time_of_calm(const Scenario& scenario);
 
 }  // namespace sim

@@ -88,10 +88,6 @@ Action draw_action(Random& random, Trouble trouble, std::size_t nodes) {
   return Crash{draw_few(random, nodes)};
 }
 
-bool is_crash(const Fault& fault) {
-  return std::holds_alternative<Crash>(fault.action) || std::holds_alternative<RollingRestart>(fault.action);
-}
-
 // The power fails only if the given scenario says that its programs survive the loss of writes.
 Action as_given(Random& random, Action action, const Scenario& given) {
   auto* const crash = std::get_if<Crash>(&action);
@@ -108,6 +104,7 @@ void draw_network(Random& random, LinkModel& network, Duration timeout) {
   if (random.below(5) < 2) return;
   network.latency = {
       Latency::Shape::exponential, std::min(random.span(timeout / 10, timeout / 4), Duration::ms(400)), {}};
+  if (random.one_in(3)) network.latency = {Latency::Shape::lognormal, network.latency.a / 20, timeout * 2};
   network.reorder_ppm = 1'000'000;
 }
 
@@ -148,7 +145,7 @@ void draw_fault_chain(Random& random, Scenario& out, Duration timeout, Duration 
 }
 
 // Of any nodes, even all. Most are over before the others notice.
-void draw_crashes(Random& random, Scenario& out, Duration timeout, Duration until) {
+void draw_crashes(Random& random, Scenario& out, Duration timeout, Duration until, bool power_off) {
   const std::size_t nodes = out.group.size();
   const Duration gap = timeout * random.pick(std::array{4, 12, 20});
   for (Duration at = Duration::ms(300) + random.span({}, std::min(gap, until / 2)); at < until;
@@ -156,12 +153,40 @@ void draw_crashes(Random& random, Scenario& out, Duration timeout, Duration unti
     const Duration lasts =
         std::min(random.one_in(5) ? random.span(timeout, timeout * 2) : Duration::ms(20), until - at);
     const Target who = draw_nodes(random, nodes, random.one_in(3) ? 1 : nodes);
-    out.faults.push_back({.trigger = At{at}, .action = Crash{who}, .lasts = lasts});
+    out.faults.push_back({.trigger = At{at}, .action = Crash{who, power_off}, .lasts = lasts});
     at = at + lasts;
   }
 }
 
+// What the power loses of a sync depends on how long that takes, and on whether a write can be torn.
+void draw_disks(Random& random, Scenario& out) {
+  if (!random.one_in(4)) out.disk_latency = {Latency::Shape::uniform, Duration::ms(1), random.ms(2, 10)};
+  if (random.one_in(3))
+    out.faults.push_back(
+        {.trigger = At{}, .action = DiskFault{DiskFault::What::torn_write, {{.who = Atom::Who::all}}}, .lasts = {}});
+}
+
+// Two nodes that do not hear each other both turn to a third.
+void draw_lasting_cut(Random& random, Scenario& out) {
+  const Ends ends = draw_ends(random, out.group.size());
+  out.faults.push_back({.trigger = At{}, .action = Cut{ends.from, ends.to, true}, .lasts = {}});
+}
+
+enum class Style : std::uint8_t { chain, chase, aimed_crashes };
+
+Style draw_style(Random& random, const ProgramTraits& traits, std::size_t nodes, bool crashes) {
+  if (traits.messages.empty() || nodes < 2) return Style::chain;
+  if (crashes && random.one_in(2)) return Style::aimed_crashes;
+  return random.one_in(3) ? Style::chase : Style::chain;
+}
+
 }  // namespace
+
+bool has_crash(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, [](const Fault& fault) {
+    return std::holds_alternative<Crash>(fault.action) || std::holds_alternative<RollingRestart>(fault.action);
+  });
+}
 
 void draw_program_faults(Random& random, const Scenario& given, Scenario& out) {
   const std::size_t nodes = out.group.size();
@@ -169,8 +194,7 @@ void draw_program_faults(Random& random, const Scenario& given, Scenario& out) {
   if (from >= until) return;
   WeightedChoice<kTroubles> troubles(random);
   for (std::size_t i = 0; nodes < 2 && i < static_cast<std::size_t>(Trouble::pause); ++i) troubles.leave_out(i);
-  if (std::none_of(given.faults.begin(), given.faults.end(), is_crash))
-    troubles.leave_out(static_cast<std::size_t>(Trouble::crash));
+  if (!has_crash(given)) troubles.leave_out(static_cast<std::size_t>(Trouble::crash));
   for (std::int64_t left = random.between(1, 4); left > 0 && troubles.any(); --left) {
     const Duration at = random.span(from, until);
     const auto trouble = static_cast<Trouble>(troubles.draw(random));
@@ -185,7 +209,7 @@ void draw_server_faults(Random& random, const Scenario& given, Scenario& out) {
   const Duration from = out.test->start + kCalmBefore, until = out.test->stop;
   std::vector<Trouble> kinds{pause, drift, step};
   if (out.group.size() > 1) kinds.insert(kinds.end(), {isolate, isolate, isolate, partition, partition, cut, link});
-  if (std::ranges::any_of(given.faults, is_crash)) kinds.insert(kinds.end(), 4, crash);
+  if (has_crash(given)) kinds.insert(kinds.end(), 4, crash);
   for (std::int64_t left = random.between(1, 3); left > 0 && from + Duration::s(1) < until; --left) {
     const Trouble trouble = kinds[random.below(kinds.size())];
     // TCP may stay silent after a cut for as long as the cut has lasted. The last reads must come later.
@@ -223,14 +247,31 @@ Scenario swarm(const Scenario& programs, std::uint64_t seed, const ProgramTraits
   TestLoad& test = *out.test;
   // What only the final reads show needs no long chain of faults, but time to recover.
   const bool recovers = reads_at_end(test.test) || judges_order(test);
-  draw_network(random, out.network, recovers ? std::min(timeout, Duration::ms(400)) : timeout);
-  const Duration until = random.span(timeout * (recovers ? 8 : 20), timeout * (recovers ? 12 : 28));
+  const bool crashes = has_crash(programs), power_off = can_lose_writes(programs) && !random.one_in(4);
+  const Style style = draw_style(random, traits, out.group.size(), crashes);
+  if (style == Style::chain)
+    draw_network(random, out.network, recovers ? std::min(timeout, Duration::ms(400)) : timeout);
+  else
+    out.network.loss_ppm = 0;
+  if (power_off) draw_disks(random, out);
+  const std::int64_t timeouts = style == Style::aimed_crashes ? 4 : recovers || style == Style::chase ? 8 : 20;
+  const Duration until = random.span(timeout * timeouts, timeout * timeouts * 3 / 2);
   test.interval = Duration::ms(timeout.ns / 1'000'000 / random.pick(std::array{4, 8, 12}));
   test.concurrency = static_cast<std::uint32_t>(out.group.size()) * 4;  // some wait in vain, and the load must go on
   test.stop = until + random.span(timeout * 2, timeout * 3);
   out.duration = test.stop + (recovers ? out.expect.settle : Duration::s(1));
-  draw_fault_chain(random, out, timeout, until);
-  if (std::ranges::any_of(programs.faults, is_crash)) draw_crashes(random, out, timeout, until);
+  draw_races(random, test);
+  if (style == Style::chase) draw_chase(random, traits, out);
+  if (style == Style::aimed_crashes) {
+    if (!random.one_in(4)) draw_lasting_cut(random, out);
+    draw_aimed_crashes(random, traits, out, power_off);
+  }
+  if (style == Style::chain) {
+    draw_fault_chain(random, out, timeout, until);
+    if (crashes) draw_crashes(random, out, timeout, until, power_off);
+  } else {
+    out.faults.push_back({.trigger = At{until}, .action = Calm{{{.who = Atom::Who::all}}}, .lasts = {}});
+  }
   core::seal(out.group);
   return out;
 }

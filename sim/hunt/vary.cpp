@@ -114,6 +114,7 @@ Scenario vary(const Scenario& scenario, std::uint64_t seed) {
     node_traits(out).are_processes ? draw_program_faults(random, scenario, out) : add_faults(random, out);
   limit_clock_drift(out);
   if (out.test) end_in_test(out);
+  if (has_clients(out)) draw_races(random, *out.test);
   return out;
 }
 

@@ -25,7 +25,8 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       ->type_name("DIR");
   add_number(command, "--keep", options->keep, {1, max_kept},
              "How many failing runs with the same signature are saved as files; 1 if left out");
-  command.add_flag("--learn", options->learn, "Go back to rare states of the group, and strike with new faults there");
+  command.add_flag("--learn", options->learn,
+                   "Go back to rare states, messages and log lines, and strike with new faults there");
   command.add_flag("--first", options->first, "Stop at the first run that fails; with --keep N at the Nth");
   command.add_flag("--no-shrink", options->as_drawn, "Save failing scenarios without shrinking them");
   command.add_flag("--json", options->json, "Print the report as one JSON document");
@@ -38,6 +39,11 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   add_consistency_models(command, options->models);
   command.add_flag("--crashes", options->crashes,
                    "With --program: nodes crash and restart, too, which costs them their memory but not their files");
+  command.add_flag("--power-loss", options->power_loss,
+                   "With --program: as --crashes, and some crashes lose the writes that were not synced");
+  command.add_flag(
+      "--shuffle", options->shuffle,
+      "With a FILE of programs or servers: each run has a few of its faults, in any order and on any nodes");
   command.footer(
       "Examples:\n"
       "  bellwether fuzz --time 60s                       as many runs as a minute allows\n"
@@ -51,7 +57,8 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "Programs must survive lost, late and overtaken messages, partitions, pauses and wrong clocks. They crash with\n"
       "--crashes, or if FILE has a crash. All faults end before the test does.\n"
       "With programs, the first run that fails ends the search; --keep N: the Nth.\n"
-      "Without --shard, a task of a Slurm array, an Open MPI rank and the like does its part; --shard 1/1 does all.\n"
+      "Without --shard, a task of Slurm, a rank of Open MPI or MPICH and the like does its part; --shard 1/1 does "
+      "all.\n"
       "Exit codes: 0 no run failed, 1 one did, 2 bad usage or missing shards, 130 interrupted.");
   command.callback([options, &invocation] { invocation.exit_code = fuzz(*options); });
 }

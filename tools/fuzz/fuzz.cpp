@@ -7,7 +7,6 @@
 #include <iostream>
 
 #include "sim/scenario/format_test.hpp"
-#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/heap.hpp"
@@ -96,9 +95,10 @@ std::string progress_text(const CampaignStats& stats, double seconds) {
 
 sim::ProgramTraits traits_of(const sim::Scenario* base, const FuzzOptions& options) try {
   if (base == nullptr || !base->test || !base->file.empty()) return {};
-  const core::Duration timeout = sim::measure_timeout(*base);
-  std::cerr << "faults are scaled to a timeout of " << sim::show(timeout) << '\n';
-  return {timeout, options.nodes};
+  sim::ProgramTraits traits = sim::probe_programs(*base);
+  std::cerr << "faults are scaled to a timeout of " << sim::show(traits.timeout) << '\n';
+  traits.nodes = options.nodes;
+  return traits;
 } catch (const CutShort&) {
   return {};
 }
@@ -122,13 +122,14 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   };
   std::atomic<bool> enough = false;
   std::optional<Learner> learner;
-  if (plan.learn) learner.emplace(base);
+  if (plan.learn) learner.emplace(base, traits);
   std::uint64_t done = 0;  // in earlier rounds
   Work<FuzzRun> work;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
-    return run_drawn(learner ? learner->draw(seed) : Drawn{scenario_of(base, seed, traits)}, seed, place == 0);
+    if (learner) return run_drawn(learner->draw(seed), seed, place == 0);
+    return run_drawn({plan.shuffle ? sim::shuffle(*base, seed) : scenario_of(base, seed, traits)}, seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
     stats.add(run);
@@ -139,7 +140,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     if (line.due()) tell();
     return !enough;
   };
-  const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? Learner::kRound : runs;
+  const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? learner->round() : runs;
   for (; done < runs && !enough && in_order(std::min(round, runs - done), options.threads, work); done += round)
     if (learner) learner->end_round();
   line.hide();
@@ -154,6 +155,7 @@ std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
     if (!options.models.empty()) flag = "--consistency-models";
     if (!options.workload.empty()) flag = "-w";
     if (options.crashes) flag = "--crashes";
+    if (options.power_loss) flag = "--power-loss";
     if (flag.empty()) return {};
     throw BadInput(flag + (options.file.empty() ? ": names a test of programs; say which one, with --program"
                                                 : ": " + options.file + " says that itself; leave the flag out"));
@@ -165,8 +167,16 @@ std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
   if (!options.models.empty()) test.test->consistency_model = options.models;
   test.test->program = {options.tested};
   test.expect.settle = test.group.timing.election_timeout * 3;  // the default
-  if (options.crashes) test.faults.push_back({.trigger = sim::At{}, .action = sim::Crash{}, .lasts = {}});
+  if (options.crashes || options.power_loss)
+    test.faults.push_back({.trigger = sim::At{}, .action = sim::Crash{{}, options.power_loss}, .lasts = {}});
   return {test};
+}
+
+void check_shuffle(const FuzzOptions& options, const sim::Scenario* base) {
+  if (options.file.empty()) throw BadInput("--shuffle: takes its faults from a scenario; name one");
+  if (options.learn) throw BadInput("--shuffle: --learn would strike where its operations need calm; leave one out");
+  if (const std::string problem = sim::shuffle_problem(*base); !problem.empty())
+    throw BadInput("--shuffle: " + options.file + " " + problem);
 }
 
 }  // namespace
@@ -178,9 +188,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   const sim::Scenario* base = files.empty() ? nullptr : &files.front();
   if (base != nullptr && !base->steps.empty())
     throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
-  if (base != nullptr && !sim::node_traits(*base).have_roles && options.learn)
-    throw BadInput(
-        "--learn: it learns from the states of this project's nodes, which programs do not tell; leave it out");
+  if (options.shuffle) check_shuffle(options, base);
   const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
   const Plan plan = plan_of(options, base);
   attach_programs(files, options.tested);

@@ -19,16 +19,18 @@ struct FuzzOptions {
   std::string merge;                   // a folder with the results of shards: they are merged, nothing is run; "": no
   std::uint64_t keep = 1;              // failing runs of each signature that become files
   bool json = false;
-  bool first = false;     // the first run that fails ends the campaign
-  bool learn = false;     // see learner.hpp
-  bool as_drawn = false;  // failing scenarios are not shrunk
-  unsigned threads = 0;   // 0: one for each core
-  std::string program;    // as it was called, for the command that repeats a run
-  std::string tested;     // a command line: random tests of this program, or it replaces that of the file; "": none
-  std::string workload;   // without a file: what its clients do; "": broadcast
-  std::string models;     // without a file: what its transactions promise; "": the default
-  std::size_t nodes = 0;  // without a file: how many; 0: drawn for each run
-  bool crashes = false;   // without a file: its nodes crash, too
+  bool first = false;       // the first run that fails ends the campaign
+  bool learn = false;       // see learner.hpp
+  bool as_drawn = false;    // failing scenarios are not shrunk
+  unsigned threads = 0;     // 0: one for each core
+  std::string program;      // as it was called, for the command that repeats a run
+  std::string tested;       // a command line: random tests of this program, or it replaces that of the file; "": none
+  std::string workload;     // without a file: what its clients do; "": broadcast
+  std::string models;       // without a file: what its transactions promise; "": the default
+  std::size_t nodes = 0;    // without a file: how many; 0: drawn for each run
+  bool crashes = false;     // without a file: its nodes crash, too
+  bool power_loss = false;  // likewise, and they lose what they have not synced
+  bool shuffle = false;     // the faults of the file are operations: see sim::shuffle()
 };
 
 }  // namespace tools

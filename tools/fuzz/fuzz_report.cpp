@@ -29,7 +29,8 @@ std::string listed(const Counts& counts) {
 std::string head(const Campaign& campaign) {
   const Plan& plan = campaign.plan;
   const std::string what = "fuzz" + (plan.file.empty() ? "" : " " + plan.file) +
-                           (plan.program.empty() ? "" : " " + plan.program) + (plan.learn ? " --learn" : "");
+                           (plan.program.empty() ? "" : " " + plan.program) + (plan.learn ? " --learn" : "") +
+                           (plan.shuffle ? " --shuffle" : "");
   const std::string until = plan.runs ? " to " + std::to_string(plan.seed_of(*plan.runs - 1)) : " on";
   return what + " · seeds " + std::to_string(plan.seed) + until;
 }
@@ -76,7 +77,8 @@ Json failure_json(const Campaign& campaign, const std::string& signature, const 
 
 std::string repeat_fuzz(const std::string& program, const Plan& plan, std::uint64_t seed) {
   return shell_word(program) + " fuzz " + (plan.file.empty() ? "" : shell_word(plan.file) + " ") +
-         (plan.program.empty() ? "" : plan.program + " ") + "--seed " + std::to_string(seed) + " --runs 1";
+         (plan.program.empty() ? "" : plan.program + " ") + (plan.shuffle ? "--shuffle " : "") + "--seed " +
+         std::to_string(seed) + " --runs 1";
 }
 
 std::string fuzz_text(const Campaign& campaign, const Style& style) {

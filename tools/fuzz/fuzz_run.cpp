@@ -7,6 +7,7 @@
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/fuzz/program_coverage.hpp"
 
 namespace tools {
 namespace {
@@ -95,10 +96,13 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   const sim::Scenario& scenario = *run.scenario;
   run.repeated = sim::node_traits(scenario).are_processes ? first : is_repeated(seed);
   Coverage coverage(scenario.group.size());
+  ProgramCoverage of_programs(scenario.group.size());
   FaultCounter faults(scenario);
   InterruptSink interrupt;
   interrupt.at_messages = sim::node_traits(scenario).are_processes || !scenario.file.empty();
-  core::RecordSink* const sinks[] = {&coverage, &faults, &interrupt};
+  const bool have_roles = sim::node_traits(scenario).have_roles;
+  core::RecordSink* const sinks[] = {have_roles ? static_cast<core::RecordSink*>(&coverage) : &of_programs, &faults,
+                                     &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
   sim::Shortcuts shortcuts{sim::WithDigest{run.repeated}, drawn.ends_at_rest_from};
   sim::Outcome outcome;
@@ -119,7 +123,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   }
   add_figures(outcome, run);
   run.faults = std::move(faults.counts);
-  run.first_hits = coverage.take();
+  run.first_hits = have_roles ? coverage.take() : of_programs.take();
   return run;
 }
 

@@ -12,7 +12,7 @@ constexpr std::uint64_t kRuns = 1'000, kProgramRuns = 100;  // when neither runs
 std::string program_flags(const FuzzOptions& options) {
   if (options.tested.empty()) return "";
   return "--program " + shell_word(options.tested) + (options.workload.empty() ? "" : " -w " + options.workload) +
-         (options.crashes ? " --crashes" : "") +
+         (options.crashes ? " --crashes" : "") + (options.power_loss ? " --power-loss" : "") +
          (options.nodes == 0 ? "" : " --node-count " + std::to_string(options.nodes)) +
          (options.models.empty() ? "" : " --consistency-models " + options.models);
 }
@@ -20,11 +20,11 @@ std::string program_flags(const FuzzOptions& options) {
 }  // namespace
 
 nlohmann::ordered_json Plan::json() const {
-  return {{"file", file},  {"content", content},
-          {"test", test},  {"program", program},
-          {"seed", seed},  {"runs", runs ? nlohmann::ordered_json(*runs) : nlohmann::ordered_json(nullptr)},
-          {"keep", keep},  {"shrink", shrink},
-          {"learn", learn}};
+  return {{"file", file},   {"content", content},
+          {"test", test},   {"program", program},
+          {"seed", seed},   {"runs", runs ? nlohmann::ordered_json(*runs) : nlohmann::ordered_json(nullptr)},
+          {"keep", keep},   {"shrink", shrink},
+          {"learn", learn}, {"shuffle", shuffle}};
 }
 
 Plan Plan::from_json(const nlohmann::ordered_json& json) {
@@ -38,6 +38,7 @@ Plan Plan::from_json(const nlohmann::ordered_json& json) {
   json.at("keep").get_to(plan.keep);
   json.at("shrink").get_to(plan.shrink);
   plan.learn = json.value("learn", false);
+  plan.shuffle = json.value("shuffle", false);
   return plan;
 }
 
@@ -50,7 +51,8 @@ Plan plan_of(const FuzzOptions& options, const sim::Scenario* base) {
             .runs = options.runs,
             .keep = options.keep,
             .shrink = !options.as_drawn,
-            .learn = options.learn};
+            .learn = options.learn,
+            .shuffle = options.shuffle};
   if (!plan.runs && !options.time) plan.runs = plan.test ? kProgramRuns : kRuns;
   if (base == nullptr) return plan;
   core::Hasher hasher;

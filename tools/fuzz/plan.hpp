@@ -20,6 +20,7 @@ struct Plan {
   std::uint64_t keep = 1;             // of each signature; a campaign of programs ends with so many failing runs
   bool shrink = true;
   bool learn = false;  // then what a shard runs depends on the number of shards
+  bool shuffle = false;
   friend bool operator==(const Plan&, const Plan&) = default;
 
   [[nodiscard]] std::uint64_t seed_of(std::uint64_t index) const { return seed + index; }

@@ -41,6 +41,7 @@ void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
   sim::Servers servers = *scenario.servers;
   for (sim::ServerSetup& node : servers.nodes)
     for (std::string& command : node.commands) command = command_from(file, command);
+  if (!servers.removal.empty()) servers.removal = command_from(file, servers.removal);
   if (!servers.command.empty()) servers.command = command_from(file, servers.command);
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }

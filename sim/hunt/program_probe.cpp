@@ -1,4 +1,4 @@
-#include "sim/hunt/program_timeout.hpp"
+#include "sim/hunt/program_probe.hpp"
 
 #include <algorithm>
 #include <array>
@@ -41,9 +41,18 @@ class SilenceMeter final : public core::RecordSink {
   std::map<std::string, std::vector<Duration>> silences_;  // before a message, by its type
 };
 
+struct TypeCounter final : core::RecordSink {
+  void on(const core::Record& record) override {
+    constexpr std::size_t kMostTypes = 100;
+    if (!core::is_about_message(record.kind) || arrived.size() == kMostTypes) return;
+    arrived[std::string{type_of_message(record)}] += record.kind == core::Kind::recv ? 1 : 0;
+  }
+  std::map<std::string, std::uint64_t> arrived;
+};
+
 }  // namespace
 
-Duration measure_timeout(const Scenario& programs) {
+ProgramTraits probe_programs(const Scenario& programs) {
   constexpr Duration kLongest = Duration::s(10);
   Scenario probe = without_trouble(programs);
   probe.test->stop = Duration::s(8);
@@ -51,9 +60,11 @@ Duration measure_timeout(const Scenario& programs) {
   probe.faults.push_back({.trigger = At{Duration::s(5)}, .action = Isolate{{{.who = Atom::Who::all}}}, .lasts = {}});
   core::seal(probe.group);
   SilenceMeter meter;
-  try_out(probe, 1, nullptr, std::array<core::RecordSink*, 1>{&meter});
+  TypeCounter types;
+  try_out(probe, 1, nullptr, std::array<core::RecordSink*, 2>{&meter, &types});
   constexpr Duration kStep = Duration::ms(50);  // so that a small change of the program changes no test
-  return std::clamp(kStep * ((meter.longest() + kStep / 2).ns / kStep.ns), kStep * 2, kLongest);
+  return {.timeout = std::clamp(kStep * ((meter.longest() + kStep / 2).ns / kStep.ns), kStep * 2, kLongest),
+          .messages = std::move(types.arrived)};
 }
 
 }  // namespace sim
