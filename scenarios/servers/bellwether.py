@@ -5,17 +5,23 @@ import json
 import socket
 import sys
 
-from adapter import Body, error, send, serve
+from adapter import NAME, Body, error, send, serve
 
 next_seq, delivered = 1, 0
+link: socket.socket | None = None
 
 
 def call(request: Body) -> Body:
-    with socket.create_connection((socket.gethostname(), 8888), timeout=2) as link:
-        link.sendall(json.dumps(request).encode() + b"\n")
-        line = link.makefile().readline()
-    if not line.endswith("\n"):
-        raise OSError("closed")
+    """After an error the next call connects anew, so no late answer is taken for its own."""
+    global link
+    mine, link = link or socket.create_connection((NAME, 8888), timeout=2), None
+    mine.sendall(json.dumps(request).encode() + b"\n")
+    line = b""
+    while not line.endswith(b"\n"):
+        if not (more := mine.recv(1 << 20)):
+            raise OSError("closed")
+        line += more
+    link = mine
     return dict(json.loads(line))
 
 

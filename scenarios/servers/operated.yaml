@@ -1,0 +1,48 @@
+# yaml-language-server: $schema=../schema.json
+#
+# The real `bellwether node` under what operators do to it. n1 founds the group, and the others join. `run` goes through
+# each operation once, and `fuzz --shuffle` draws others from them. The key is for this simulation only.
+version: 1
+name: operated
+description: A live group keeps one order and serves its clients through outages, lost disks and removals.
+duration: 258s
+
+nodes:
+  - {name: n1, env: {FOUNDER: --expect 1}}
+  - {name: n2}
+  - {name: n3}
+server: sh supervise.sh {bellwether} node --config node.yaml --id {number} --host {address} --seed {others:{address}:8888}
+removal: "{bellwether} remove {name} --key key --to {others:{address}:8888}"
+files:
+  key: "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef\n"
+  node.yaml: "key: key\ndata: data\ngroup:\n  snapshot_every: 50\n"
+program: python3 -S bellwether.py
+disk: {latency: 1ms..8ms}
+
+workload:
+  - {test: total-order, rate: 3/s, start: 4s, stop: 255s}
+
+faults:
+  - {at: 8s, crash: n1, for: 4s}
+  - {at: 24s, power_off: n1, for: 6s}
+  - {at: 42s, disk: {node: all, fault: torn_write}, for: 2s}
+  - {at: 43s, power_off: all, for: 2s}
+  - {at: 57s, isolate: n1, for: 40s}
+  - {at: 109s, cut: {from: n1, to: n2}, for: 20s}
+  - {at: 141s, pause: n1, for: 8s}
+  # A new disk
+  - {at: 161s, disk: {node: n1, fault: corrupt}}
+  - {at: 161s, power_off: n1, for: 3s}
+  # A volume is set back to a snapshot
+  - {at: 176s, disk: {node: n2, fault: rollback}}
+  - {at: 181s, power_off: n2, for: 1s}
+  # A running member is removed, and joins anew
+  - {at: 194s, remove: n3}
+  # A dead member is removed, and a new machine gets its name
+  - {at: 225s, power_off: n2, for: 18s}
+  - {at: 225s, disk: {node: n2, fault: corrupt}}
+  - {at: 226s, remove: n2}
+
+expect:
+  settle: 12s
+  available_within: 10s

@@ -1,0 +1,59 @@
+"""Progress, removals and lost disks, and the campaign against the real node."""
+
+import json
+import sys
+
+from lab import SHIPPED, Lab
+
+OPERATED = SHIPPED / "operated.yaml"
+# Refuses requests between two seconds of the run. It acknowledges events, and delivers none.
+ADAPTER = """
+import json, os, socket, sys, time
+name, begin, end = socket.gethostname(), *map(float, sys.argv[1:])
+def send(to, body): print(json.dumps({"src": name, "dest": to, "body": body}), flush=True)
+for message in map(json.loads, sys.stdin):
+    body = message["body"]
+    answer = {"type": body["type"] + "_ok"} | ({"echo": body["echo"]} if "echo" in body else {})
+    if name == "n1" and body["type"] != "init" and begin <= time.time() - 1_700_000_000 < end:
+        answer = {"type": "error", "code": 11}
+    send(message["src"], answer | {"in_reply_to": body["msg_id"]})
+"""
+
+
+class Campaign(Lab):
+    def outage(self, begin, end, faults, test="echo", **expect):
+        (self.directory / "adapter.py").write_text(ADAPTER)
+        return self.write(nodes=3, duration="40s", program=f"{sys.executable} -S adapter.py {begin} {end}",
+                          workload=[{"test": test, "rate": "10/s", "stop": "38s"}], faults=faults, expect=expect)
+
+    def test_an_outage_counts_only_while_a_majority_is_at_hand(self):
+        def judge(faults, code):
+            file = self.outage(10, 22, faults, available_within="8s", tolerated=["not-available"])
+            return self.call("run", file, code=code)
+
+        self.assertRegex(judge([], 1), r"n1 served no request for 11\.\d+ s, from 10\.")
+        judge([{"at": "9s", "isolate": "n1", "for": "6s"}], 0)
+        judge([{"at": "9s", "isolate": "n1", "for": "2s"}], 1)
+        judge([{"at": "9s", "isolate": "n2", "for": "20s"}], 1)
+        judge([{"at": "9s", "crash": ["n2", "n3"], "for": "20s"}], 0)
+
+    def test_disks_that_are_lost_one_after_another_excuse_nothing(self):
+        faults = [fault | {"at": at} for node, at in (("n1", "2s"), ("n2", "8s"))
+                  for fault in ({"disk": {"node": node, "fault": "corrupt"}}, {"crash": node, "for": "1s"})]
+        run = self.replay(self.outage(0, 0, faults, test="total-order", settle="15s"), code=1)
+        self.assertIn("durability", run.violated)
+
+    def test_a_removal_runs_once_at_another_node(self):
+        run = self.simulate(nodes=3, removal="sh -c 'echo out with {name}'", faults=[{"at": "1s", "remove": "n1"}])
+        self.assertEqual([run.lines(node) for node in ("n1", "n2", "n3")], [[], ["out with n1"], []])
+
+    def test_the_history_survives_a_power_failure_of_all_members(self):
+        self.call("run", OPERATED, "--set", "duration=30s", "--set", "workload.0.rate=30/s",
+                  "--set", "workload.0.stop=18s", "--set", "faults=[{at: 13s, power_off: all, for: 1s}]")
+
+    def test_the_real_node_survives_its_operators(self):
+        self.call("run", OPERATED)
+        for shard in ("1/2", "2/2"):
+            self.call("fuzz", OPERATED, "--shuffle", "--runs", 6, "--shard", shard, "--no-shrink", "--out", "shards")
+        merged = json.loads(self.call("fuzz", "--merge", "shards", "--json"))
+        self.assertEqual((merged["runs"], merged["warnings"]), (6, []))
