@@ -1,24 +1,15 @@
 // The shipped scenarios of servers. An item is a second of virtual time, so items/s is the speed against real time. The
 // CPU time is that of the simulator, the servers and their adapters together.
-#include <sys/resource.h>
-
 #include <filesystem>
 
 #include "core/base/bad_input.hpp"
 #include "sim/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/bench/suites/measure.hpp"
+#include "tools/bench/suites/shipped_files.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace bench {
 namespace {
-
-double cpu_seconds_with_children() {
-  rusage used{};
-  getrusage(RUSAGE_CHILDREN, &used);
-  return cpu_seconds() + static_cast<double>(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
-         1e-6 * static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec);
-}
 
 void run_servers(benchmark::State& state, const std::string& file) try {
   state.SetLabel("second of virtual time, at three nodes");
@@ -37,17 +28,13 @@ void run_servers(benchmark::State& state, const std::string& file) try {
   state.SkipWithError(problem.what());
 }
 
-// Only where Debian's package is installed. The scenarios are in the checkout, or installed beside the program.
+// Only where Debian's package is installed.
 bool add_servers(const std::string& name, const char* server) noexcept {
-  namespace fs = std::filesystem;
   std::error_code missing;
-  for (const char* place : {"../../scenarios/servers", "../share/bellwether/scenarios/servers"}) {
-    const fs::path file = fs::read_symlink("/proc/self/exe", missing).parent_path() / place / (name + ".yaml");
-    if (!fs::exists(server, missing) || !fs::exists(file, missing)) continue;
-    benchmark::RegisterBenchmark(("servers/" + name).c_str(), run_servers, file.native())->UseManualTime();
-    return true;
-  }
-  return false;
+  const std::filesystem::path file = shipped_file("servers/" + name + ".yaml");
+  if (!std::filesystem::exists(server, missing) || file.empty()) return false;
+  benchmark::RegisterBenchmark(("servers/" + name).c_str(), run_servers, file.native())->UseManualTime();
+  return true;
 }
 
 [[maybe_unused]] const bool kHasEtcd = add_servers("etcd", "/usr/bin/etcd"),
