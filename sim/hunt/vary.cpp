@@ -89,6 +89,7 @@ Expect general(const Expect& given) {
   out.tolerated = given.tolerated;
   out.tolerated.insert(out.tolerated.end(), given.violations.begin(), given.violations.end());
   out.settle = given.settle;
+  out.available_within = given.available_within;
   return out;
 }
 

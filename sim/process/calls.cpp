@@ -16,9 +16,9 @@ constexpr std::size_t kHighestCall = 512;
 constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr std::int64_t kCentury = 100LL * 365 * 86'400;  // seconds
 
-// Under a low limit the host has no descriptors to spare.
-std::size_t most_kept_files() {
-  return allow_many_files().rlim_max < 16'384 ? 0 : 16;
+// A new descriptor has the lowest free number, so this leaves the host most of them.
+bool can_spare(const Descriptor& file) {
+  return static_cast<rlim_t>(file.get()) < allow_many_files().rlim_max / 8;
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ SharedFile file_at(Process& process, int number) {
   const auto open = std::make_shared<OpenFile>(OpenFile{copy_file(process, number)});
   if (!open->file || fstat(open->file.get(), &open->about) != 0) return *open = {}, open;
   const bool changes = S_ISREG(open->about.st_mode) || S_ISDIR(open->about.st_mode);
-  if (process.lookups_seen && !changes && process.files.size() < most_kept_files()) process.files[number] = open;
+  if (process.lookups_seen && !changes && can_spare(open->file)) process.files[number] = open;
   return open;
 }
 

@@ -61,10 +61,6 @@ bool must_watch_lookups(const Call& call);
 // From now on lookup_calls() stop the process. The present call is made again afterwards.
 Outcome watch_lookups(const Call& call);
 
-// Writes to stderr stop a process only from when its threads can be switched there.
-bool must_watch_log(const Call& call);
-Outcome watch_log(const Call& call);
-
 // For a call that changes the file whose descriptor is its first argument.
 Outcome change_file(const Call& call);
 

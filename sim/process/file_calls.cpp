@@ -97,7 +97,7 @@ std::optional<std::string> written_text(const Call& call) {
 Outcome write_file(const Call& call) {
   const auto& [file, about] = file_of(call);
   if (!file) return MakeCall{};
-  if (S_ISREG(about.st_mode)) return call.machine.streams.is_log(about) ? MakeCall{} : change_file(call);
+  if (S_ISREG(about.st_mode)) return change_file(call);
   if (call.machine.streams.is_output(about)) {
     const std::optional<std::string> text = written_text(call);
     if (!text) return Answer{-EFAULT};

@@ -2,6 +2,7 @@
 // process ids in paths below /proc, and keeps the times of the program's files virtual (file_times.hpp).
 #if defined(__linux__) && defined(__x86_64__)
 #include <fcntl.h>
+#include <linux/seccomp.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
@@ -9,6 +10,7 @@
 #include <charconv>
 #include <filesystem>
 
+#include "sim/process/call_filter.hpp"
 #include "sim/process/calls.hpp"
 
 namespace tools::program {
@@ -151,6 +153,36 @@ std::string resolve(const Call& call, Named named) {
 
 Outcome change_file(const Call& call) {
   note_file(call, resolve(call, kByDescriptor));
+  return MakeCall{};
+}
+
+bool must_watch_lookups(const Call& call) {
+  if (call.process().lookups_seen) return false;
+  if (!call.machine.layers.empty() || call.machine.streams.has_printed()) return true;
+  if (call.thread.call.orig_rax != SYS_getpid) return false;
+  // Every shell asks for its id, and version managers start dozens of them before the program.
+  const std::filesystem::path program = std::filesystem::path{proc_link(call, "exe")}.filename();
+  return program != "bash" && program != "dash";
+}
+
+Outcome watch_lookups(const Call& call) {
+  constexpr Address kCallInstruction = 2;  // bytes
+  std::vector<long> numbers;
+  for (const CallHandler& one : lookup_calls()) numbers.push_back(one.number);
+  const std::vector<sock_filter> filter = make_added_filter(numbers);
+  const std::size_t size = filter.size() * sizeof(sock_filter);
+  Thread& thread = call.thread;
+  const Address at = push_text(thread.id, thread.call, std::string(sizeof(sock_fprog) + size, '\0'));
+  write_value(thread.id, at, std::array<Address, 2>{filter.size(), at + sizeof(sock_fprog)});
+  write_memory(thread.id, at + sizeof(sock_fprog), filter.data(), size);
+  call.change_to(SYS_seccomp);
+  call.argument(0) = SECCOMP_SET_MODE_FILTER, call.argument(1) = SECCOMP_FILTER_FLAG_TSYNC, call.argument(2) = at;
+  call.process().lookups_seen = true;
+  thread.on_return = [&thread](long /*result*/) {
+    Registers again = thread.stopped;
+    again.rax = again.orig_rax, again.rip -= kCallInstruction;
+    write_registers(thread.id, again);
+  };
   return MakeCall{};
 }
 

@@ -22,6 +22,7 @@ namespace {
 constexpr int kMaxStops = 100;                              // of a thread that never waits, until others go first
 constexpr core::Duration kPause = core::Duration::ms(100);  // for a thread that the watchdog has stopped; it doubles
 constexpr int kMaxDoublings = 8;
+constexpr int kCallEdge = SIGTRAP | 0x80;  // the begin or end of a call, under PTRACE_SYSCALL
 constexpr int kMaxTimeless = 10'000;  // calls in a row; a thread that makes more waits for a file, and time has to pass
 
 bool has_changed_call(const Thread& thread) {
@@ -73,7 +74,8 @@ void Scheduler::run(Thread& thread) {
   signal_ = 0;
   for (bool goes_on = resume(thread); goes_on;) {
     watchdog_.watch(thread.process->id, thread.id);
-    const auto how = thread.on_return || has_changed_call(thread) ? PTRACE_SYSCALL : PTRACE_CONT;
+    const bool completes = thread.on_return || has_changed_call(thread);
+    const auto how = completes || switch_put_off_ ? PTRACE_SYSCALL : PTRACE_CONT;
     const long resumed = ptrace(how, thread.id, nullptr, static_cast<long>(std::exchange(signal_, 0)));
     if (resumed != 0 && syscall(SYS_tgkill, thread.process->id, thread.id, 0) != 0)
       return on_exit(thread.id, SIGKILL);  // by someone else, and its end has been reported already
@@ -84,6 +86,9 @@ void Scheduler::run(Thread& thread) {
     if (const int event = status >> 16; event == PTRACE_EVENT_SECCOMP) {
       thread.stopped = read_registers(thread.id);
       goes_on = on_call(thread);
+    } else if (event == 0 && WSTOPSIG(status) == kCallEdge) {
+      if (completes) on_call_end(thread);
+      goes_on = !switches_after_call(thread) || hold_back(thread, Resume::go_on);
     } else {
       goes_on = event != 0 ? on_event(thread, event) : on_signal(thread, WSTOPSIG(status));
     }
@@ -134,8 +139,8 @@ void Scheduler::interrupt(Thread& thread, long result) {
 bool Scheduler::on_call(Thread& thread) {
   thread.interruptions = 0;
   thread.call = thread.stopped;
+  if (thread.call.orig_rax != SYS_nanosleep && thread.call.orig_rax != SYS_clock_gettime) thread.naps = 0;
   if (must_watch_lookups({machine_, thread})) return apply(thread, watch_lookups({machine_, thread}));
-  if (must_watch_log({machine_, thread})) return apply(thread, watch_log({machine_, thread}));
   const CallHandler* const handler = calls_.find(thread.call.orig_rax);
   if (handler == nullptr || handler->takes_time) {
     thread.timeless_calls = 0;
@@ -152,34 +157,12 @@ bool Scheduler::on_call(Thread& thread) {
     machine_.threads.wake(thread, Resume::handle_again);
     return false;
   }
-  if (switches_here()) return hold_back(thread);
+  if (switches_here()) return hold_back(thread, Resume::handle_again);
   machine_.clock.spend(VirtualClock::kStopCost);
   const std::size_t ready = machine_.threads.ready().size();
   Outcome outcome = calls_.handle({machine_, thread});
   const bool has_woken = machine_.threads.ready().size() > ready && std::holds_alternative<Answer>(outcome);
   return apply(thread, std::move(outcome)) && (!has_woken || hand_over(thread));
-}
-
-bool Scheduler::switches_here() {
-  if (!machine_.clock.pass_point()) return false;
-  const bool switches = machine_.switches_threads();
-  machine_.clock.set_points(switches ? machine_.order.points_to_next_switch() : ThreadOrder::kNoSwitch);
-  return switches;
-}
-
-bool Scheduler::hold_back(Thread& thread) {
-  thread.priority = 0;
-  return apply(thread, Wait{.until = machine_.clock.now() + machine_.order.stall(),
-                            .at_end = Resume::handle_again,
-                            .interruptible = false,
-                            .keeps_file = true});
-}
-
-bool Scheduler::hand_over(Thread& thread) {
-  if (!machine_.switches_threads() || !machine_.order.hands_over()) return true;
-  if (const std::uint64_t own = priority_of(thread); own >= priority_of(*best_ready())) return true;
-  machine_.threads.wake(thread, Resume::go_on);
-  return false;
 }
 
 bool Scheduler::apply(Thread& thread, Outcome outcome) {
@@ -235,8 +218,6 @@ bool Scheduler::on_new_thread(Thread& parent, int event) {
 }
 
 bool Scheduler::on_signal(Thread& thread, int signal) {
-  constexpr int kCallEnd = SIGTRAP | 0x80;
-  if (signal == kCallEnd) return on_call_end(thread), true;
   if (signal == SIGSTOP) return on_watchdog(thread);
   if (controls_jobs(signal)) return true;  // there is no terminal
   const bool forbidden = signal == SIGILL || signal == SIGSEGV;

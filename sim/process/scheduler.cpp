@@ -66,6 +66,7 @@ bool Scheduler::run() {
     host_stays.emplace(processor_);
   resume_at_ = core::Instant::never();
   newest_wait_ = nullptr;
+  switch_put_off_ = false;
   bool any = false;
   while (Thread* const thread = next()) {
     any = true;
@@ -105,19 +106,6 @@ Thread* Scheduler::next() {
     if (wake_signalled() || wake_due() || wake_with_input()) continue;
     return machine_.clock.allows(VirtualClock::kStopCost) ? machine_.threads.take_paused() : nullptr;
   }
-}
-
-std::uint64_t Scheduler::priority_of(Thread& thread) {
-  if (thread.priority == 0) thread.priority = machine_.order.priority();
-  return thread.priority;
-}
-
-Thread* Scheduler::best_ready() {
-  Thread* best = machine_.threads.ready().front();
-  if (!machine_.switches_threads()) return best;
-  for (Thread* const one : machine_.threads.ready())
-    if (const std::uint64_t priority = priority_of(*one); priority > priority_of(*best)) best = one;
-  return best;
 }
 
 bool Scheduler::wake_signalled() {

@@ -37,9 +37,7 @@ class Scheduler {
   bool wake_signalled();
   bool wake_due();
   bool wake_with_input();
-  Thread* next();        // null: all wait
-  Thread* best_ready();  // REQUIRES: some thread is ready
-  std::uint64_t priority_of(Thread& thread);
+  Thread* next();  // null: all wait
 
   // Runs one thread until it waits, ends, or lets others go first. The functions below return false if it does.
   void run(Thread& first);
@@ -47,14 +45,19 @@ class Scheduler {
   void return_child(Thread& parent);
   void interrupt(Thread& thread, long result);
   bool on_call(Thread& thread);
-  bool switches_here();
-  bool hold_back(Thread& thread);
-  bool hand_over(Thread& thread);  // after it may have made another thread ready
   bool apply(Thread& thread, Outcome outcome);
   bool on_event(Thread& thread, int event);
   bool on_new_thread(Thread& parent, int event);
   bool on_signal(Thread& thread, int signal);
   bool on_watchdog(Thread& thread);
+
+  // In thread_switches.cpp.
+  std::uint64_t priority_of(Thread& thread);
+  Thread* best_ready();  // REQUIRES: some thread is ready
+  bool switches_here();
+  bool switches_after_call(const Thread& thread);
+  bool hold_back(Thread& thread, Resume then);  // false
+  bool hand_over(Thread& thread);               // after it has made another ready. False: that one goes first
 
   // Waits until the thread stops, and removes those that end meanwhile. False: it has ended itself.
   bool wait_for(Thread& thread, int& status);
@@ -71,6 +74,7 @@ class Scheduler {
   const Thread* newest_wait_ = nullptr;               // nothing has happened since it began to wait, so it still has to
   int processor_ = -1;                                // where all threads run
   unsigned runs_ = 0;
+  bool switch_put_off_ = false;
   int signal_ = 0;  // for the running thread, when it goes on
   Watchdog watchdog_;
 };

@@ -66,7 +66,8 @@ class Streams {
   [[nodiscard]] const std::string& unfinished_line() const { return printed_.rest(); }
 
   [[nodiscard]] bool is_log(const struct stat& file) const {
-    return file.st_dev == log_status_.st_dev && file.st_ino == log_status_.st_ino;
+    struct stat own {};
+    return fstat(log_.get(), &own) == 0 && file.st_dev == own.st_dev && file.st_ino == own.st_ino;
   }
   // Stamps what has come to stderr since the last call.
   void read_log(core::Instant now, bool all);
@@ -76,8 +77,7 @@ class Streams {
   Descriptor input_, input_writer_;    // a pipe
   Descriptor output_reader_, output_;  // a pipe
   Descriptor log_;                     // a file in memory
-  struct stat output_status_ {
-  }, log_status_{};
+  struct stat output_status_ {};
   std::deque<std::string> lines_;
   LineSplitter printed_, logged_;
   std::vector<VirtualProcess::LogLine> log_lines_;

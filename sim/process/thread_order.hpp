@@ -31,6 +31,7 @@ class ThreadOrder {
   // REQUIRES: is_random().
   std::int64_t points_to_next_switch();
   core::Duration stall();
+  bool one_in(std::uint64_t many) { return draws_.below(many) == 0; }
   std::uint64_t priority() { return draws_.next(); }
 
  private:

@@ -24,11 +24,7 @@ Process& ThreadTable::add_process(pid_t id, Process* parent) {
   process->shown_id = next_shown_id_++;
   process->handle = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)));
   process->parent = parent;
-  if (parent != nullptr) {
-    process->patches = parent->patches;
-    process->lookups_seen = parent->lookups_seen;
-    process->log_seen = parent->log_seen;
-  }
+  if (parent != nullptr) process->patches = parent->patches, process->lookups_seen = parent->lookups_seen;
   return *processes_.emplace_back(std::move(process));
 }
 

@@ -34,7 +34,6 @@ struct Process {
   InstructionPatches patches;
   std::map<int, SharedFile> files;  // see file_at()
   bool lookups_seen = false;        // see watch_lookups()
-  bool log_seen = false;            // see watch_log()
   bool replaced = false;            // it has called exec, and so left the memory of its parent
   bool ending = false;              // as a whole: none of its threads will run again
   bool leader_left = false;         // its first thread has ended for the program, but others go on
@@ -89,6 +88,7 @@ struct Thread {
   Address end_word = 0;        // becomes 0 when the thread ends: pthread_join() waits for that; 0: unknown
   std::uint64_t priority = 0;  // see ThreadOrder; 0: not drawn yet
   int stops = 0;               // since it last waited or let others go first
+  int naps = 0;                // very short sleeps in a row
   int timeless_calls = 0;      // in a row
   int interruptions = 0;       // by the watchdog, since its last system call
 };

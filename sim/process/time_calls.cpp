@@ -62,8 +62,14 @@ Wait wait_for_time(const Call& call, core::Duration time, Address left) {
   return wait;
 }
 
+// Go's monitor thread sleeps 20 us at a time while any other works or is held back, and needs two looks to act. After
+// those its naps grow. The C library sleeps by another call.
 Outcome sleep_for(const Call& call) {
-  return wait_for_time(call, read_duration(call.thread.id, call.argument(0)), call.argument(1));
+  constexpr int kFreeNaps = 2, kMostDoublings = 5;
+  core::Duration time = read_duration(call.thread.id, call.argument(0));
+  if (time <= core::Duration::us(20) && ++call.thread.naps > kFreeNaps)
+    time = time * (std::int64_t{4} << std::min(call.thread.naps - kFreeNaps - 1, kMostDoublings - 1));
+  return wait_for_time(call, time, call.argument(1));
 }
 
 Outcome sleep_by_clock(const Call& call) {

@@ -35,7 +35,7 @@ class Timers {
   [[nodiscard]] int next_number() { return next_number_++; }
 
   [[nodiscard]] core::Instant next_due() const;
-  // Lets all timers fire that are due. True if there were any.
+  // Lets all timers fire that are due. True if there were any. Sets `signals_sent` if one has sent a signal.
   bool fire(core::Instant now, bool& signals_sent);
 
  private:
