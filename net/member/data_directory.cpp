@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <chrono>
 #include <cstring>
+#include <random>
 
 #include "core/base/bad_input.hpp"
 #include "net/backup/backup_reader.hpp"
@@ -26,12 +27,15 @@ namespace fs = std::filesystem;
 constexpr const char* kAdvice = "; choose another folder with --data";
 
 // A number for this start that is greater than all before, even if the last one is lost. If the clock is behind, the
-// group still knows the last one: see MembershipManager.
-std::uint64_t ms_since_2025() {
+// group still knows the last one: see MembershipManager. The number must differ from that one all the same, or a member
+// with an emptied folder would take the group's record of its former process for its own.
+std::uint64_t start_after(std::uint64_t last) {
   constexpr std::int64_t start_of_2025 = 1'735'689'600'000;  // Unix time
+  constexpr std::uint32_t kSpread = 1 << 20;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return static_cast<std::uint64_t>(
-      std::max<std::int64_t>(2, std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - start_of_2025));
+  const std::int64_t ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - start_of_2025;
+  if (ms > 1 && static_cast<std::uint64_t>(ms) > last) return static_cast<std::uint64_t>(ms);
+  return last + 2 + std::random_device{}() % kSpread;
 }
 
 net::Identity identity_of(const NodeOptions& options) {
@@ -89,7 +93,7 @@ DataDirectory::DataDirectory(const NodeOptions& options, Log log)
     load_identity(options);
     check_store(options);
     last_boot_ = file.boots;
-    file.boots = std::max(file.boots + 1, ms_since_2025());
+    file.boots = start_after(file.boots);
   } catch (const net::GroupFileError& wrong) {
     close(lock_);
     throw BadInput(std::string("bellwether: ") + wrong.what());

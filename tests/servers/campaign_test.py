@@ -51,6 +51,13 @@ class Campaign(Lab):
         self.call("run", OPERATED, "--set", "duration=30s", "--set", "workload.0.rate=30/s",
                   "--set", "workload.0.stop=18s", "--set", "faults=[{at: 13s, power_off: all, for: 1s}]")
 
+    def test_a_joiner_whose_clock_is_behind_recovers_from_each_lost_disk(self):
+        lost = "{{at: {0}s, disk: {{node: n3, fault: corrupt}}}}, {{at: {0}s, power_off: n3, for: 3s}}".format
+        faults = f"faults=[{lost(8)}, {lost(20)}, {{at: 23036ms, power_off: n3, for: 1s}}]"
+        self.call("run", OPERATED, "--set", "duration=40s", "--set", "workload.0.stop=37s", "--set", faults,
+                  "--store", "store")
+        self.assertNotIn("gone back in time", (self.directory / "store/latest/node-logs/n3.log").read_text())
+
     def test_the_real_node_survives_its_operators(self):
         self.call("run", OPERATED)
         for shard in ("1/2", "2/2"):
