@@ -1,6 +1,7 @@
 #include "net/member/history_copier.hpp"
 
 #include "net/discovery/endpoints.hpp"
+#include "net/member/next_tick.hpp"
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
 
@@ -19,7 +20,7 @@ bool HistoryCopier::complete() const {
 }
 
 void HistoryCopier::wait() {
-  timer_.expires_after(std::chrono::milliseconds(pass_.all_answered ? 100 : 1'000));
+  timer_.expires_at(next_tick(std::chrono::milliseconds(pass_.all_answered ? 100 : 1'000)));
   timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
     if (error) return;
     if (runtime_.delivered.first_missing(complete_to_ + 1) == 0) return wait();

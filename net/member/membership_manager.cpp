@@ -6,6 +6,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "net/discovery/endpoints.hpp"
+#include "net/member/next_tick.hpp"
 #include "net/mesh/endpoint_text.hpp"
 
 namespace tools {
@@ -258,7 +259,7 @@ void MembershipManager::on_timer() {
 }
 
 void MembershipManager::after_a_tick(void (MembershipManager::*then)()) {
-  timer_.expires_after(std::chrono::milliseconds(100));
+  timer_.expires_at(next_tick(std::chrono::milliseconds(100)));
   timer_.async_wait([this, then](boost::system::error_code error) {
     if (!error) (this->*then)();
   });

@@ -1,6 +1,7 @@
 #include "net/member/peer_checks.hpp"
 
 #include "net/discovery/endpoints.hpp"
+#include "net/member/next_tick.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
@@ -37,7 +38,7 @@ void PeerChecks::on_timer() {
   if (++ticks_ % kTicksPerTurn == 0) ask(turn_ = runtime_.next_member(turn_));
   if (data_.file.group_id() == 0) draw_id();
   runtime_.seen.save();
-  timer_.expires_after(kCheckTick);
+  timer_.expires_at(next_tick(kCheckTick));
   timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
     if (!error && !runtime_.engine.stopped()) on_timer();
   }));

@@ -2,6 +2,7 @@
 // it.
 #pragma once
 
+#include "net/member/next_tick.hpp"
 #include "net/member/node_runtime.hpp"
 
 namespace tools {
@@ -42,7 +43,7 @@ class ProgressWatch {
                  ", though later ones wait; check its disk, and TCP between the members";
       log_(problem_);
     }
-    timer_.expires_after(std::chrono::milliseconds(100));
+    timer_.expires_at(next_tick(std::chrono::milliseconds(100)));
     timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
       if (!error) on_timer();
     }));

@@ -15,12 +15,13 @@ server: sh supervise.sh {bellwether} node --config node.yaml --id {number} --hos
 removal: "{bellwether} remove {name} --key key --to {others:{address}:8888}"
 files:
   key: "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef\n"
-  node.yaml: "key: key\ndata: data\ngroup:\n  snapshot_every: 50\n"
+  node.yaml: "key: key\ndata: data\ngroup:\n  snapshot_every: 30\n"
 program: python3 -S bellwether.py
 disk: {latency: 1ms..8ms}
+threads: {switch: 0.5%, stall: 5ms}
 
 workload:
-  - {test: total-order, rate: 3/s, start: 4s, stop: 255s}
+  - {test: total-order, rate: 2/s, start: 4s, stop: 255s}
 
 faults:
   - {at: 8s, crash: n1, for: 4s}

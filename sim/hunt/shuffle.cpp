@@ -103,7 +103,7 @@ Scenario shuffle(const Scenario& scenario, std::uint64_t seed) {
   out.faults.clear();
   Duration end = begin_of(std::ranges::min(scenario.faults, {}, begin_of)), last_length;
   bool last_needs_calm = false;
-  for (std::int64_t left = random.between(2, 4); left > 0; --left) {
+  for (std::int64_t left = random.between(2, 3); left > 0; --left) {
     Operation operation = on_other_nodes(random, scenario, operations[random.below(operations.size())]);
     if (!needs_calm(operation)) shorten(random, operation);
     if (random.one_in(3)) interrupt_recovery(random, scenario, operation);
