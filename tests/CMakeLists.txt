@@ -138,6 +138,10 @@ set_tests_properties(operations PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 add_test(NAME servers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/servers/run $<TARGET_FILE:bellwether>)
 set_tests_properties(servers PROPERTIES SKIP_RETURN_CODE 77)
 
+# `fuzz --program` finds planted bugs that need aimed faults, a loss of power, and switches of threads.
+add_test(NAME planted COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/planted/run $<TARGET_FILE:bellwether> --quick)
+set_tests_properties(planted PROPERTIES SKIP_RETURN_CODE 77)
+
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
