@@ -12,7 +12,6 @@ nodes: 3
 server: >-
   sh upgrade.sh {number} {program} {bellwether}
   node --config node.yaml --id {number} --host {address} --expect 3 --seed {others:{address}:8888}
-removal: null
 
 workload:
   - {test: total-order, rate: 3/s, start: 4s, stop: 107s}

@@ -144,7 +144,8 @@ Complaints include_direction(const SourceFile& file) {
       allowed = allowed || target == "boost" || target == "nlohmann" || target == "sqlite3.h" || target == "gnutls" ||
                 target == "fcntl.h" || target == "pwd.h" || name == "sys/mman.h" || name == "sys/resource.h" ||
                 name == "sys/stat.h" || name == "sys/statfs.h" || name == "linux/magic.h" || name == "netinet/tcp.h" ||
-                name == "sys/xattr.h" || name == "sys/file.h" || name == "netdb.h" || target == "unistd.h";
+                name == "sys/xattr.h" || name == "sys/file.h" || name == "netdb.h" || name == "sched.h" ||
+                target == "unistd.h";
     if (!ours && (folder == "tools" || folder == "tests")) allowed = true;
     if (file.in(folder + "/include") && target != "bellwether") allowed = !ours && is_standard_header(name);
     if (!allowed) found.push_back(at(file, i, folder + " may not include " + name + "; move one of the two"));

@@ -79,7 +79,7 @@ TEST_CASE("a campaign that learns does not depend on the threads, and its finds 
   const std::string repeat = first["repeat"], file = first["file"];
   CHECK(repeat.ends_with("/bellwether run " + file));
   CHECK(WEXITSTATUS(std::system(("cd " + folder.path.string() + " && " + repeat + " >out 2>err").c_str())) == 1);
-  CHECK(folder.call("--learn --program true").code == 2);
+  CHECK(folder.call("--learn --shuffle " SOURCE_DIR "/scenarios/servers/operated.yaml").code == 2);
 }
 
 TEST_CASE("--first ends a campaign with the first run that fails, also within a round") {

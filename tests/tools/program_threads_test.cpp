@@ -20,6 +20,7 @@ constexpr const char* kLostCounts = R"(
 volatile int count = 0;
 void work() {
   for (int i = 0; i < 1000; ++i) {
+    getppid();
     const int mine = count;
     BETWEEN;
     count = mine + 1;

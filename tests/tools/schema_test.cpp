@@ -30,6 +30,7 @@ std::vector<Place> places() {
       {"/properties/nodes/anyOf/1/items", R"({"version": 1, "nodes": [$, {"name": "other"}]})"},
       {"/properties/group", around(R"("group": $)")},
       {"/properties/timing", around(R"("timing": $)")},
+      {"/properties/threads", around(R"("threads": $)")},
       {"/properties/network", around(R"("network": $)")},
       {links + "default", around(R"("network": {"default": $})")},
       {"/definitions/latency/anyOf/1", around(R"("network": {"default": {"latency": $}})")},
@@ -73,8 +74,8 @@ Json companions(const std::string& pointer, const std::string& key) {
     if (key == "to") return {{"request", {{"type", "read"}}}, {"at", "1s"}};
     if (key == "join" || key == "leave") return {{"at", "1s"}};
     if (key == "lights" || key == "dispatch" || key == "test") return Json::object();
-    for (const char* of_test : {"rate", "concurrency", "topology", "availability", "consistency_models", "key_count",
-                                "max_txn_length", "max_writes_per_key"})
+    for (const char* of_test : {"rate", "concurrency", "burst", "topology", "availability", "consistency_models",
+                                "key_count", "max_txn_length", "max_writes_per_key"})
       if (key == of_test) return {{"test", "echo"}};
     return key == "at" ? Json{{"leave", "n1"}} : Json{{"submit", "1/s"}};
   }
@@ -113,10 +114,15 @@ std::string problems_of(const Place& place, const std::string& map) {
   std::string text = place.scenario;
   const bool needs_test = place.pointer.ends_with("/workload/items") && map.find("\"request\"") != std::string::npos;
   text.replace(text.find('$'), 1, (needs_test ? R"({"test": "echo"}, )" : "") + map);
-  for (const char* of_servers : {"env", "files", "localhost", "command", "server"}) {
+  for (const char* of_servers : {"env", "files", "localhost", "removal", "command", "server"}) {
     if (map.find('"' + std::string{of_servers} + "\":") == std::string::npos) continue;
     Json file = Json::parse(text);
     file.emplace("server", "./server");
+    text = file.dump();
+  }
+  if (map.find("\"available_within\":") != std::string::npos || place.pointer == "/properties/threads") {
+    Json file = Json::parse(text);
+    file["workload"] = {{{"test", "echo"}}};
     text = file.dump();
   }
   const auto result = sim::decode(text, "f");
