@@ -29,8 +29,9 @@ bool needs_calm(const Operation& operation) {
 }
 
 std::vector<Operation> operations_of(const Scenario& scenario) {
-  std::vector<Fault> faults = scenario.faults;
-  std::ranges::stable_sort(faults, {}, begin_of);
+  std::vector<Fault> faults;  // by time, and else as in the file
+  for (const Fault& fault : scenario.faults)
+    faults.insert(std::ranges::upper_bound(faults, begin_of(fault), {}, begin_of), fault);
   std::vector<Operation> all;
   Duration begin;
   for (Fault& fault : faults) {
