@@ -119,6 +119,15 @@ TEST_CASE("shards together report what one shard reports, whatever their number 
   CHECK(one.out == folder.call("--runs 24 --shard 1/1 --out one").out);
 }
 
+TEST_CASE("a task of srun or MPICH that searches for a time is no shard") {
+  const Folder folder;
+  for (const char* task : {"SLURM_PROCID=1 SLURM_STEP_NUM_TASKS=2", "PMI_RANK=1 PMI_SIZE=2"}) {
+    CAPTURE(task);
+    CHECK(folder.call("--time 100ms", task).code == 0);
+    CHECK(has(folder.call("--runs 2", task).err, "shard 2 of 2"));
+  }
+}
+
 TEST_CASE("missing, foreign and broken shards are named") {
   const Folder folder;
   CHECK(folder.call("--runs 6 --shard 1/3 --out part").code == 0);

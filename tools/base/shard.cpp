@@ -116,7 +116,8 @@ ShardChoice choose_shard(const std::string& text, const Environment& environment
   const std::uint64_t of = count != 0 ? count : found->count;
   if (of == 0)
     wrong_usage(found->from + " is set, but not how many shards there are; say --shard '*/N', or --shard 1/1 for all");
-  return {checked(found->from, found->index, of), found->from};
+  const bool may_be_ignored = text.empty() && (found->from == "SLURM_PROCID" || found->from == "PMI_RANK");
+  return {checked(found->from, found->index, of), found->from, may_be_ignored};
 }
 
 std::uint64_t runs_of(const Shard& shard, std::uint64_t all) {

@@ -1,5 +1,5 @@
-// The part of a campaign that this process does. The user names it, or a tool that starts many processes: Slurm's job
-// arrays, Open MPI, Kubernetes' indexed jobs. The runs of a shard depend only on its number and the number of shards.
+// The part of a campaign that this process does. The user names it, or a tool that starts many processes: Slurm, MPI,
+// Kubernetes' indexed jobs. The runs of a shard depend only on its number and the number of shards.
 #pragma once
 
 #include <cstdint>
@@ -18,8 +18,9 @@ struct Shard {
 using Environment = std::function<const char*(const char* name)>;  // as getenv: nullptr if it is not set
 
 struct ShardChoice {
-  std::optional<Shard> shard;  // nullopt: this process does all runs
-  std::string from;            // the environment variable with the number; "": the user gave it
+  std::optional<Shard> shard;   // nullopt: this process does all runs
+  std::string from;             // the environment variable with the number; "": the user gave it
+  bool may_be_ignored = false;  // only srun or MPICH says so, whose tasks may each run a search that cannot be divided
 };
 
 // `text`: "3/8" is the third of eight shards; "*/8" takes the number from the environment, "" takes both from there. If

@@ -189,7 +189,8 @@ ExitCode fuzz(const FuzzOptions& options) {
   if (base != nullptr && !base->steps.empty())
     throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
   if (options.shuffle) check_shuffle(options, base);
-  const ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
+  ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
+  if (options.time && choice.may_be_ignored) choice = {};
   const Plan plan = plan_of(options, base);
   attach_programs(files, options.tested);
   const Shard shard = checked_shard(choice, options);
