@@ -39,6 +39,37 @@ TEST_CASE("a broadcast that sends each value once is refuted by a partition, and
   CHECK(cut.result["repeatable"] == true);
 }
 
+TEST_CASE("a test ends with the last final read, and judges everything until then", "[programs]") {
+  if (!tests::can_run("python3")) return;
+  const tests::Folder folder{"maelstrom_end"};
+  folder.write("late.py", R"(#!/usr/bin/env python3
+import os, sys, time
+sys.dont_write_bytecode = True
+sys.path.insert(0, ")" SOURCE_DIR R"(/scenarios/programs")
+from node import Node
+node, seen, fault = Node(), [], sys.argv[1]
+def after(seconds): return time.time() - 1_700_000_000 > seconds
+node.on("topology")(lambda message: {"type": "topology_ok"})
+node.on("broadcast")(lambda message: seen.append(message["body"]["message"]) or {"type": "broadcast_ok"})
+@node.on("read")
+def read(message):
+    if fault == "slow" and after(6): time.sleep(4)
+    return {"type": "read_ok", "messages": seen[1:] if fault in ("slow", "forgets") and after(6) else seen}
+node.run(lambda: fault.isdigit() and after(int(fault)) and os._exit(1), every=0.1)
+)");
+  std::filesystem::permissions(folder.path / "late.py", std::filesystem::perms::owner_all);
+  const auto problem = [&](const std::string& fault) -> std::string {
+    const int code =
+        folder.call("maelstrom test --json -w broadcast --node-count 1 --time-limit 5 --bin ./late.py " + fault);
+    return code == 0 ? "" : Json::parse(folder.read("out")).at("problems").at(0).at("what");
+  };
+  // The final reads begin at 15 s.
+  CHECK(problem("14") == "program-ended");
+  CHECK(problem("forgets") == "lost-broadcast");
+  CHECK(problem("slow") == "lost-broadcast");
+  CHECK(problem("25").empty());
+}
+
 TEST_CASE("right programs in Python and JavaScript survive partitions", "[programs]") {
   if (!tests::can_run("python3") || !tests::can_run("node")) return;
   const auto [workload, program] =
