@@ -132,6 +132,7 @@ TEST_CASE("expectations that no run can meet") {
   warns("workload: [{event: x, from: n1, at: 55s}]\n" + expect("delivered: all"),
         "4:21: delivered: this cannot be met: it asks for events that are submitted at least 10s (election_timeout + "
         "hold_timeout) before the end, and the first one comes at 55s; make the run longer");
+  is_fine("program: ./node.py\nworkload: [{test: total-order}]\n" + expect("delivered: all"));
   warns(expect("acked_within: 2s"), "3:24: acked_within: this cannot be met: nothing is submitted");
   warns("workload: [{submit: 1/s, stop: 10s}]\n" + expect("at_least: {ack: 11}"),
         "4:26: at_least: 11 ack cannot be met: the workload submits 10 events at most");
