@@ -2,8 +2,8 @@
 // consecutive entries, named FIRST-LAST; the oldest are deleted when the limit is reached.
 //
 // The protocol never reads them, so a disk that fails stops nothing here. What is damaged or could not be written is
-// missing. So are the events that the node got as a snapshot, until fill() brings them. A file is synced only when the
-// log no longer has its entries: see history_first.hpp.
+// missing. So are the events that the node got as a snapshot, until fill() brings them. A file is synced before the
+// log drops its entries: see history_first.hpp.
 #pragma once
 
 #include <filesystem>

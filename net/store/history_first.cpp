@@ -8,8 +8,12 @@
 
 namespace net {
 
-bool try_to_sync(const std::filesystem::path& path) try { return sync_path(path), true; } catch (const StoreError&) {
-  return false;
+void try_to_sync(const std::filesystem::path& path) {
+  try {
+    sync_path(path);
+  } catch (const StoreError&) {
+    return;
+  }
 }
 
 void HistoryFirst::on_written(std::filesystem::path file) {

@@ -23,7 +23,7 @@ class HistoryFirst final : public StableStorage {
   std::vector<std::filesystem::path> unsynced_;
 };
 
-// False if that has failed, which stops nothing: what a history lacks, other members have.
-bool try_to_sync(const std::filesystem::path& path);
+// A failure stops nothing: what a history lacks, other members have.
+void try_to_sync(const std::filesystem::path& path);
 
 }  // namespace net

@@ -7,13 +7,10 @@
 #include "sim/check/names.hpp"
 
 namespace sim {
-namespace {
 
 bool sets_up(const core::Record& record) {
   return record.id.origin == core::EventId::asked_by(0, 0).origin;
 }
-
-}  // namespace
 
 bool is_served(const core::Record& record) {
   constexpr std::string_view kCode = "\"code\":";

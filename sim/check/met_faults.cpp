@@ -2,13 +2,14 @@
 
 #include <algorithm>
 
+#include "sim/check/availability.hpp"
 #include "sim/check/verdict.hpp"
 
 namespace sim {
 
 void MetFaults::on(const core::Record& record) {
   if (record.kind == core::Kind::fault) return on_fault(record);
-  const bool setup = record.id.origin == core::EventId::asked_by(0, 0).origin;
+  const bool setup = sets_up(record);
   if (setup || (scenario_->test && record.at >= core::Instant{} + scenario_->test->stop)) {
     if (!setup && record.kind == core::Kind::answer) open_ = std::max<std::int64_t>(open_ - 1, 0);
     return;

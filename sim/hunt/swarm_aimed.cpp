@@ -4,6 +4,7 @@
 #include <array>
 
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/scenario/mean_latency.hpp"
 
 namespace sim {
 namespace {
@@ -25,18 +26,14 @@ When draw_message(Random& random, const ProgramTraits& traits, core::Kind kind) 
   return {.kind = kind, .plus = {}, .type = type->first};
 }
 
-Duration mean_of_span(const Latency& latency) {
-  return latency.shape == Latency::Shape::uniform ? (latency.a + latency.b) / 2 : latency.a;
-}
-
 Duration up_to(Random& random, Duration most) {
   return Duration::us(random.between(0, most.ns / 1'000));
 }
 
 // Within the sync that the record may have caused, or after up to a few round trips.
 Duration draw_delay(Random& random, const Scenario& scenario) {
-  if (scenario.disk_latency && random.one_in(2)) return up_to(random, mean_of_span(*scenario.disk_latency) * 2);
-  return random.one_in(2) ? Duration{} : up_to(random, mean_of_span(scenario.network.latency) * 8);
+  if (scenario.disk_latency && random.one_in(2)) return up_to(random, mean_of(*scenario.disk_latency) * 2);
+  return random.one_in(2) ? Duration{} : up_to(random, mean_of(scenario.network.latency) * 8);
 }
 
 }  // namespace
@@ -44,7 +41,7 @@ Duration draw_delay(Random& random, const Scenario& scenario) {
 // As soon as one node is cut off, the one before is back. So each gets a little done, and leaves it unfinished.
 void draw_chase(Random& random, const ProgramTraits& traits, Scenario& out) {
   When when = draw_message(random, traits, random.one_in(4) ? core::Kind::send : core::Kind::recv);
-  const Duration latency = mean_of_span(out.network.latency);
+  const Duration latency = mean_of(out.network.latency);
   const bool at_once = random.one_in(3);
   for (std::int64_t left = random.between(4, 8); left > 0; --left, ++when.nth) {
     when.plus = at_once ? Duration{} : latency * 3 + up_to(random, latency * 6);

@@ -65,7 +65,7 @@ void draw_program_faults(Random& random, const Scenario& given, Scenario& out);
 void draw_server_faults(Random& random, const Scenario& given, Scenario& out);
 
 // Append faults that wait for messages of the programs, mostly for rare ones, and strike the node of that message: they
-// cut it off, or crash it for a moment. Only a calm ends them. REQUIRES: traits.messages is not empty.
+// cut it off, or crash it for a moment. A calm stops them. REQUIRES: traits.messages is not empty.
 void draw_chase(Random& random, const ProgramTraits& traits, Scenario& out);
 void draw_aimed_crashes(Random& random, const ProgramTraits& traits, Scenario& out, bool power_off);
 

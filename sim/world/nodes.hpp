@@ -38,9 +38,9 @@ class Nodes {
   virtual std::unique_ptr<Actor> start(const NodeStart& start) = 0;
   virtual Devices& devices() = 0;    // lives as long as this
   virtual Hardware& hardware() = 0;  // likewise
-  // The time is over: records what can be known only now.
   // Their test has nothing left to do, and the run may end before its time.
   [[nodiscard]] virtual bool done() const { return false; }
+  // The time is over: records what can be known only now.
   virtual void end() {}
   // All processes are gone.
   virtual void add_report(Outcome& /*outcome*/) {}

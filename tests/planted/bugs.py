@@ -11,25 +11,26 @@ class Bug:
     new: str
 
 
-RAFT, CRASHES = "-w lin-kv", "-w lin-kv --crashes"
+LIN_KV, CRASHES = "-w lin-kv", "-w lin-kv --crashes"
 
 # The mix of faults was tuned on these.
 TUNED = {
-    "raft-votes-for-older-log": Bug("raft.py", RAFT, ' and body["last"] >= self.last()', ""),
-    "raft-votes-twice": Bug("raft.py", RAFT, "self.vote in (None, sender) and ", ""),
-    "raft-longest-log-wins": Bug("raft.py", RAFT, "[self.term_of(len(self.log)), len", "[0, len"),
-    "raft-commits-old-term": Bug("raft.py", RAFT, " and self.term_of(end) == self.term", ""),
-    "raft-late-append-truncates": Bug("raft.py", RAFT, '["entries"])\n', '["entries"])\n        del self.log[end:]\n'),
+    "raft-votes-for-older-log": Bug("raft.py", LIN_KV, ' and body["last"] >= self.last()', ""),
+    "raft-votes-twice": Bug("raft.py", LIN_KV, "self.vote in (None, sender) and ", ""),
+    "raft-longest-log-wins": Bug("raft.py", LIN_KV, "[self.term_of(len(self.log)), len", "[0, len"),
+    "raft-commits-old-term": Bug("raft.py", LIN_KV, " and self.term_of(end) == self.term", ""),
+    "raft-late-append-truncates": Bug("raft.py", LIN_KV, '["entries"])\n',
+                                      '["entries"])\n        del self.log[end:]\n'),
     "raft-log-not-saved": Bug("durable_raft.py", CRASHES, '"vote", "log")', '"vote")'),
     "raft-vote-not-saved": Bug("durable_raft.py", CRASHES, '"vote", "log")', '"log")'),
     "raft-never-syncs": Bug("durable_raft.py", "-w lin-kv --power-loss", "    os.fsync(descriptor)\n", ""),
-    "raft-thread-race": Bug("threaded_raft.py", RAFT, "== term:\n", "== term:\n            del self.log[end:]\n"),
+    "raft-thread-race": Bug("threaded_raft.py", LIN_KV, "== term:\n", "== term:\n            del self.log[end:]\n"),
 }
 
 # These were written afterwards. Change no mix of faults for them.
 LATER = {
-    "paxos-accept-is-no-promise": Bug("paxos.py", RAFT, "promised=ballot, accepted", "accepted"),
-    "paxos-ballots-tie": Bug("paxos.py", RAFT, 'ballot > slot["promised"]', 'ballot[0] >= slot["promised"][0]'),
+    "paxos-accept-is-no-promise": Bug("paxos.py", LIN_KV, "promised=ballot, accepted", "accepted"),
+    "paxos-ballots-tie": Bug("paxos.py", LIN_KV, 'ballot > slot["promised"]', 'ballot[0] >= slot["promised"][0]'),
     "paxos-promise-not-saved": Bug("paxos.py", CRASHES, "= ballot\n        save(key)\n", "= ballot\n"),
     "paxos-accept-not-saved": Bug("paxos.py", CRASHES, '["value"])\n        save(key)\n', '["value"])\n'),
     "vr-longest-log-wins": Bug("quorum.py", "-w total-order", "(log_epoch, len(log), log)", "(0, len(log), log)"),

@@ -10,6 +10,7 @@
 #include "sim/history/check.hpp"
 #include "sim/history/wire.hpp"
 #include "sim/process/virtual_process.hpp"
+#include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/workload/history_problems.hpp"
 #include "sim/workload/maelstrom_clients.hpp"
@@ -83,10 +84,6 @@ std::map<std::string, std::vector<std::size_t>> by_rule(const std::vector<Contra
   for (const Contradiction& contradiction : contradictions)
     first.try_emplace(contradiction.rule, contradiction.operations);
   return first;
-}
-
-core::Duration mean_of(const sim::Latency& latency) {
-  return latency.shape == sim::Latency::Shape::uniform ? (latency.a + latency.b) / 2 : latency.a;
 }
 
 class NoClients final : public sim::Outside {
