@@ -26,11 +26,16 @@ std::string text_of(const fs::path& path) {
   return out.str();
 }
 
+struct IncludedFiles : sim::FileReader {
+  [[nodiscard]] sim::Parsed<std::string> read(const std::string& path) const override { return text_of(path); }
+};
+
 sim::Scenario load(const fs::path& path) {
-  auto decoded = sim::decode(text_of(path), path.string());
+  const IncludedFiles files;
+  auto decoded = sim::decode_all(text_of(path), path.string(), {.files = &files, .first_only = true});
   INFO(path);
-  REQUIRE(std::holds_alternative<sim::Scenario>(decoded));
-  auto scenario = std::get<sim::Scenario>(std::move(decoded));
+  REQUIRE(std::holds_alternative<std::vector<sim::Scenario>>(decoded));
+  sim::Scenario scenario = std::get<std::vector<sim::Scenario>>(decoded).front();
   scenario.group.check_state = true;
   return scenario;
 }
