@@ -8,7 +8,8 @@ import { file, program, visit } from './reports.mjs';
 
 const faults = [0, 1, 2, 3, 4, 5].map((i) => ({ at: `${4 + i * 6}s`, isolate: `n${(i % 3) + 1}`, for: '5s' }));
 const workload = [{ test: 'lin-kv', rate: '20/s', concurrency: 6 }];
-writeFileSync(file('stale.yaml'), JSON.stringify({ version: 1, duration: '55s', nodes: 3, workload, faults }));
+const scenario = { version: 1, seed: 3, duration: '55s', nodes: 3, workload, faults }; // not every seed has a stale read
+writeFileSync(file('stale.yaml'), JSON.stringify(scenario));
 const flags = ['--program', 'scenarios/programs/stale_reads.py', '--trace', file('stale.jsonl')];
 const run = spawnSync(program, ['run', file('stale.yaml'), ...flags, '--report', file('run.html')]);
 spawnSync(program, ['view', file('stale.jsonl'), '-o', file('view.html')]);
