@@ -98,7 +98,8 @@ TEST_CASE("a lost folder begins anew with a number that is greater than all that
   last.node.address.tcp_port = last.node.address.udp_port = static_cast<std::uint16_t>(std::stoi(group.ports[1]));
   last.config = net::bootstrap_config_in(net::Json::parse(group.folder.read("n1/group.json"))["charter"]);
   last.founded = true;
-  CHECK(has(answer(group, 0, net::encode(last)), "SIGHTINGS"));
+  for (const std::size_t node : {0U, 2U})  // either may be the first to tell the new process about its last one
+    CHECK(has(answer(group, node, net::encode(last)), "SIGHTINGS"));
   group.start(1, {"--seed", group.at(0)});
   group.until([&] { return group.leader(1, 3) == "n3"; });
   CHECK(member(group, 1)["incarnation"] > later);
