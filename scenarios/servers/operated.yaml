@@ -5,7 +5,7 @@
 version: 1
 name: operated
 description: A live group keeps one order and serves its clients through outages, lost disks and removals.
-duration: 258s
+duration: 278s
 
 nodes:
   - {name: n1, env: {FOUNDER: --expect 1}}
@@ -21,28 +21,28 @@ disk: {latency: 1ms..8ms}
 threads: {switch: 0.5%, stall: 5ms}
 
 workload:
-  - {test: total-order, rate: 2/s, start: 4s, stop: 255s}
+  - {test: total-order, rate: 2/s, start: 4s, stop: 275s}
 
 faults:
   - {at: 8s, crash: n1, for: 4s}
   - {at: 24s, power_off: n1, for: 6s}
   - {at: 42s, disk: {node: all, fault: torn_write}, for: 2s}
   - {at: 43s, power_off: all, for: 2s}
-  - {at: 57s, isolate: n1, for: 40s}
-  - {at: 109s, cut: {from: n1, to: n2}, for: 20s}
-  - {at: 141s, pause: n1, for: 8s}
+  - {at: 57s, isolate: n1, for: 60s}
+  - {at: 129s, cut: {from: n1, to: n2}, for: 20s}
+  - {at: 161s, pause: n1, for: 8s}
   # A new disk
-  - {at: 161s, disk: {node: n1, fault: corrupt}}
-  - {at: 161s, power_off: n1, for: 3s}
+  - {at: 181s, disk: {node: n1, fault: corrupt}}
+  - {at: 181s, power_off: n1, for: 3s}
   # A volume is set back to a snapshot
-  - {at: 176s, disk: {node: n2, fault: rollback}}
-  - {at: 181s, power_off: n2, for: 1s}
+  - {at: 196s, disk: {node: n2, fault: rollback}}
+  - {at: 201s, power_off: n2, for: 1s}
   # A running member is removed, and joins anew
-  - {at: 194s, remove: n3}
+  - {at: 214s, remove: n3}
   # A dead member is removed, and a new machine gets its name
-  - {at: 225s, power_off: n2, for: 18s}
-  - {at: 225s, disk: {node: n2, fault: corrupt}}
-  - {at: 226s, remove: n2}
+  - {at: 245s, power_off: n2, for: 18s}
+  - {at: 245s, disk: {node: n2, fault: corrupt}}
+  - {at: 246s, remove: n2}
 
 expect:
   settle: 12s
