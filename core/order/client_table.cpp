@@ -31,7 +31,7 @@ void ClientTable::decide(EventId id) {
   if (id.number == 0) return;
   std::uint64_t& last = last_[id.origin];
   last = std::max(last, id.number);
-  if (!id.internal() || id.number != 1) return;
+  if (!id.internal() || id.number != 1 || last_.size() <= kMostEpochs) return;
   const auto oldest = last_.lower_bound(EventId::made_in(0, 0).origin);
   if (static_cast<std::size_t>(std::distance(oldest, last_.end())) > kMostEpochs) last_.erase(oldest);
 }
