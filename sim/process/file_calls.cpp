@@ -30,6 +30,7 @@ constexpr long kEpollWaitWithTimespec = 441;  // SYS_epoll_pwait2, which older h
 constexpr int kMostSelected = 16'384;         // descriptors; Ruby and Perl go beyond FD_SETSIZE
 constexpr std::size_t kMaxRandomBytes = 1 << 20;
 constexpr std::size_t kMaxWrittenBytes = 1 << 30;  // of one part
+constexpr std::size_t kMaxTakenBytes = 32 << 20;   // of one call
 
 bool is_ready(const Descriptor& file, short events) {
   pollfd one{file.get(), events, 0};
@@ -88,8 +89,8 @@ std::optional<std::string> written_text(const Call& call) {
   for (const MemoryPart& part : memory_of(call)) {
     const std::size_t before = text.size();
     if (part.size > kMaxWrittenBytes) return std::nullopt;
-    text.resize(before + part.size);
-    if (!read_memory(call.thread.id, part.at, text.data() + before, part.size)) return std::nullopt;
+    text.resize(std::min(before + part.size, kMaxTakenBytes));
+    if (!read_memory(call.thread.id, part.at, text.data() + before, text.size() - before)) return std::nullopt;
   }
   return text;
 }
@@ -97,6 +98,7 @@ std::optional<std::string> written_text(const Call& call) {
 Outcome write_file(const Call& call) {
   const auto& [file, about] = file_of(call);
   if (!file) return MakeCall{};
+  if (call.machine.streams.is_log(about)) call.machine.streams.bound_log();
   if (S_ISREG(about.st_mode)) return change_file(call);
   if (call.machine.streams.is_output(about)) {
     const std::optional<std::string> text = written_text(call);

@@ -93,6 +93,11 @@ void ProgramActor::run(core::Instant now, core::Effects& out) {
   if (output_.stopped) return out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
   const std::vector<std::string> lines = process_->run(now);
   for (const VirtualProcess::LogLine& line : process_->take_log()) {
+    output_.logged += line.text.size() + ProgramOutput::kEachLogLine;
+    if (output_.logged > ProgramOutput::kMostLog) {
+      output_.warn("the programs have written 64 MB to stderr; the rest is left out");
+      break;
+    }
     output_.log.push_back({self_, line.at, as_utf8(line.text)});
     out.fact(core::Record{.kind = core::Kind::log, .node = self_}, core::Details{.text = output_.log.back().text});
   }
@@ -100,6 +105,7 @@ void ProgramActor::run(core::Instant now, core::Effects& out) {
     core::Hasher text;
     text.text(line);
     output_.printed.push_back({self_, now, text.digest()});
+    output_.count_printed(now, line.size());
     pass_on(line, now, out);
   }
   if (const auto end = process_->ended())
@@ -138,9 +144,10 @@ void ProgramActor::report_end(core::Instant now, const VirtualProcess::End& end,
 
 void ProgramActor::report_storm(core::Instant now, core::Effects& out) const {
   output_.stopped = true;
+  const bool large = output_.bytes_in_second > ProgramOutput::kStormBytes;
   stop("message-storm",
-       "and the others printed " + std::to_string(ProgramOutput::kStorm) +
-           " lines within a second, and were stopped at " + sim::in_seconds(now) +
+       "and the others printed " + (large ? "128 MB" : std::to_string(ProgramOutput::kStorm) + " lines") +
+           " within a second, and were stopped at " + sim::in_seconds(now) +
            ". Do they pass on what they have seen before, or answer answers? " + "The last line for this node was " +
            cut(last_line_, kMaxQuoted),
        out);

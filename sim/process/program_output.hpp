@@ -26,9 +26,18 @@ struct ProgramOutput {
   bool stopped = false;                      // no program runs any more: one has printed far too much
 
   static constexpr std::ptrdiff_t kStorm = 100'000;  // lines of all programs in a second
+  static constexpr std::size_t kStormBytes = 128 << 20, kMostLog = 64 << 20, kEachLogLine = 64;
+  std::size_t logged = 0, bytes_in_second = 0;
+  core::Instant second;  // in which those bytes were printed: its begin
+
+  void count_printed(core::Instant now, std::size_t bytes) {
+    if (now - second >= core::Duration::s(1)) second = now, bytes_in_second = 0;
+    bytes_in_second += bytes;
+  }
   // If each message causes two others, time does not get on any more.
   [[nodiscard]] bool is_storm(core::Instant now) const {
-    return std::ssize(printed) >= kStorm && now - (printed.end() - kStorm)->at < core::Duration::s(1);
+    return bytes_in_second > kStormBytes ||
+           (std::ssize(printed) >= kStorm && now - (printed.end() - kStorm)->at < core::Duration::s(1));
   }
 
   void warn(const std::string& text) {

@@ -28,6 +28,7 @@ class Scheduler {
   [[nodiscard]] core::Instant next_wakeup() const;
   // As waitpid() gives it, once the first process has ended. All others end with it.
   [[nodiscard]] std::optional<int> status() const;
+  [[nodiscard]] bool took_too_much_memory() const { return watchdog_.has_killed(); }
   void kill_all();
 
  private:

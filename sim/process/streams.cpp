@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
+#include <algorithm>
 
 #include <array>
 #include <utility>
@@ -12,6 +13,7 @@ namespace tools::program {
 namespace {
 
 constexpr int kPipeSize = 1 << 20;  // bytes; a longer line comes in pieces
+constexpr off_t kLogPart = 1 << 20;  // bytes that are kept of the begin, and of the end
 
 std::pair<Descriptor, Descriptor> make_pipe() {
   std::array<int, 2> ends{};
@@ -29,6 +31,7 @@ void LineSplitter::add(std::string_view text) {
   const std::size_t end = text.rfind('\n');
   unfinished_ = end == std::string_view::npos ? unfinished_ + text.size() : text.size() - end - 1;
   rest_ += text;
+  lines_ += static_cast<std::size_t>(std::ranges::count(text, '\n'));
 }
 
 std::vector<std::string> LineSplitter::take() {
@@ -37,6 +40,7 @@ std::vector<std::string> LineSplitter::take() {
   for (std::size_t end = 0; (end = rest_.find('\n', begin)) != std::string::npos; begin = end + 1)
     lines.push_back(rest_.substr(begin, end - begin));
   rest_.erase(0, begin);
+  lines_ = 0;
   return lines;
 }
 
@@ -50,7 +54,8 @@ std::vector<std::string> LineSplitter::take_rest() {
 Streams::Streams() : log_(memfd_create("stderr", MFD_CLOEXEC)) {
   std::tie(input_, input_writer_) = make_pipe();
   std::tie(output_reader_, output_) = make_pipe();
-  if (!log_ || fcntl(log_.get(), F_SETFL, O_APPEND) != 0 || fstat(output_.get(), &output_status_) != 0)
+  if (!log_ || fcntl(log_.get(), F_SETFL, O_APPEND) != 0 || fstat(output_.get(), &output_status_) != 0 ||
+      fstat(log_.get(), &log_status_) != 0)
     throw ProgramError("there is no memory for the program's log");
   fcntl(input_writer_.get(), F_SETPIPE_SZ, kPipeSize);
   set_nonblocking(input_writer_);
@@ -78,15 +83,29 @@ std::vector<std::string> Streams::take_printed(bool all) {
   std::array<char, 4096> buffer{};
   for (ssize_t size = 0; (size = read(output_reader_.get(), buffer.data(), buffer.size())) > 0;)
     print({buffer.data(), static_cast<std::size_t>(size)});
+  if (has_flood()) return {};
   return all && !has_endless_line() ? printed_.take_rest() : printed_.take();
 }
 
+void Streams::bound_log() {
+  struct stat file {};
+  if (fstat(log_.get(), &file) == 0 && file.st_size > 2 * kLogPart) log_cut_ = ftruncate(log_.get(), kLogPart) == 0;
+}
+
 void Streams::read_log(core::Instant now, bool all) {
+  const auto add = [this](off_t from, off_t to) {
+    std::string text(static_cast<std::size_t>(to - from), '\0');
+    const ssize_t size = pread(log_.get(), text.data(), text.size(), from);
+    if (size > 0) logged_.add({text.data(), static_cast<std::size_t>(size)});
+  };
   struct stat file {};
   if (fstat(log_.get(), &file) == 0 && file.st_size > 0) {
-    std::string text(static_cast<std::size_t>(file.st_size), '\0');
-    const ssize_t size = pread(log_.get(), text.data(), text.size(), 0);
-    if (size > 0) logged_.add({text.data(), static_cast<std::size_t>(size)});
+    const bool cut = std::exchange(log_cut_, false) || file.st_size > 2 * kLogPart;
+    add(0, cut ? kLogPart : file.st_size);
+    if (cut) {
+      logged_.add("\n[of more than 2 MB at once, the middle is left out]\n");
+      add(std::clamp(file.st_size - kLogPart, std::min(kLogPart, file.st_size), file.st_size), file.st_size);
+    }
     if (ftruncate(log_.get(), 0) != 0) return;
   }
   for (std::string& line : all || logged_.too_long() ? logged_.take_rest() : logged_.take())

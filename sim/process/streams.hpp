@@ -23,11 +23,15 @@ class LineSplitter {
   [[nodiscard]] const std::string& rest() const { return rest_; }
   // The last line has no end yet, and is longer than any message or log: it may never have one.
   [[nodiscard]] bool too_long() const { return unfinished_ > kMaxLine; }
+  // What was added since the last take() would fill too much memory as lines.
+  [[nodiscard]] bool too_much() const { return rest_.size() + kEachLine * lines_ > kMaxWaiting; }
 
  private:
   static constexpr std::size_t kMaxLine = 16 << 20;  // bytes
+  static constexpr std::size_t kMaxWaiting = 64 << 20, kEachLine = 64;
 
   std::string rest_;
+  std::size_t lines_ = 0;
   std::size_t unfinished_ = 0;  // bytes since the last line end
 };
 
@@ -51,11 +55,13 @@ class Streams {
     return file.st_dev == output_status_.st_dev && file.st_ino == output_status_.st_ino;
   }
   void print(std::string_view text) {
-    if (!printed_.too_long()) printed_.add(text);
+    if (!has_endless_line() && !has_flood()) printed_.add(text);
     printed_anything_ = true;
   }
   // It prints one line without end. What comes after the first 16 MB of that is not kept.
   [[nodiscard]] bool has_endless_line() const { return printed_.too_long(); }
+  // It has printed 64 MB in one moment. None of that is kept.
+  [[nodiscard]] bool has_flood() const { return printed_.too_much(); }
   // The lines since the last call. `all`: the program has ended, so the last one needs no line end.
   std::vector<std::string> take_printed(bool all);
 
@@ -66,9 +72,10 @@ class Streams {
   [[nodiscard]] const std::string& unfinished_line() const { return printed_.rest(); }
 
   [[nodiscard]] bool is_log(const struct stat& file) const {
-    struct stat own {};
-    return fstat(log_.get(), &own) == 0 && file.st_dev == own.st_dev && file.st_ino == own.st_ino;
+    return file.st_dev == log_status_.st_dev && file.st_ino == log_status_.st_ino;
   }
+  // To be called before a write to stderr. Of more than 2 MB in one moment, only the begin and the end are kept.
+  void bound_log();
   // Stamps what has come to stderr since the last call.
   void read_log(core::Instant now, bool all);
   std::vector<VirtualProcess::LogLine> take_log() { return std::exchange(log_lines_, {}); }
@@ -78,10 +85,11 @@ class Streams {
   Descriptor output_reader_, output_;  // a pipe
   Descriptor log_;                     // a file in memory
   struct stat output_status_ {};
+  struct stat log_status_ {};
   std::deque<std::string> lines_;
   LineSplitter printed_, logged_;
   std::vector<VirtualProcess::LogLine> log_lines_;
-  bool read_anything_ = false, printed_anything_ = false;
+  bool read_anything_ = false, printed_anything_ = false, log_cut_ = false;
 };
 
 }  // namespace tools::program

@@ -77,6 +77,16 @@ class VirtualProcess::Host {
                                    .for_layers = !options.layers.empty(),
                                    .environment = options.environment})) {}
 
+  // What it has done beyond a limit; "": nothing.
+  [[nodiscard]] std::string excess() const {
+    if (scheduler.took_too_much_memory())
+      return "took more than " + std::to_string(program::Watchdog::most_memory >> 20) + " MB of memory";
+    if (scheduler.status()) return "";
+    if (machine.streams.has_endless_line())
+      return "had printed 16 MB without a line end (each message is a line: print \\n after it)";
+    return machine.streams.has_flood() ? "had printed 64 MB at once" : "";
+  }
+
   FileBudget files;
   program::CallTable calls;
   program::Machine machine;
@@ -103,10 +113,9 @@ std::vector<std::string> VirtualProcess::run(core::Instant now) {
   machine.clock.set_points(machine.order.begin_step(now));
   host_->has_run = !ended() && host_->scheduler.run();
   machine.file_times.apply();
-  if (!ended() && machine.streams.has_endless_line()) {
+  if (std::string excess = host_->excess(); !excess.empty()) {
     host_->scheduler.kill_all();
-    host_->stopped_because =
-        "was stopped, since it had printed 16 MB without a line end (each message is a line: print \\n after it)";
+    host_->stopped_because = "was stopped, since it " + std::move(excess);
   }
   if (!machine.on_terminal) machine.streams.read_log(machine.clock.now(), ended().has_value());
   return machine.streams.take_printed(ended().has_value());
@@ -144,6 +153,10 @@ std::vector<std::string> VirtualProcess::warnings() const {
   if (const std::string& text = machine.streams.unfinished_line(); !text.empty())
     all.push_back(machine.name + " has printed text without a line end, so nobody gets it: " + cut(text, 80));
   return all;
+}
+
+void limit_memory_of_programs(std::uint64_t bytes) {
+  program::Watchdog::most_memory = bytes;
 }
 
 std::string virtual_time_problem() try {
@@ -184,6 +197,8 @@ std::vector<VirtualProcess::LogLine> VirtualProcess::take_log() {
 std::vector<std::string> VirtualProcess::warnings() const {
   return {};
 }
+
+void limit_memory_of_programs(std::uint64_t) {}
 
 std::string virtual_time_problem() {
   return "programs run under virtual time only on Linux with an x86-64 processor; elsewhere, use a container or a "

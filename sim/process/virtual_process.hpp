@@ -71,8 +71,8 @@ class VirtualProcess {
 
   // Runs the program at this time of its clock, until each thread waits for input or for a later time. Its own clock
   // moves on a little while it works, by up to 100 us in one call; what is left to do then waits until next_wakeup().
-  // Returns the complete lines that it has printed, without line ends. A program that prints 16 MB without a line end
-  // is stopped.
+  // Returns the complete lines that it has printed, without line ends. A program that prints 16 MB without a line end,
+  // or 64 MB in one call, is stopped.
   std::vector<std::string> run(core::Instant now);
 
   // Some thread ran in the last run().
@@ -95,6 +95,9 @@ class VirtualProcess {
   class Host;
   std::unique_ptr<Host> host_;
 };
+
+// From now on, a program is stopped when one of its processes has more resident memory. 0: there is no limit.
+void limit_memory_of_programs(std::uint64_t bytes);
 
 // Names what this machine refuses, and what to do about it; "" if programs can run.
 std::string virtual_time_problem();

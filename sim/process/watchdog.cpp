@@ -34,6 +34,12 @@ std::pair<std::chrono::nanoseconds, std::chrono::nanoseconds> times_of(pid_t thr
   return {std::chrono::nanoseconds{computed}, std::chrono::nanoseconds{ready}};
 }
 
+std::uint64_t resident_bytes(pid_t thread) {
+  std::uint64_t all = 0, resident = 0;
+  std::istringstream{read_line(thread, "statm")} >> all >> resident;
+  return resident * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+}
+
 bool sleeps(pid_t thread) {
   const std::string line = read_line(thread, "stat");
   const std::size_t name_end = line.rfind(") ");
@@ -58,6 +64,10 @@ void Watchdog::loop(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
   while (!wake_.wait_for(lock, stop, kTick, [&] { return stop.stop_requested(); })) {
     const pid_t process = process_.load(), thread = thread_.load();
+    if (thread != 0 && most_memory != 0 && resident_bytes(thread) > most_memory) {
+      killed_ = true;
+      syscall(SYS_tgkill, process, thread, SIGKILL);
+    }
     const Reason reason = check(thread, last);
     if (reason == Reason::none) continue;
     reason_ = reason;

@@ -1,5 +1,5 @@
 // Stops a thread that runs on and on without a system call that the host sees. Since the host sleeps meanwhile, this is
-// the task of a thread of its own.
+// the task of a thread of its own. It also kills a process that takes too much memory.
 #pragma once
 
 #include <sys/types.h>
@@ -18,12 +18,15 @@ class Watchdog {
  public:
   enum class Reason { none, computes, waits };  // waits: in the kernel, for something that the host does not simulate
 
+  static inline std::atomic<std::uint64_t> most_memory = 0;  // resident bytes of a process; 0: any
+
   Watchdog();
 
   void watch(pid_t process, pid_t thread);  // it runs now
   void rest() { thread_.store(0, std::memory_order_relaxed); }
   // Why it has stopped the thread by SIGSTOP, if it has.
   Reason take_reason() { return reason_.exchange(Reason::none); }
+  [[nodiscard]] bool has_killed() const { return killed_; }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -39,7 +42,7 @@ class Watchdog {
   std::atomic<pid_t> process_ = 0, thread_ = 0;
   std::atomic<std::uint64_t> run_ = 0;  // counts calls of watch()
   std::atomic<Reason> reason_ = Reason::none;
-  std::atomic<bool> stopped_before_ = false;
+  std::atomic<bool> stopped_before_ = false, killed_ = false;
   std::mutex mutex_;
   std::condition_variable_any wake_;
   std::jthread loop_thread_;  // the last member: it uses the others
