@@ -6,9 +6,10 @@
 
 #include <algorithm>
 #include <fstream>
-#include <iomanip>
+#include <sstream>
 
 #include "core/base/bad_input.hpp"
+#include "core/base/text_input.hpp"
 
 namespace tools {
 
@@ -39,9 +40,9 @@ net::GroupKeys read_keys(const fs::path& file, const std::string& group) {
 
 // A key file is refused, by its comment: a token is sent unencrypted.
 std::string read_token(const fs::path& file) {
-  std::ifstream in(file);
+  std::ifstream in(file, std::ios::binary);
   std::string token;
-  in >> std::setw(201) >> token;
+  std::istringstream{core::TextInput{in}.read_rest(1 << 20).value_or("")} >> token;
   if (token.size() == 64 && token.find_first_not_of("0123456789abcdef") == std::string::npos)
     throw BadInput("bellwether: --token: " + file.string() + ": 64 hex digits look like a key, and a token is sent " +
                    "unencrypted; use --key, or a token of another length");

@@ -55,7 +55,7 @@ messages:
 
 faults:
   - {at: 265ms, isolate: n2, for: 1200ms}
-  - {at: 1700ms, partition: [[n1]], for: 19s}
+  - {at: 1700ms, partition: [[n1], [n2], [n3]], for: 19s}
 
 expect:
   invariants: all

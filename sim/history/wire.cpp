@@ -12,7 +12,6 @@ namespace {
 
 constexpr std::size_t kExcerptBytes = 160;
 constexpr std::size_t kLongInteger = 19;  // digits; fewer fit into 64 bits
-constexpr std::size_t kMaxNesting = 500;  // code that walks over JSON is recursive
 constexpr std::string_view kMark = R"("\u0001integer )", kDigits = "0123456789";
 
 bool fits_into_64_bits(std::string_view integer) {

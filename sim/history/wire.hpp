@@ -26,6 +26,8 @@ struct NodeLine {
 // A line for a node, without a line end. The same arguments give the same bytes.
 [[nodiscard]] std::string write_line(std::uint64_t id, std::string_view src, std::string_view dest, const Json& body);
 
+constexpr std::size_t kMaxNesting = 500;  // code that walks over JSON is recursive
+
 // The bytes up to the end of the first list or object, or all if it has none. No value: it is nested too deeply.
 [[nodiscard]] std::optional<std::size_t> size_of_value(std::string_view text);
 

@@ -4,6 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "core/base/text_input.hpp"
 #include "sim/check/names.hpp"
 #include "sim/hunt/failure.hpp"
 #include "sim/hunt/swarm.hpp"
@@ -18,13 +19,12 @@ namespace bellwether {
 namespace {
 
 struct Files final : sim::FileReader {
-  // The decoder refuses what is too large, so a little more than that is enough.
   [[nodiscard]] sim::Parsed<std::string> read(const std::string& path) const override {
     std::ifstream in(path, std::ios::binary);
-    std::string text;
-    for (char c = 0; text.size() <= sim::yaml::kMaxBytes && in.get(c);) text += c;
-    if (!in && (!in.eof() || in.bad())) return sim::Parsed<std::string>::wrong(path + ": cannot be read");
-    return text;
+    std::optional<std::string> text = core::TextInput{in}.read_rest(sim::yaml::kMaxBytes);
+    if (!text) return sim::Parsed<std::string>::wrong(path + ": is larger than 32 MiB; no scenario needs that");
+    if (!in.eof()) return sim::Parsed<std::string>::wrong(path + ": cannot be read");
+    return std::move(*text);
   }
 };
 

@@ -1,4 +1,5 @@
 #include "sim/scenario/compose.hpp"
+#include "core/base/text_input.hpp"
 
 #include <algorithm>
 
@@ -51,7 +52,7 @@ std::optional<yaml::Node> Composer::compose(std::string_view text, const std::st
 }
 
 std::optional<yaml::Node> Composer::parse(yaml::Source source) {
-  source.text = std::string{yaml::without_byte_order_mark(source.text)};
+  source.text = core::decoded_text(source.text);
   const yaml::Source& kept = sources_.emplace_back(std::move(source));
   return parse(kept.text, &kept);
 }
@@ -66,7 +67,7 @@ std::optional<yaml::Node> Composer::parse(std::string_view text, const yaml::Sou
 
 void Composer::add_includes(yaml::Node& root, const std::string& file) {
   const std::optional<yaml::Node> names = take_key(root, "include");
-  if (!names) return;
+  if (!names || names->kind == yaml::Node::Kind::null) return;
   if (const auto more = take_key(root, "include"))
     problems_.add(*more, "key 'include' is here twice; write a list, as in [a.yaml, b.yaml]");
   open_.push_back(file);

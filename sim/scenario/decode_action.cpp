@@ -10,7 +10,8 @@ namespace {
 // A group of a partition: a list, or one word that can mean several nodes.
 std::optional<Target> decode_group(const yaml::Node& node, Allowed allowed, Context& context) {
   if (node.scalar() && context.members.contains(node.text)) {
-    context.problems.add(node, "partition: a group is a list; write [" + node.text + "]");
+    context.problems.add(
+        node, "partition: a group is a list, as in [[n1, n2], [n3]]; to cut single nodes off, use `isolate`");
     return std::nullopt;
   }
   return decode_target(node, "partition", allowed, context);
@@ -81,8 +82,9 @@ struct ActionReader {
   std::optional<Action> operator()(const Partition&, format::Groups) const {
     if (node.list()) return decode_groups(node, allowed, context);
     if (!node.map())
-      context.problems.add(
-          node, "partition: expected groups as in [[n1, n2], [n3]] or {shape: bridge}, not " + kind_in_words(node));
+      context.problems.add(node,
+                           "partition: expected groups as in [[n1, n2], [n3]], or halves, one, bridge or ring; not " +
+                               kind_in_words(node));
     return std::nullopt;
   }
   template <class Table>

@@ -13,6 +13,10 @@ std::optional<Trigger> decode_at(Fields& fields, Context& context) {
   At at;
   if (!fields.get("at", at.at, parse_duration)) return std::nullopt;
   const Duration end = context.scenario.duration;
+  if (fields.value("at").text.starts_with('+') && !context.scenario.faults.empty())
+    context.problems.add(fields.value("at"),
+                         "at: this counts from the start of the run, not from the fault before it; "
+                         "write that time, without a +");
   if (at.at > end) {
     context.problems.add(fields.value("at"), "at: " + show(at.at) + " is after the end; duration is " + show(end));
   }
@@ -50,7 +54,7 @@ void check_other_keys(const Fields& fields, Problems& problems) {
   using Pair = std::pair<std::string_view, std::string_view>;
   for (const auto& [key, trigger] :
        {Pair{"from", "every"}, Pair{"until", "every"}, Pair{"plus", "when"}, Pair{"wait", "rolling_restart"}}) {
-    if (fields.has(key) && !fields.has(trigger)) {
+    if (fields.has(key) && !fields.has(trigger) && !(key == "until" && fields.has("at"))) {
       problems.add(fields.key(key), quoted(key) + " goes with " + quoted(trigger) + ", which is not given");
     }
   }
@@ -86,6 +90,16 @@ void check_rolling(const Fields& fields, Problems& problems) {
                  "every: a rolling restart takes its time, so it cannot be repeated; write one item for each");
 }
 
+// With `at`, `until` is another way to say `for`.
+std::optional<Duration> length_until(const Fields& fields, const At& at, Problems& problems) {
+  const std::optional<Duration> until = parse_duration(fields.value("until").text).value;
+  if (fields.has("for"))
+    problems.add(fields.key("until"), "only one of for and until can be given with at; keep one");
+  else if (until && *until <= at.at)
+    problems.add(fields.value("until"), "until: " + show(*until) + " is not after at (" + show(at.at) + ")");
+  return until ? std::optional{*until - at.at} : std::nullopt;
+}
+
 void decode_fault(const yaml::Node& item, Context& context) {
   Fields fields(item, "faults", context.problems);
   const auto trigger = decode_trigger(fields, context);
@@ -94,13 +108,16 @@ void decode_fault(const yaml::Node& item, Context& context) {
   fields.duration("for", lasts, Duration{1}, Duration::s(360'000'000));
   fields.finish();
   if (!trigger || !action) return;
+  const bool until = fields.has("until") && std::holds_alternative<At>(*trigger);
+  if (until) lasts = length_until(fields, std::get<At>(*trigger), context.problems);
   if (std::holds_alternative<Calm>(*action) && std::holds_alternative<Every>(*trigger)) {
     context.problems.add(fields.key("every"),
                          "every: a calm ends all faults, so it cannot be repeated; give at or when");
   }
   if (std::holds_alternative<RollingRestart>(*action)) check_rolling(fields, context.problems);
   if (lasts && !can_end(*action)) {
-    context.problems.add(fields.key("for"), "for: " + in_words(*action) + " has no end; leave 'for' out");
+    const std::string key = until ? "until" : "for";
+    context.problems.add(fields.key(key), key + ": " + in_words(*action) + " has no end; leave '" + key + "' out");
   }
   context.scenario.faults.push_back({*trigger, *action, lasts, item.source == nullptr ? item.line : 0});
 }

@@ -28,7 +28,7 @@ std::string node_name_problem(std::string_view name) {
 
 void count_nodes(const yaml::Node& node, Context& context) {
   if (!node.plain) return context.problems.add(node, "nodes: expected a number without quotes, or a list of nodes");
-  const auto count = read(node, "nodes", parse_count, context.problems);
+  const auto count = read(node, "nodes", parse_whole, context.problems);
   if (!count) return;
   if (*count == 0 || *count > format::kGroupSize.most)
     return context.problems.add(node, "nodes: a group has 1 to 10000 nodes");

@@ -15,6 +15,21 @@ std::optional<Latency> checked(const yaml::Node& node, const Latency& latency, C
   return latency;
 }
 
+// What to write for 10, 10..50ms, 1ms..10 or 10-50ms; "": it is none of these.
+std::string likely_latency(std::string_view text) {
+  const std::size_t dots = text.find(".."), between = std::min(dots, text.find('-'));
+  std::string least{text.substr(0, between)};
+  std::string most{between == std::string_view::npos ? text : text.substr(between + (between == dots ? 2 : 1))};
+  if (least.empty() || most.empty()) return "";
+  const std::string& named = is_digit(most.back()) ? least : most;
+  const std::string unit = is_digit(named.back()) ? "ms" : named.substr(named.find_last_of("0123456789") + 1);
+  for (std::string* end : {&least, &most}) {
+    if (is_digit(end->back())) *end += unit;
+    if (!parse_duration(*end).value) return "";
+  }
+  return between == std::string_view::npos ? least : least + ".." + most;
+}
+
 // 5ms, or 1ms..10ms
 std::optional<Latency> latency_text(const yaml::Node& node, Context& context) {
   const std::string_view text = node.text;
@@ -22,7 +37,9 @@ std::optional<Latency> latency_text(const yaml::Node& node, Context& context) {
   const auto least = parse_duration(text.substr(0, dots));
   const auto most = dots == std::string_view::npos ? least : parse_duration(text.substr(dots + 2));
   if (!least.value || !most.value) {
-    context.problems.add(node, "latency: " + (least.value ? most : least).problem);
+    const std::string likely = likely_latency(text);
+    const std::string advice = quoted(text) + " is no duration or range with units; write " + likely;
+    context.problems.add(node, "latency: " + (likely.empty() ? (least.value ? most : least).problem : advice));
     return std::nullopt;
   }
   if (*least.value > *most.value) {

@@ -45,8 +45,8 @@ bool is_json_number(std::string_view text) {
 std::string json_of(const yaml::Node& node) {
   if (node.kind == yaml::Node::Kind::null) return "null";
   if (node.scalar()) {
-    const bool word = node.text == "true" || node.text == "false" || node.text == "null";
-    return node.plain && (word || is_json_number(node.text)) ? node.text : json_string(node.text);
+    if (const auto truth = parse_bool(node.text).value; truth && node.plain) return *truth ? "true" : "false";
+    return node.plain && (node.text == "null" || is_json_number(node.text)) ? node.text : json_string(node.text);
   }
   std::string out;
   for (std::size_t i = 0; i < node.items.size(); ++i) {

@@ -1,6 +1,7 @@
 #include "sim/scenario/downtime.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/scenario/units.hpp"
 
@@ -39,23 +40,59 @@ Duration end_of_earlier(const Fault& fault, Member member, Duration from, Downti
   return at->at <= from && at->at + *fault.lasts > from ? at->at + *fault.lasts : Duration::forever();
 }
 
-Duration end_of(const Scenario& scenario, Member member, Duration from, Downtime::Why why) {
-  Duration end = Duration::forever();
-  for (const Fault& fault : scenario.faults) {
-    if (may_revive(fault, member, why)) end = std::min(end, next_strike(fault.trigger, from));
-    end = std::min(end, end_of_earlier(fault, member, from, why));
+// When the node may run again. Faults with a fixed time are sorted, so that each counts once for all questions.
+class Revivals {
+ public:
+  Revivals(const Scenario& scenario, Member member, Downtime::Why why) : member_{member}, why_{why} {
+    for (const Fault& fault : scenario.faults) {
+      const auto* at = std::get_if<At>(&fault.trigger);
+      if (at == nullptr || std::holds_alternative<RollingRestart>(fault.action))
+        others_.push_back(&fault);
+      else if (const Duration end = end_of_earlier(fault, member, at->at, why); end != Duration::forever())
+        to_come_.emplace(at->at, end);
+      if (at != nullptr && may_revive(fault, member, why)) certain_.insert(at->at);
+    }
+    for (const MembershipChange& change : scenario.membership)
+      if (change.kind == MembershipChange::Kind::join && may_mean(change.who, member)) certain_.insert(change.at);
   }
-  for (const MembershipChange& change : scenario.membership)
-    if (change.kind == MembershipChange::Kind::join && change.at >= from && may_mean(change.who, member))
-      end = std::min(end, change.at);
-  return end;
-}
 
-// After a calm no fault strikes.
-bool may_be_calm(const Scenario& scenario, Duration at) {
-  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const Fault& fault) {
-    return std::holds_alternative<Calm>(fault.action) && next_strike(fault.trigger, {}) <= at;
-  });
+  // REQUIRES: `from` is not less than in the call before.
+  Duration first_from(Duration from) {
+    for (; !to_come_.empty() && to_come_.begin()->first <= from; to_come_.erase(to_come_.begin()))
+      ends_.insert(to_come_.begin()->second);
+    Duration end = std::min(*certain_.lower_bound(from), *ends_.upper_bound(from));
+    for (const Fault* fault : others_) {
+      if (may_revive(*fault, member_, why_)) end = std::min(end, next_strike(fault->trigger, from));
+      end = std::min(end, end_of_earlier(*fault, member_, from, why_));
+    }
+    return end;
+  }
+
+ private:
+  Member member_;
+  Downtime::Why why_;
+  std::vector<const Fault*> others_;
+  std::multimap<Duration, Duration> to_come_;  // begins and ends of faults that stop the node
+  std::set<Duration> certain_{Duration::forever()}, ends_{Duration::forever()};
+};
+
+std::vector<Downtime> downtimes_of(const Scenario& scenario, Member member, Downtime::Why why, Duration calm) {
+  std::set<Duration> begins;
+  if (why == Downtime::Why::joins_later && !scenario.group.members[member].founder) begins.insert(Duration{});
+  for (const Fault& fault : scenario.faults) {
+    const auto* at = std::get_if<At>(&fault.trigger);
+    const Target* stopped = why == Downtime::Why::crashed  ? target_of<Crash>(fault)
+                            : why == Downtime::Why::paused ? target_of<Pause>(fault)
+                                                           : nullptr;
+    if (at != nullptr && stopped != nullptr && surely_means(*stopped, member) && at->at < calm) begins.insert(at->at);
+  }
+  if (begins.empty()) return {};
+  Revivals revivals{scenario, member, why};
+  std::vector<Downtime> out;
+  for (const Duration from : begins)
+    if (const Duration end = revivals.first_from(from); end > from && (out.empty() || end > out.back().to))
+      out.push_back({from, end, why});
+  return out;
 }
 
 }  // namespace
@@ -81,26 +118,29 @@ Duration next_strike(const Trigger& trigger, Duration from) {
   return next <= every->until ? next : Duration::forever();
 }
 
-std::vector<Downtime> downtimes_of(const Scenario& scenario, Member member) {
-  std::vector<Downtime> out;
-  if (!scenario.group.members[member].founder)
-    out.push_back({{}, end_of(scenario, member, {}, Downtime::Why::joins_later), Downtime::Why::joins_later});
-  for (const Fault& fault : scenario.faults) {
-    const auto* at = std::get_if<At>(&fault.trigger);
-    const Target* crashed = target_of<Crash>(fault);
-    const Target* stopped = crashed != nullptr ? crashed : target_of<Pause>(fault);
-    if (at == nullptr || stopped == nullptr || !surely_means(*stopped, member) || may_be_calm(scenario, at->at))
-      continue;
-    const Downtime::Why why = crashed != nullptr ? Downtime::Why::crashed : Downtime::Why::paused;
-    if (const Duration end = end_of(scenario, member, at->at, why); end > at->at) out.push_back({at->at, end, why});
-  }
-  return out;
+Downtimes::Downtimes(const Scenario& scenario) : scenario_{scenario} {
+  for (const Fault& fault : scenario.faults)
+    if (std::holds_alternative<Calm>(fault.action)) calm_ = std::min(calm_, next_strike(fault.trigger, {}));
 }
 
-std::optional<Downtime> downtime_at(const Scenario& scenario, Member member, Duration at) {
-  for (const Downtime& downtime : downtimes_of(scenario, member))
-    if (downtime.from <= at && at < downtime.to) return downtime;
+std::optional<Downtime> Downtimes::find(Member member, Downtime::Why why, Duration begun_by, Duration moment) const {
+  const auto [entry, fresh] = known_.try_emplace({member, why});
+  if (fresh) entry->second = downtimes_of(scenario_, member, why, calm_);
+  const auto first = std::ranges::upper_bound(entry->second, moment, {}, &Downtime::to);
+  return first != entry->second.end() && first->from <= begun_by ? std::optional{*first} : std::nullopt;
+}
+
+std::optional<Downtime> Downtimes::at(Member member, Duration moment) const {
+  for (const Downtime::Why why : {Downtime::Why::joins_later, Downtime::Why::crashed, Downtime::Why::paused})
+    if (const auto found = find(member, why, moment, moment)) return found;
   return std::nullopt;
+}
+
+std::optional<Downtime> Downtimes::before_fault(Member member, Duration moment, bool with_pauses) const {
+  const Duration before = moment - Duration{1};
+  if (const auto found = find(member, Downtime::Why::joins_later, moment, moment)) return found;
+  if (const auto found = find(member, Downtime::Why::crashed, before, moment)) return found;
+  return with_pauses ? find(member, Downtime::Why::paused, before, moment) : std::nullopt;
 }
 
 std::string describe(const Downtime& downtime, const std::string& name) {

@@ -2,8 +2,10 @@
 // joined yet. Whatever depends on the run (`crash: leader`, `when` ...) is never certain.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/scenario/scenario.hpp"
@@ -17,9 +19,24 @@ struct Downtime {
   enum class Why : std::uint8_t { crashed, paused, joins_later } why = Why::crashed;
 };
 
-std::vector<Downtime> downtimes_of(const Scenario& scenario, Member member);
-// The downtime in which this moment lies.
-std::optional<Downtime> downtime_at(const Scenario& scenario, Member member, Duration at);
+// Finds the downtimes of a node when it is first asked for. REQUIRES: the scenario outlives it.
+class Downtimes {
+ public:
+  explicit Downtimes(const Scenario& scenario);
+
+  // The downtime in which this moment lies.
+  [[nodiscard]] std::optional<Downtime> at(Member member, Duration moment) const;
+  // The same for a fault that strikes then: what other faults begin in that moment does not count.
+  [[nodiscard]] std::optional<Downtime> before_fault(Member member, Duration moment, bool with_pauses) const;
+
+ private:
+  [[nodiscard]] std::optional<Downtime> find(Member member, Downtime::Why why, Duration begun_by,
+                                             Duration moment) const;
+
+  const Scenario& scenario_;
+  Duration calm_ = Duration::forever();                                              // after it no fault strikes
+  mutable std::map<std::pair<Member, Downtime::Why>, std::vector<Downtime>> known_;  // begins and ends ascend
+};
 
 // "n3 is down from 10s to 20s", "n3 joins only at 20s"
 std::string describe(const Downtime& downtime, const std::string& name);

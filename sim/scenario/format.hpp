@@ -104,14 +104,14 @@ struct Form {
   std::string (*show)(T);
   const char* pattern;  // a regular expression
 };
-inline constexpr Form<Duration> kDuration{parse_duration, show, "^[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h)$"};
-inline constexpr Form<Duration> kJump{parse_step, show, "^-?[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h)$"};
-inline constexpr Form<Duration> kRate{parse_interval, show_rate,
-                                      "^[0-9]+(\\.[0-9]+)?/([0-9]+(\\.[0-9]+)?)?(ns|us|ms|s|m|h)$"};
-inline constexpr Form<std::int32_t> kDrift{parse_drift, show_ppm, "^-?[0-9]+(\\.[0-9]+)?(%|ppm)$"};
-inline constexpr Form<std::uint32_t> kShare{parse_share, show_share, "^[0-9]+(\\.[0-9]+)?(%|ppm)$"};
+// Patterns are for editors. They check only the first letter of a unit of time, which has several spellings.
+inline constexpr Form<Duration> kDuration{parse_duration, show, "^\\+?([0-9]+(\\.[0-9]+)? ?([nuµμmsh][^ 0-9.]*) ?)+$"};
+inline constexpr Form<Duration> kJump{parse_step, show, "^[-+]?([0-9]+(\\.[0-9]+)? ?([nuµμmsh][^ 0-9.]*) ?)+$"};
+inline constexpr Form<Duration> kRate{parse_interval, show_rate, "^[0-9]+(\\.[0-9]+)?/[0-9.]*[nuµμmsh].*$"};
+inline constexpr Form<std::int32_t> kDrift{parse_drift, show_ppm, "^[-+]?[0-9]+(\\.[0-9]+)? ?(%|ppm)$"};
+inline constexpr Form<std::uint32_t> kShare{parse_share, show_share, "^[0-9]+(\\.[0-9]+)? ?(%|ppm)$"};
 inline constexpr Form<std::uint32_t> kDriftBound{parse_share, show_ppm, kShare.pattern};
 inline constexpr Form<std::uint64_t> kBandwidth{parse_bandwidth, show_bandwidth,
-                                                "^[0-9]+(\\.[0-9]+)?(bit|kbit|Mbit|Gbit)$"};
+                                                "^[0-9]+(\\.[0-9]+)? ?[kKmMgG]?(bit|bit/s|bps)$"};
 
 }  // namespace sim::format

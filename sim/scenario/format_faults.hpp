@@ -8,7 +8,8 @@ namespace sim::format {
 void every_keys(auto&& repeat, auto&& key) {
   key("every", repeat.every, WithinRun{Duration{1}}, {"The time between two strikes of a repeated fault.", "5s"});
   key("from", repeat.from, WithinRun{}, {"The first strike.", "10s", "after one `every`"});
-  key("until", repeat.until, WithinRun{}, {"The last strike at most.", "40s", "the end of the run"});
+  key("until", repeat.until, WithinRun{},
+      {"The last strike at most. With at: when the fault ends, in place of `for`.", "40s", "the end of the run"});
 }
 
 inline constexpr auto kRecordKinds = [] {
@@ -89,8 +90,9 @@ void action_keys(auto&& key) {
   key("pause", Pause{}, Nodes{}, {"The nodes stop for a while and go on with what they knew.", "leader, n2"});
   key("isolate", Isolate{}, Nodes{}, {"Each of the nodes is cut off from all others.", "leader"});
   key("partition", Partition{}, Groups{},
-      {"Which nodes are connected: groups of nodes (a node in no group is alone), or a shape.",
-       "[[n1, n2], [n3]], {shape: bridge}"});
+      {"Which nodes are connected: groups of nodes (a node in no group is alone), also as `n1 n2 | n3`; or a shape, "
+       "also by its name alone.",
+       "[[n1, n2], [n3]], n1 n2 | n3, halves, {shape: bridge}"});
   key("partition", ShapedPartition{}, Keys{shape_keys}, {"A partition by its shape."});
   key("cut", Cut{}, Keys{ends_keys}, {"Links are cut, in one direction only unless `both` is true."});
   key("link", LinkFault{}, Keys{changed_link_keys}, {"Links become worse."});

@@ -28,11 +28,6 @@ std::string flow_text(const yaml::Node& node) {
   return node.map() ? "{" + text + "}" : "[" + text + "]";
 }
 
-// A new node, whose mistakes are reported at `place`.
-yaml::Node node_at(const yaml::Node& place, yaml::Node::Kind kind, std::string_view text = "") {
-  return {kind, true, place.line, place.column, std::string{text}, {}, {}, place.source};
-}
-
 }  // namespace
 
 Matrix::Matrix(const yaml::Node& root, Problems& problems) : problems_{problems} {

@@ -1,5 +1,6 @@
-// Whole numbers, truth values and ids. YAML's other notations for them are refused, since they
+// Whole numbers, truth values and ids. Notations that YAML 1.2 has dropped are refused, since they
 // mean different things to different readers (012 is 10 to one and 12 to another).
+#include <charconv>
 #include <string_view>
 
 #include "sim/scenario/suggest.hpp"
@@ -27,7 +28,8 @@ std::string number_problem(std::string_view text) {
   }
   std::string bare;
   for (const char c : text) bare += c == '_' || c == ',' ? std::string{} : std::string{c};
-  if (is_digit(text.empty() ? ' ' : text[0]) && all_digits(bare)) {
+  const bool in_threes = text.size() - text.find_last_of("_,") == 4;  // 1,5 is no 15
+  if (is_digit(text.empty() ? ' ' : text[0]) && all_digits(bare) && in_threes) {
     return quoted(text) + " has digit groups; write " + bare;
   }
   if (text.starts_with("0x") || text.starts_with("0o"))
@@ -73,10 +75,22 @@ Parsed<std::uint64_t> parse_count(std::string_view text) {
   return static_cast<std::uint64_t>(*value);
 }
 
+Parsed<std::uint64_t> parse_whole(std::string_view text) {
+  std::uint64_t value = 0;
+  if (text.starts_with("0x") || text.starts_with("0o")) {
+    const auto [end, error] =
+        std::from_chars(text.data() + 2, text.data() + text.size(), value, text[1] == 'x' ? 16 : 8);
+    if (error == std::errc{} && end == text.data() + text.size()) return value;
+  }
+  std::string_view digits = text.substr(text.starts_with('+') ? 1 : 0);
+  if (digits.ends_with(".0")) digits.remove_suffix(2);
+  return parse_count(all_digits(digits) ? digits : text);
+}
+
 Parsed<std::int64_t> parse_integer(std::string_view text) {
   using Result = Parsed<std::int64_t>;
   const bool negative = text.starts_with('-');
-  const auto size = parse_count(negative ? text.substr(1) : text);
+  const auto size = parse_whole(negative ? text.substr(1) : text);
   if (!size.value) return Result::wrong(size.problem);
   const std::uint64_t most = std::uint64_t{INT64_MAX} + (negative ? 1 : 0);
   if (*size.value > most) return Result::wrong(quoted(text) + " does not fit into 64 bits");
@@ -84,8 +98,8 @@ Parsed<std::int64_t> parse_integer(std::string_view text) {
 }
 
 Parsed<bool> parse_bool(std::string_view text) {
-  if (text == "true") return true;
-  if (text == "false") return false;
+  if (text == "true" || text == "True" || text == "TRUE") return true;
+  if (text == "false" || text == "False" || text == "FALSE") return false;
   return Parsed<bool>::wrong(quoted(text) + " is neither true nor false");
 }
 

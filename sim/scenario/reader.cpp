@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/scenario/other_words.hpp"
 #include "sim/scenario/text_check.hpp"
 
 namespace sim {
@@ -11,7 +12,7 @@ namespace {
 constexpr std::size_t kMostListed = 20;
 
 bool ignored(std::string_view key) {
-  return key.starts_with("x-");
+  return key.starts_with("x-") || key == "$schema";
 }
 
 bool contains(const Words& words, std::string_view word) {
@@ -148,7 +149,8 @@ void Fields::finish() const {
     if (problems_.full()) return;
     if (ignored(name) || contains(known_, name)) continue;
     const std::string in = path_.empty() ? "" : " in " + path_;
-    problems_.add(map_.keys[place], "unknown key " + quoted(name) + in + hint(name, known_));
+    const std::string ours = hint_for_other_word(name, known_);
+    problems_.add(map_.keys[place], "unknown key " + quoted(name) + in + (ours.empty() ? hint(name, known_) : ours));
   }
 }
 
@@ -172,7 +174,7 @@ bool Fields::truth(std::string_view name, bool& out) {
 }
 
 std::optional<std::uint64_t> Fields::whole(const yaml::Node& node, std::string_view name) {
-  if (!node.scalar() || node.plain) return read(node, name, parse_count, problems_);
+  if (!node.scalar() || node.plain) return read(node, name, parse_whole, problems_);
   problems_.add(node, std::string{name} + ": expected a whole number without quotes");
   return std::nullopt;
 }

@@ -10,13 +10,13 @@ namespace {
 constexpr std::size_t kLongestWord = 64;  // longer ones are never near anything
 constexpr std::size_t kLongestList = 40;
 
+}  // namespace
+
 std::string lower(std::string_view text) {
   std::string out{text};
   for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   return out;
 }
-
-}  // namespace
 
 std::size_t edit_distance(std::string_view a, std::string_view b) {
   const std::size_t width = b.size() + 1;

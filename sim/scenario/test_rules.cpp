@@ -13,7 +13,7 @@ const std::vector<InvariantRule>& test_rules() {
       {"two-leaders", "Without epochs: no two running nodes both lead for longer than `observe.handover`."},
       {"exclusive", "At most one node at a time is in each state under `observe.exclusive`."},
       {"command", "The command under `expect` ends with exit code 0."},
-      {"message-storm", "All programs together print fewer than 100000 lines in a second."},
+      {"message-storm", "All programs together print fewer than 100000 lines, and 128 MB, in a second."},
       {"no-init-answer", "Each program answers `init` within 10 s."},
       {"no-topology-answer", "Each program answers `topology` within 10 s, if the test sends it."},
       {"not-json", "Every line on stdout is a JSON object; other output belongs on stderr."},

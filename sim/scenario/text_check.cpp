@@ -19,20 +19,9 @@ std::string character_problem(std::string_view rest, std::size_t length) {
   const auto byte = static_cast<unsigned char>(rest[0]);
   if (length == 0) return "byte " + hex(byte) + " is not valid UTF-8; save the file as UTF-8 text";
   if (byte == 0) return "a NUL byte; this is not a text file";
-  if (byte == '\r' && !rest.starts_with("\r\n"))
-    return "a carriage return without a line feed; end lines with LF or CRLF";
   const bool blank = byte == '\t' || byte == '\n' || byte == '\r';
   if ((byte < 0x20 && !blank) || byte == 0x7F) return "control character " + hex(byte) + "; this is not a text file";
   return "";
-}
-
-// Where a tab stands among the blanks before the first word of the line that `rest` begins with; npos: nowhere.
-std::size_t tab_in_indent(std::string_view rest) {
-  const std::size_t word = rest.find_first_not_of(" \t");
-  if (word == std::string_view::npos || rest[word] == '\r' || rest[word] == '\n' || rest[word] == '#') {
-    return std::string_view::npos;
-  }
-  return rest.substr(0, word).find('\t');
 }
 
 }  // namespace
@@ -55,13 +44,10 @@ std::optional<Refusal> text_problem(std::string_view text) {
   int line = 1, column = 1;
   while (!text.empty()) {
     const std::size_t length = utf8_length(text);
-    const std::size_t tab = column == 1 ? tab_in_indent(text) : std::string_view::npos;
-    if (tab != std::string_view::npos) {
-      return Refusal{line, static_cast<int>(tab) + 1, "a tab in the indentation; YAML wants spaces"};
-    }
-    if (const std::string problem = character_problem(text, length); !problem.empty()) {
-      return Refusal{line, column, problem};
-    }
+    const bool printable = text[0] >= ' ' && text[0] <= '~';
+    if (!printable)
+      if (std::string problem = character_problem(text, length); !problem.empty())
+        return Refusal{line, column, std::move(problem)};
     column += static_cast<int>(length);
     if (text[0] == '\n') ++line, column = 1;
     text.remove_prefix(length);

@@ -27,16 +27,25 @@ constexpr std::array<Unit, 2> kShareUnits{{{"ppm", 1}, {"%", 10'000}}};
 constexpr std::array<Unit, 4> kBitUnits{{{"bit", 1}, {"kbit", 1'000}, {"Mbit", 1'000'000}, {"Gbit", 1'000'000'000}}};
 constexpr core::Duration kLongestDuration{360'000'000'000'000'000};  // 100,000 h
 
-// A kind of value with a unit: its name, an example, and the unit to propose if there is none.
+// Other spellings of these units that have only one meaning. To tc, "mbps" is bytes.
+using Spelling = std::pair<std::string_view, std::string_view>;
+constexpr Spelling kSpellings[]{
+    {"nsec", "ns"},   {"µs", "us"},     {"μs", "us"},     {"usec", "us"},   {"msec", "ms"},   {"millis", "ms"},
+    {"sec", "s"},     {"secs", "s"},    {"second", "s"},  {"seconds", "s"}, {"min", "m"},     {"mins", "m"},
+    {"minute", "m"},  {"minutes", "m"}, {"hr", "h"},      {"hour", "h"},    {"hours", "h"},   {"milliseconds", "ms"},
+    {"bps", "bit"},   {"kbps", "kbit"}, {"Kbps", "kbit"}, {"Mbps", "Mbit"}, {"Gbps", "Gbit"}, {"Kbit", "kbit"},
+    {"mbit", "Mbit"}, {"gbit", "Gbit"}};
+
+// A kind of value with a unit: its name, an example, and the two units that a bare number most likely means.
 struct Family {
-  std::string_view what, example, usual;
+  std::string_view what, example, usual, other;
   std::span<const Unit> units;
 };
 
-constexpr Family kTime{"a duration", "60s", "s", kTimeUnits};
-constexpr Family kShare{"a share", "1%", "%", kShareUnits};
-constexpr Family kDrift{"a drift", "200ppm", "ppm", kShareUnits};
-constexpr Family kBits{"a bandwidth", "10Mbit", "Mbit", kBitUnits};
+constexpr Family kTime{"a duration", "60s", "s", "ms", kTimeUnits};
+constexpr Family kShare{"a share", "1%", "%", "", kShareUnits};
+constexpr Family kDrift{"a drift", "200ppm", "ppm", "", kShareUnits};
+constexpr Family kBits{"a bandwidth", "10Mbit", "Mbit", "bit", kBitUnits};
 
 // A number that a text begins with: digits / scale. At most 18 digits, so that nothing overflows.
 struct Decimal {
@@ -69,60 +78,63 @@ Words names(const Family& family) {
   return list;
 }
 
-// The right unit for one that other programs use: sec, min, hours, msec.
-std::string_view usual_time_unit(std::string_view word) {
-  using Pair = std::pair<std::string_view, std::string_view>;
-  constexpr std::array<Pair, 8> usual{{{"milli", "ms"},
-                                       {"msec", "ms"},
-                                       {"micro", "us"},
-                                       {"usec", "us"},
-                                       {"nano", "ns"},
-                                       {"sec", "s"},
-                                       {"min", "m"},
-                                       {"h", "h"}}};
-  for (const auto& [prefix, unit] : usual) {
-    if (word.starts_with(prefix)) return unit;
-  }
-  return "";
+const Unit* unit_named(std::string_view name, const Family& family) {
+  if (family.what == kBits.what && name.ends_with("bit/s")) name.remove_suffix(2);
+  for (const auto& [spelling, meant] : kSpellings)
+    if (name == spelling) name = meant;
+  const auto found = std::ranges::find(family.units, name, &Unit::name);
+  return found == family.units.end() ? nullptr : &*found;
 }
 
-std::string unit_problem(std::string_view text, const Decimal& number, const Family& family) {
-  const std::string digits{text.substr(0, text.size() - number.rest.size())};
-  const std::size_t begin = number.rest.find_first_not_of(' ');  // of the unit
-  if (begin == std::string_view::npos) {
-    std::string list;
-    for (const Unit& unit : family.units) list += " " + std::string{unit.name};
-    return quoted(text) + " has no unit; write " + digits + std::string{family.usual} + " (units:" + list + ")";
-  }
-  if (begin > 0)
-    return quoted(text) + " has a blank before its unit; write " + digits + std::string{number.rest.substr(begin)};
-  const std::string_view near = family.what == kTime.what ? usual_time_unit(number.rest) : "";
-  const std::string advice =
-      near.empty() ? hint(number.rest, names(family)) : "; did you mean '" + std::string{near} + "'?";
-  return "unknown unit " + quoted(number.rest) + " in " + quoted(text) + advice;
+// Other programs write a share as a number up to 1.
+std::string with_likely_unit(std::string_view text, const Decimal& number, const Family& family) {
+  const std::string digits{text.substr(0, text.size() - number.rest.size())},
+      usual = digits + std::string{family.usual};
+  if (!family.other.empty()) return usual + " or " + digits + std::string{family.other};
+  if (number.digits >= number.scale) return number.digits == number.scale ? usual + " or 100%" : usual;
+  return show_share(static_cast<std::uint32_t>(static_cast<Wide>(number.digits) * 1'000'000 / number.scale));
 }
 
-// The text as a whole number of the finest unit.
+// A unit that is only similar would change the value, so it is not proposed.
+std::string unit_problem(std::string_view text, const Decimal& number, std::string_view unit, const Family& family) {
+  std::string list;
+  for (const Unit& known : family.units) list += " " + std::string{known.name};
+  if (unit.empty())
+    return quoted(text) + " has no unit; write " + with_likely_unit(text, number, family) + " (units:" + list + ")";
+  std::string advice = "; units:" + list;
+  for (const std::string& name : names(family))
+    if (lower(name) == lower(unit)) advice = "; did you mean '" + name + "'?";
+  return "unknown unit " + quoted(unit) + " in " + quoted(text) + advice;
+}
+
+// The text as a whole number of the finest unit. A duration may have several parts, as in 1m30s.
 Parsed<std::uint64_t> scaled(std::string_view text, const Family& family) {
   using Result = Parsed<std::uint64_t>;
-  const Decimal number = read_decimal(text);
   if (text.starts_with('-') && is_digit(text.substr(1, 1).empty() ? ' ' : text[1])) {
     return Result::wrong(quoted(text) + " is negative; " + std::string{family.what} + " is not");
   }
-  if (!number.ok) {
-    return Result::wrong(quoted(text) + " is not " + std::string{family.what} + "; write it as in " +
-                         std::string{family.example});
-  }
-  for (const Unit& unit : family.units) {
-    if (unit.name != number.rest) continue;
-    const Wide total = static_cast<Wide>(number.digits) * unit.factor;
-    if (total % number.scale != 0) {
+  Wide sum = 0;
+  const Unit* before = nullptr;
+  for (std::string_view rest = text.substr(text.starts_with('+') ? 1 : 0); before == nullptr || !rest.empty();) {
+    const Decimal number = read_decimal(rest);
+    rest = number.rest.substr(std::min(number.rest.find_first_not_of(' '), number.rest.size()));
+    const std::string_view name =
+        rest.substr(0, family.what == kTime.what ? rest.find_first_of(" 0123456789") : rest.npos);
+    const Unit* const unit = unit_named(name, family);
+    if (!number.ok || (before != nullptr && (name.empty() || (unit != nullptr && unit >= before))))
+      return Result::wrong(quoted(text) + " is not " + std::string{family.what} + "; write it as in " +
+                           std::string{family.example});
+    if (unit == nullptr) return Result::wrong(unit_problem(text, number, name.empty() ? rest : name, family));
+    const Wide part = static_cast<Wide>(number.digits) * unit->factor;
+    if (part % number.scale != 0) {
       return Result::wrong(quoted(text) + " is finer than 1" + std::string{family.units.front().name});
     }
-    if (total / number.scale > INT64_MAX) return Result::wrong(quoted(text) + " is too large");
-    return static_cast<std::uint64_t>(total / number.scale);
+    sum += part / number.scale;
+    rest.remove_prefix(std::min(rest.find_first_not_of(' ', name.size()), rest.size()));
+    before = unit;
   }
-  return Result::wrong(unit_problem(text, number, family));
+  if (sum > INT64_MAX) return Result::wrong(quoted(text) + " is too large");
+  return static_cast<std::uint64_t>(sum);
 }
 
 }  // namespace

@@ -15,25 +15,28 @@ Duration first_leader_after(const Scenario& scenario) {
 }
 
 // When the first event is submitted; forever(): none is. Applications submit events of their own.
-Duration first_submission(const Scenario& scenario) {
+Duration first_submission(const DecodedFile& file) {
+  const Scenario& scenario = file.scenario;
   if (scenario.dispatch || scenario.lights) return {};
   Duration first = has_clients(scenario) && scenario.events.empty() ? scenario.test->start : Duration::forever();
   for (const SubmitLoad& load : scenario.workload)
     if (load.start < load.stop) first = std::min(first, load.start);
   for (const PlannedEvent& event : scenario.events)
-    if (!downtime_at(scenario, event.from, event.at)) first = std::min(first, event.at);
+    if (!file.downtimes.at(event.from, event.at)) first = std::min(first, event.at);
   return first;
 }
 
 // The node has not run for so long before this moment that nobody follows it any more.
-std::string long_away(const Scenario& scenario, const Expect::FinalLeader& leader, Duration at) {
+std::string long_away(const DecodedFile& file, const Expect::FinalLeader& leader, Duration at) {
+  const Scenario& scenario = file.scenario;
   if (leader.who != Expect::FinalLeader::Who::member) return "";
-  const auto away = downtime_at(scenario, leader.member, at);
+  const auto away = file.downtimes.at(leader.member, at);
   if (!away || away->from + scenario.expect.settle > at) return "";
   return describe(*away, scenario.group.members[leader.member].name);
 }
 
-void warn_of_leaders(const Scenario& scenario, const yaml::Node& expect, Problems& warnings) {
+void warn_of_leaders(const DecodedFile& file, const yaml::Node& expect, Problems& warnings) {
+  const Scenario& scenario = file.scenario;
   const Duration earliest = first_leader_after(scenario);
   const std::string wait = "a group elects its first leader `answer_timeout` (" +
                            show(scenario.group.timing.answer_timeout) + ") after it starts";
@@ -42,17 +45,18 @@ void warn_of_leaders(const Scenario& scenario, const yaml::Node& expect, Problem
                  "leader_within: " + show(*scenario.expect.leader_within) + " cannot be met: " + wait);
   const yaml::Node& times = value_in(expect, "leader_at");
   for (const Expect::LeaderAt& wanted : scenario.expect.leader_at) {
-    std::string why = long_away(scenario, wanted.leader, wanted.at);
+    std::string why = long_away(file, wanted.leader, wanted.at);
     if (wanted.at < earliest && wanted.leader.who != Expect::FinalLeader::Who::none) why = wait;
     if (!why.empty()) warnings.add(times, "leader_at: this cannot be met at " + show(wanted.at) + ": " + why);
   }
   if (!scenario.expect.final_leader) return;
-  if (const std::string why = long_away(scenario, *scenario.expect.final_leader, scenario.duration); !why.empty())
+  if (const std::string why = long_away(file, *scenario.expect.final_leader, scenario.duration); !why.empty())
     warnings.add(value_in(expect, "final_leader"), "final_leader: this cannot be met: " + why);
 }
 
-void warn_of_deliveries(const Scenario& scenario, const yaml::Node& expect, Problems& warnings) {
-  const Duration first = first_submission(scenario);
+void warn_of_deliveries(const DecodedFile& file, const yaml::Node& expect, Problems& warnings) {
+  const Scenario& scenario = file.scenario;
+  const Duration first = first_submission(file);
   const core::Timing& timing = scenario.group.timing;
   const Duration grace = timing.election_timeout + timing.hold_timeout;
   const bool nothing = first == Duration::forever();
@@ -120,8 +124,8 @@ void warn_of_invariants(const Scenario& scenario, const yaml::Node& expect, Prob
 void warn_of_expectations(const DecodedFile& file, Problems& warnings) {
   const yaml::Node& expect = value_in(file.root, "expect");
   if (&expect == &file.root) return;
-  warn_of_leaders(file.scenario, expect, warnings);
-  warn_of_deliveries(file.scenario, expect, warnings);
+  warn_of_leaders(file, expect, warnings);
+  warn_of_deliveries(file, expect, warnings);
   warn_of_counts(file.scenario, expect, warnings);
   warn_of_invariants(file.scenario, expect, warnings);
 }

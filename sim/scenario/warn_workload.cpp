@@ -30,20 +30,21 @@ std::vector<Member> senders_in(const Scenario& scenario, const Target& from) {
   return known ? senders : std::vector<Member>{};
 }
 
-void warn_of_load(const Scenario& scenario, const SubmitLoad& load, const yaml::Node& item, Problems& warnings) {
+void warn_of_load(const DecodedFile& file, const SubmitLoad& load, const yaml::Node& item, Problems& warnings) {
+  const Scenario& scenario = file.scenario;
   if (load.start >= load.stop)
     return warnings.add(value_in(item, "submit"), "submit: this load submits nothing: " + too_short(scenario));
   const std::vector<Member> senders = senders_in(scenario, load.from);
   const auto is_away = [&](Member member) {
-    const auto away = downtime_at(scenario, member, load.start);
+    const auto away = file.downtimes.at(member, load.start);
     return away && away->to >= load.stop;
   };
   if (!senders.empty() && std::all_of(senders.begin(), senders.end(), is_away)) {
     const Member first = senders.front();
-    warnings.add(value_in(item, "from"),
-                 "from: this load submits nothing: " +
-                     describe(*downtime_at(scenario, first, load.start), name_in(scenario, first)) +
-                     (senders.size() > 1 ? ", and so on" : "") + "; choose another node or another time");
+    warnings.add(value_in(item, "from"), "from: this load submits nothing: " +
+                                             describe(*file.downtimes.at(first, load.start), name_in(scenario, first)) +
+                                             (senders.size() > 1 ? ", and so on" : "") +
+                                             "; choose another node or another time");
   }
   if (load.chain > 1 && senders.size() == 1)
     warnings.add(value_in(item, "chain"),
@@ -51,8 +52,9 @@ void warn_of_load(const Scenario& scenario, const SubmitLoad& load, const yaml::
                      name_in(scenario, senders.front()) + "; name more nodes in 'from'");
 }
 
-void warn_of_event(const Scenario& scenario, const PlannedEvent& event, const yaml::Node& item, Problems& warnings) {
-  const auto away = downtime_at(scenario, event.from, event.at);
+void warn_of_event(const DecodedFile& file, const PlannedEvent& event, const yaml::Node& item, Problems& warnings) {
+  const Scenario& scenario = file.scenario;
+  const auto away = file.downtimes.at(event.from, event.at);
   if (!away || !event.request.empty()) return;  // a request waits until its node runs
   warnings.add(value_in(item, "from"), "from: " + quoted(event.name) +
                                            " is never submitted: " + describe(*away, name_in(scenario, event.from)) +
@@ -67,15 +69,16 @@ const MembershipChange* change_before(const Scenario& scenario, const Membership
   return last;
 }
 
-void warn_of_change(const Scenario& scenario, const MembershipChange& change, const yaml::Node& item,
+void warn_of_change(const DecodedFile& file, const MembershipChange& change, const yaml::Node& item,
                     Problems& warnings) {
+  const Scenario& scenario = file.scenario;
   const bool joins = change.kind == ChangeKind::join;
   const std::string key = joins ? "join" : "leave";
   for (const Atom& atom : change.who) {
     if (atom.who != Atom::Who::member) continue;
     const std::string& name = name_in(scenario, atom.member);
     const MembershipChange* before = change_before(scenario, change, atom.member);
-    const auto away = joins ? std::nullopt : downtime_at(scenario, atom.member, change.at);
+    const auto away = joins ? std::nullopt : file.downtimes.at(atom.member, change.at);
     if (before != nullptr && before->kind == change.kind && surely_means(before->who, atom.member))
       warnings.add(value_in(item, key), key + ": this has no effect: " + name + (joins ? " joins at " : " leaves at ") +
                                             show(before->at) + " already");
@@ -98,7 +101,7 @@ void warn_of_dispatch(const DecodedFile& file, Problems& warnings) {
 void warn_of_workload(const DecodedFile& file, Problems& warnings) {
   const Scenario& scenario = file.scenario;
   const auto each = [&](const auto& list, const auto& items, auto warn) {
-    for (std::size_t i = 0; i < list.size(); ++i) warn(scenario, list[i], *items[i], warnings);
+    for (std::size_t i = 0; i < list.size(); ++i) warn(file, list[i], *items[i], warnings);
   };
   each(scenario.workload, file.items.loads, warn_of_load);
   each(scenario.events, file.items.events, warn_of_event);

@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "sim/scenario/downtime.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -22,6 +23,7 @@ struct DecodedFile {
   const Scenario& scenario;
   const yaml::Node& root;
   const Items& items;
+  Downtimes downtimes{scenario};
 };
 
 // In parts: the workload, the faults, what is expected, and what programs do not have.

@@ -6,18 +6,29 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <sstream>
 #include <utility>
 
 #include "sim/scenario/text_check.hpp"
+#include "sim/scenario/yaml_quirks.hpp"
 
 namespace sim::yaml {
 namespace {
 
 constexpr std::size_t kMaxDepth = 32;
 constexpr std::size_t kMaxNodes = 200'000;  // of a short text; else one for each four bytes
+constexpr std::size_t kMaxText = 64 << 20;  // bytes of all values
+constexpr int kMaxDocuments = 8;  // all but one of them empty; at some mistakes the parser finds them for ever
+
+// Unlike other refusals, it does not depend on what follows in the text.
+struct OverLimit : Refusal {};
+
+std::size_t most_values(std::string_view text) {
+  return std::max(kMaxNodes, text.size() / 4);
+}
 
 Refusal refusal(const YAML::Mark& mark, std::string message) {
   return {mark.line + 1, mark.column + 1, std::move(message)};
@@ -27,6 +38,13 @@ std::size_t size_of(const Node& node) {
   std::size_t size = 1 + node.keys.size();
   for (const Node& item : node.items) size += size_of(item);
   return size;
+}
+
+std::size_t text_in(const Node& node) {
+  std::size_t bytes = node.text.size();
+  for (const Node& key : node.keys) bytes += key.text.size();
+  for (const Node& item : node.items) bytes += text_in(item);
+  return bytes;
 }
 
 std::size_t depth_of(const Node& node) {
@@ -65,31 +83,33 @@ void resolve_merge_keys(Node& map) {
 // nesting or aliases grow beyond bounds. The parser recurses only after it has told us of a new level.
 class Builder : public YAML::EventHandler {
  public:
-  Builder(std::size_t bytes, const Source* source) : source_{source}, most_{std::max(kMaxNodes, bytes / 4)} {}
+  Builder(std::string_view text, const Source* source) : source_{source}, most_{most_values(text)} {}
 
   Node take() { return std::move(root_); }
   [[nodiscard]] bool empty() const { return documents_ == 0; }
 
   void OnDocumentStart(const YAML::Mark& mark) override {
-    if (++documents_ == 1) return;
-    throw refusal(
-        mark, "what follows here is a second document; a file holds one scenario (is a ':' without a space after it?)");
+    document_ = mark;
+    if (++documents_ > kMaxDocuments) throw second_document();
   }
   void OnDocumentEnd() override {}
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override { add(made(mark, Node::Kind::null), anchor); }
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
-    refuse_tag(mark, tag);
+    const std::string_view type = type_of(mark, tag);
+    if (type == "null") return OnNull(mark, anchor);
     Node node = made(mark, Node::Kind::scalar);
-    node.plain = tag != "!";
-    node.text = value;
+    node.plain = type != "!" && type != "str";
+    node.text = with_whole_characters(value);
+    count(mark, 0, value.size());
     add(std::move(node), anchor);
   }
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     const auto known = anchors_.find(anchor);
     if (known == anchors_.end()) throw refusal(mark, "this alias stands inside the value that it names");
-    if (open_.size() + depth_of(known->second) > kMaxDepth) throw refusal(mark, "nested deeper than 32 levels");
-    count(mark, size_of(known->second));
+    if (open_.size() + depth_of(known->second) > kMaxDepth)
+      throw OverLimit{refusal(mark, "nested deeper than 32 levels")};
+    count(mark, size_of(known->second), text_in(known->second));
     add(known->second, 0);
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -110,19 +130,30 @@ class Builder : public YAML::EventHandler {
   };
 
   // The parser says "?" for plain and "!" for quoted values; anything else was written by the user.
-  static void refuse_tag(const YAML::Mark& mark, const std::string& tag) {
-    if (tag.size() > 1) throw refusal(mark, "tags such as !!str are not supported; leave it out");
+  static std::string_view type_of(const YAML::Mark& mark, std::string_view tag) {
+    if (tag.size() <= 1) return tag;
+    for (const std::string_view type : {"str", "int", "float", "bool", "null", "seq", "map"})
+      if (tag == "tag:yaml.org,2002:" + std::string{type}) return type;
+    throw refusal(mark, "of tags only those of JSON's types are supported, such as !!str; leave it out");
   }
 
-  void count(const YAML::Mark& mark, std::size_t more) {
-    nodes_ += more;
-    if (nodes_ > most_)
-      throw refusal(mark,
-                    "more than " + std::to_string(most_) + " values, aliases written out; no scenario needs that");
+  [[nodiscard]] Refusal second_document() const {
+    return refusal(document_,
+                   "what follows here is a second document; a file holds one scenario (is a ':' without a space after "
+                   "it?)");
+  }
+
+  void count(const YAML::Mark& mark, std::size_t nodes, std::size_t bytes) {
+    nodes_ += nodes;
+    bytes_ += bytes;
+    if (nodes_ <= most_ && bytes_ <= kMaxText) return;
+    const std::string limit = nodes_ > most_ ? std::to_string(most_) + " values" : "64 MiB of text";
+    throw OverLimit{refusal(mark, "more than " + limit + ", aliases written out; no scenario needs that")};
   }
 
   Node made(const YAML::Mark& mark, Node::Kind kind) {
-    count(mark, 1);
+    if (root_.kind != Node::Kind::null && kind != Node::Kind::null) throw second_document();
+    count(mark, 1, 0);
     Node node;
     node.kind = kind;
     node.source = source_;
@@ -132,8 +163,8 @@ class Builder : public YAML::EventHandler {
   }
 
   void open(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, Node::Kind kind) {
-    refuse_tag(mark, tag);
-    if (open_.size() == kMaxDepth) throw refusal(mark, "nested deeper than 32 levels");
+    type_of(mark, tag);
+    if (open_.size() == kMaxDepth) throw OverLimit{refusal(mark, "nested deeper than 32 levels")};
     open_.push_back({made(mark, kind), anchor});
   }
 
@@ -146,11 +177,11 @@ class Builder : public YAML::EventHandler {
 
   void add(Node node, YAML::anchor_t anchor) {
     if (anchor != 0) {
-      count({}, size_of(node));
+      count({}, size_of(node), text_in(node));
       anchors_[anchor] = node;
     }
     if (open_.empty()) {
-      root_ = std::move(node);
+      if (root_.kind == Node::Kind::null) root_ = std::move(node);
       return;
     }
     Node& parent = open_.back().node;
@@ -163,7 +194,8 @@ class Builder : public YAML::EventHandler {
   Node root_;
   std::vector<Open> open_;
   std::map<YAML::anchor_t, Node> anchors_;
-  std::size_t most_, nodes_ = 0;
+  std::size_t most_, nodes_ = 0, bytes_ = 0;
+  YAML::Mark document_;
   int documents_ = 0;
 };
 
@@ -179,6 +211,7 @@ std::string in_plain_words(const std::string& message) {
       {"the referenced anchor is not defined", "no anchor (&) of this name stands before the alias"},
       {"unknown token", "this character cannot begin a value; put the value in quotes"},
   };
+  if (message.starts_with("invalid unicode")) return "this escape is no character; write it as in \\U0001F600";
   const auto found = words.find(message);
   return found == words.end() ? "not valid YAML: " + message : found->second;
 }
@@ -192,6 +225,27 @@ Refusal refusal_at_end(std::string_view text, std::string message) {
   return {line, std::max(1, static_cast<int>(text.size() - begin)), std::move(message)};
 }
 
+void feed(std::string_view text, Builder& builder) {
+  // The comment ends the file with neither a blank nor a ':'. After a blank the parser takes an open quote for closed.
+  std::istringstream in{with_joined_surrogates(text) + (text.ends_with('\n') ? "#" : "\n#")};
+  YAML::Parser parser(in);
+  while (parser.HandleNextDocument(builder)) {
+  }
+}
+
+std::optional<Refusal> early_refusal(std::string_view text) try {
+  const std::string beginning = suspect_beginning(text, most_values(text));
+  Builder builder(beginning, nullptr);
+  if (!beginning.empty()) feed(beginning, builder);
+  return std::nullopt;
+} catch (const OverLimit& refused) {
+  return refused;
+} catch (const Refusal&) {
+  return std::nullopt;
+} catch (const YAML::Exception&) {
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::size_t Node::index_of(std::string_view key) const {
@@ -200,16 +254,16 @@ std::size_t Node::index_of(std::string_view key) const {
 
 std::variant<Node, Refusal> parse(std::string_view text, const Source* source) {
   if (const auto problem = text_problem(text)) return *problem;
-  // The comment ends the file with neither a blank nor a ':'. After a blank the parser takes an open quote for closed.
-  std::istringstream in{std::string{text} + "\n#"};
-  Builder builder(text.size(), source);
+  if (const auto refused = early_refusal(text)) return *refused;
+  Builder builder(text, source);
   try {
-    YAML::Parser parser(in);
-    while (parser.HandleNextDocument(builder)) {
-    }
+    feed(text, builder);
   } catch (const Refusal& refused) {
     return refused;
   } catch (const YAML::Exception& error) {
+    const int line = error.mark.line + 1, tab = column_of_indenting_tab(text, line);
+    if (tab > 0 && error.msg.starts_with("illegal") && error.msg != "illegal EOF in scalar")
+      return Refusal{line, tab, "a tab in the indentation; YAML wants spaces"};
     const bool at_end = error.mark.pos >= static_cast<int>(text.size());
     return at_end ? refusal_at_end(text, in_plain_words(error.msg)) : refusal(error.mark, in_plain_words(error.msg));
   }

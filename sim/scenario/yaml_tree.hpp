@@ -31,18 +31,19 @@ struct Node {
   [[nodiscard]] std::size_t index_of(std::string_view key) const;
 };
 
+// A new node, whose mistakes are reported at `place`.
+inline Node node_at(const Node& place, Node::Kind kind, std::string_view text = "") {
+  return {kind, true, place.line, place.column, std::string{text}, {}, {}, place.source};
+}
+
 // Why a text cannot be read as a YAML document.
 struct Refusal {
   int line = 1, column = 1;  // as in Node
   std::string message;
 };
 
-constexpr std::string_view without_byte_order_mark(std::string_view text) {
-  return text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
-}
-
-// Parses a text with one document. Aliases become copies, and merge keys (<<) are resolved. Tags, several documents and
-// too large texts are refused.
+// Parses a text with one document. Aliases become copies, and merge keys (<<) are resolved. Tags of applications,
+// several documents and too large texts are refused.
 std::variant<Node, Refusal> parse(std::string_view text, const Source* source = nullptr);
 
 }  // namespace sim::yaml

@@ -45,7 +45,7 @@ TEST_CASE("dispatch: what is wrong is said where it stands") {
   wrong("workload: [{dispatch: {ambulance: 2}}]\n",
         "3:24: unknown key 'ambulance' in dispatch; did you mean 'ambulances'?");
   wrong("workload: [{dispatch: {cars: 0}}]\n", "3:30: cars: 0 is out of range; it must be from 1 to 10000");
-  wrong("workload: [{dispatch: {leg: 5}}]\n", "3:29: leg: '5' has no unit; write 5s (units: ns us ms s m h)");
+  wrong("workload: [{dispatch: {leg: 5}}]\n", "3:29: leg: '5' has no unit; write 5s or 5ms (units: ns us ms s m h)");
   wrong("workload: [{dispatch: {start: 5s, stop: 5s}}]\n", "3:41: stop: 5s is not after start (5s)");
   wrong("workload: [{dispatch: 5}]\n",
         "3:23: dispatch: expected keys with values, as in 'key: value', not the single value '5'");

@@ -20,7 +20,6 @@ TEST_CASE("a fault says once when it strikes") {
   wrong(fault("every: 0s, crash: n1"), "3:19: every: 0s is out of range; it must be from 1ns to 60s");
   wrong(fault("every: 1ns, crash: n1"), "3:19: every: this would strike more than 1000000 times");
   wrong(fault("every: 5s, from: 9s, until: 8s, crash: n1"), "3:29: every: the first strike at 9s is after until (8s)");
-  wrong(fault("at: 1s, until: 8s, crash: n1"), "3:20: 'until' goes with 'every', which is not given");
   wrong(fault("at: 1s, plus: 8s, crash: n1"), "3:20: 'plus' goes with 'when', which is not given");
   wrong(fault("when: {nth: 2}, crash: it"), "3:18: when: 'kind' is missing");
   wrong(fault("when: {kind: delivr}, crash: it"), "3:25: kind: unknown value 'delivr'; did you mean 'deliver'?");
@@ -63,10 +62,13 @@ TEST_CASE("partitions, cuts and links are possible") {
   wrong(fault("at: 1s, partition: [leader, [leader, n1]]"), "3:41: partition: 'leader' is in two groups");
   wrong(fault("at: 1s, partition: []"), "3:31: partition: no groups; give at least one, as in [[n1, n2], [n3]]");
   wrong(fault("at: 1s, partition: [[n1], []]"), "3:38: partition: an empty list means nobody; name at least one node");
-  wrong(fault("at: 1s, partition: [n1, [n2]]"), "3:32: partition: a group is a list; write [n1]");
+  wrong(fault("at: 1s, partition: [n1, [n2]]"),
+        "3:32: partition: a group is a list, as in [[n1, n2], [n3]]; to cut single nodes off, use `isolate`");
   wrong(fault("at: 1s, partition: {shape: brige}"), "3:39: shape: unknown value 'brige'; did you mean 'bridge'?");
-  wrong(fault("at: 1s, partition: halves"),
-        "3:31: partition: expected groups as in [[n1, n2], [n3]] or {shape: bridge}, not the single value 'halves'");
+  wrong(fault("at: 1s, partition: half"),
+        "3:31: partition: expected groups as in [[n1, n2], [n3]], or halves, one, bridge or ring; not the single value "
+        "'half'");
+  wrong(fault("at: 9s, until: 8s, isolate: n1"), "3:27: until: 8s is not after at (9s)");
   refused("version: 1\nnodes: 2\nfaults: [{at: 1s, partition: {shape: ring}}]\n",
           "3:38: shape: ring needs at least 3 nodes");
   refused("version: 1\nnodes: 1\nfaults: [{at: 1s, partition: {}}]\n", "3:30: partition: 'shape' is missing");

@@ -87,8 +87,7 @@ TEST_CASE("what is no text is refused where it begins") {
   refused("a: 1\nbä\xFF\n", "2:3: byte 0xFF is not valid UTF-8; save the file as UTF-8 text");
   refused("a: \xC0\xAF\n", "1:4: byte 0xC0 is not valid UTF-8; save the file as UTF-8 text");
   refused("a: \xED\xA0\x80\n", "1:4: byte 0xED is not valid UTF-8; save the file as UTF-8 text");
-  refused("\xFF\xFEv\0", "1:1: byte 0xFF is not valid UTF-8; save the file as UTF-8 text");
-  refused("a: 1\rb: 2\r", "1:5: a carriage return without a line feed; end lines with LF or CRLF");
+  refused("\xFF\xFEv", "1:1: byte 0xFF is not valid UTF-8; save the file as UTF-8 text");
   refused("a:\n \tb: 1\n", "2:2: a tab in the indentation; YAML wants spaces");
   refused(std::string((32 << 20) + 1, '#'), "1:1: the file is larger than 32 MiB; no scenario needs that");
 }
@@ -98,9 +97,9 @@ TEST_CASE("YAML that is broken or more than we read is refused in plain words") 
   refused("a: [1, 2\nb: 3\n", "2:2: a '[' is not closed; a ']' or a ',' is missing before this");
   refused("a: {b: 1\nc: 3\n", "2:2: a '{' is not closed; a '}' or a ',' is missing before this");
   refused("a: \"b\nc: 1\n", "2:4: the file ends inside a quoted text; a closing quote is missing");
-  wrong("group:", "3:1: 'group' has no value; give one or leave the key out");
+  wrong("seed:", "3:1: 'seed' has no value; give one or leave the key out");
   refused("a: @b\n", "1:4: this character cannot begin a value; put the value in quotes");
-  refused("a: !!str b\n", "1:4: tags such as !!str are not supported; leave it out");
+  refused("a: !Ref b\n", "1:4: of tags only those of JSON's types are supported, such as !!str; leave it out");
   refused("? [a]\n: b\n", "1:3: a key must be a word");
   refused(
       "a: 1\n---\nb: 1\n",

@@ -167,7 +167,8 @@ class Files(unittest.TestCase):
             self.refused(f"unshare -n bellwether {command}", "no network")
         self.refused("ulimit -f 1; bellwether run pass.yaml --trace x", "File too large")
         self.refused("ulimit -n 8; bellwether live pass.yaml", "open files")
-        self.refused("ulimit -v 300000; bellwether run pass.yaml --set nodes=9000 --seeds 1..2 -j 2", "out of memory")
+        self.refused("ulimit -v 300000; bellwether run pass.yaml --set nodes=9000 --seeds 1..2 -j 2", "needs at least")
+        self.refused("ulimit -v 300000; bellwether run pass.yaml --set nodes=900 --seeds 1..2 -j 2", "out of memory")
 
     def test_signals(self):
         wait = "until compgen -G 'found/*.yaml'; do sleep 0.05; done; kill -HUP $!; wait $!"

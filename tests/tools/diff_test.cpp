@@ -200,7 +200,7 @@ TEST_CASE("what is no trace is named with its line") {
   CHECK(has(complaint("{\"kind\":\"start\",\"at\":1}\n"), "a:1: is no trace"));
   CHECK(has(complaint("{}\n"), "a:1: "));
   CHECK(has(complaint(changed(1, [](Json& r) { r["version"] = 2; })), "a:1: a trace of version 2; this program reads"));
-  CHECK(has(complaint(kTrace[0] + "\n\n"), "a:2: no record"));
+  CHECK(has(complaint(kTrace[0] + "\n\n,\n"), "a:3: no record"));
   CHECK(has(complaint(kTrace[0] + "\n{\"kind\":\n" + kTrace[2]), "a:2: no record"));
   CHECK(has(complaint(kTrace[0] + "\n{\"at\":1}\n"), "a:2: no record: it has no `kind`"));
   CHECK(has(complaint(kTrace[0] + "\n{\"kind\":\"start\",\"at\":-1}\n"), "a:2: no record: it has no `at`"));

@@ -43,7 +43,7 @@ std::vector<Place> places() {
       {"/properties/steps/items", R"({"version": 1, "nodes": 4, "steps": [$]})"},
       {fault, around(R"("faults": [$])")},
       {fault + "/properties/when", around(R"("faults": [{"crash": "n1", "when": $}])")},
-      {fault + "/properties/partition/anyOf/1", around(R"("faults": [{"at": "1s", "partition": $}])")},
+      {fault + "/properties/partition/anyOf/2", around(R"("faults": [{"at": "1s", "partition": $}])")},
       {fault + "/properties/cut", around(R"("faults": [{"at": "1s", "cut": $}])")},
       {fault + "/properties/link", around(R"("faults": [{"at": "1s", "link": $}])")},
       {fault + "/properties/clock", around(R"("faults": [{"at": "1s", "clock": $}])")},

@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
 
 namespace tools {
@@ -23,9 +24,9 @@ std::string percent_encoded(std::string_view text, std::string_view special) {
 void annotate(const Annotation& annotation) {
   if (environment_variable("GITHUB_ACTIONS") != "true") return;
   std::cerr << (annotation.warning ? "::warning" : "::error") +
-                   (" file=" + percent_encoded(annotation.file, "%\r\n:,")) +
-                   ",line=" + std::to_string(annotation.line) + "::" + percent_encoded(annotation.message, "%\r\n") +
-                   "\n";
+                   (" file=" + percent_encoded(inert_text(annotation.file), "%\r\n:,")) +
+                   ",line=" + std::to_string(annotation.line) +
+                   "::" + percent_encoded(inert_text(annotation.message), "%\r\n") + "\n";
 }
 
 }  // namespace tools

@@ -1,22 +1,18 @@
 #include "tools/base/scenario_files.hpp"
 
-#include <array>
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
 #include <filesystem>
-#include <memory>
 
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/text_check.hpp"
 #include "tools/base/annotation.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/input_place.hpp"
+#include "tools/base/memory_need.hpp"
 #include "tools/base/style.hpp"
+#include "tools/base/text_file.hpp"
 
 namespace tools {
 namespace {
-
-constexpr std::size_t kMaxBytes = 32 << 20;
 
 struct IncludedFiles : sim::FileReader {
   [[nodiscard]] sim::Parsed<std::string> read(const std::string& path) const override {
@@ -59,17 +55,7 @@ std::string read_file(const std::string& path) {
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored))
     throw BadInput(path + ": is a folder; name the scenario files in it, as in " + path + "/*.yaml");
-  const auto close = [](std::FILE* file) { std::fclose(file); };
-  const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(input_path(path).c_str(), "rb"), close);
-  if (file == nullptr) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
-  std::string text;
-  std::array<char, 1 << 16> piece{};
-  for (std::size_t size = 0;
-       text.size() <= kMaxBytes && (size = std::fread(piece.data(), 1, piece.size(), file.get())) > 0;)
-    text.append(piece.data(), size);
-  if (std::ferror(file.get()) != 0) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
-  if (text.size() > kMaxBytes) throw BadInput(path + ": is larger than 32 MiB, which no scenario is");
-  return text;
+  return read_text_file(path, sim::yaml::kMaxBytes >> 20, "no scenario needs that");
 }
 
 std::vector<sim::Scenario> load_scenarios(const std::vector<std::string>& files,
@@ -91,6 +77,7 @@ std::vector<sim::Scenario> load_scenarios(const std::vector<std::string>& files,
 
 sim::Scenario load_scenario(const std::string& file, const std::vector<std::string>& overrides) {
   std::vector<sim::Scenario> variants = load_scenarios({file}, overrides);
+  need_memory(variants);
   if (variants.size() == 1) return std::move(variants.front());
   throw BadInput(
       file + ": its matrix has " + std::to_string(variants.size()) +

@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "sim/scenario/units.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/line_wrap.hpp"
 #include "tools/base/style.hpp"
 
@@ -38,7 +39,8 @@ void print_text(std::ostream& out, std::string_view text) {
   std::string shown{text};
   if (isatty(descriptor) != 0 && Style::of_stdout().ascii) shown = with_ascii_marks(shown);
   const std::size_t columns = descriptor < 0 ? 0 : Terminal::of(descriptor).columns;
-  out << (columns == 0 ? shown : wrap_lines(shown, columns));
+  const bool styled = descriptor < 0 || Style::of_stdout().colour;
+  out << inert_text(columns == 0 ? shown : wrap_lines(shown, columns), styled ? Keep::lines_and_styles : Keep::lines);
 }
 
 }  // namespace tools

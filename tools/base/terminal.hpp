@@ -21,8 +21,8 @@ struct Terminal {
   static Terminal of(int descriptor);
 };
 
-// Writes whole lines of prose. For std::cout and std::cerr they are wrapped to the terminal's width, and have only
-// ASCII marks if it knows no UTF-8.
+// Writes whole lines of prose, as inert_text(). For std::cout and std::cerr they are wrapped to the terminal's width,
+// and have only ASCII marks if it knows no UTF-8.
 void print_text(std::ostream& out, std::string_view text);
 
 }  // namespace tools

@@ -1,6 +1,5 @@
 #include "tools/check/check_shards.hpp"
 
-#include <fstream>
 #include <map>
 #include <stdexcept>
 
@@ -9,6 +8,7 @@
 #include "tools/base/commit.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/shard_set.hpp"
+#include "tools/base/text_file.hpp"
 #include "tools/check/check_report.hpp"
 
 namespace tools {
@@ -22,10 +22,9 @@ struct ShardResult {
 };
 
 ShardResult read_result(const std::string& file) {
-  std::ifstream in(file);
-  if (!in) throw BadInput(file + ": cannot be read");
+  const std::string text = read_text_file(file, 32, "name what `check --json` has printed");
   try {
-    const Json json = Json::parse(in), &shard = json.at("shard");
+    const Json json = Json::parse(text), &shard = json.at("shard");
     ShardResult result{shard.at("search"), shard.at("index"), shard.at("count"), json.at("verdict"), {}, {}, {}};
     if (result.index < 1 || result.index > result.count) throw std::out_of_range("shard");
     if (result.verdict == "violated")

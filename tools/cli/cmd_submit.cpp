@@ -41,6 +41,8 @@ void add_submit(CLI::App& command, Invocation& invocation) {
       "Examples:\n"
       "  seq 1000 | bellwether submit --to 127.0.0.1:7001,127.0.0.1:7002\n"
       "  echo hello | bellwether submit --discovery beacon --json\n"
+      "The payload of an event is a line as it is, up to 1 MiB: of a CRLF the CR stays, unless `tr -d '\\r'` drops "
+      "it.\n"
       "Prints the id and the sequence number of each event when a quorum has stored it; the number is - if the node\n"
       "was disconnected and only knows that the event has one. When a node dies or does not answer for --timeout,\n"
       "the events that it has not acknowledged go to the next node, like the rest; none is ordered twice. If no\n"

@@ -4,6 +4,7 @@
 
 #include "sim/check/names.hpp"
 #include "sim/scenario/units.hpp"
+#include "tools/base/memory_need.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/style.hpp"
 #include "tools/base/terminal.hpp"
@@ -17,6 +18,9 @@ namespace {
 std::string validate_file(const std::string& file) {
   std::string warnings;
   const std::vector<sim::Scenario> variants = load_scenarios({file}, {}, &warnings);
+  for (const sim::Scenario& scenario : variants)
+    if (const std::string problem = memory_problem(scenario); !problem.empty())
+      warnings += with_variant(scenario.file, scenario) + ": warning: " + problem + '\n';
   print_text(std::cerr, warnings);
   std::string lines;
   for (const sim::Scenario& scenario : variants) {

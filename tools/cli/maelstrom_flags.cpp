@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
 #include <iostream>
 #include <iterator>
 #include <limits>
 
 #include "sim/scenario/format_test.hpp"
+#include "tools/base/text_file.hpp"
 #include "tools/cli/flags.hpp"
 #include "tools/maelstrom/nemesis.hpp"
 
@@ -43,9 +43,9 @@ void add_nodes(CLI::App& command, MaelstromFlags& test) {
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   add_flag_with(command, "--nodes-file", "FILE", "A file with their names, one a line",
                 [&test](const std::string& flag, const std::string& path) {
-                  std::ifstream file{path};
-                  if (!file) wrong_usage(flag + ": cannot read " + path);
-                  append_names({std::istreambuf_iterator<char>{file}, {}}, test.nodes);
+                  const std::size_t before = test.nodes.size();
+                  append_names(read_text_file(path, 1, "it should have only the names of nodes"), test.nodes);
+                  if (test.nodes.size() == before) wrong_usage(flag + ": " + path + " has no names; write one a line");
                 });
 }
 

@@ -1,6 +1,7 @@
 #include "tools/explain/seed_results.hpp"
 
 #include "sim/check/names.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/explain/rules.hpp"
 #include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
@@ -21,7 +22,7 @@ void SeedResults::add(const Result& result, const std::string& program) {
 
 std::string text_of(const FailedRun& failed, const std::string& indent) {
   std::string detail;
-  for (const char c : failed.detail) detail += c == '\n' ? "\n" + indent : std::string(1, c);
+  for (const char c : inert_text(failed.detail)) detail += c == '\n' ? "\n" + indent : std::string(1, c);
   return indent + "Rule: " + failed.rule + "\n" + indent + "What happened: " + detail + "\n" + indent +
          "repeat: " + failed.repeat + "\n";
 }

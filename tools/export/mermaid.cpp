@@ -4,7 +4,10 @@
 #include <cctype>
 #include <utility>
 
+#include "sim/scenario/suggest.hpp"
+#include "sim/scenario/units.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/trace/fault_text.hpp"
 
 namespace tools {
@@ -17,14 +20,16 @@ using core::Record;
 constexpr std::size_t kMostInNote = 4;     // records of a node
 constexpr std::uint64_t kManyHidden = 10;  // so many heartbeats get a note at once
 
-// In Mermaid `;` ends a line, and `#` begins a character code.
+// In Mermaid `;` ends a line, `#` begins a character code, `<` a tag, and `%%` a directive.
 std::string plain(const std::string& text) {
   std::string out;
-  for (const char c : text) {
+  for (const char c : inert_text(text, Keep::nothing)) {
     if (c == '#')
       out += "no. ";
+    else if (c == '<' || (c == '%' && out.ends_with('%')))
+      out += "#" + std::to_string(c) + ";";
     else
-      out += c == ';' ? ',' : static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
+      out += c == ';' ? ',' : c;
   }
   return out;
 }
@@ -32,9 +37,12 @@ std::string plain(const std::string& text) {
 // The name is a keyword of Mermaid, or has characters that may be read as a part of an arrow.
 bool is_reserved(const std::string& name) {
   const auto plain_letter = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; };
-  std::string lower = name;
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return std::tolower(c); });
-  return lower == "end" || !std::all_of(name.begin(), name.end(), plain_letter);
+  constexpr std::string_view kKeywords =
+      " accdescr acctitle activate actor alt and as autonumber box break create critical deactivate destroy details "
+      "else end left link links loop note nowrap of off opt option over par par_over participant properties rect right "
+      "sequencediagram title wrap ";
+  return kKeywords.find(' ' + sim::lower(name) + ' ') != std::string_view::npos || sim::is_digit(name[0]) ||
+         !std::all_of(name.begin(), name.end(), plain_letter);
 }
 
 }  // namespace
@@ -53,7 +61,7 @@ MermaidExport::MermaidExport(const sim::Scenario& scenario, const Selection& sel
                               [&](Member member) { return is_reserved(record_text_.name(member)); });
   diagram_ = "sequenceDiagram\n";
   for (const Member member : members)
-    line("participant " + name(member) + (plain_names_ ? "" : " as " + record_text_.name(member)));
+    line("participant " + name(member) + (plain_names_ ? "" : " as " + plain(record_text_.name(member))));
 }
 
 void MermaidExport::on(const Record& record) {

@@ -2,7 +2,6 @@
 
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <map>
 
 #include "sim/text/json.hpp"
@@ -10,6 +9,7 @@
 #include "tools/base/exit_code.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/shard_set.hpp"
+#include "tools/base/text_file.hpp"
 
 namespace tools {
 namespace {
@@ -28,8 +28,7 @@ struct ShardFile {
 
 ShardFile read_shard(const std::string& path) {
   try {
-    std::ifstream file(path);
-    const Json json = Json::parse(file);
+    const Json json = Json::parse(read_text_file(path, 256, "it is no result of a shard"));
     if (json.at("format") != kFormat || json.at("version").get<int>() > kVersion)
       throw BadInput(path + ": is the result of another program, or of a newer bellwether; merge it with that one");
     Plan plan = Plan::from_json(json.at("plan"));

@@ -1,48 +1,13 @@
 #include "tools/history/entry_file.hpp"
 
 #include <algorithm>
-#include <array>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
 
 #include "sim/history/wire.hpp"
-#include "sim/scenario/text_check.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/base/input_place.hpp"
+#include "tools/base/text_file.hpp"
 
 namespace tools {
 namespace {
-
-std::string history_text(const std::string& path) {
-  constexpr std::size_t kMostHistory = 256 << 20;  // bytes; in memory it takes twenty times as much
-  std::ifstream file{input_path(path), std::ios::binary};
-  std::string text;
-  for (std::array<char, 1 << 16> part{}; file && text.size() <= kMostHistory;)
-    text.append(part.data(), static_cast<std::size_t>(file.read(part.data(), part.size()).gcount()));
-  if (text.size() > kMostHistory)
-    throw BadInput(path + ": is larger than 256 MiB; judge parts of it, such as each key");
-  if (!file.eof()) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
-  return text;
-}
-
-// PowerShell's `>` writes UTF-16. JSON has an escape for each of its units.
-std::string from_utf16(std::string text) {
-  if (!text.starts_with("\xFF\xFE") && !text.starts_with("\xFE\xFF")) return text;
-  const std::size_t low = text[0] == '\xFF' ? 0 : 1;
-  std::string json;
-  for (std::size_t at = 2; at + 1 < text.size(); at += 2) {
-    const unsigned unit =
-        static_cast<unsigned char>(text[at + low]) + 256U * static_cast<unsigned char>(text[at + 1 - low]);
-    if (unit < 0x80) {
-      json += static_cast<char>(unit);
-      continue;
-    }
-    json += "\\u";
-    for (const unsigned shift : {12U, 8U, 4U, 0U}) json += "0123456789abcdef"[unit >> shift & 15U];
-  }
-  return json;
-}
 
 class EntrySplitter {
  public:
@@ -85,7 +50,8 @@ class EntrySplitter {
   Json object() {
     if (rest_.starts_with("{:")) fail("this is EDN; convert it to JSON first, as with `jet --to json`");
     const std::optional<std::size_t> size = size_of_value(rest_);
-    if (!size) fail("this entry is nested too deeply, or lacks its closing bracket");
+    if (!size)
+      fail("this entry has more than " + std::to_string(kMaxNesting) + " levels, or lacks its closing bracket");
     try {
       Json json = parse_json(mark_long_integers(rest_.substr(0, *size)));
       skip(*size);
@@ -103,8 +69,9 @@ class EntrySplitter {
 }  // namespace
 
 std::vector<FileEntry> read_entries(const std::string& path) {
-  const std::string text = from_utf16(history_text(path));
-  return EntrySplitter{path, sim::yaml::without_byte_order_mark(text)}.all();
+  constexpr std::size_t kMostMib = 256;  // in memory it takes twenty times as much
+  const std::string text = read_text_file(path, kMostMib, "judge parts of it, such as each key");
+  return EntrySplitter{path, text}.all();
 }
 
 }  // namespace tools

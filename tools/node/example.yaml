@@ -1,6 +1,7 @@
 # A member of a live group: bellwether node --config tools/node/example.yaml --tcp-port 7001 --data /tmp/n1
 # All keys are optional; flags override the file. All members of a group need the same `group`, `timing`, `lights`,
-# `dispatch` and `give_back`.
+# `dispatch` and `give_back`. Paths count from the working directory and may begin with ~/; a key or token is also
+# looked for beside this file.
 
 group_name: demo
 expect: 3                     # start a new group of three members; left out: join an existing one

@@ -3,8 +3,10 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 #include <utility>
 
+#include "core/base/text_input.hpp"
 #include "tools/base/exit_code.hpp"
 
 namespace tools {
@@ -22,9 +24,12 @@ void replace_cursor_file(const std::string& file, const std::string& text) {
 
 void Cursor::load(const std::string& file) {
   if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return;
-  if (std::ifstream in(file); !(in >> next) || !(in >> std::ws).eof())
-    throw BadInput("bellwether: --cursor: " + file +
-                   (in.is_open() ? ": is not one sequence number" : ": cannot be read") + "; name another file");
+  const std::string wrong = "bellwether: --cursor: " + file;
+  std::ifstream bytes(file, std::ios::binary);
+  std::istringstream in{core::TextInput{bytes}.read_rest(1 << 10).value_or("")};
+  if (!(in >> next) || !(in >> std::ws).eof())
+    throw BadInput(wrong + (bytes.is_open() ? ": is not one sequence number" : ": cannot be read") +
+                   "; name another file");
   has_read = next > 1;
   std::ifstream checks(file + ".check");
   for (Cursor line; checks >> line.next >> line.group_id >> line.previous;)

@@ -15,6 +15,7 @@ void LineSource::read() {
   bytes_.erase(0, at_);
   at_ = 0;
   if (got > 0) bytes_.append(bytes.data(), static_cast<std::size_t>(got));
+  if (bytes_.size() > kKeptOfLine && bytes_.find('\n') == std::string::npos) bytes_.resize(kKeptOfLine);
 }
 
 std::optional<std::string> LineSource::next_line() {

@@ -17,6 +17,8 @@ class LineSource {
   std::optional<std::string> next_line();
 
  private:
+  static constexpr std::size_t kKeptOfLine = 2 << 20;  // bytes; more than any reader takes, so that it refuses the line
+
   int descriptor_;
   std::string bytes_;
   std::size_t at_ = 0;

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/check/names.hpp"
+#include "tools/base/inert_text.hpp"
 
 namespace tools {
 namespace {
@@ -20,8 +21,8 @@ bool declared(const sim::Expect& expect, const std::string& invariant) {
 
 std::string violation_line(const sim::Violation& violation, bool is_declared, const Style& style) {
   const std::string mark = is_declared ? "·" : style.red("✗");
-  return mark + " " + violation.invariant + " at " + sim::in_seconds(violation.at) + ": " + violation.detail +
-         (is_declared ? " (declared by the scenario)" : "");
+  return mark + " " + violation.invariant + " at " + sim::in_seconds(violation.at) + ": " +
+         inert_text(violation.detail) + (is_declared ? " (declared by the scenario)" : "");
 }
 
 }  // namespace
@@ -39,7 +40,8 @@ std::string findings(const Result& result, const Style& style, const std::string
   if (judgement.violation_count > shown)
     out += indent + "… " + sim::counted(judgement.violation_count - shown, "more violation") + "\n";
   for (const sim::Expectation& expectation : judgement.expectations)
-    if (!expectation.held) out += indent + style.red("✗") + " " + expectation.name + ": " + expectation.detail + "\n";
+    if (!expectation.held)
+      out += indent + style.red("✗") + " " + expectation.name + ": " + inert_text(expectation.detail) + "\n";
   return out;
 }
 

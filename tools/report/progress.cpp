@@ -3,6 +3,7 @@
 #include <cstdio>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/units.hpp"
 
 namespace tools {
 
@@ -15,6 +16,15 @@ void Progress::show(std::size_t done, std::size_t failed) {
   std::snprintf(text, sizeof text, "%zu of %s, %zu failed, %.*f runs/s, %.0f s left", done, all.c_str(), failed,
                 rate < 10 ? 1 : 0, rate, static_cast<double>(total_ - done) / rate);
   line_.show(text);
+}
+
+void RunProgress::on(const core::Record& record) {
+  if (++records_ < stride_) return;
+  records_ = 0;
+  if (!line_.due()) return;
+  const double percent = 100 * static_cast<double>(record.at.ns) / static_cast<double>(duration_.ns);
+  line_.show(sim::in_seconds(record.at) + " of " + sim::show(duration_) + " simulated (" +
+             std::to_string(static_cast<int>(percent)) + "%)");
 }
 
 }  // namespace tools

@@ -1,8 +1,10 @@
-// The progress of a campaign of known length, on stderr.
+// The progress of a campaign of known length, or of a single run, on stderr.
 #pragma once
 
 #include <cstddef>
 
+#include "core/trace/record.hpp"
+#include "sim/scenario/scenario.hpp"
 #include "tools/base/status_line.hpp"
 
 namespace tools {
@@ -17,6 +19,20 @@ class Progress {
  private:
   std::size_t total_;
   StatusLine line_{std::chrono::seconds(30)};
+};
+
+class RunProgress : public core::RecordSink {
+ public:
+  explicit RunProgress(const sim::Scenario& scenario)
+      : duration_(scenario.duration), stride_(scenario.test ? 1 : 1024) {}
+
+  void on(const core::Record& record) override;
+  void hide() { line_.hide(); }
+
+ private:
+  core::Duration duration_;
+  std::size_t stride_, records_ = 0;  // stride_: records between two looks at the clock
+  StatusLine line_{std::chrono::seconds(10)};
 };
 
 }  // namespace tools

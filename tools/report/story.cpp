@@ -4,6 +4,7 @@
 #include "sim/scenario/units.hpp"
 #include "sim/text/excerpt.hpp"
 #include "sim/text/group_text.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/jobs/repeat_command.hpp"
 #include "tools/report/detector.hpp"
 #include "tools/report/findings.hpp"
@@ -42,10 +43,10 @@ std::string Story::title(const Result& result, const Style& style) const {
                             : scenario_.test
                                 ? ", test " + scenario_.test->test
                                 : ", quorum of " + std::to_string(group.quorum_of(core::founders_of(group).count()));
-  std::string out = style.bold(with_variant(scenario_.name, scenario_)) + " · seed " + std::to_string(result.job.seed) +
-                    " · " + sim::counted(group.size(), "node") + rules + " · " + sim::show(scenario_.duration) +
-                    (result.job.mode == Mode::sim ? " of virtual time\n" : ", live\n");
-  if (!scenario_.description.empty()) out += style.faint(scenario_.description) + "\n";
+  std::string out = style.bold(inert_text(with_variant(scenario_.name, scenario_), Keep::nothing)) + " · seed " +
+                    std::to_string(result.job.seed) + " · " + sim::counted(group.size(), "node") + rules + " · " +
+                    sim::show(scenario_.duration) + (result.job.mode == Mode::sim ? " of virtual time\n" : ", live\n");
+  if (!scenario_.description.empty()) out += style.faint(inert_text(scenario_.description)) + "\n";
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include "tools/base/flag_values.hpp"
 #include "tools/base/heap.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/base/memory_need.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/base/scenario_files.hpp"
@@ -108,7 +109,10 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   if (!options.trace.empty())
     sinks.push_back(&trace.emplace(trace_file.emplace(options.trace), *job.scenario, job.seed, job.mode));
   if (!options.report.empty()) page.emplace(report_file.emplace(options.report), job).listen(sinks);
+  RunProgress progress{*job.scenario};
+  if (job.mode == Mode::sim) sinks.push_back(&progress);
   const std::optional<Result> result = runner(job, sinks);
+  progress.hide();
   if (!result) std::cerr << "bellwether: interrupted during the run; it has no result\n";
   if (trace && result) trace->end(result->outcome);
   if (page && result) page->end(result->outcome, options.program);
@@ -139,6 +143,7 @@ std::vector<sim::Scenario> load_to_run(const RunOptions& options) {
   std::string warnings;
   std::vector<sim::Scenario> scenarios = load_scenarios(options.files, options.overrides, &warnings);
   print_text(std::cerr, warnings);
+  need_memory(scenarios);
   return scenarios;
 }
 

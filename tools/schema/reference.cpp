@@ -57,7 +57,7 @@ std::string value_in_words(const Json& schema) {
     for (const Json& form : schema["anyOf"]) text += (text.empty() ? "" : " or ") + value_in_words(form);
     return text;
   }
-  if (schema["type"].is_array()) return "name";
+  if (schema["type"].is_array()) return schema.contains("properties") ? "names or keys" : "name";
   if (const Json each = schema.value("additionalProperties", Json()); each.is_object())
     return each["type"] == "array"    ? "paths, each with a list"
            : each["type"] == "object" ? "names, each with keys"
@@ -131,12 +131,38 @@ three has judged, and the time of each exemption; `--json` has them under `judge
 | --- | --- | --- | --- |
 )";
 
+constexpr const char* kFaultExamples = R"(### Faults by example
+
+```yaml
+version: 1
+nodes: 5
+faults:
+  - {at: 2s, crash: leader, for: 2s}
+  - {at: 5s, power_off: n1}
+  - {at: 7s, restart: crashed}
+  - {at: 9s, pause: n2, until: 11s}
+  - {every: 4s, from: 12s, until: 16s, isolate: random(2), for: 1s}
+  - {at: 18s, partition: n1 n2 | n3 n4 n5, for: 2s}
+  - {at: 21s, partition: bridge, for: 2s}
+  - {at: 24s, cut: {from: n1, to: n2}, for: 2s}
+  - {at: 27s, link: {loss: 30%, latency: 10ms..50ms}}
+  - {at: 28s, clock: {node: n3, drift: 200ppm, step: -5s}}
+  - {at: 29s, disk: {node: n4, fault: slow, latency: 50ms}}
+  - {when: {kind: suspect}, liar: n1, for: 1s}
+  - {at: 31s, heal: all}
+  - {at: 32s, rolling_restart: [n1, n2], for: 1s, wait: 2s}
+  - {at: 39s, remove: n5}
+  - {at: 42s, calm: all}
+```
+
+)";
+
 constexpr const char* kValues = R"(| value | written as |
 | --- | --- |
-| duration | `60s`, `1.5ms`; units `ns us ms s m h` |
+| duration | `60s`, `1.5ms`, `1m30s`; units `ns us ms s m h`, also as `µs`, `sec`, `min` or `hours` |
 | share | `1%`, `200ppm` (parts per million) |
 | rate | `20/s`, `1200/m`, `1/130ms` |
-| bandwidth | `10Mbit` a second; units `bit kbit Mbit Gbit` |
+| bandwidth | `10Mbit` a second; units `bit kbit Mbit Gbit`, also as `Mbps` or `Mbit/s` |
 | latency | `5ms`; `1ms..10ms`, uniform; or one of the distributions below |
 | nodes | a name, a word, or a list of these |
 )";
@@ -149,7 +175,8 @@ std::string scenario_reference() {
   keys.add("", schema);
   keys.add("latency", schema["definitions"]["latency"]["anyOf"][1]);
   const std::string words = schema["definitions"]["nodes"]["anyOf"][0]["description"];
-  std::string text = "### Values\n\n" + std::string(kValues) + "\n" + words + "\n\n### Keys\n" + keys.text();
+  std::string text =
+      kFaultExamples + ("### Values\n\n" + std::string(kValues)) + "\n" + words + "\n\n### Keys\n" + keys.text();
   text += "\n### Invariants\n\n| invariant | what holds |\n| --- | --- |\n";
   for (const sim::InvariantRule& invariant : sim::invariants())
     text += "| `" + invariant.name + "` | " + invariant.rule + " |\n";

@@ -69,11 +69,12 @@ Json nodes() {
   format::node_keys(core::MemberInfo{}, node);
   node.add("timing", timing("Other settings for this node alone, as if its file were wrong: the others refuse it."));
   add_server_setup(node, "for this node, in place of the common ones");
+  Json one = node.schema("One node. A name alone stands for `{name: ...}`.");
+  one["type"] = {"object", "string", "number"};
   return value(
       "How many nodes there are (n1, n2, ... with ascending ids, so that the last one wins elections), or a list of "
       "them.",
-      {{"anyOf", {schema_of(size), array_of(node.schema("One node."), size.least, size.most)}}},
-      "5, [{name: a, id: 1}, {name: b}]");
+      {{"anyOf", {schema_of(size), array_of(one, size.least, size.most)}}}, "5, [a, b], [{name: a, id: 1}, {name: b}]");
 }
 
 Json program() {
@@ -84,14 +85,22 @@ Json program() {
       {{"anyOf", {command, array_of(command, 1, 10'000)}}}, "python3 mine.py, ./mine --fast");
 }
 
+// Of a link that differs, whose ends may be left out.
+Json with_any_ends(Json link) {
+  link.erase("required");
+  link["description"] = link["description"].get<Text>() + " `from` and `to` are `all` if left out.";
+  return link;
+}
+
 Json network() {
   MapSchema standard, link, keys;
   format::link_keys(sim::LinkModel{}, standard);
   format::changed_link_keys(sim::LinkOverride{}, link);
   keys.add("default", standard.schema("All links that are not listed in `links`."))
-      .add("links", list("Links that differ; a later item wins.",
-                         link.schema("Links that differ. Keys that are left out have the values of `default`."),
-                         "[{from: n1, to: n2, latency: 40ms}]"));
+      .add("links",
+           list("Links that differ; a later item wins.",
+                with_any_ends(link.schema("Links that differ. Keys that are left out have the values of `default`.")),
+                "[{from: n1, to: n2, latency: 40ms}]"));
   return keys.schema("How messages travel.");
 }
 
@@ -174,7 +183,13 @@ template <class Table>
 Json action_rules(const auto& action, const format::Keys<Table>& keys, const Text& about) {
   MapSchema map;
   keys.table(action, map);
-  return map.schema(about);
+  return std::is_same_v<decltype(action), const sim::LinkFault&> ? with_any_ends(map.schema(about)) : map.schema(about);
+}
+
+Json action_rules(const sim::Partition&, const format::Groups& groups, const Text&) {
+  Json rules = schema_of(groups);
+  rules["anyOf"].push_back(pattern("^(halves|one|bridge|ring)$|\\|"));
+  return rules;
 }
 
 void add_actions(MapSchema& fault) {
@@ -283,7 +298,7 @@ Json latency() {
   shapes.add("normal", two("[mean, standard deviation]; a value below 0 counts as 0.", "[20ms, 5ms]"))
       .add("lognormal", two("[median, 99th percentile]: most are quick, a few are very late.", "[10ms, 200ms]"))
       .add("exponential", value("The mean.", kSomeDuration, "10ms"));
-  const char* one_or_range = "^[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h)(\\.\\.[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))?$";
+  const char* one_or_range = "^(([0-9]+(\\.[0-9]+)? ?[nuµμmsh][^ 0-9.]*)+(\\.\\.|$)){1,2}$";
   return {{"anyOf", {pattern(one_or_range), shapes.schema("A distribution.")}}};
 }
 
@@ -335,6 +350,7 @@ std::string scenario_schema() {
       .add("matrix", matrix());
   Json schema{{"$schema", "http://json-schema.org/draft-07/schema#"}, {"title", "bellwether scenario"}};
   schema.update(keys.schema("A group of nodes, what happens to it, and what must hold."));
+  schema["patternProperties"]["^\\$schema$"] = Json::object();
   schema["if"] = Json::parse(R"({"anyOf": [{"required": ["include"]}, {"required": ["matrix"]}]})");
   schema["else"]["required"] = Json(schema["required"]);  // either may supply these
   schema.erase("required");

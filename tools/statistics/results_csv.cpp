@@ -5,6 +5,7 @@
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/report/findings.hpp"
+#include "tools/statistics/csv_cells.hpp"
 #include "tools/statistics/run_times.hpp"
 
 namespace tools {
@@ -14,18 +15,11 @@ struct CsvCell {
   std::string column, value;
 };
 
-std::string csv_field(const std::string& text) {
-  if (text.find_first_of(",\"\r\n") == std::string::npos) return text;
-  std::string out = "\"";
-  for (const char c : text) out.append(c == '"' ? 2 : 1, c);
-  return out + '"';
-}
-
 std::string csv_line(const std::vector<CsvCell>& cells, std::string CsvCell::*part) {
-  std::string line;
-  for (const CsvCell& cell : cells) line += csv_field(cell.*part) + ',';
-  line.back() = '\n';
-  return line;
+  std::vector<std::string> texts;
+  texts.reserve(cells.size());
+  for (const CsvCell& cell : cells) texts.push_back(cell.*part);
+  return csv_row(texts);
 }
 
 std::vector<CsvCell> cells_of(const Result& result) {

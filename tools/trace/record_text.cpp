@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "sim/text/group_text.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/trace/record_kinds.hpp"
 
 namespace tools {
@@ -28,10 +29,7 @@ std::string value_text(const std::string& field, const Fields& value) {
   if (field == "phi_milli") return thousandths(value.get<std::uint64_t>());
   std::string text = value.is_string() ? value.get<std::string>() : json_text(value);
   if (field == "step") std::replace(text.begin(), text.end(), '_', ' ');
-  // Control characters must not reach a terminal.
-  std::replace_if(
-      text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; }, ' ');
-  return text;
+  return inert_text(text, Keep::nothing);
 }
 
 bool holds(const std::string& condition, const Fields& record) {

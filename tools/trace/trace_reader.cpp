@@ -21,21 +21,21 @@ bool has_text(const Json& object, const char* field) {
   return object.contains(field) && object[field].is_string();
 }
 
-std::string why_no_trace(int first_byte) {
-  if (first_byte == std::ifstream::traits_type::eof()) return "is empty";
+std::string why_no_trace(std::optional<char> first_byte) {
+  if (!first_byte) return "is empty";
   if (first_byte == 0x1F) return "is no trace; it looks compressed, so unpack it first";
   return "is no trace: the first line must be its header";
 }
 
 }  // namespace
 
-TraceReader::TraceReader(const std::string& path) : path_(path) {
+TraceReader::TraceReader(const std::string& path) : path_(path), file_(std::make_unique<std::ifstream>()), in_(*file_) {
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored)) throw BadInput(path + ": is a folder, not a trace");
-  in_.open(input_path(path), std::ios::binary);
-  if (!in_) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
-  if (const int first = in_.peek(); first != '{') wrong(1, why_no_trace(first));
-  next();
+  file_->open(input_path(path), std::ios::binary);
+  if (!*file_) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
+  const std::optional<char> first = in_.peek();
+  if ((first != '{' && first != '\n' && first != ' ') || !next()) wrong(1, why_no_trace(first));
   header_ = checked_header();
 }
 
@@ -51,12 +51,20 @@ Json TraceReader::checked_header() const {
 }
 
 bool TraceReader::next() {
-  if (!std::getline(in_, next_)) {
-    if (in_.bad()) wrong(line_, std::string("cannot be read on after this line: ") + std::strerror(errno));
-    return false;
+  using Line = core::TextInput::Line;
+  constexpr std::size_t kLongestLine = 64 << 20;
+  Line read = Line::none;
+  std::size_t begin = std::string::npos;
+  for (; begin == std::string::npos; begin = next_.find_first_not_of(" \t")) {
+    read = in_.read_line(next_, kLongestLine);
+    ++lines_read_;
+    if (read == Line::too_long) wrong(lines_read_, "no record: this line is longer than 64 MiB");
+    if (file_->bad()) wrong(line_, std::string("cannot be read on after this line: ") + std::strerror(errno));
+    if (read == Line::none) return false;
   }
-  text_.swap(next_);
-  ++line_;
+  text_.swap(next_.erase(0, begin));
+  line_ = lines_read_;
+  unfinished_ = read == Line::unfinished;
   if (!text_.starts_with('{')) wrong(line_, "no record: each line is one JSON object");
   return true;
 }
@@ -64,7 +72,7 @@ bool TraceReader::next() {
 std::optional<Json> TraceReader::record_in(const std::string& text, std::size_t line) const {
   Json value = parse(text);
   if (value.is_discarded()) {
-    if (line == line_ && in_.eof()) return std::nullopt;
+    if (line == line_ && unfinished_) return std::nullopt;
     wrong(line, "no record: each line is one JSON object");
   }
   if (!has_text(value, "kind")) wrong(line, "no record: it has no `kind`");

@@ -3,9 +3,11 @@
 
 #include <cstddef>
 #include <fstream>
+#include <memory>
 #include <optional>
 #include <string>
 
+#include "core/base/text_input.hpp"
 #include "sim/text/json.hpp"
 
 namespace tools {
@@ -21,7 +23,7 @@ class TraceReader {
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] const Json& header() const { return header_; }
 
-  // Reads the next line. False at the end of the file; then `text` and `line` keep their values.
+  // Reads the next line that is not blank. False at the end of the file; then `text` and `line` keep their values.
   bool next();
   [[nodiscard]] const std::string& text() const { return text_; }
   [[nodiscard]] std::size_t line() const { return line_; }  // from 1, the header
@@ -35,9 +37,11 @@ class TraceReader {
   [[noreturn]] void wrong(std::size_t line, const std::string& what) const;
 
   std::string path_;
-  std::ifstream in_;
+  std::unique_ptr<std::ifstream> file_;
+  core::TextInput in_;
+  bool unfinished_ = false;  // the file ends within this line
   std::string text_, next_;
-  std::size_t line_ = 0;
+  std::size_t line_ = 0, lines_read_ = 0;
   Json header_;
 };
 

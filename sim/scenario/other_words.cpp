@@ -1,0 +1,52 @@
+#include "sim/scenario/other_words.hpp"
+
+#include <algorithm>
+
+namespace sim {
+namespace {
+
+struct OtherWords {
+  std::string_view theirs;  // each between blanks
+  std::string_view ours, example;
+};
+
+constexpr OtherWords kOtherWords[]{
+    {" kill stop fail down terminate sigkill ", "crash", "'crash: n1'"},
+    {" shutdown poweroff reboot ", "power_off", "'power_off: n1, for: 5s'"},
+    {" recover revive up ", "restart", "'restart: n1'"},
+    {" freeze suspend hang sigstop ", "pause", "'pause: n1, for: 5s'"},
+    {" resume unpause thaw sigcont ", "for", "'pause: n1, for: 5s'"},
+    {" duration length lasts during ", "for", "'for: 5s'"},
+    {" end ", "until", "'at: 10s, until: 15s'"},
+    {" time after start begin ", "at", "'at: 10s'"},
+    {" interval period repeat ", "every", "'every: 5s'"},
+    {" disconnect blackhole unplug ", "isolate", "'isolate: n1'"},
+    {" split netsplit ", "partition", "'partition: halves'"},
+    {" reconnect reset ", "heal", "'heal: all'"},
+    {" skew clock_skew drift bump ", "clock", "'clock: {node: n1, step: 5s}'"},
+    {" latency delay slow lag jitter ", "link", "'link: {latency: 100ms}'"},
+    {" loss drop packet_loss flaky ", "link", "'link: {loss: 30%}'"},
+    {" duplicate reorder bandwidth netem network ", "link", "'link: {duplicate: 1%, reorder: 5%, bandwidth: 1Mbit}'"},
+    {" type kind action fault node nodes target ", "crash", "'crash: n1': the fault is the key, its nodes the value"},
+    {" delay lag jitter ", "latency", "'latency: 10ms..50ms'"},
+    {" drop packet_loss drop_rate loss_rate ", "loss", "'loss: 1%'"},
+    {" rate throughput ", "bandwidth", "'bandwidth: 1Mbit'"},
+    {" latency delay loss bandwidth links ", "network", "'network: {default: {latency: 10ms, loss: 1%}}'"},
+    {" nemesis chaos failures events ", "faults", "'faults: [{at: 10s, crash: leader}]'"},
+    {" node_count node-count replicas members cluster ", "nodes", "'nodes: 5'"},
+    {" time_limit time-limit time length ", "duration", "'duration: 60s'"},
+    {" assert asserts assertions checks invariants ", "expect", "'expect: {delivered: all}'"},
+    {" load clients traffic ", "workload", "'workload: [{submit: 20/s}]'"}};
+
+}  // namespace
+
+std::string hint_for_other_word(std::string_view word, const Words& known) {
+  if (word.find(' ') != std::string_view::npos) return "";
+  const std::string between_blanks = ' ' + lower(word) + ' ';
+  for (const auto& [theirs, ours, example] : kOtherWords)
+    if (theirs.find(between_blanks) != std::string_view::npos && std::ranges::count(known, ours) > 0)
+      return "; use '" + std::string{ours} + "', as in " + std::string{example};
+  return "";
+}
+
+}  // namespace sim

@@ -1,0 +1,84 @@
+#include "sim/scenario/short_forms.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "sim/scenario/format_faults.hpp"
+
+namespace sim {
+namespace {
+
+yaml::Node* item_of(yaml::Node& map, std::string_view key) {
+  const std::size_t index = map.index_of(key);
+  return index < map.keys.size() ? &map.items[index] : nullptr;
+}
+
+std::span<yaml::Node> list_of(yaml::Node& map, std::string_view key) {
+  yaml::Node* const list = item_of(map, key);
+  return list != nullptr && list->list() ? std::span{list->items} : std::span<yaml::Node>{};
+}
+
+void add_key(yaml::Node& map, std::string_view key, yaml::Node value) {
+  map.keys.push_back(yaml::node_at(value, yaml::Node::Kind::scalar, key));
+  map.items.push_back(std::move(value));
+}
+
+// `word` becomes {key: word}.
+void put_under(yaml::Node& word, std::string_view key) {
+  yaml::Node value = std::exchange(word, yaml::node_at(word, yaml::Node::Kind::map));
+  add_key(word, key, std::move(value));
+}
+
+void write_out_partition(yaml::Node& value) {
+  using Word = format::Word<Shape>;
+  if (std::ranges::count(format::kShapes, value.text, &Word::text) > 0) return put_under(value, "shape");
+  if (value.text.find('|') == std::string::npos) return;
+  const std::string text = value.text + ' ';
+  const yaml::Node list = value = yaml::node_at(value, yaml::Node::Kind::list);
+  value.items = {list};
+  for (std::size_t at = 0, end = 0; (end = text.find_first_of(" ,|", at)) != std::string::npos; at = end + 1) {
+    if (end > at)
+      value.items.back().items.push_back(yaml::node_at(list, yaml::Node::Kind::scalar, text.substr(at, end - at)));
+    if (text[end] == '|') value.items.push_back(list);
+  }
+}
+
+void write_out_ends(yaml::Node& link) {
+  for (const std::string_view end : {"from", "to"})
+    if (link.map() && item_of(link, end) == nullptr)
+      add_key(link, end, yaml::node_at(link, yaml::Node::Kind::scalar, "all"));
+}
+
+void write_out_fault(yaml::Node& fault) {
+  if (yaml::Node* partition = item_of(fault, "partition")) write_out_partition(*partition);
+  if (yaml::Node* link = item_of(fault, "link")) write_out_ends(*link);
+  const auto has = [&](std::string_view key) { return item_of(fault, key) != nullptr; };
+  if (has("from") && !has("at") && !has("every") && !has("when")) fault.keys[fault.index_of("from")].text = "at";
+}
+
+}  // namespace
+
+void drop_empty_sections(yaml::Node& map, std::initializer_list<std::string_view> names) {
+  for (std::size_t i = map.keys.size(); i-- > 0;) {
+    if (std::ranges::count(names, map.keys[i].text) == 0) continue;
+    if (map.keys[i].text != "env" && map.keys[i].text != "files") drop_empty_sections(map.items[i], names);
+    if (map.items[i].kind != yaml::Node::Kind::null) continue;
+    map.keys.erase(map.keys.begin() + static_cast<std::ptrdiff_t>(i));
+    map.items.erase(map.items.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+}
+
+void write_out_short_forms(yaml::Node& scenario) {
+  drop_empty_sections(scenario,
+                      {"description", "group",  "timing", "network", "default",  "links",   "disk",      "workload",
+                       "messages",    "faults", "steps",  "expect",  "at_least", "at_most", "leader_at", "violations",
+                       "tolerated",   "env",    "files",  "observe", "threads",  "matrix"});
+  for (yaml::Node& node : list_of(scenario, "nodes"))
+    if (node.scalar()) put_under(node, "name");
+  for (yaml::Node& fault : list_of(scenario, "faults")) write_out_fault(fault);
+  if (yaml::Node* network = item_of(scenario, "network"))
+    for (yaml::Node& link : list_of(*network, "links")) write_out_ends(link);
+}
+
+}  // namespace sim

@@ -1,0 +1,18 @@
+// Short forms with one clear meaning are written out in the tree, so that the decoder knows one form of each thing.
+#pragma once
+
+#include <initializer_list>
+#include <string_view>
+
+#include "sim/scenario/yaml_tree.hpp"
+
+namespace sim {
+
+// Removes those of these keys that have no value, as when all their lines are comments; also below each other.
+void drop_empty_sections(yaml::Node& map, std::initializer_list<std::string_view> names);
+
+// Empty sections, `nodes: [a, b]`, `partition: halves`, `partition: n1 | n2 n3`, links without ends, and a fault with
+// `from` for `at`.
+void write_out_short_forms(yaml::Node& scenario);
+
+}  // namespace sim

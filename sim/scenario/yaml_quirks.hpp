@@ -1,0 +1,23 @@
+// Where yaml-cpp differs from the specifications of YAML and JSON, or cannot be bounded from outside.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace sim::yaml {
+
+// JSON writes characters beyond U+FFFF as pairs of escapes, which the parser refuses. They become YAML's \U escapes.
+std::string with_joined_surrogates(std::string_view text);
+
+// The parser gives single bytes for the escapes \_ and \N. They become UTF-8.
+std::string with_whole_characters(const std::string& scalar);
+
+// The parser reads all of a [list] or {map} before it reports any of it, and needs a hundred bytes for each sign. This
+// is a beginning of the text that seems to exceed a limit by itself, and is cheap to try first; "": there is none.
+std::string suspect_beginning(std::string_view text, std::size_t most_values);
+
+// Of a tab among the blanks before the first word of this line, from 1; 0: there is none.
+int column_of_indenting_tab(std::string_view text, int line);
+
+}  // namespace sim::yaml
