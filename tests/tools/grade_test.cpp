@@ -8,6 +8,7 @@
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/grade/prepare.hpp"
 #include "tools/grade/rubric.hpp"
 #include "tools/grade/submissions.hpp"
 
@@ -82,7 +83,11 @@ TEST_CASE("mistakes in a rubric are told with their place", "[programs]") {
   wrong("- {scenario: demo.yaml, points: 1}\n", "passes only if the program is wrong");
   wrong("- {scenario: echo.yaml, seeds: 5, points: 1}\n", "1:32: seeds: '5' is not a range; write it as in 1..200");
   wrong("- {scenario: echo.yaml, seeds: 5..1, points: 1}\n", "is empty");
-  wrong("- {scenario: echo.yaml, points: 1.5}\n", "1:33: points: ");
+  wrong("- {scenario: echo.yaml, points: 1.555}\n", "1:33: points: '1.555' is not a number such as");
+  wrong("version: 1\nbuild: make\nscenarios: [{scenario: echo.yaml, points: 2}]\n",
+        "2:1: build: also say what to start");
+  CHECK(show(course.load("- {scenario: echo.yaml, points: 2.5}\n- {scenario: echo.yaml, points: 0.05}\n").points()) ==
+        "2.55");
   wrong("- {scenario: echo.yaml, points: 0}\n", "1:33: points: 0 is out of range");
   wrong("[]\n", "1:1: a rubric is a list of scenarios, as in `- {scenario: ");
   wrong("echo.yaml\n", "1:1: a rubric is a list of scenarios");
@@ -92,12 +97,12 @@ TEST_CASE("mistakes in a rubric are told with their place", "[programs]") {
 }
 
 TEST_CASE("points are in proportion to the runs that passed; all of them only if all did", "[programs]") {
-  const tools::RubricItem item{.scenario = {}, .seeds = {1, 3}, .points = 10};
+  const tools::RubricItem item{.scenario = {}, .seeds = {1, 3}, .points = {1'000}};
   CHECK(show(item.points_for(0)) == "0");
   CHECK(show(item.points_for(1)) == "3.33");
   CHECK(show(item.points_for(2)) == "6.66");
   CHECK(show(item.points_for(3)) == "10");
-  const tools::RubricItem many{.scenario = {}, .seeds = {1, 1000}, .points = 1};
+  const tools::RubricItem many{.scenario = {}, .seeds = {1, 1000}, .points = {100}};
   CHECK(show(many.points_for(999)) == "0.99");
   CHECK(tools::show({.hundredths = 205}) == "2.05");
   CHECK(tools::show({.hundredths = 250}) == "2.5");
@@ -111,24 +116,36 @@ TEST_CASE("what was handed in: executable files, and folders with one", "[progra
   folder.write("README", "");
   folder.write("dan/node.py", "");
   const std::string place = folder.path;
-  const tools::Submissions found = tools::find_submissions(place, "");
+  const auto prepared = [&](const std::string& given, const std::string& program) {
+    const tools::Rubric rubric{.file = "", .program = program, .items = {}};
+    tools::Submissions found = tools::find_submissions(given, rubric);
+    for (tools::Submission& one : found.programs) tools::prepare(one, rubric, folder.path / ".copies" / one.name);
+    return found;
+  };
+  const tools::Submissions found = prepared(place, "");
   REQUIRE(found.programs.size() == 4);
   CHECK(found.programs[0].name == "bob.py");
-  CHECK(found.programs[0].command == place + "/bob.py");
+  CHECK(found.programs[0].command == "python3 " + place + "/bob.py");
   CHECK(found.programs[1].command == "'" + place + "/cat/it'\\''s'");
-  CHECK(has(found.programs[2].problem, "no executable file"));
-  CHECK(has(found.programs[3].problem, "2 executable files"));
+  CHECK(found.programs[2].command == "python3 " + place + "/dan/node.py");
+  CHECK(has(found.programs[3].problem, "any of a and b may be the program"));
   CHECK(found.left_out == std::vector<std::string>{"README"});
 
-  const tools::Submissions started = tools::find_submissions(place, "python3 node.py");
+  const tools::Submissions started = prepared(place, "python3 node.py");
   CHECK(has(started.programs[1].problem, "lacks the file that the rubric starts: python3 node.py"));
   CHECK(started.programs[2].command == "python3 " + place + "/dan/node.py");
-  const tools::Submissions own = tools::find_submissions(place + "/dan/", "python3 ./node.py");
+  const tools::Submissions own = prepared(place + "/dan/", "python3 ./node.py");
   REQUIRE(own.programs.size() == 1);
   CHECK(own.programs[0].name == "dan");
-  CHECK(tools::find_submissions(place + "/bob.py", "").programs.size() == 1);
-  CHECK_THROWS_AS(tools::find_submissions(place + "/README", ""), tools::BadInput);
-  CHECK_THROWS_AS(tools::find_submissions(place + "/dan", ""), tools::BadInput);
+  CHECK(prepared(place + "/bob.py", "").programs.size() == 1);
+  CHECK_THROWS_AS(prepared(place + "/README", ""), tools::BadInput);
+
+  fs::create_directories(folder.path / "fay/lab/out/pkg");
+  folder.write("fay/lab/out/pkg/Main.class", "");
+  const std::string lab = place + "/fay/lab";
+  CHECK(prepared(place, "java -cp out:lib/* pkg.Main").programs[4].command ==
+        "java -cp '" + lab + "/out:" + lab + "/lib/*' pkg.Main");
+  CHECK(prepared(place, "java pkg.Main").programs[4].command == "env CLASSPATH=" + lab + "/out/ java pkg.Main");
 }
 
 TEST_CASE("programs get the points that they deserve, and a reason for each lost one", "[programs]") {

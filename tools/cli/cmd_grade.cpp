@@ -14,10 +14,11 @@ constexpr const char* kHelp =
     "  - {scenario: quiet.yaml, seeds: 1..5, points: 4}\n"
     "  - {scenario: partition.yaml, seeds: 1..20, points: 6}\n"
     "A program gets points in proportion to the seeds with which it passes, rounded down to hundredths.\n"
-    "FOLDER has one program for each student or group: an executable file, or a folder with one in it.\n"
-    "The rubric can also say what to start in each folder; then its list has a name:\n"
+    "FOLDER has one submission for each student or group: a script or executable file, a folder, or an archive\n"
+    "(zip, tar, 7z). The rubric can also say what to build and start in each; then its list has a name:\n"
     "  version: 1\n"
-    "  program: python3 node.py\n"
+    "  build: javac Main.java\n"
+    "  program: java -cp . Main\n"
     "  scenarios: [...]\n"
     "A single program can stand in place of FOLDER. Names that begin with . or __ are skipped.\n"
     "Programs run as you, without a sandbox: grade those that you do not trust in a container.\n"
@@ -39,6 +40,14 @@ void add_grade(CLI::App& command, Invocation& invocation) {
       .add_option("--report", options->report,
                   "Write an HTML page with the grades; a folder beside it gets a page for each run that cost points")
       ->type_name("OUT.html");
+  command.add_option("--csv", options->csv, "Write a row for each program, for a grade book")->type_name("FILE");
+  command
+      .add_option("--keep", options->grading.keep,
+                  "A new folder for the submissions that are unpacked or built, so that `run` can repeat their runs")
+      ->type_name("DIR");
+  add_number(command, "--memory", options->grading.memory_mb, {0, 1'000'000},
+             "A program is stopped when one of its processes takes more (2048); 0: never")
+      ->type_name("MB");
   command.add_flag("--json", options->json, "Print the grades as one JSON document");
   add_threads(command, options->grading.threads);
   add_duration(command, "--timeout", options->grading.time_limit,

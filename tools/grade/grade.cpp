@@ -59,9 +59,11 @@ bool grade_programs(const Rubric& rubric, const std::vector<Submission>& program
   });
 }
 
-void print(const Rubric& rubric, const std::vector<Grade>& grades, bool complete, bool json) {
+void print(const Rubric& rubric, const std::vector<Grade>& grades, const Submissions& found, bool complete, bool json) {
   if (json) {
-    std::cout << grades_json(rubric, grades, complete).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+    std::cout
+        << grades_json(rubric, grades, found.left_out, complete).dump(2, ' ', false, Json::error_handler_t::replace)
+        << '\n';
     return;
   }
   for (const Grade& grade : grades) print_text(std::cout, lost_points_text(rubric, grade, Style::of_stdout()));
@@ -71,7 +73,7 @@ Inputs inputs_of(const Rubric& rubric, const std::string& folder, const std::vec
   Inputs inputs{"an input", {rubric.file, folder}};
   for (const RubricItem& item : rubric.items)
     for (const std::string& file : files_of({item.scenario})) inputs.paths.push_back(file);
-  for (const Submission& program : programs) inputs.paths.push_back(folder + "/" + program.name);
+  for (const Submission& program : programs) inputs.paths.push_back(program.place);
   return inputs;
 }
 
@@ -79,30 +81,34 @@ Inputs inputs_of(const Rubric& rubric, const std::string& folder, const std::vec
 
 ExitCode grade(GradeOptions options) {
   const Rubric rubric = load_rubric(options.rubric);
-  const Submissions found = find_submissions(options.folder, rubric.program);
-  check_scenarios(rubric);
-  prepare_outputs({{"--junit", options.junit}, {"--report", options.report}},
-                  inputs_of(rubric, options.folder, found.programs), options.json);
-  const std::unique_ptr<OutputFile> junit = open_output(options.junit), report = open_output(options.report);
   const std::string pages = folder_for_pages(options.report);
+  const std::filesystem::path pages_path = std::filesystem::path(options.report).parent_path() / pages;
+  const Submissions found = find_submissions(
+      options.folder, rubric, {options.junit, options.report, options.csv, pages_path, options.grading.keep});
+  check_scenarios(rubric);
+  prepare_outputs({{"--junit", options.junit}, {"--report", options.report}, {"--csv", options.csv}},
+                  inputs_of(rubric, options.folder, found.programs), options.json);
+  const std::unique_ptr<OutputFile> junit = open_output(options.junit), report = open_output(options.report),
+                                    csv = open_output(options.csv);
   if (report && !OutputFile::is_in_place(options.report)) {
-    options.grading.pages = std::filesystem::path(options.report).parent_path() / pages;
+    options.grading.pages = pages_path;
     make_folder(options.grading.pages);
   }
-  for (const std::string& file : found.left_out) std::cerr << "not executable, so not graded: " << file << '\n';
+  for (const std::string& file : found.left_out) print_text(std::cerr, "no submission, so not graded: " + file + '\n');
   catch_interrupts();
   std::vector<Grade> grades;
   const bool complete = grade_programs(rubric, found.programs, options, grades);
   std::error_code not_empty;
   if (report) std::filesystem::remove(options.grading.pages, not_empty);  // if no run has failed
-  print(rubric, grades, complete, options.json);
+  print(rubric, grades, found, complete, options.json);
   if (!complete) {
     std::cerr << "bellwether: interrupted; " << grades.size() << " of " << found.programs.size()
               << " programs are graded\n";
     return ExitCode::interrupted;
   }
   if (junit) write(junit, grades_junit(rubric, grades));
-  if (report) write(report, grades_page(rubric, grades, pages));
+  if (report) write(report, grades_page(rubric, grades, found.left_out, pages));
+  if (csv) write(csv, grades_csv(rubric, grades));
   const bool held =
       std::all_of(grades.begin(), grades.end(), [&](const Grade& one) { return one.points == rubric.points(); });
   return held ? ExitCode::held : ExitCode::failed;

@@ -10,7 +10,7 @@ namespace tools {
 
 struct GradeOptions {
   std::string rubric, folder;
-  std::string junit, report;  // files; "": not wanted
+  std::string junit, report, csv;  // files; "": not wanted
   bool json = false;
   GradingOptions grading;
 };

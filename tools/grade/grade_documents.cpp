@@ -1,6 +1,8 @@
 #include "tools/grade/grade_documents.hpp"
 
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/statistics/csv_cells.hpp"
 
 namespace tools {
 namespace {
@@ -22,7 +24,7 @@ Json score_json(const RubricItem& item, const Score& score) {
   return {{"scenario", item.scenario.name},
           {"file", item.scenario.file},
           {"points", number(score.points)},
-          {"of", item.points},
+          {"of", item.points.hundredths % 100 == 0 ? Json(item.points.hundredths / 100) : Json(number(item.points))},
           {"runs", score.results.runs},
           {"passed", score.results.passed},
           {"failure", failure_json(score.results.first_failed)}};
@@ -35,6 +37,7 @@ Json grade_json(const Rubric& rubric, const Grade& grade) {
   const std::string& problem = grade.submission.problem;
   return {{"name", grade.submission.name},
           {"points", number(grade.points)},
+          {"status", grade.status()},
           {"problem", problem.empty() ? Json() : Json(problem)},
           {"scenarios", std::move(scenarios)}};
 }
@@ -42,18 +45,40 @@ Json grade_json(const Rubric& rubric, const Grade& grade) {
 JunitCase case_of(const RubricItem& item, const Grade& grade, const Score& score) {
   JunitCase one = junit_case(grade.submission.name, item.scenario, score.results);
   const std::string& problem = grade.submission.problem;
-  if (!problem.empty()) one.failure = {"no-program", problem, problem};
+  if (!problem.empty()) one.failure = {"no-program", problem.substr(0, problem.find('\n')), problem};
+  if (one.failure && grade.status() == "did not start") one.failure->message.insert(0, "did not start: ");
   return one;
 }
 
 }  // namespace
 
-Json grades_json(const Rubric& rubric, const std::vector<Grade>& grades, bool complete) {
+Json grades_json(const Rubric& rubric, const std::vector<Grade>& grades, const std::vector<std::string>& left_out,
+                 bool complete) {
   Json programs = Json::array();
   for (const Grade& grade : grades) programs.push_back(grade_json(rubric, grade));
   Json json{{"rubric", rubric.file}, {"points", number(rubric.points())}, {"programs", std::move(programs)}};
+  json["left_out"] = left_out;
   if (!complete) json["interrupted"] = true;
   return json;
+}
+
+std::string grades_csv(const Rubric& rubric, const std::vector<Grade>& grades) {
+  std::vector<std::string> head{"name", "points", "of", "status"};
+  for (const RubricItem& item : rubric.items)
+    head.push_back(std::to_string(head.size() - 3) + " " + item.scenario.name);
+  head.emplace_back("reason");
+  std::string text = csv_row(head);
+  for (const Grade& grade : grades) {
+    std::vector<std::string> cells{grade.submission.name, show(grade.points), show(rubric.points()), grade.status()};
+    std::string reason = grade.submission.problem;
+    for (const Score& score : grade.scores) {
+      cells.push_back(show(score.points));
+      if (const auto& failed = score.results.first_failed; failed && reason.empty()) reason = failed->violated;
+    }
+    cells.push_back(inert_text(reason.substr(0, reason.find('\n'))));
+    text += csv_row(cells);
+  }
+  return text;
 }
 
 std::string grades_junit(const Rubric& rubric, const std::vector<Grade>& grades) {

@@ -27,27 +27,30 @@ std::string in_address(const std::string& name) {
 }
 
 std::string table(const Rubric& rubric, const std::vector<Grade>& grades) {
-  std::string head = element("th scope=col", "program");
+  std::string head = element("th scope=col", "program") +
+                     element("th scope=col", "total<br>" + element("span class=quiet", "of " + show(rubric.points())));
   for (const RubricItem& item : rubric.items)
-    head += element("th scope=col", markup_text(item.scenario.name) + "<br>" +
-                                        element("span class=quiet", "of " + std::to_string(item.points)));
-  head += element("th scope=col", "total<br>" + element("span class=quiet", "of " + show(rubric.points())));
+    head += element("th scope=col",
+                    markup_text(item.scenario.name) + "<br>" + element("span class=quiet", "of " + show(item.points)));
   std::string rows;
   for (std::size_t i = 0; i < grades.size(); ++i) {
     const bool all = grades[i].points == rubric.points();
     const std::string name = markup_text(grades[i].submission.name);
-    std::string row = element("th scope=row", all ? name : element("a href=#p" + std::to_string(i + 1), name));
+    const std::string why = "<br>" + element("small class=quiet", grades[i].status());
+    std::string row = element("th scope=row", all ? name : element("a href=#p" + std::to_string(i + 1), name) + why) +
+                      element(all ? "td class=all" : "td", show(grades[i].points));
     for (const Score& score : grades[i].scores) row += element("td", show(score.points));
-    rows += element("tr", row + element(all ? "td class=all" : "td", show(grades[i].points))) + "\n";
+    rows += element("tr", row) + "\n";
   }
-  return element("table", element("thead", element("tr", head)) + "\n" + element("tbody", rows)) + "\n";
+  return element("div class=wide tabindex=0",
+                 element("table", element("thead", element("tr", head)) + "\n" + element("tbody", rows))) +
+         "\n";
 }
 
 std::string card(const RubricItem& item, const Score& score, const std::string& pages) {
   const FailedRun& failed = *score.results.first_failed;
   std::string text =
-      element("h3", markup_text(item.scenario.name) + ": " +
-                        of(show(score.points), sim::counted(item.points, "point")) + "; " +
+      element("h3", markup_text(item.scenario.name) + ": " + of(show(score.points), counted(item.points)) + "; " +
                         of(std::to_string(score.results.passed), sim::counted(score.results.runs, "run")) + " passed") +
       element("p", markup_text(item.scenario.description)) +
       element("p", element("b", markup_text(failed.violated)) + " with seed " + std::to_string(failed.seed) + ": " +
@@ -61,7 +64,8 @@ std::string card(const RubricItem& item, const Score& score, const std::string& 
 std::string section(const Rubric& rubric, const Grade& grade, std::size_t number, const std::string& pages) {
   std::string out = element("h2 id=p" + std::to_string(number),
                             markup_text(grade.submission.name) + ": " + of(show(grade.points), show(rubric.points())));
-  if (!grade.submission.problem.empty()) return out + element("article", markup_text(grade.submission.problem)) + "\n";
+  if (!grade.submission.problem.empty())
+    return out + element("article", element("p", markup_text(grade.submission.problem))) + "\n";
   for (std::size_t i = 0; i < rubric.items.size(); ++i)
     if (grade.scores[i].results.first_failed) out += card(rubric.items[i], grade.scores[i], pages);
   return out;
@@ -69,8 +73,10 @@ std::string section(const Rubric& rubric, const Grade& grade, std::size_t number
 
 }  // namespace
 
-std::string grades_page(const Rubric& rubric, const std::vector<Grade>& grades, const std::string& pages) {
+std::string grades_page(const Rubric& rubric, const std::vector<Grade>& grades,
+                        const std::vector<std::string>& left_out, const std::string& pages) {
   std::string body = element("h1", "Grades by " + markup_text(rubric.file)) + table(rubric, grades);
+  for (const std::string& file : left_out) body += element("p class=quiet", "No submission: " + markup_text(file));
   for (std::size_t i = 0; i < grades.size(); ++i)
     if (grades[i].points != rubric.points()) body += section(rubric, grades[i], i + 1, pages);
   return static_page("Grades", body);

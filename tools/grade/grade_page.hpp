@@ -9,6 +9,7 @@
 namespace tools {
 
 // `pages`: the folder with the pages of runs, as it is called from this page.
-std::string grades_page(const Rubric& rubric, const std::vector<Grade>& grades, const std::string& pages);
+std::string grades_page(const Rubric& rubric, const std::vector<Grade>& grades,
+                        const std::vector<std::string>& left_out, const std::string& pages);
 
 }  // namespace tools

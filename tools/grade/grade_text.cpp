@@ -4,11 +4,13 @@
 
 #include "sim/check/names.hpp"
 #include "sim/text/excerpt.hpp"
+#include "tools/base/inert_text.hpp"
 
 namespace tools {
 namespace {
 
 constexpr std::size_t kColumn = 8;  // "10000.25"
+constexpr std::size_t kWidestName = 40;  // a longer one moves only its own row
 
 std::string seeds_text(const SeedRange& seeds) {
   if (seeds.size() == 1) return "seed " + std::to_string(seeds.first);
@@ -23,33 +25,39 @@ std::string cell(const std::string& text) {
 
 GradeTable::GradeTable(const Rubric& rubric, const std::vector<Submission>& submissions, Style style)
     : rubric_{rubric}, style_{style} {
-  for (const Submission& one : submissions) width_ = std::max(width_, one.name.size());
+  for (const Submission& one : submissions) width_ = std::max(width_, std::min(columns_of(one.name), kWidestName));
 }
 
 std::string GradeTable::head() const {
-  std::string out = style_.bold(rubric_.file) + ": " + show(rubric_.points()) + " points\n";
+  std::string out = style_.bold(rubric_.file) + ": " + counted(rubric_.points()) + "\n";
   std::string columns = padded("", width_ + 3);
   for (std::size_t i = 0; i < rubric_.items.size(); ++i) {
     const RubricItem& item = rubric_.items[i];
     const std::string number = std::to_string(i + 1);
-    out += right_aligned(number, 3) + "  " + item.scenario.name + ": " + sim::counted(item.points, "point") + ", " +
+    out += right_aligned(number, 3) + "  " + item.scenario.name + ": " + counted(item.points) + ", " +
            seeds_text(item.seeds) + "\n";
     columns += cell(number);
   }
-  return out + "\n" + style_.faint(columns + cell("total")) + "\n";
+  return inert_text(out, style_.colour ? Keep::lines_and_styles : Keep::lines) + "\n" +
+         style_.faint(columns + cell("total")) + "\n";
 }
 
 std::string GradeTable::row(const Grade& grade) const {
-  std::string out = "  " + padded(grade.submission.name, width_ + 1);
+  std::string out = "  " + padded(inert_text(grade.submission.name, Keep::nothing), width_ + 1);
   for (const Score& score : grade.scores) out += cell(show(score.points));
   const std::string total = cell(show(grade.points));
-  return out + (grade.points == rubric_.points() ? style_.green(total) : style_.bold(total)) + "\n";
+  return out + (grade.points == rubric_.points() ? style_.green(total) : style_.bold(total) + "  " + grade.status()) +
+         "\n";
 }
 
 std::string lost_points_text(const Rubric& rubric, const Grade& grade, const Style& style) {
   if (grade.points == rubric.points()) return "";
-  std::string out = "\n" + style.bold(grade.submission.name) + "\n";
-  if (!grade.submission.problem.empty()) return out + "  " + style.mark(false) + " " + grade.submission.problem + "\n";
+  std::string out = "\n" + style.bold(inert_text(grade.submission.name, Keep::nothing)) + "\n";
+  if (!grade.submission.problem.empty()) {
+    out += "  " + style.mark(false) + " ";
+    for (const char c : inert_text(grade.submission.problem)) out += c == '\n' ? "\n      " : std::string(1, c);
+    return out + "\n";
+  }
   for (std::size_t i = 0; i < rubric.items.size(); ++i) {
     const SeedResults& results = grade.scores[i].results;
     if (!results.first_failed) continue;

@@ -1,5 +1,6 @@
 #include "tools/grade/rubric.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "sim/scenario/command_words.hpp"
@@ -37,13 +38,26 @@ void read_scenario(sim::Fields& fields, const std::string& rubric_file, RubricIt
     problems.add(fields.value("scenario"), "scenario: " + file + " " + why);
 }
 
+sim::Parsed<Points> parse_points(std::string_view text) {
+  const std::size_t point = std::min(text.find('.'), text.size());
+  const std::string fraction = std::string{text.substr(std::min(point + 1, text.size()))} + "00";
+  const auto whole = sim::parse_count(text.substr(0, point)).value,
+             cents = sim::parse_count("1" + fraction.substr(0, 2)).value;
+  if (!whole || !cents || fraction.find_first_not_of('0', 2) != std::string::npos)
+    return sim::Parsed<Points>::wrong(sim::quoted(text) + " is not a number such as 6 or 2.25");
+  const Points points{std::min(*whole, kMostPoints + 1) * 100 + *cents - 100};
+  if (points.hundredths == 0 || points.hundredths > kMostPoints * 100)
+    return sim::Parsed<Points>::wrong(std::string{text} + " is out of range; it must be from 0.01 to 10000");
+  return points;
+}
+
 void read_item(const sim::yaml::Node& node, Rubric& rubric, sim::Problems& problems) {
   sim::Fields fields(node, "scenarios", problems);
   RubricItem& item = rubric.items.emplace_back();
   read_scenario(fields, rubric.file, item, problems);
   fields.get("seeds", item.seeds, parse_seeds);
   fields.need("points");
-  fields.count("points", item.points, 1, kMostPoints);
+  fields.get("points", item.points, parse_points);
   fields.finish();
 }
 
@@ -57,6 +71,9 @@ const sim::yaml::Node* read_keys(const sim::yaml::Node& root, Rubric& rubric, si
     problems.add(fields.value("version"), "version: this program reads version 1, not " + std::to_string(version));
   const sim::yaml::Node* program = fields.find("program");
   if (program != nullptr && read(*program, "program", sim::parse_command, problems)) rubric.program = program->text;
+  if (fields.text("build", rubric.build) && program == nullptr)
+    problems.add(fields.key("build"), "build: also say what to start afterwards, as in `program: ./node`");
+  fields.duration("build_timeout", rubric.build_timeout, core::Duration::s(1), core::Duration::s(3600));
   fields.need("scenarios");
   const sim::yaml::Node* list = fields.list("scenarios");
   fields.finish();
@@ -81,9 +98,13 @@ std::string show(Points points) {
   return text;
 }
 
+std::string counted(Points points) {
+  return show(points) + (points.hundredths == 100 ? " point" : " points");
+}
+
 Points Rubric::points() const {
   Points all;
-  for (const RubricItem& item : items) all += {item.points * 100};
+  for (const RubricItem& item : items) all += item.points;
   return all;
 }
 

@@ -3,6 +3,7 @@
 // or, where more must be said, keys with the list among them:
 //   version: 1
 //   program: python3 node.py     # what runs in the folder of each author
+//   build: make                  # what runs there once before
 //   scenarios: [...]
 #pragma once
 
@@ -24,20 +25,23 @@ struct Points {
 };
 
 std::string show(Points points);  // "6", "6.5", "6.66"
+std::string counted(Points points);  // "1 point", "2.5 points"
 
 struct RubricItem {
   sim::Scenario scenario;
   SeedRange seeds;
-  std::uint64_t points = 0;
+  Points points;
 
   // In proportion to the runs that passed, rounded down: only a program that always passes gets all points.
-  [[nodiscard]] Points points_for(std::uint64_t passed) const { return {points * 100 * passed / seeds.size()}; }
+  [[nodiscard]] Points points_for(std::uint64_t passed) const { return {points.hundredths * passed / seeds.size()}; }
 };
 
 struct Rubric {
   std::string file;
   std::string program;  // a command line; "": none
   std::vector<RubricItem> items;
+  std::string build{};  // a command of the shell; "": none
+  core::Duration build_timeout = core::Duration::s(120);
 
   [[nodiscard]] Points points() const;
 };

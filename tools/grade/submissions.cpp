@@ -1,95 +1,74 @@
 #include "tools/grade/submissions.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <filesystem>
 
-#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/suggest.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/grade/choose_program.hpp"
+#include "tools/grade/not_started.hpp"
+#include "tools/grade/program_file.hpp"
+#include "tools/grade/rubric_command.hpp"
+#include "tools/grade/unpack.hpp"
 
 namespace tools {
 namespace {
 
 namespace fs = std::filesystem;
 
-// What is in the folder and was handed in: not __pycache__, __MACOSX, .git and the like.
-std::vector<fs::path> entries_of(const fs::path& folder) {
-  std::vector<fs::path> entries;
-  std::error_code unreadable;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, unreadable))
-    if (const std::string name = entry.path().filename(); !name.starts_with('.') && !name.starts_with("__"))
-      entries.push_back(entry.path());
-  std::sort(entries.begin(), entries.end());
-  return entries;
+// A folder beside the program that the rubric starts: somebody else's, or a part of that program? `code`: the text of
+// the files beside it.
+bool is_other_submission(const fs::path& entry, const Rubric& rubric, const std::string& code) try {
+  if (!fs::is_directory(entry)) return is_archive(entry);
+  const std::string name = entry.filename();
+  if (is_among(sim::lower(name), " src lib bin build out target dist test tests doc docs node_modules venv store "))
+    return false;
+  if (home_in(entry, rubric)) return true;
+  const auto is_work = [](const fs::path& file) { return is_archive(file) || ProgramFile{file}.is_program(); };
+  return !mentions(code, name) && std::ranges::any_of(levels_of(entry), [&](const Paths& level) {
+    return std::ranges::any_of(files_in(level), is_work);
+  });
+} catch (const NotStarted&) {
+  return true;
 }
 
-bool is_file(const fs::path& path) {
-  std::error_code ignored;
-  return fs::is_regular_file(path, ignored);
+bool is_one_submission(const fs::path& folder, const Rubric& rubric) {
+  if (rubric.program.empty() || !is_home(folder, rubric)) return false;
+  std::string code = rubric.program + ' ' + rubric.build;
+  for (const fs::path& file : files_in({folder}))
+    if (!is_document(file) && !is_archive(file)) code += ' ' + begin_of_file(file, 1 << 16);
+  return std::ranges::none_of(entries_of(folder),
+                              [&](const fs::path& entry) { return is_other_submission(entry, rubric, code); });
 }
 
-bool is_program(const fs::path& path) {
-  return is_file(path) && access(path.c_str(), X_OK) == 0;
-}
-
-// With a slash, since a program without one would be looked for in PATH.
-std::string command_of(const fs::path& file) {
-  return command_line({file.has_parent_path() ? file.string() : "./" + file.string()});
-}
-
-// `program` with the files of this folder in it; "" if it names none of them.
-std::string command_in(const fs::path& folder, const std::string& program) {
-  std::vector<std::string> words = sim::parse_command(program).value.value();
-  bool any = false;
-  for (std::string& word : words) {
-    const bool in_path = &word == &words.front() && word.find('/') == std::string::npos;
-    if (in_path || word.starts_with('/') || !is_file(folder / word)) continue;
-    word = folder / fs::path(word).lexically_normal();
-    any = true;
-  }
-  return any ? command_line(words) : "";
-}
-
-Submission submission_in(const fs::path& folder, const std::string& program) {
-  Submission found{.name = folder.filename(), .command = "", .problem = ""};
-  if (!program.empty()) {
-    found.command = command_in(folder, program);
-    if (found.command.empty()) found.problem = "the folder lacks the file that the rubric starts: " + program;
-    return found;
-  }
-  std::vector<fs::path> programs = entries_of(folder);
-  std::erase_if(programs, [](const fs::path& path) { return !is_program(path); });
-  if (programs.size() == 1)
-    found.command = command_of(programs.front());
-  else if (programs.empty())
-    found.problem = "the folder has no executable file; chmod +x makes a program executable";
-  else
-    found.problem = "the folder has " + std::to_string(programs.size()) +
-                    " executable files; the rubric can say which one to start, as in `program: ./node`";
-  return found;
+bool is_of_course(const fs::path& file) {
+  return is_among(sim::lower(file.stem().string()), " readme license makefile index ") ||
+         is_among(sim::lower(file.extension().string()), " .yaml .yml .json .csv .xml ");
 }
 
 }  // namespace
 
-Submissions find_submissions(const std::string& place, const std::string& program) {
+Submissions find_submissions(const std::string& place, const Rubric& rubric, const std::vector<std::string>& results) {
   std::error_code ignored;
-  if (is_program(place)) return {{{fs::path(place).filename(), command_of(place), ""}}, {}};
-  if (!fs::is_directory(place, ignored)) throw BadInput(place + ": is neither a folder nor an executable file");
-  if (const std::string own = program.empty() ? "" : command_in(place, program); !own.empty())
-    return {{{fs::canonical(place).filename(), own, ""}}, {}};
+  if (fs::is_regular_file(place, ignored) && (!is_of_course(place) || ProgramFile{place}.is_program()))
+    return {{{fs::path(place).filename(), place}}, {}};
+  if (!fs::is_directory(place, ignored)) throw BadInput(place + ": is no folder, archive or program");
+  if (is_one_submission(place, rubric)) return {{{fs::canonical(place).filename(), place}}, {}};
+  Paths scripts = files_in({place});
+  std::erase_if(scripts, [](const fs::path& file) { return !ProgramFile{file}.is_program(); });
+  const Paths libraries = used_by_others(scripts);
   Submissions found;
   for (const fs::path& entry : entries_of(place)) {
-    if (fs::is_directory(entry, ignored))
-      found.programs.push_back(submission_in(entry, program));
-    else if (is_program(entry))
-      found.programs.push_back({entry.filename(), command_of(entry), ""});
-    else
+    if (std::ranges::any_of(results, [&](const std::string& own) { return fs::equivalent(own, entry, ignored); }))
+      continue;
+    const bool script = std::ranges::binary_search(scripts, entry);
+    const bool library = std::ranges::binary_search(libraries, entry) && !ProgramFile{entry}.is_executable();
+    if (library || (!script && !fs::is_directory(entry, ignored) && is_of_course(entry)))
       found.left_out.push_back(entry.filename());
+    else
+      found.programs.push_back({entry.filename(), entry});
   }
   if (found.programs.empty())
-    throw BadInput(place + ": has no program; put an executable file or a folder for each author there");
+    throw BadInput(place + ": has no program; put a file, a folder or an archive for each author there");
   return found;
 }
 
