@@ -8,7 +8,8 @@ import { file, program, visit } from './reports.mjs';
 
 const faults = [0, 1, 2, 3, 4, 5].map((i) => ({ at: `${4 + i * 6}s`, isolate: `n${(i % 3) + 1}`, for: '5s' }));
 const workload = [{ test: 'lin-kv', rate: '20/s', concurrency: 6 }];
-const scenario = { version: 1, seed: 3, duration: '55s', nodes: 3, workload, faults }; // not every seed has a stale read
+// Not every seed has a stale read.
+const scenario = { version: 1, seed: 3, duration: '55s', nodes: 3, workload, faults };
 writeFileSync(file('stale.yaml'), JSON.stringify(scenario));
 const flags = ['--program', 'scenarios/programs/stale_reads.py', '--trace', file('stale.jsonl')];
 const run = spawnSync(program, ['run', file('stale.yaml'), ...flags, '--report', file('run.html')]);
@@ -27,7 +28,7 @@ for (const name of ['run.html', 'view.html'])
       const { requests, at } = wrongAnswer();
       const { from, to } = await page.evaluate(() => window.__viewer.state.view.value);
       assert.ok(from < at && at < to && to - from < 8e9, `${from} to ${to} shows ${at}`);
-      assert.equal(await page.textContent('.card.open h3 time'), `${(at / 1e9).toFixed(3)} s`);
+      assert.equal(await page.textContent('.card.open h3 time'), `${(Math.floor(at / 1e6) / 1e3).toFixed(3)} s`);
       const bars = await page.$$eval('.operation.wrong', (all) => all.map((bar) => bar.dataset.name));
       assert.deepEqual(bars.sort(), [...requests].sort());
       assert.match(await page.textContent(`[data-name="${requests.at(-1)}"] text`), /read key \d+ → /);

@@ -20,6 +20,13 @@ td { font-variant-numeric: tabular-nums; }
 article { margin: 8px 0; padding: 8px 12px; border: 1px solid var(--line); border-left: 4px solid var(--bad);
   border-radius: 6px; background: var(--raised); }
 article p { margin: 0 0 6px; white-space: pre-wrap; overflow-wrap: anywhere; }
+h1, h2, h3, tbody th { overflow-wrap: anywhere; }
+tbody th { min-width: 6em; }
+.wide { overflow-x: auto; }
+@media (width < 600px) {
+  main { padding: 8px; }
+  th, td { padding: 4px 3px; font-size: 12px; }
+}
 code { font: 12px/1.4 ui-monospace, 'DejaVu Sans Mono', monospace; }
 )";
 

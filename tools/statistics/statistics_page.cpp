@@ -16,8 +16,7 @@ h3 { margin: 20px 0 0; }
 p { margin: 4px 0 8px; }
 table { width: 100%; }
 tbody th { font-weight: normal; }
-td, thead th { white-space: nowrap; }
-.wide { overflow-x: auto; }
+@media (width >= 600px) { td, thead th { white-space: nowrap; } }
 .plot { min-width: 560px; }
 )";
 
@@ -57,8 +56,9 @@ std::string measure_section(std::span<const ScenarioResults> variants, const Mea
     head += element("th scope=col", name);
   return element("h3", measure.title) + element("p class=quiet", measure.meaning) +
          element("div class=wide tabindex=0",
-                 distribution_plot(curves, std::string{measure.title} + " times, as in the table") +
-                     element("table", element("thead", element("tr", head)) + element("tbody", rows)));
+                 distribution_plot(curves, std::string{measure.title} + " times, as in the table")) +
+         element("div class=wide tabindex=0",
+                 element("table", element("thead", element("tr", head)) + element("tbody", rows)));
 }
 
 std::string failure_card(const ScenarioResults& results) {

@@ -21,7 +21,7 @@ import { keepCursor, showRecordOf } from './report/look';
 import { startPlayer } from './report/player';
 import { showTraces } from './report/show';
 import { firstDifferenceAt, tab } from './report/state';
-import { openFirst } from './report/stories';
+import { openOnStory } from './report/stories';
 import { keepTheme } from './report/theme';
 import { exposeToTests } from './report/viewer';
 import { loadTrace } from './trace/load';
@@ -39,7 +39,7 @@ async function openReport({ traces }: Account): Promise<void> {
     );
   showTraces(loaded, traces);
   if (restore(location.hash)) return;
-  if (loaded.length < 2) return openFirst();
+  if (loaded.length < 2) return openOnStory();
   tab.value = 'compare';
   showRecordOf(0, firstDifferenceAt.value);
 }

@@ -2,9 +2,9 @@
 import { predicateText, recordText } from './text';
 import { NOBODY, type Trace } from './trace';
 
-/** Nanoseconds as seconds. */
+/** Nanoseconds as seconds. As in the terminal, digits are cut off, not rounded. */
 export function clock(at: number, digits = 6): string {
-  return `${(at / 1e9).toFixed(digits)} s`;
+  return `${(Math.floor(at / 10 ** (9 - digits)) / 10 ** digits).toFixed(digits)} s`;
 }
 
 export function span(ns: number): string {

@@ -1,0 +1,40 @@
+// What a page shows first: the story of a run, and on a phone the figures.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { open } from './browser.mjs';
+import { browser, file, program, visit } from './reports.mjs';
+
+const call = (...words) => spawnSync(program, words, { encoding: 'utf8' });
+writeFileSync(file('mine.yaml'), /# \/tmp\/mine.yaml\n([^`]*)/.exec(readFileSync('README.md', 'utf8'))[1]);
+
+async function assertCellsFitPhone(name) {
+  const { page, context } = await open(browser, `file://${file(name)}`, { viewport: { width: 390, height: 800 } });
+  const edges = await page.$$eval('td', (all) => all.map((cell) => cell.getBoundingClientRect().right));
+  await context.close();
+  assert.ok(edges.length > 0 && Math.max(...edges) <= 390, `${edges}`);
+}
+
+test("the README's report opens on its fault, with the terminal's times", () => {
+  const { stdout } = call('run', file('mine.yaml'), '--report', file('mine.html'));
+  const times = [...stdout.matchAll(/(\d+\.\d{3} s) {2}n\d leads/g)].map((found) => found[1]);
+  return visit('mine.html', async (page) => {
+    const { from, to } = await page.evaluate(() => window.__viewer.state.view.value);
+    assert.ok(from < 10e9 && parseFloat(times[1]) * 1e9 < to && to - from < 8e9, `${from} to ${to}`);
+    const text = await page.innerText('#app');
+    for (const time of times) assert.ok(text.includes(time), time);
+  });
+});
+
+test('percentiles fit a phone', () => {
+  call('run', file('mine.yaml'), '--seeds', '1..5', '--report', file('seeds.html'));
+  return assertCellsFitPhone('seeds.html');
+});
+
+test('grades fit a phone, also beside a long name', () => {
+  mkdirSync(file(`class/${'Wolfeschlegelsteinhausen_'.repeat(4)}`), { recursive: true });
+  const graded = call('grade', 'scenarios/programs/rubric.yml', file('class'), '--report', file('grades.html'));
+  assert.equal(graded.status, 1, graded.stderr);
+  return assertCellsFitPhone('grades.html');
+});
