@@ -146,7 +146,8 @@ set_tests_properties(planted PROPERTIES SKIP_RETURN_CODE 77)
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
 add_executable(fuzzers ${sources} core/cluster.cpp)
-target_link_libraries(fuzzers PRIVATE ${net_folders} bellwether_tools_export bellwether_sim_scenario_write)
+target_link_libraries(fuzzers PRIVATE ${net_folders} bellwether_tools_export bellwether_tools_history
+  bellwether_sim_scenario_write)
 tune(fuzzers REST)
 if(LIBFUZZER)
   target_compile_definitions(fuzzers PRIVATE WITH_LIBFUZZER)
@@ -167,6 +168,7 @@ set_tests_properties(pages_playground pages_report pages_diagram PROPERTIES RESO
 
 # What a stranger types, reads and installs.
 add_test(NAME command_line COMMAND ${isolated} ${CMAKE_CURRENT_SOURCE_DIR}/tools/command_line.py $<TARGET_FILE:bellwether>)
+add_test(NAME input COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/input/run $<TARGET_FILE:bellwether>)
 add_test(NAME guides COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guides $<TARGET_FILE:bellwether>)
 add_test(NAME install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install)
 if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # other projects are built without
