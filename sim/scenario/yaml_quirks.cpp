@@ -24,6 +24,12 @@ std::optional<unsigned> surrogate_bits(std::string_view text, unsigned first) {
   return unit >= first && unit < first + 0x400 ? std::optional{unit - first} : std::nullopt;
 }
 
+bool begins_block_scalar(std::string_view line) {
+  line = line.substr(0, line.find(" #"));
+  line = line.substr(0, line.find_last_not_of(" \t+-0123456789") + 1);
+  return line.ends_with(" |") || line.ends_with(" >");
+}
+
 }  // namespace
 
 std::string with_joined_surrogates(std::string_view text) {
@@ -70,6 +76,22 @@ std::string suspect_beginning(std::string_view text, std::size_t most_values) {
     if (signs > kMany && signs > at / 4 && dense.empty()) dense = closed(at);
   }
   return signs > most_values ? dense : "";
+}
+
+std::string without_tabs_in_empty_lines(std::string_view text) {
+  std::string out;
+  std::size_t scalar_beyond = std::string_view::npos;  // lines with more spaces are the text of a block scalar
+  while (!text.empty()) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    const std::size_t spaces = std::min(line.find_first_not_of(' '), line.size()),
+                      blanks = std::min(line.find_first_not_of(" \t"), line.size());
+    const bool empty = blanks == line.size() || line[blanks] == '#', in_scalar = spaces > scalar_beyond;
+    if (!empty && !in_scalar) scalar_beyond = begins_block_scalar(line) ? spaces : std::string_view::npos;
+    const std::size_t replaced = empty && !in_scalar ? blanks : 0;
+    out.append(replaced, ' ').append(text.substr(replaced, line.size() + 1 - replaced));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+  }
+  return out;
 }
 
 int column_of_indenting_tab(std::string_view text, int line) {

@@ -147,7 +147,8 @@ class Builder : public YAML::EventHandler {
     nodes_ += nodes;
     bytes_ += bytes;
     if (nodes_ <= most_ && bytes_ <= kMaxText) return;
-    const std::string limit = nodes_ > most_ ? std::to_string(most_) + " values" : "64 MiB of text";
+    const std::string values = most_ > kMaxNodes ? "one value for every 4 bytes" : std::to_string(most_) + " values";
+    const std::string limit = nodes_ > most_ ? values : "64 MiB of text";
     throw OverLimit{refusal(mark, "more than " + limit + ", aliases written out; no scenario needs that")};
   }
 
@@ -262,8 +263,10 @@ std::variant<Node, Refusal> parse(std::string_view text, const Source* source) {
     return refused;
   } catch (const YAML::Exception& error) {
     const int line = error.mark.line + 1, tab = column_of_indenting_tab(text, line);
-    if (tab > 0 && error.msg.starts_with("illegal") && error.msg != "illegal EOF in scalar")
-      return Refusal{line, tab, "a tab in the indentation; YAML wants spaces"};
+    if (tab > 0 && error.msg.starts_with("illegal") && error.msg != "illegal EOF in scalar") {
+      const std::string mended = without_tabs_in_empty_lines(text);
+      return mended != text ? parse(mended, source) : Refusal{line, tab, "a tab in the indentation; YAML wants spaces"};
+    }
     const bool at_end = error.mark.pos >= static_cast<int>(text.size());
     return at_end ? refusal_at_end(text, in_plain_words(error.msg)) : refusal(error.mark, in_plain_words(error.msg));
   }

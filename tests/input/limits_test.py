@@ -21,7 +21,7 @@ class Limits(Desk):
         aliases = "".join(f"x-{i}: &a{i} [{', '.join([f'*a{i - 1}'] * 10)}]\n" for i in range(1, 5))
         self.refused("validate", f"{HEAD}x-0: &a0 {'0' * 200_000}\n{aliases}", "64 MiB of text, aliases")
         self.refused("validate", "[" * 20_000_000, "32 levels")
-        self.refused("validate", f"{HEAD}x-0: [{'1,' * 10_000_000}]", r"more than .*\d")
+        self.refused("validate", f"{HEAD}x-0: [{'1,' * 10_000_000}]", "one value for every 4 bytes")
         self.refused("validate", "#" * 40_000_000, "32 MiB")
 
     def test_lines(self):

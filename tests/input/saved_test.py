@@ -32,7 +32,8 @@ def as_yaml(value, rng, indent=""):
         if isinstance(value, str):
             forms += ["'" + value.replace("'", "''") + "'", value, "!!str " + value, f">-\n{indent} {value}"]
         text = rng.choice(forms)
-        return " " + text + ("" if "\n" in text else rng.choice(["", "  ", "\t", " # note"])) + "\n"
+        after = "" if "\n" in text else rng.choice(["", "  ", "\t", " # note", "\n\t", "\n\t# note"])
+        return f" {text}{after}\n"
     if rng.random() < 0.3:
         return " " + json.dumps(value, ensure_ascii=False) + "\n"
     indent += " " * rng.choice([2, 4])

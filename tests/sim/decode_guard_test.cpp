@@ -64,6 +64,10 @@ TEST_CASE("20,000 levels of every style are refused") {
   refused(indented, "33:33: " + deep);
 }
 
+TEST_CASE("empty lines and comments may be indented by tabs") {
+  CHECK(good(with_nodes("\t# why\n\t\nseed: 2\n  \t\ndescription: |\n  a\n  \t# b\n")).description == "a\n\t# b\n");
+}
+
 TEST_CASE("32 levels are read") {
   CHECK(good(with_nodes("x-a: " + repeated("[", 31) + repeated("]", 31) + "\n")).group.size() == 5);
 }
