@@ -10,7 +10,9 @@
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
+#include "tools/fuzz/fuzz_run.hpp"
 #include "tools/fuzz/program_paths.hpp"
+#include "tools/maelstrom/test_programs.hpp"
 
 using tests::has;
 
@@ -146,4 +148,32 @@ TEST_CASE("flags for programs that say nothing are refused", "[programs]") {
   CHECK(has(folder.read("err"), "-w: names a test of programs; say which one, with --program"));
   CHECK(folder.call("fuzz test.yaml --crashes --runs 1") == 2);
   CHECK(has(folder.read("err"), "--crashes: test.yaml says that itself; leave the flag out"));
+}
+
+TEST_CASE("a load in which nothing could succeed is no finding, but a program that refuses all is", "[programs]") {
+  if (!tests::can_run("python3")) return;
+  const tests::Folder folder{"program_refuses"};
+  const auto test_of = [&](const std::string& program) {
+    std::vector<sim::Scenario> scenarios{
+        decoded("version: 1\nseed: 224\nduration: 13s\nnodes: [n0, n1, n2]\n"
+                "workload: [{test: lin-kv, rate: 1/350ms, stop: 12s, concurrency: 12}]\n")};
+    tools::attach_programs(scenarios, program, {});
+    return scenarios.front();
+  };
+  const sim::Scenario right = test_of("python3 " + kPrograms + "raft.py");
+  const auto unlucky = sim::try_out(right, right.seed);  // its only writes come before there is a leader
+  REQUIRE(unlucky);
+  REQUIRE(unlucky->signature == "nothing-answered");
+  CHECK_FALSE(tools::run_drawn({right}, right.seed, false)->failure);
+
+  const std::string refuses = folder.path / "refuses.py";
+  folder.write("refuses.py", R"(import json, sys
+for message in map(json.loads, sys.stdin):
+    body = {"type": "init_ok"} if message["body"]["type"] == "init" else {"type": "error", "code": 11}
+    body["in_reply_to"] = message["body"]["msg_id"]
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+)");
+  const auto found = tools::run_drawn({test_of("python3 " + refuses)}, right.seed, false)->failure;
+  REQUIRE(found);
+  CHECK(found->signature == "nothing-answered");
 }

@@ -63,12 +63,17 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
 }
 
 // If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
-// about the programs.
+// about the programs. Nor does it if that is for the seed: a short test may have no write that could succeed.
 bool says_nothing(const sim::Scenario& scenario, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
-  return (undecided || run.failure->signature == "nothing-answered" || run.failure->signature == "pattern-unmatched") &&
-         !sim::try_out(sim::without_trouble(scenario), scenario.seed);
+  if (!undecided && run.failure->signature != "nothing-answered" && run.failure->signature != "pattern-unmatched")
+    return false;
+  const sim::Scenario calm = sim::without_trouble(scenario);
+  const std::uint64_t seeds = run.failure->signature == "nothing-answered" ? 3 : 1;
+  for (std::uint64_t other = 0; other < seeds; ++other)
+    if (!sim::try_out(calm, scenario.seed + other)) return true;
+  return false;
 }
 
 void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
