@@ -90,6 +90,7 @@ const smallRun = () => (small ??= report('small', CRASH));
 
 test('a run is drawn without an error and without the network', async () => {
   const { page, errors, requests, context } = await look(smallRun());
+  await page.keyboard.press('0'); // the whole run
   const whole = await settled(page);
   assert.deepEqual(errors, []);
   assert.deepEqual(requests, [smallRun()]);

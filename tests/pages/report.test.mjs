@@ -296,6 +296,7 @@ test('exports: Mermaid that parses, a row of CSV for each visible record, pictur
 
 test('suspicion: high for the crashed leader, and only for it', () =>
   visit('crash.html', async (page) => {
+    await page.keyboard.press('0');
     await page.click('#tab-phi');
     await page.waitForSelector('.strip >> nth=3');
     const told = await page.locator('.strip [role=img]').evaluateAll((all) => all.map((one) => one.ariaLabel));
