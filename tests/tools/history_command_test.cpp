@@ -111,7 +111,7 @@ TEST_CASE("history: a bad file is refused with its line") {
       {entry(0, "done", "read", "1"), "`type` must be"},
       {entry(0, "invoke", "add", "1"), "lin-kv has read, write, cas"},
       {entry(0, "invoke", "cas", "1"), "[old, new]"},
-      {"{\"value\": " + std::string(100'000, '['), "nested too deeply"}};
+      {"{\"value\": " + std::string(100'000, '['), "more than 500 levels"}};
   for (const auto& [text, message] : cases) {
     const Judged judged{text, "lin-kv"};
     INFO(judged.read("err"));
