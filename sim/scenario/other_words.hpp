@@ -8,7 +8,7 @@
 
 namespace sim {
 
-// "; write `crash`, as in ...", if a known key does what that word does elsewhere; else "".
+// "; use 'crash', as in ...", if a known key does what that word does elsewhere; else "".
 std::string hint_for_other_word(std::string_view word, const Words& known);
 
 }  // namespace sim

@@ -17,7 +17,7 @@ bool looks_like_json(std::string_view text) {
   return true;
 }
 
-// The ten bits of the escape \uXXXX at the start of the text, if it is a surrogate from `first` on.
+// The ten bits of the \u escape at the start of the text, if it is a surrogate from `first` on.
 std::optional<unsigned> surrogate_bits(std::string_view text, unsigned first) {
   unsigned unit = 0;
   if (text.size() >= 6 && text.starts_with("\\u")) std::from_chars(text.data() + 2, text.data() + 6, unit, 16);
@@ -87,8 +87,8 @@ std::string without_tabs_in_empty_lines(std::string_view text) {
                       blanks = std::min(line.find_first_not_of(" \t"), line.size());
     const bool empty = blanks == line.size() || line[blanks] == '#', in_scalar = spaces > scalar_beyond;
     if (!empty && !in_scalar) scalar_beyond = begins_block_scalar(line) ? spaces : std::string_view::npos;
-    const std::size_t replaced = empty && !in_scalar ? blanks : 0;
-    out.append(replaced, ' ').append(text.substr(replaced, line.size() + 1 - replaced));
+    const std::size_t dropped = empty && !in_scalar ? blanks : 0;  // as spaces they could continue a block scalar
+    out += text.substr(dropped, line.size() + 1 - dropped);
     text.remove_prefix(std::min(line.size() + 1, text.size()));
   }
   return out;

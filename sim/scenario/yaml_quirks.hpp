@@ -17,8 +17,8 @@ std::string with_whole_characters(const std::string& scalar);
 // is a beginning of the text that seems to exceed a limit by itself, and is cheap to try first; "": there is none.
 std::string suspect_beginning(std::string_view text, std::size_t most_values);
 
-// The parser refuses tabs in some lines that have only blanks or a comment. They become spaces, except in the text
-// that follows a `|` or `>`.
+// The parser refuses tabs in some lines that have only blanks or a comment. Such lines lose their indentation,
+// except in the text that follows a `|` or `>`.
 std::string without_tabs_in_empty_lines(std::string_view text);
 
 // Of a tab among the blanks before the first word of this line, from 1; 0: there is none.

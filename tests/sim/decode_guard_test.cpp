@@ -64,7 +64,12 @@ TEST_CASE("20,000 levels of every style are refused") {
   refused(indented, "33:33: " + deep);
 }
 
+TEST_CASE("the escape of a no-break space is read whole") {
+  CHECK(good(with_nodes("description: \"a\\_b\"\n")).description == "a\u00A0b");
+}
+
 TEST_CASE("empty lines and comments may be indented by tabs") {
+  CHECK(good(with_nodes("\t\ndescription: |\n  a\n\t\t\t# no part of it\nseed: 2\n")).description == "a\n");
   CHECK(good(with_nodes("\t# why\n\t\nseed: 2\n  \t\ndescription: |\n  a\n  \t# b\n")).description == "a\n\t# b\n");
 }
 
