@@ -135,7 +135,9 @@ class Class(DeskWithPrograms):
     def test_a_program_that_fills_memory_is_stopped(self):
         self.save("class/greedy.py", "kept = [b'x' * 10_000_000 for _ in range(30)]\nwhile True: pass\n")
         self.save("class/right.py", ECHO)
-        self.assertIn("100 MB", self.call("grade", "rubric.yml", "class", "--memory", "100", code=1))
+        table = self.call("grade", "rubric.yml", "class", "--memory", "100", code=1)
+        self.assertIn("took more than 100 MB", table)
+        self.assertRegex(table, r"right\.py +1 +1\n")
 
     def test_a_run_past_its_time_is_too_slow(self):
         answer = json.dumps({"src": "n1", "dest": "c0", "body": {"type": "init_ok", "in_reply_to": 1}})

@@ -1,8 +1,9 @@
 """Input past a limit is refused with that limit, and in little memory."""
 
+import select
 import subprocess
 
-from desk import BELLWETHER, Desk, within_a_gigabyte
+from desk import BELLWETHER, ECHO, Desk, DeskWithPrograms, within_a_gigabyte
 
 HEAD = "version: 1\nnodes: 3\n"
 
@@ -45,3 +46,27 @@ class Limits(Desk):
         faults = "".join(f"  - {{at: {i}s, crash: n1, for: 200ms}}\n" for i in range(1, 20_000))
         self.call("validate", self.save("many.yaml", f"{HEAD}duration: 6h\nfaults:\n{faults}"),
                   preexec_fn=within_a_gigabyte)
+
+    def test_a_long_run_shows_progress(self):
+        file = self.save("long.yaml", HEAD + "duration: 9999h\nnetwork: {default: {loss: 0%}}\n")
+        command = [BELLWETHER, "run", file, "--set", "nodes=50"]
+        with subprocess.Popen(command, cwd=self.directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as run:
+            shown = select.select([run.stderr], [], [], 120)[0] and run.stderr.readline().decode()
+            run.kill()
+        self.assertRegex(shown or "", r"of \S+ simulated \(\d+%\)")
+
+
+class Output(DeskWithPrograms):
+    def test_of_much_stderr_the_begin_and_the_end_are_kept(self):
+        self.save("loud.py", "import sys\nfor i in range(5000): print(i, 'x' * 1000, file=sys.stderr)\n" + ECHO)
+        self.call("run", "echo.yaml", "--program", "python3 loud.py", "--store", "store")
+        log = self.read("store/latest/node-logs/n1.log")
+        self.assertEqual([i for i in (1, 2500, 4999) if f"\n{i} x" in log], [1, 4999])
+        self.assertIn("left out", log)
+
+    def test_a_flood_on_stdout_fails_the_run(self):
+        message = '{"src": "n1", "dest": "n1", "body": {"type": "x", "x": "%s"}}'
+        for source, limit in (("print('x\\n' * 2_000_000, flush=True)\n", "64 MB at once"),
+                              (f"while True: print({message!r} % ('x' * 100_000))\n", "128 MB within a second")):
+            self.save("flood.py", source + ECHO)
+            self.assertIn(limit, self.call("run", "echo.yaml", "--program", "python3 flood.py", code=1))

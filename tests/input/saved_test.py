@@ -74,6 +74,11 @@ class Saved(Desk):
                     self.assertEqual(self.call(*command, self.save("input", resaved(text, random.Random(seed)))),
                                      expected)
 
+    def test_a_file_of_nodes_without_names_is_refused(self):
+        nodes = self.save("nodes", "\ufeff\r\n")
+        self.assertIn("has no names", self.call("maelstrom", "test", "-w", "echo", "--bin", "true",
+                                                "--nodes-file", nodes, code=2))
+
     def results_table(self):
         self.call("run", self.save("story.json", json.dumps(STORY)), "--seeds", "1..6", "--csv", "ours.csv")
         return list(csv.reader(io.StringIO(self.read("ours.csv"))))
@@ -141,7 +146,7 @@ class NodeFiles(Desk):
 
     def test_the_home_directory_and_a_key_beside_the_file(self):
         self.save("etc/key", ("\ufeff" + KEY.replace("\n", "\r\n")).encode("utf-16-le"), 0o600)
-        config = "\ufeffexpect: 1\r\nhost: 127.0.0.1\r\ndata: ~/bw\r\nkey: key\r\ngroup:\r\n"
+        config = "\ufeffexpect: 1\r\nhost: 127.0.0.1\r\ndata: ~/bw\r\nkey: key\r\ngroup:\r\ndispatch: true\r\n"
         (self.directory / "home").mkdir()
         self.start(self.save("etc/node.yaml", config), self.save("plain", KEY, 0o600))
         self.assertTrue((self.directory / "home/bw/group.json").exists())

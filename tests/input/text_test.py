@@ -31,6 +31,7 @@ class Names(Desk):
 
     def test_a_description_is_no_command(self):
         self.save("s.json", json.dumps({"version": 1, "description": NASTY, "duration": "1s", "nodes": 1}))
+        self.assertIn("from the program", self.call("run", "s.json"))
         for command in "run", "explain", "validate":
             self.assertEqual(commands_in(self.call(command, "s.json", env=IN_ACTIONS) + self.stderr), [])
 

@@ -24,6 +24,7 @@ ADVICE = [
     ("network", "{default: {loss: 0.3}}", "write 30%"),
     ("network", "{default: {latency: 10..50ms}}", "write 10ms..50ms"),
     ("network", "{default: {delay: 5ms}}", "use 'latency'"),
+    ("faults", "[{at: 1s, isolate: n1}, {at: +2s, heal: all}]", "counts from the start"),
     ("faults", "[{at: 1s, kill: n1}]", "use 'crash'"),
     ("faults", "[{at: 1s, latency: 50ms}]", "use 'link'"),
     ("faults", "[{at: 1s, crash: n1, duration: 1s}]", "use 'for'"),
