@@ -35,6 +35,10 @@ class Log {
   // if there is none. With such hints to each other, two nodes find the last common place of their logs in one round
   // trip per epoch at most (like the conflict term and index of etcd's Raft).
   [[nodiscard]] Point conflict_hint(Point point) const;
+  // All entries up to `last`, whatever their size. REQUIRES: base().seq <= last <= size().
+  [[nodiscard]] std::span<const Entry> up_to(Seq last) const {
+    return std::span{entries_}.first(static_cast<std::size_t>(last - base_.seq));
+  }
   // The entries after `after`, up to `last` and about `bytes` bytes; at least one entry if there is any, and
   // a large one only by itself. REQUIRES: after >= base().seq.
   [[nodiscard]] std::vector<Entry> piece(Seq after, Seq last, std::size_t bytes) const;

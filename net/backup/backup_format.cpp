@@ -33,7 +33,8 @@ Json head_of(const Backup& backup) {
           {"promised", backup.promised},
           {"last_incarnation", backup.last_incarnation},
           {"base_epoch", backup.log.base().epoch},
-          {"base_seq", backup.log.base().seq}};
+          {"base_seq", backup.log.base().seq},
+          {"keeps_large_events", backup.keeps_large_events}};
 }
 
 Backup backup_with_head(const Json& head) {
@@ -46,6 +47,7 @@ Backup backup_with_head(const Json& head) {
   backup.promised = number_at(head, "promised", most);
   backup.last_incarnation = number_at(head, "last_incarnation", most);
   backup.log.begin_after({number_at(head, "base_epoch", backup.promised), number_at(head, "base_seq", most)});
+  backup.keeps_large_events = head.value("keeps_large_events", Json()) == true;
   return backup;
 }
 

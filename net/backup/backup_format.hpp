@@ -37,6 +37,7 @@ struct Backup {
   std::uint64_t last_incarnation = 0;  // of any member
   core::SnapshotRef snapshot{};
   core::Log log{};
+  bool keeps_large_events = true;  // false: from release 54085717, which ended the log before an event over 64 KiB
 };
 
 // The whole log of `state` counts as committed. REQUIRES: the group is founded.

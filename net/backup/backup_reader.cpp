@@ -61,6 +61,8 @@ void BackupReader::on_block(BackupBlock kind, std::string_view content) {
 void BackupReader::on_entries(BackupBlock kind, std::string_view content) {
   const auto entries = core::value_in<std::vector<core::Entry>>(content).value_or(std::vector<core::Entry>{});
   if (entries.empty()) damaged("entries cannot be decoded");
+  for (const core::Entry& entry : entries)
+    if (entry.event != nullptr && entry.event->type == core::kBackupStarted) last_backup_event_ = entry.seq;
   core::Log& log = backup_.log;
   if (kind == BackupBlock::log) {
     if (!core::Log::follow(log.last(), entries) ||

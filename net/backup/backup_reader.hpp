@@ -20,6 +20,8 @@ class BackupReader {
 
   // The backup has all events from this one on, and not only their effects. REQUIRES: it is finished.
   [[nodiscard]] core::Seq unbroken_from() const { return unbroken_from_; }
+  // The number of the last core::kBackupStarted event that was read; 0 if there is none.
+  [[nodiscard]] core::Seq last_backup_event() const { return last_backup_event_; }
 
  private:
   bool has_magic();
@@ -32,7 +34,7 @@ class BackupReader {
   std::string unread_, snapshot_;
   std::uint64_t position_ = 0, checksum_ = 0;  // position_: of the unread bytes
   std::optional<BackupBlock> last_;
-  core::Seq unbroken_from_ = 1, history_end_ = 0;
+  core::Seq unbroken_from_ = 1, history_end_ = 0, last_backup_event_ = 0;
 };
 
 // Gives `use` the bytes of a file or pipe. Throws BadBackup if it cannot be read.

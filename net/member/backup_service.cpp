@@ -7,13 +7,11 @@ namespace tools {
 
 net::Backup BackupService::delivered_state() const {
   const core::ReplicatedLog& log = runtime_.engine.node().parts().log;
-  const core::Point base = log.entries().base();
   core::PersistentState state;
   state.snapshot = log.snapshot();
   state.crashes = log.crashes();
-  state.log.begin_after(base);
-  if (const auto entries = log.entries().piece(base.seq, log.delivered(), SIZE_MAX); !entries.empty())
-    state.log.write(entries);
+  state.log.begin_after(log.entries().base());
+  if (const auto entries = log.entries().up_to(log.delivered()); !entries.empty()) state.log.write(entries);
   return net::backup_of(file_, std::move(state));
 }
 

@@ -96,7 +96,8 @@ bool fits(const core::PersistentState& state, std::size_t members) {
   const core::Log& log = state.log;
   if (log.base().seq > state.applied() || state.applied() > log.size() || log.size() >= core::kCounterLimit)
     return false;
-  const core::Entries entries{UINT64_MAX, log.base(), log.piece(log.base().seq, log.size(), SIZE_MAX)};
+  const std::span<const core::Entry> all = log.up_to(log.size());
+  const core::Entries entries{UINT64_MAX, log.base(), {all.begin(), all.end()}};
   const core::Submit pending{0, {state.pending.begin(), state.pending.end()}};
   return core::validate({0, entries}, members) && core::validate({0, pending}, members) &&
          (state.vote < members || state.vote == core::kNobody) && all_within({}, {state.takeover_backoff / 2});

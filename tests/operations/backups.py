@@ -3,6 +3,8 @@ import itertools
 import json
 import os
 import pathlib
+import socketserver
+import threading
 
 from lab import ALL, Load, begin_call, files, shell, text, unpack, until
 
@@ -55,6 +57,41 @@ def case_backup_from_a_member_that_lags(lab):
     succeeds(lab, "restore backup --data n7")
     lab.start(7, seeds=[])
     until(lambda: len(lab.events(7)) == 30_000)
+
+
+def case_backup_of_large_events(lab):
+    """Each backup finds them elsewhere: in the log, between two snapshots, in the history."""
+    lab.configure("group: {snapshot_every: 8}")
+    lab.found(1)
+    for size in 70_000, 0, 65_480, 65_536, 1 << 20, 1 << 20, 66_000:
+        lab.put(1, "v" * size)
+        lab.put(1, f"after {size}")
+        succeeds(lab, f"backup --to {lab.at(1)} -o backup")
+        done = lab.call("restore backup --data n7")
+        assert (done.returncode, done.stderr) == (0, "")
+        lab.start(7, seeds=[])
+        until(lambda: lab.events(7) == lab.events(1))
+        lab.stop(7)
+        shell("rm -r n7")
+
+
+def case_backup_must_reach_its_own_event(lab):
+    lab.found(1)
+    succeeds(lab, f"backup --to {lab.at(1)} -o earlier")
+    answers = {"STATUS": lab.status(1), "SUBMIT_EVENT": {"type": "ACK", "seq": lab.put(1, "later")},
+               "BACKUP": {"type": "BACKUP_PIECE", "bytes": pathlib.Path("earlier").read_bytes().hex(), "end": True}}
+
+    class TruncatingNode(socketserver.StreamRequestHandler):
+        def handle(self):
+            for request in map(json.loads, self.rfile):
+                self.wfile.write(json.dumps(answers[request["type"]]).encode() + b"\n")
+
+    pathlib.Path("backup").write_text("the last good one")
+    with socketserver.TCPServer(("127.0.0.1", 7002), TruncatingNode) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        done = lab.call(f"backup --to {lab.at(2)} -o backup")
+    assert done.returncode == 1 and "but must reach event" in done.stderr, done
+    assert text("backup") == "the last good one"
 
 
 def case_majority_lost(lab):

@@ -12,10 +12,13 @@ class BackupCopy {
   // All throw BadInput if the file cannot be written, and net::BadBackup.
   explicit BackupCopy(const std::string& path) : file_{path} {}
   void add(std::string_view bytes);
-  net::Backup finish();
+  // Refuses a backup that ends before the event `required`.
+  net::Backup finish(core::Seq required = 0);
 
   // What it contains, as lines for people.
   [[nodiscard]] std::string describe(const net::Backup& backup) const;
+  // Lines for people if there is a sign that the log was truncated at a large event; else empty.
+  [[nodiscard]] std::string truncation_warning(const net::Backup& backup) const;
 
  private:
   OutputFile file_;

@@ -73,6 +73,7 @@ void prepare_folder(const RestoreOptions& options) {
   std::cout << "Start the first member with this --data, --group " << backup.group
             << " and the group's settings. It founds a group with a\n"
             << "new id, which refuses the old members. Further members join it with empty folders.\n";
+  std::cerr << copy.truncation_warning(backup);
 }
 
 }  // namespace

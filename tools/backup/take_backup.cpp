@@ -14,10 +14,13 @@
 namespace tools {
 namespace {
 
-// Once the node has delivered a new event, it has all that any member had acknowledged before.
-bool catch_up(ServingNode& node, core::Duration patience) {
+// Once the node has delivered a new event, it has all that any member had acknowledged before. Returns the number
+// of that event; nothing if the node has failed, or has received a snapshot in its place.
+std::optional<core::Seq> catch_up(ServingNode& node, core::Duration patience) {
   const net::Json request{{"type", "SUBMIT_EVENT"}, {"event", {{"type", core::kBackupStarted}, {"payload", ""}}}};
-  return net::text_or_empty(node.ask(request, patience), "type") == "ACK";
+  net::Json answer = node.ask(request, patience);
+  if (net::text_or_empty(answer, "type") != "ACK" || !answer["seq"].is_number_unsigned()) return std::nullopt;
+  return answer["seq"].get<core::Seq>();
 }
 
 // False: the node has failed meanwhile.
@@ -50,9 +53,10 @@ ExitCode take_backup(const BackupOptions& options) {
   try {
     for (std::size_t passed_over = 0; const auto status = node.next();) {
       if (status->value("history_complete", net::Json()) != true && passed_over++ < node.nodes()) continue;
-      if (!catch_up(node, options.timeout / 3)) continue;
+      const std::optional<core::Seq> own_event = catch_up(node, options.timeout / 3);
+      if (!own_event) continue;
       if (copy_pieces(node, *copy, options.timeout)) {
-        const std::string text = copy->describe(copy->finish());
+        const std::string text = copy->describe(copy->finish(*own_event));
         std::cout << options.file << ": " << text;
         return ExitCode::held;
       }
