@@ -61,8 +61,12 @@ std::string man_page(const CLI::App& command) {
                      " 1 \"\" \"bellwether " BELLWETHER_VERSION "\"\n.nh\n.ad l\n.SH NAME\n" +
                      roff(full_name(command, '-') + " - " + command.get_description()) + ".SH SYNOPSIS\n" + roff(usage);
   if (!commands_of(command).empty()) page += ".SH COMMANDS\n";
-  for (const CLI::App* below : commands_of(command))
+  std::string group;
+  for (const CLI::App* below : commands_of(command)) {
+    if (command.get_parent() == nullptr && below->get_group() != group) page += ".SS " + roff(below->get_group());
+    group = below->get_group();
     page += roff_item(full_name(*below, '-') + "(1)", below->get_description());
+  }
   page += ".SH OPTIONS\n" + options;
   if (!command.get_footer().empty()) page += ".SH DESCRIPTION\n" + roff_of_footer(command.get_footer());
   return page + (command.get_parent() == nullptr ? "" : ".SH SEE ALSO\n.BR bellwether (1)\n");

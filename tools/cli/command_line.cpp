@@ -125,6 +125,7 @@ ExitCode run_command_line(const std::vector<std::string>& given) {
   for (const Command& command : all_commands()) {
     CLI::App& added = *app.add_subcommand(command.name, command.summary);
     command.add != nullptr ? command.add(added, invocation) : add_missing(added);
+    added.group(command.group);  // last, or its own subcommands would inherit the group
   }
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend() - 1));

@@ -54,6 +54,7 @@ void add_validate(CLI::App& command, Invocation& invocation);
 void add_view(CLI::App& command, Invocation& invocation);
 
 struct Command {
+  const char* group;  // its heading in --help
   const char* name;
   const char* summary;
   void (*add)(CLI::App& command, Invocation& invocation);  // null: this build does not have it
