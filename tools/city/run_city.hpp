@@ -9,7 +9,7 @@
 
 namespace tools {
 
-constexpr const char* kCityKeys = "Enter: kill the leader   c and Enter: a car crashes   q and Enter, or Ctrl-C: end";
+constexpr const char* kCityKeys = "Enter: kill the leader   c and Enter: a car crashes   q and Enter, or Ctrl-C: exit";
 
 struct CityOptions {
   std::uint16_t http = 0;

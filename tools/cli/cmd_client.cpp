@@ -54,33 +54,34 @@ void add_connection_flags(CLI::App& command, ClientOptions& options) {
   add_endpoints(command, "--server", options.search.servers, "A node to ask, instead of listening to beacons");
   command
       .add_option("--group", options.search.group,
-                  "Use only nodes of this group; if left out, of the first that is heard")
+                  "Use only nodes of this group (default: the first group whose beacon arrives)")
       ->type_name("NAME");
   add_token_flag(command, options.search.token);
-  add_host(command, "--host", options.search.host, "Listen to beacons at this address (127.0.0.1)");
-  add_number(command, "--beacon-port,--beacon_port", options.search.beacon_port, kPorts, "9999 if left out")
+  add_host(command, "--host", options.search.host, "Listen to beacons at this address (default: 127.0.0.1)");
+  add_number(command, "--beacon-port,--beacon_port", options.search.beacon_port, kPorts,
+             "The UDP port of beacons (default: 9999)")
       ->type_name("PORT");
   add_seconds(command, "--discover-timeout,--discover_timeout", options.search.timeout,
-              "How long to look for a server (15s)");
+              "How long to look for a server (default: 15s)");
   add_seconds(command, "--heartbeat-interval,--heartbeat_interval", options.heartbeat_interval,
-              "How often it sends a heartbeat (15s)");
+              "How often it sends a heartbeat (default: 15s)");
 }
 
 void add_role_flags(CLI::App& command, ClientOptions& options) {
-  add_flag_with(command, "--at", "LAT,LON", "Where it is, in degrees (48.78,9.18)",
+  add_flag_with(command, "--at", "LAT,LON", "Its position, in degrees (default: 48.78,9.18)",
                 [&options](const std::string& flag, const std::string& text) { options.at = place_of(flag, text); });
   add_seconds(command, "--crash-every", options.crash_every,
               "Car: report a crash at this interval; the cars of a fleet take turns");
   add_number(command, "--crashes", options.crashes, {1, 1'000'000'000},
-             "Cars: how many crashes in all; ends when all are acknowledged");
-  add_number(command, "--beds", options.beds, {0, 1'000'000}, "Hospital: free beds (4)");
-  add_seconds(command, "--stay", options.stay, "Hospital: how long a patient needs a bed (30s)");
+             "Cars: the total number of crashes; exits when all are acknowledged");
+  add_number(command, "--beds", options.beds, {0, 1'000'000}, "Hospital: free beds (default: 4)");
+  add_seconds(command, "--stay", options.stay, "Hospital: how long a patient needs a bed (default: 30s)");
   add_seconds(command, "--leg", options.leg, "Ambulance: the time from one step to the next");
   add_seconds(command, "--handover", options.handover, "Ambulance: the time from the hospital to available");
   add_flag_with(command, "--lamp", "1/north", "Light: which lamp; one of four approaches by name, else a number from 0",
                 [&options](const std::string& flag, const std::string& text) { options.lamp = lamp_of(flag, text); });
-  command.add_flag("--by-hand", options.by_hand, "Ambulance: steps are entered as keys");
-  add_number(command, "--seed", options.seed, {}, "Seed for the places of the crashes (1)");
+  command.add_flag("--by-hand", options.by_hand, "Ambulance: enter each step on the keyboard");
+  add_number(command, "--seed", options.seed, {}, "Seed for the locations of the crashes (default: 1)");
 }
 
 void check(const ClientOptions& options) {
@@ -95,15 +96,17 @@ void check(const ClientOptions& options) {
 void add_client(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<ClientOptions>();
   add_choice(command, "--type", options->type,
-             {{"car", "car"}, {"ambulance", "ambulance"}, {"hospital", "hospital"}, {"light", "light"}}, "What it is")
+             {{"car", "car"}, {"ambulance", "ambulance"}, {"hospital", "hospital"}, {"light", "light"}},
+             "The type of client")
       ->required();
-  command.add_option("--client-id,--client_id", options->id, "Its name; if left out, made of its type and process")
+  command
+      .add_option("--client-id,--client_id", options->id, "Its name (default: derived from its type and process id)")
       ->type_name("ID");
-  add_number(command, "--fleet", options->fleet, {1, 10'000}, "Run N of them in one process, ID1 to IDN");
+  add_number(command, "--fleet", options->fleet, {1, 10'000}, "Run N clients in one process, ID1 to IDN");
   add_connection_flags(command, *options);
   add_role_flags(command, *options);
-  add_seconds(command, "--for", options->lasts, "End after this time");
-  command.add_flag("--json", options->json, "Print what happens, one JSON object a line");
+  add_seconds(command, "--for", options->lasts, "Exit after this time");
+  command.add_flag("--json", options->json, "Print what happens, one JSON object per line");
   command.footer(
       "Examples:\n"
       "  bellwether client --type ambulance --client-id a1\n"

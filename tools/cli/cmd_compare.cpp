@@ -11,14 +11,14 @@ void add_compare(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<CompareOptions>();
   command.add_option("A", options->a, "Results, as `run --csv` writes them")->required();
   command.add_option("B", options->b,
-                     "Other results; if left out, each scenario or variant in A is compared with its first");
+                     "Other results; without B, each scenario or variant in A is compared with the first");
   command.add_flag("--json", options->json, "Print the comparisons as one JSON document");
   command.footer(
       "Examples:\n"
       "  bellwether run my.yaml --seeds 1..200 --csv a.csv\n"
       "  bellwether run my.yaml --seeds 1..200 --csv b.csv --set timing.heartbeat_interval=100ms\n"
       "  bellwether compare a.csv b.csv\n"
-      "Each interval holds by itself: of twenty things that do not differ, about one seems to.\n"
+      "Intervals are not corrected for multiple comparisons: about one in twenty shows a difference by chance.\n"
       "Exit codes: 0 every interval contains zero, 1 one does not or a file lacks a scenario, 2 bad usage or input.");
   command.callback([options, &invocation] { invocation.exit_code = compare_files(*options); });
 }

@@ -39,7 +39,7 @@ void add_diff(CLI::App& command, Invocation& invocation) {
       "  bellwether diff a.jsonl b.jsonl\n"
       "  bellwether diff a.jsonl b.jsonl --json | jq .differs    the names of the fields that differ\n"
       "Differences between the headers are shown, but do not count. The field phi_milli is not compared.\n"
-      "Exit codes: 0 all records are equal, 1 they differ, 2 bad usage, or no trace of this version.");
+      "Exit codes: 0 all records are equal, 1 they differ, 2 bad usage, or not a trace of this version.");
   command.callback([options, &invocation] { invocation.exit_code = diff(*options); });
 }
 

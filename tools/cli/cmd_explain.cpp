@@ -52,7 +52,7 @@ void add_explain(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<ExplainOptions>();
   options->program = invocation.program;
   command.add_option("FILE", options->file, "A scenario file that fails")->required();
-  add_number(command, "--seed", options->seed, {}, "Seed instead of the file's");
+  add_number(command, "--seed", options->seed, {}, "Override the file's seed");
   add_set_flag(command, options->overrides);
   add_program_flag(command, options->tested);
   command.add_flag("--json", options->json, "Print the explanations as one JSON document");
@@ -61,8 +61,10 @@ void add_explain(CLI::App& command, Invocation& invocation) {
       "  bellwether explain failing.yaml\n"
       "Exit codes: 0 no invariant or expectation is violated, 1 one is, 2 bad usage or input.");
   command.footer([] {
-    return help_list("Invariants, which every run is checked for:", sim::invariants(),
-                     [](const sim::InvariantRule& invariant) { return invariant.rule; });
+    return help_list(
+        "Invariants of the built-in protocol. Programs and servers are checked for some of them "
+        "(tools/docs/verdicts.md):",
+        sim::invariants(), [](const sim::InvariantRule& invariant) { return invariant.rule; });
   });
   command.callback([options, &invocation] {
     try {

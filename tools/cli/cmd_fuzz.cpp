@@ -13,32 +13,36 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   constexpr std::uint64_t max_runs = 1'000'000'000, max_kept = 1'000;
   const auto options = std::make_shared<FuzzOptions>();
   options->program = invocation.program;
-  command.add_option("FILE", options->file, "Vary this scenario; if left out, whole scenarios are random");
+  command.add_option("FILE", options->file, "Vary this scenario, instead of generating random ones");
   add_number(command, "--runs", options->runs, {1, max_runs},
-             "How many runs; 1000, or 100 of programs, if neither this nor --time is given");
+             "The number of runs (default without --time: 1000, or 100 for programs)");
   add_duration(command, "--time", options->time, "Start no run after this real time");
-  add_number(command, "--seed", options->seed, {}, "Seed of the first run, 1 if left out; the others count up");
-  command.add_option("--shard", options->shard, "Do only part I of N, from 1; */N: I from the environment")
+  add_number(command, "--seed", options->seed, {}, "Seed of the first run; later runs count up (default: 1)");
+  command
+      .add_option("--shard", options->shard, "Run only shard I of N, counted from 1; */N takes I from the environment")
       ->type_name("I/N");
-  command.add_option("--out", options->out, "Folder for the results; fuzz-out if left out")->type_name("DIR");
+  command.add_option("--out", options->out, "Directory for the results (default: fuzz-out)")->type_name("DIR");
   command.add_option("--merge", options->merge, "Merge the results of all shards in DIR, and run nothing")
       ->type_name("DIR");
   add_number(command, "--keep", options->keep, {1, max_kept},
-             "How many failing runs with the same signature are saved as files; 1 if left out");
+             "How many failing runs with the same signature are saved as files (default: 1)");
   command.add_flag("--learn", options->learn,
-                   "Go back to rare states, messages and log lines, and strike with new faults there");
+                   "Return to rare states, messages and log lines, and inject new faults there");
   command.add_flag("--first", options->first, "Stop at the first run that fails; with --keep N at the Nth");
   command.add_flag("--no-shrink", options->as_drawn, "Save failing scenarios without shrinking them");
   command.add_flag("--json", options->json, "Print the report as one JSON document");
   add_threads(command, options->threads);
-  command.add_option("--program", options->tested, "Test this program: a command line; beats the program of FILE")
+  command
+      .add_option("--program", options->tested,
+                  "The command line of the program or server to test; overrides the one in FILE")
       ->type_name("CMD");
   add_choice(command, "-w,--workload", options->workload, named_itself(sim::format::kTests),
-             "With --program: what clients do; broadcast if left out");
-  add_number(command, "--node-count", options->nodes, {1, 1'000}, "With --program: n0, n1, ...; 2 to 5 if left out");
+             "With --program: what clients do (default: broadcast)");
+  add_number(command, "--node-count", options->nodes, {1, 1'000},
+             "With --program: the number of nodes, named n0, n1, ... (default: 2 to 5)");
   add_consistency_models(command, options->models);
   command.add_flag("--crashes", options->crashes,
-                   "With --program: nodes crash and restart, too, which costs them their memory but not their files");
+                   "With --program: nodes also crash and restart; they lose their memory but keep their files");
   command.add_flag("--power-loss", options->power_loss,
                    "With --program: as --crashes, and some crashes lose the writes that were not synced");
   command.add_flag(
@@ -49,16 +53,17 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "  bellwether fuzz --time 60s                       as many runs as a minute allows\n"
       "  bellwether fuzz --time 60s --learn               smaller runs, and more of them near rare states\n"
       "  bellwether fuzz --time 60s --learn --first       ... until one fails\n"
-      "  bellwether fuzz --seed 4711 --runs 1             one run again\n"
+      "  bellwether fuzz --seed 4711 --runs 1             reproduce one run\n"
       "  bellwether fuzz scenarios/chain.yaml --runs 500  variations of a scenario\n"
       "  bellwether fuzz --program 'python3 mine.py' -w broadcast --runs 200    tests your program\n"
-      "  bellwether fuzz --runs 200000 --shard 3/8 --out results    the third of eight parts, each on its machine\n"
-      "  bellwether fuzz --merge results                  one report for all parts\n"
-      "Programs must survive lost, late and overtaken messages, partitions, pauses and wrong clocks. They crash with\n"
+      "  bellwether fuzz scenarios/servers/operated.yaml --shuffle              a campaign against real servers\n"
+      "  bellwether fuzz --runs 200000 --shard 3/8 --out results    shard 3 of 8, on its own machine\n"
+      "  bellwether fuzz --merge results                  one report for all shards\n"
+      "Variations of FILE drop expectations such as `delivered` and `leader_within` (tools/docs/fuzzing.md).\n"
+      "Programs must survive lost, late and reordered messages, partitions, pauses and wrong clocks. They crash with\n"
       "--crashes, or if FILE has a crash. All faults end before the test does.\n"
-      "With programs, the first run that fails ends the search; --keep N: the Nth.\n"
-      "Without --shard, a task of Slurm, a rank of Open MPI or MPICH and the like does its part; --shard 1/1 does "
-      "all.\n"
+      "With programs, the search stops at the first run that fails; with --keep N, at the Nth.\n"
+      "Without --shard, a Slurm task, an Open MPI or MPICH rank or the like runs one shard; --shard 1/1 runs all.\n"
       "Exit codes: 0 no run failed, 1 one did, 2 bad usage or missing shards, 130 interrupted.");
   command.callback([options, &invocation] { invocation.exit_code = fuzz(*options); });
 }

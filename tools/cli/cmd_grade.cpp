@@ -9,18 +9,18 @@ namespace tools {
 namespace {
 
 constexpr const char* kHelp =
-    "RUBRIC.yaml lists scenarios that test programs (tools/docs/program-faults.md), with points.\n"
-    "Paths count from its folder:\n"
+    "RUBRIC.yaml lists scenarios that test programs or servers (tools/docs/program-faults.md), with points.\n"
+    "Paths are relative to its directory:\n"
     "  - {scenario: quiet.yaml, seeds: 1..5, points: 4}\n"
     "  - {scenario: partition.yaml, seeds: 1..20, points: 6}\n"
     "A program gets points in proportion to the seeds with which it passes, rounded down to hundredths.\n"
-    "FOLDER has one submission for each student or group: a script or executable file, a folder, or an archive\n"
-    "(zip, tar, 7z). The rubric can also say what to build and start in each; then its list has a name:\n"
+    "DIR has one submission for each student or group: a script or executable file, a directory, or an archive\n"
+    "(zip, tar, 7z). The rubric can also say what to build and start in each; the list then goes under `scenarios`:\n"
     "  version: 1\n"
     "  build: javac Main.java\n"
     "  program: java -cp . Main\n"
     "  scenarios: [...]\n"
-    "A single program can stand in place of FOLDER. Names that begin with . or __ are skipped.\n"
+    "A single program can stand in place of DIR. Names that begin with . or __ are skipped.\n"
     "Programs run as you, without a sandbox: grade those that you do not trust in a container.\n"
     "Examples:\n"
     "  bellwether grade scenarios/programs/rubric.yml scenarios/programs\n"
@@ -34,24 +34,25 @@ void add_grade(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<GradeOptions>();
   options->grading.program = invocation.program;
   command.add_option("RUBRIC.yaml", options->rubric, "Scenarios and their points")->required();
-  command.add_option("FOLDER", options->folder, "The programs")->required();
+  command.add_option("DIR", options->folder, "The programs")->required();
   command.add_option("--junit", options->junit, "Write the results as JUnit XML, for CI")->type_name("FILE");
   command
       .add_option("--report", options->report,
-                  "Write an HTML page with the grades; a folder beside it gets a page for each run that cost points")
+                  "Write an HTML page with the grades; a directory beside it gets a page for each run that cost points")
       ->type_name("OUT.html");
   command.add_option("--csv", options->csv, "Write a row for each program, for a grade book")->type_name("FILE");
   command
-      .add_option("--keep", options->grading.keep,
-                  "A new folder for the submissions that are unpacked or built, so that `run` can repeat their runs")
+      .add_option(
+          "--keep", options->grading.keep,
+          "A new directory for the submissions that are unpacked or built, so that `run` can reproduce their runs")
       ->type_name("DIR");
   add_number(command, "--memory", options->grading.memory_mb, {0, 1'000'000},
-             "A program is stopped when one of its processes takes more (2048); 0: never")
+             "Stop a program when one of its processes uses more memory; 0: no limit (default: 2048)")
       ->type_name("MB");
   command.add_flag("--json", options->json, "Print the grades as one JSON document");
   add_threads(command, options->grading.threads);
   add_duration(command, "--timeout", options->grading.time_limit,
-               "Real time for one run; 60s if left out. After a longer one, the seeds that are left count as failed");
+               "Real-time limit for one run; once exceeded, the remaining seeds count as failed (default: 60s)");
   command.footer(kHelp);
   command.callback([options, &invocation] { invocation.exit_code = grade(*options); });
 }

@@ -27,7 +27,7 @@ void add_history(CLI::App& command, Invocation& invocation) {
   command.add_option("FILE", options->file, "A history in JSON or JSON Lines; - is stdin")->required();
   add_choice(command, "-w,--workload", options->workload, history_workloads(), "What the clients did")->required();
   add_consistency_models(command, options->models);
-  add_flag_with(command, "--initial", "VALUE", "For lin-kv: the value of each key at first; none if left out",
+  add_flag_with(command, "--initial", "VALUE", "For lin-kv: the initial value of each key (default: none)",
                 [options](const std::string& /*flag*/, const std::string& text) {
                   options->initial = Json::accept(text) ? parse_json(text) : Json(text);
                 });
@@ -40,7 +40,7 @@ void add_history(CLI::App& command, Invocation& invocation) {
       "Examples:\n"
       "  bellwether history store/latest/history.json -w lin-kv\n"
       "  bellwether history postgres.json -w list-append --consistency-models snapshot-isolation\n"
-      "Exit codes: 0 it is valid, 1 it is wrong or cannot be decided, 2 bad usage or input.");
+      "Exit codes: 0 it is valid, 1 it is invalid or cannot be decided, 2 bad usage or input.");
   command.callback([options, &invocation] { invocation.exit_code = print_verdict(*options); });
 }
 

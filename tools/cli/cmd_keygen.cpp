@@ -29,10 +29,10 @@ void add_keygen(CLI::App& command, Invocation& invocation) {
       "Example:\n"
       "  bellwether keygen -o group.key\n"
       "  bellwether node --key group.key --host 10.0.0.1 --expect 3 --seed 10.0.0.2:8888 --data n1\n"
-      "Who has the key belongs to the group: it may vote, admit members and remove them. To change it while the group\n"
-      "runs: add the line with the new key below the old one in the file of each node, then move it to the top in\n"
-      "each, then delete the old line in each. Nodes notice within a second, and say so.\n"
-      "Exit codes: 0 the key is there, 2 bad usage, or the file cannot be made.");
+      "Anyone who has the key can vote, admit members and remove them. To rotate the key while the group is\n"
+      "running: add the line with the new key below the old one in the file of each node, then move it to the top in\n"
+      "each, then delete the old line in each. Nodes notice within a second, and log it.\n"
+      "Exit codes: 0 the key was written, 2 bad usage, or the file cannot be created.");
   command.callback([file, &invocation] { invocation.exit_code = make_key(*file); });
 }
 

@@ -29,14 +29,14 @@ void add_kv(CLI::App& command, Invocation& invocation) {
              "Set a key, read it, or compare and set it")
       ->required();
   command.add_option("KEY", options->operation.key, "Any text")->required();
-  add_flag_with(command, "VALUE", "TEXT", "put: the value; cas: the one that the key must have", add_value);
-  add_flag_with(command, "NEW", "TEXT", "cas: the value that it gets", add_value);
+  add_flag_with(command, "VALUE", "TEXT", "put: the value; cas: the expected value", add_value);
+  add_flag_with(command, "NEW", "TEXT", "cas: the new value", add_value);
   command.add_flag("--missing", options->operation.if_missing,
                    "cas: the key must have no value; give only the new one");
-  add_endpoints(command, "--to", options->contact.nodes, "Nodes to ask; they name the rest of the group")
+  add_endpoints(command, "--to", options->contact.nodes, "Nodes to ask; the other members are found through them")
       ->allow_extra_args(false);
   add_contact_flags(command, options->contact);
-  add_duration(command, "--timeout", options->timeout, "How long to try (15s)");
+  add_duration(command, "--timeout", options->timeout, "How long to try (default: 15s)");
   command.add_flag("--json", options->json, "Print the outcome as a JSON object");
   command.footer(
       "Examples:\n"
@@ -45,7 +45,7 @@ void add_kv(CLI::App& command, Invocation& invocation) {
       "  bellwether kv cas colour purple 'light green' --to 127.0.0.1:7003\n"
       "  bellwether kv cas owner me --missing --to 127.0.0.1:7001\n"
       "  bellwether kv --to 127.0.0.1:7001 -- put flags --verbose        text that begins with a dash\n"
-      "The store is linearizable: `get` sees every write that had succeeded before, at whichever node.\n"
+      "The store is linearizable: `get` sees every write that had succeeded before, at any node.\n"
       "Exit codes: 0 done, 1 the key is missing or `cas` has found another value, 2 bad usage or no node accepts it,\n"
       "3 the node has failed during a write, which may or may not take effect.");
   command.callback([options, values, &invocation, &command] {

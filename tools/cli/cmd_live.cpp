@@ -16,25 +16,25 @@ void add_live(CLI::App& command, Invocation& invocation) {
   options->threads = 1;
   add_scenario_flags(command, *options);
   add_number(command, "-j", options->threads, {1, kMaxThreads},
-             "Runs at the same time; one if left out, because they slow each other down");
+             "Parallel runs; they slow each other down (default: 1)");
   add_choice(command, "--wire", options->json_wire, {{"binary", false}, {"json", true}},
-             "The format of messages between members (binary)");
+             "The format of messages between members (default: binary)");
   command
       .add_option("--keep", options->keep,
-                  "Keep the data of all nodes in this new folder; if left out, only that of failed runs is kept")
+                  "Keep the data of all nodes in this new directory (default: keep only that of failed runs)")
       ->type_name("DIR");
   command.footer(
       "Every node is a process on 127.0.0.1 with its own data. A crash is SIGKILL, a pause is SIGSTOP; the nodes\n"
-      "themselves delay, lose and cut messages, so no root rights are needed. Invariants and verdict are those of\n"
+      "themselves delay, lose and cut messages, so root is not needed. Invariants and verdict are those of\n"
       "`run`. A trace has a `drop` record for each message that the scenario's links lost or stopped. A message that\n"
       "was really lost, because a process died before it had read or written it, has a `send` record only.\n"
       "Examples:\n"
-      "  bellwether live scenarios/live/leader-crash.yaml                     one run, told as a story\n"
+      "  bellwether live scenarios/live/leader-crash.yaml                     one run, with its timeline\n"
       "  bellwether live scenarios/live/*.yaml                                one line for each file\n"
       "  bellwether live scenarios/live/zombie.yaml --trace run.jsonl         every record of all processes, in order\n"
       "  bellwether live scenarios/live/partition.yaml --wire json            members send each other JSON\n"
-      "  bellwether live scenarios/live/flapping.yaml --keep there            then: bellwether replay there\n"
-      "Exit codes: 0 all held, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
+      "  bellwether live scenarios/live/flapping.yaml --keep saved            keeps recordings for `replay`\n"
+      "Exit codes: 0 all passed, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
   command.callback([options, &invocation] {
     const std::vector<sim::Scenario> scenarios = load_to_run(*options);
     refuse_tests(scenarios, "live");

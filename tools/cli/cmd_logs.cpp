@@ -37,13 +37,13 @@ void add_logs(CLI::App& command, Invocation& invocation) {
                 [options](const std::string& flag, const std::string& text) { options->kinds = kinds_of(flag, text); });
   command.add_flag("--heartbeats", options->heartbeats, "Show heartbeats, too");
   add_number(command, "--width", options->width, {TextLog::kLeastWidth, TextLog::kMostWidth},
-             "Characters in a line; if left out, as many as the terminal has");
+             "Characters per line (default: the terminal's width)");
   command.footer(
       "Examples:\n"
       "  bellwether logs run.jsonl --columns | less\n"
       "  bellwether logs run.jsonl --columns --from 11s --to 13s --nodes n3,n4,n5\n"
       "  bellwether logs run.jsonl --kinds role,leader,crash,fault      who led when\n"
-      "Exit codes: 0 printed, 2 bad usage, or no trace of this version.");
+      "Exit codes: 0 printed, 2 bad usage, or not a trace of this version.");
   command.footer([] {
     return help_list("Kinds of records:", record_kinds(), [](const RecordKind& kind) { return kind.meaning; });
   });

@@ -23,14 +23,14 @@ std::string arguments_of(const std::vector<CLI::Option*>& flags, const Maelstrom
 }
 
 void add_seeds(CLI::App& command, MaelstromOptions& options) {
-  add_flag_with(command, "--seed", "N", "Everything random follows from it; 1 if left out",
+  add_flag_with(command, "--seed", "N", "Determines all randomness (default: 1)",
                 [&options](const std::string& flag, const std::string& text) {
                   options.seeds.first = options.seeds.last = whole_number(flag, text, 0, UINT64_MAX);
                 });
   CLI::Option* range = add_flag_with(
       command, "--seeds", "A..B", "One run for each of these seeds",
       [&options](const std::string& flag, const std::string& text) { options.seeds = seed_range(flag, text); });
-  add_number(command, "--test-count", options.test_count, {1, 10'000'000}, "So many runs, each with the next seed")
+  add_number(command, "--test-count", options.test_count, {1, 10'000'000}, "The number of runs, with consecutive seeds")
       ->excludes(range);
   add_threads(command, options.run.threads);
 }
@@ -41,7 +41,7 @@ void add_output(CLI::App& command, MaelstromOptions& options) {
   add_store_flag(command, options.run);
   command.add_flag("--log-stderr", options.log_stderr, "Print what the nodes write to stderr, with the virtual time");
   command.add_flag("--log-net-send", options.log_sent, "Print each message that a node sends");
-  command.add_flag("--log-net-recv", options.log_received, "Print each message that a node gets");
+  command.add_flag("--log-net-recv", options.log_received, "Print each message that a node receives");
   command.add_flag("--json", options.run.json, "Print one JSON document for each seed");
 }
 
@@ -61,12 +61,12 @@ void add_maelstrom(CLI::App& command, Invocation& invocation) {
       "All workloads are Maelstrom's but total-order: a client sends {\"type\": \"submit\", \"event\": \"c3:5\",\n"
       "\"depends_on\": [\"c1:2\"]}, and a node answers submit_ok once the event is durable. Each node sends the\n"
       "service `judge` what it delivers, in its order: {\"type\": \"deliver\", \"event\": \"c3:5\", \"seq\": 7}, with\n"
-      "seq from 1. After a restart it begins again at 1, or goes on where it was.\n"
+      "seq from 1. After a restart it begins again at 1, or continues where it stopped.\n"
       "Examples:\n"
       "  bellwether maelstrom test -w echo --bin ./echo.py --node-count 1 --time-limit 10\n"
       "  bellwether maelstrom test -w broadcast --bin ./node --nemesis partition --seeds 1..20\n"
       "  bellwether maelstrom test --bin ./raft --nemesis partition,pause --report run.html --store store\n"
-      "Exit codes: 0 everything looks good, 1 something is wrong, 2 it could not run.");
+      "Exit codes: 0 the test passed, 1 it failed, 2 it could not run.");
   test.callback([options, flags, &invocation] {
     options->seeds.last += options->test_count - 1;
     options->run.seeds = options->seeds;

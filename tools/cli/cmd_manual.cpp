@@ -85,7 +85,7 @@ void write_man_pages(const CLI::App& program, const std::string& folder) {
 
 void add_manual(CLI::App& command, Invocation& /*invocation*/) {
   const auto folder = std::make_shared<std::string>("-");
-  command.add_option("-o,--out", *folder, "Write a page for each command here; if left out, the main page to stdout")
+  command.add_option("-o,--out", *folder, "Write a page for each command here (default: print the main page)")
       ->type_name("DIR");
   command.footer(
       "Examples:\n"

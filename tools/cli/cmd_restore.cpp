@@ -9,18 +9,18 @@ namespace tools {
 
 void add_restore(CLI::App& command, Invocation& /*invocation*/) {
   const auto options = std::make_shared<RestoreOptions>();
-  command.add_option("FILE", options->source, "A backup, - for stdin, or the data folder of a stopped member")
+  command.add_option("FILE", options->source, "A backup, - for stdin, or the data directory of a stopped member")
       ->required();
-  command.add_option("--data", options->data, "The folder of the first member: new or empty")
+  command.add_option("--data", options->data, "The directory of the first member: new or empty")
       ->type_name("DIR")
       ->required();
   command.footer(
       "Examples:\n"
       "  bellwether restore monday.backup --data /tmp/new\n"
-      "  bellwether restore /tmp/n1 --data /tmp/new        the majority is gone for good, and n1 has survived\n"
-      "Then start `bellwether node` with that folder, under any id. It is the only voter of a new group, which\n"
-      "refuses the old members. Further members join it with empty folders.\n"
-      "Exit codes: 0 the folder is ready, 2 bad usage or input, and nothing was changed.");
+      "  bellwether restore /tmp/n1 --data /tmp/new        the majority is permanently lost, and n1 has survived\n"
+      "Then start `bellwether node` with that directory, under any id. It is the only voter of a new group, which\n"
+      "refuses the old members. Further members join it with empty directories.\n"
+      "Exit codes: 0 the directory is ready, 2 bad usage or input, and nothing was changed.");
   command.callback([options] { restore(*options); });
 }
 

@@ -13,7 +13,7 @@ namespace tools {
 
 void add_scenario_flags(CLI::App& command, RunOptions& options) {
   command.add_option("FILE", options.files, "Scenario files (YAML); - is stdin")->required();
-  CLI::Option* seed = add_number(command, "--seed", options.seed, {}, "Seed instead of the file's");
+  CLI::Option* seed = add_number(command, "--seed", options.seed, {}, "Override the file's seed");
   add_flag_with(
       command, "--seeds", "A..B", "Every seed from A to B, both included",
       [&options](const std::string& flag, const std::string& text) { options.seeds = seed_range(flag, text); })
@@ -28,7 +28,7 @@ void add_scenario_flags(CLI::App& command, RunOptions& options) {
 void add_result_flags(CLI::App& command, RunOptions& options) {
   command
       .add_option("--report", options.report,
-                  "Write an HTML page that shows the run; of several runs, their statistics")
+                  "Write an HTML page that shows the run; for several runs, their statistics")
       ->type_name("OUT.html");
   command.add_option("--junit", options.junit, "Write the results as JUnit XML, for CI")->type_name("FILE");
   command.add_option("--csv", options.csv, "Write a row for each run, for plots and for `compare`")->type_name("FILE");
@@ -36,7 +36,8 @@ void add_result_flags(CLI::App& command, RunOptions& options) {
 
 void add_store_flag(CLI::App& command, RunOptions& options) {
   command
-      .add_option("--store", options.store, "Write the logs of the programs and the history of each run to this folder")
+      .add_option("--store", options.store,
+                  "Write the logs of the programs or servers and the history of each run to this directory")
       ->type_name("DIR");
 }
 
@@ -49,15 +50,16 @@ void add_run(CLI::App& command, Invocation& invocation) {
   add_store_flag(command, *options);
   command.footer(
       "Examples:\n"
-      "  bellwether run scenarios/leader-crash.yaml                     one run, told as a story\n"
+      "  bellwether run scenarios/leader-crash.yaml                     one run, with its timeline\n"
       "  bellwether run scenarios/*.yaml --seeds 1..200 -j 2            many runs, one line for each file\n"
       "  bellwether run scenarios/leader-crash.yaml --trace run.jsonl   every record of the run\n"
       "  bellwether run scenarios/leader-crash.yaml --report run.html   an interactive page\n"
-      "  bellwether run scenarios/leader-crash.yaml --json | jq .       for programs\n"
+      "  bellwether run scenarios/leader-crash.yaml --json | jq .       for scripts\n"
       "  bellwether run my.yaml --seeds 1..1000 --report times.html     percentiles and plots\n"
-      "  bellwether run my.yaml --set nodes=7 --trace - | wc -l         another value; - is stdout\n"
+      "  bellwether run my.yaml --set nodes=7 --trace - | wc -l         overrides a value; - is stdout\n"
       "  bellwether run test.yaml --program 'python3 mine.py'           tests your program\n"
-      "Exit codes: 0 all held, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
+      "  bellwether run scenarios/servers/bully.yaml --store logs       tests real servers, and keeps their output\n"
+      "Exit codes: 0 all passed, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
   command.callback([options, &invocation] {
     std::vector<sim::Scenario> scenarios = load_to_run(*options);
     if (!options->store.empty() &&

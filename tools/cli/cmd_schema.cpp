@@ -11,7 +11,7 @@ namespace tools {
 
 void add_schema(CLI::App& command, Invocation& /*invocation*/) {
   const auto reference = std::make_shared<bool>();
-  command.add_flag("--reference", *reference, "Print all keys and invariants as Markdown, for people");
+  command.add_flag("--reference", *reference, "Print all keys and invariants as Markdown");
   command.footer(
       "Examples:\n"
       "  bellwether schema --reference | less\n"

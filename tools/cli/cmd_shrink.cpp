@@ -15,11 +15,10 @@ void add_shrink(CLI::App& command, Invocation& invocation) {
   command.add_option("FILE", options->file, "A scenario file that fails")->required();
   command
       .add_option("-o,--out", options->out,
-                  "The file to write; if left out, NAME-min.yaml beside FILE, unless that exists")
+                  "The file to write (default: NAME-min.yaml beside FILE, unless that exists)")
       ->type_name("OUT");
-  add_number(command, "--seed", options->seed, {}, "Seed instead of the file's");
-  add_duration(command, "--time", options->time,
-               "Search for so long at most (real time); if left out, until a fixed amount of work is done");
+  add_number(command, "--seed", options->seed, {}, "Override the file's seed");
+  add_duration(command, "--time", options->time, "Real-time limit for the search (default: a fixed amount of work)");
   add_threads(command, options->threads);
   add_set_flag(command, options->overrides);
   add_program_flag(command, options->tested);
@@ -29,9 +28,9 @@ void add_shrink(CLI::App& command, Invocation& invocation) {
       "  bellwether shrink failing.yaml -o small.yaml\n"
       "  bellwether shrink failing.yaml --seed 17         as it fails with another seed\n"
       "  bellwether shrink failing.yaml --time 10m        for large scenarios\n"
-      "The result fails by the same invariant or expectation, and for the same reason. Without --time it does not\n"
-      "depend on -j. When the time is up, or after Ctrl-C, the smallest scenario found so far is written;\n"
-      "after Ctrl-C not if it tests programs.\n"
+      "The result violates the same invariant or expectation, and for the same reason. Without --time it does not\n"
+      "depend on -j. When the time is up, or after Ctrl-C, the smallest scenario found so far is written.\n"
+      "Ctrl-C during the first run of a program or server, before it has failed, writes nothing.\n"
       "Exit codes: 0 the scenario passes and nothing is written, 1 it fails and the small one is written, 2 bad\n"
       "usage or input, 130 interrupted.");
   command.callback([options, &invocation] {

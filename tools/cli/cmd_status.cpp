@@ -10,7 +10,8 @@ namespace tools {
 
 void add_status(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<StatusOptions>();
-  add_endpoints(command, "NODE", options->contact.nodes, "HOST:PORT of nodes to ask; they name the rest of the group");
+  add_endpoints(command, "NODE", options->contact.nodes,
+                "HOST:PORT of nodes to ask; the other members are found through them");
   add_contact_flags(command, options->contact);
   command.add_flag("--json", options->json, "Print all answers as one JSON document");
   command.footer(

@@ -28,29 +28,29 @@ void add_submit(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<SubmitOptions>();
   add_endpoints(command, "--to", options->contact.nodes, "Nodes to submit to; the next one if one dies");
   add_contact_flags(command, options->contact);
-  command.add_option("--type", options->type, "The type of the events (message)")->type_name("TYPE");
+  command.add_option("--type", options->type, "The type of the events (default: message)")->type_name("TYPE");
   command
       .add_option("--client", options->client,
                   "A name for this input: if it is submitted again under the same name, the group orders no line "
                   "twice; see below for the limits")
       ->type_name("NAME");
   command.add_flag("--chain", options->chain, "Each event depends on the one before it");
-  add_duration(command, "--timeout", options->timeout, "A node that does not answer for so long counts as dead (30s)");
+  add_duration(command, "--timeout", options->timeout,
+               "Treat a node as failed if it does not answer within this time (default: 30s)");
   command.add_flag("--json", options->json, "Print one JSON object for each event");
   command.footer(
       "Examples:\n"
       "  seq 1000 | bellwether submit --to 127.0.0.1:7001,127.0.0.1:7002\n"
       "  echo hello | bellwether submit --discovery beacon --json\n"
-      "The payload of an event is a line as it is, up to 1 MiB: of a CRLF the CR stays, unless `tr -d '\\r'` drops "
-      "it.\n"
+      "The payload of an event is the unchanged line, up to 1 MiB: the CR of a CRLF is kept (`tr -d '\\r'` drops it).\n"
       "Prints the id and the sequence number of each event when a quorum has stored it; the number is - if the node\n"
       "was disconnected and only knows that the event has one. When a node dies or does not answer for --timeout,\n"
       "the events that it has not acknowledged go to the next node, like the rest; none is ordered twice. If no\n"
       "node accepts them for 15 s, they are uncertain: they may be in the order or not.\n"
       "If the application replies to an event, its result follows as JSON.\n"
-      "The group knows the last 1,000 names of clients, and each run without --client takes one. The lines of a name\n"
-      "that it has forgotten are ordered again. It keeps 10,000 results of all clients together: an older line is\n"
-      "not ordered again, but is reported as rejected, since it cannot be compared.\n"
+      "The group remembers a limited number of clients and replies (tools/docs/client-api.md), and each run without\n"
+      "--client counts as a client. The lines of a forgotten client are ordered again. A line whose reply was\n"
+      "forgotten is not ordered again, but is reported as rejected.\n"
       "Exit codes: 0 all were acknowledged, 1 one was rejected or is uncertain, 2 bad usage, 130 interrupted.");
   command.callback([options, &invocation, &command] {
     check_contact(command, options->contact);

@@ -56,7 +56,7 @@ void add_validate(CLI::App& command, Invocation& invocation) {
   command.footer(
       "Examples:\n"
       "  bellwether validate scenarios/*.yaml\n"
-      "Prints every mistake with its line and column, and warns of what can have no effect, such as an event at a\n"
+      "Prints every error with its line and column, and warns of what can have no effect, such as an event at a\n"
       "node that is down then. Exit codes: 0 all files are valid, with warnings or without, 2 one is not.");
   command.callback([files, &invocation] { invocation.exit_code = validate(*files); });
 }

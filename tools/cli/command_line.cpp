@@ -120,7 +120,7 @@ ExitCode run_command_line(const std::vector<std::string>& given) {
   app.footer(
       "`bellwether COMMAND --help` shows the flags of a command, with examples.\n"
       "In place of a file, - is stdin or stdout. COLUMNS, NO_COLOR, FORCE_COLOR and TERM=dumb are respected.\n"
-      "Exit codes: 0 all held, 1 something failed or differs, 2 bad usage, bad input or an error, 130 interrupted.");
+      "Exit codes: 0 all passed, 1 something failed or differs, 2 bad usage, bad input or an error, 130 interrupted.");
   keep_footers_as_written(*app.get_formatter());
   for (const Command& command : all_commands()) {
     CLI::App& added = *app.add_subcommand(command.name, command.summary);

@@ -35,35 +35,38 @@ void add_discovery_flags(CLI::App& command, net::DiscoveryOptions& discovery) {
       ->type_name("multicast|beacon|seeds")
       ->delimiter(',');
   add_endpoints(command, "--seed", discovery.seeds, "A node to ask; may be given more than once");
-  add_flag_with(command, "--multicast-group", "IP", "239.255.255.250 if left out",
+  add_flag_with(command, "--multicast-group", "IP", "The address for multicast discovery (default: 239.255.255.250)",
                 [&discovery](const std::string& flag, const std::string& text) {
                   discovery.multicast_group = multicast_address(flag, text);
                 });
-  add_number(command, "--multicast-port", discovery.multicast_port, kPorts, "5007 if left out")->type_name("PORT");
-  add_number(command, "--beacon-port", discovery.beacon_port, kPorts, "9999 if left out")->type_name("PORT");
-  add_duration(command, "--interval", discovery.interval, "How often a node announces itself; 2s if left out",
+  add_number(command, "--multicast-port", discovery.multicast_port, kPorts,
+             "The port for multicast discovery (default: 5007)")
+      ->type_name("PORT");
+  add_number(command, "--beacon-port", discovery.beacon_port, kPorts, "The UDP port of beacons (default: 9999)")
+      ->type_name("PORT");
+  add_duration(command, "--interval", discovery.interval, "How often a node announces itself (default: 2s)",
                {core::Duration::ms(10), core::Duration::s(3600)});
 }
 
 void add_token_flag(CLI::App& command, std::string& token) {
   add_flag_with(command, "--token", "FILE",
-                "The file with the password of clients; a node that has one serves no client without it",
+                "The file with the clients' password; a node that has one requires it from every client",
                 [&token](const std::string&, const std::string& file) { token = read_token(file); });
 }
 
 void add_key_flags(CLI::App& command, KeyOptions& key) {
   command
       .add_option("--key", key.file,
-                  "The file with the group's key, from `keygen`; if left out, that of your groups on this machine")
+                  "The file with the group's key, from `keygen` (default: your local key on this machine)")
       ->type_name("FILE");
   add_token_flag(command, key.token);
-  command.add_flag("--insecure", key.insecure, "Use no key, and trust everybody; all of the group must do so")
+  command.add_flag("--insecure", key.insecure, "Use no key and trust every peer; all members must set this")
       ->excludes("--key", "--token");
 }
 
 void add_contact_flags(CLI::App& command, ContactOptions& contact) {
-  command.add_option("--group", contact.group, "The group's name (bellwether)")->type_name("NAME");
-  add_host(command, "--host", contact.host, "The address to listen at (127.0.0.1)");
+  command.add_option("--group", contact.group, "The group's name (default: bellwether)")->type_name("NAME");
+  add_host(command, "--host", contact.host, "The address to listen on (default: 127.0.0.1)");
   add_discovery_flags(command, contact.discovery);
   add_key_flags(command, contact.key);
 }

@@ -52,11 +52,12 @@ CLI::Option* add_number(CLI::App& command, const std::string& names, Number& val
 }
 
 inline void add_threads(CLI::App& command, unsigned& threads) {
-  add_number(command, "-j", threads, {1, kMaxThreads}, "Runs at the same time; if left out, one for each core");
+  add_number(command, "-j", threads, {1, kMaxThreads}, "Parallel runs (default: one per core)");
 }
 
 inline void add_program_flag(CLI::App& command, std::string& program) {
-  command.add_option("--program", program, "Test this program in place of the scenario's: a command line")
+  command
+      .add_option("--program", program, "The command line of the program or server to test; overrides the scenario's")
       ->type_name("CMD");
 }
 

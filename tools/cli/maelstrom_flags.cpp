@@ -29,7 +29,7 @@ void append_names(const std::string& text, std::vector<std::string>& names) {
 // Names of all three flags make one list, as in Maelstrom.
 void add_nodes(CLI::App& command, MaelstromFlags& test) {
   add_number(command, "--node-count", test.node_count, {1, 1'000}, "How many nodes: n0, n1, ...");
-  add_flag_with(command, "--nodes", "NAMES", "Their names instead; n1,n2,n3,n4,n5 if left out",
+  add_flag_with(command, "--nodes", "NAMES", "The names of the nodes (default: n1,n2,n3,n4,n5)",
                 [&test](const std::string&, const std::string& text) { append_names(text, test.nodes); });
   command
       .add_option(
@@ -41,7 +41,7 @@ void add_nodes(CLI::App& command, MaelstromFlags& test) {
           "The name of one node; may be given several times")
       ->type_name("NAME")
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  add_flag_with(command, "--nodes-file", "FILE", "A file with their names, one a line",
+  add_flag_with(command, "--nodes-file", "FILE", "A file with the names of the nodes, one per line",
                 [&test](const std::string& flag, const std::string& path) {
                   const std::size_t before = test.nodes.size();
                   append_names(read_text_file(path, 1, "it should have only the names of nodes"), test.nodes);
@@ -51,37 +51,40 @@ void add_nodes(CLI::App& command, MaelstromFlags& test) {
 
 void add_workload(CLI::App& command, MaelstromFlags& test) {
   add_choice(command, "-w,--workload", test.workload, named_itself(sim::format::kTests),
-             "What clients do; lin-kv if left out");
+             "What clients do (default: lin-kv)");
   command.add_option("--bin", test.program, "The program that each node runs: a file, or a command such as python3")
       ->required();
   command.add_option("ARGS", test.arguments, "Arguments of the program, after --");
   add_nodes(command, test);
-  add_seconds(command, "--time-limit", test.time_limit, 1, "Virtual seconds in which clients ask; 60 if left out");
-  add_flag_with(command, "--rate", "R", "Operations a second, of all clients together; 5 if left out",
+  add_seconds(command, "--time-limit", test.time_limit, 1,
+              "Virtual seconds during which clients send requests (default: 60)");
+  add_flag_with(command, "--rate", "R", "Operations per second, for all clients together (default: 5)",
                 [&test](const std::string& flag, const std::string& text) {
                   test.rate = decimal_number(flag, text, "operations a second", {0, 1'000'000});
                 });
-  command.add_option("--concurrency", test.concurrency, "Clients: 10, or 2n for two for each node; 1n if left out")
+  command
+      .add_option("--concurrency", test.concurrency, "The number of clients: 10, or 2n for two per node (default: 1n)")
       ->type_name("N");
   add_choice(command, "--topology", test.topology, named_itself(sim::format::kTopologies),
-             "Neighbours, for broadcast; grid");
-  add_number(command, "--key-count", test.key_count, {1, 1'000'000}, "Keys in use at a time; 10 if left out");
-  add_number(command, "--max-txn-length", test.max_txn_length, {1, 1'000}, "Operations of a transaction; 4");
-  add_number(command, "--max-writes-per-key", test.max_writes_per_key, {1, 1'000'000}, "Then a new key follows; 16");
+             "Neighbours, for broadcast (default: grid)");
+  add_number(command, "--key-count", test.key_count, {1, 1'000'000}, "Keys in use at a time (default: 10)");
+  add_number(command, "--max-txn-length", test.max_txn_length, {1, 1'000},
+             "The maximum number of operations in a transaction (default: 4)");
+  add_number(command, "--max-writes-per-key", test.max_writes_per_key, {1, 1'000'000},
+             "Writes to a key before a new key replaces it (default: 16)");
 }
 
 void add_faults(CLI::App& command, MaelstromFlags& test) {
-  add_flag_with(command, "--latency", "MS", "Milliseconds between two nodes, on average; 0 if left out",
+  add_flag_with(command, "--latency", "MS", "Mean latency between two nodes, in milliseconds (default: 0)",
                 [&test](const std::string& flag, const std::string& text) {
                   test.latency = core::Duration::ms(static_cast<std::int64_t>(whole_number(flag, text, 0, 60'000)));
                 });
   add_choice(command, "--latency-dist", test.latency_shape, named_itself(kLatencyShapes),
-             "How latencies are spread; constant if left out");
-  add_choices(command, "--nemesis", test.nemeses, kNemeses, "Faults that come and go; several with commas between");
-  add_seconds(command, "--nemesis-interval", test.nemesis_interval, 0.01,
-              "Mean seconds between faults; 10 if left out");
+             "The distribution of latencies (default: constant)");
+  add_choices(command, "--nemesis", test.nemeses, kNemeses, "Faults to inject, separated by commas");
+  add_seconds(command, "--nemesis-interval", test.nemesis_interval, 0.01, "Mean seconds between faults (default: 10)");
   add_flag_with(
-      command, "--availability", "A", "The part of the operations that must succeed: 0.9, or total",
+      command, "--availability", "A", "The fraction of operations that must succeed: 0.9, or total",
       [&test](const std::string& flag, const std::string& text) {
         test.availability = text == "total" ? 1 : decimal_number(flag, text, "successes per operation", {0, 1});
       });
@@ -120,7 +123,7 @@ void add_idle_flags(CLI::App& command) {
 
 void add_consistency_models(CLI::App& command, std::string& models) {
   add_choices(command, "--consistency-models", models, sim::format::kConsistencyModels,
-              "What transactions promise, with commas between; strict-serializable if left out");
+              "The models that transactions must satisfy, separated by commas (default: strict-serializable)");
 }
 
 void add_maelstrom_flags(CLI::App& command, MaelstromFlags& test) {

@@ -54,7 +54,7 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
   if (again.digest == outcome.digest && printed_the_same && failure.has_value() == run.failure.has_value()) return;
   if (sim::node_traits(scenario).are_processes) {
     run.warnings.insert("not repeatable: a second run with seed " + std::to_string(run.seed) +
-                        " was another one; so a failure may not come again");
+                        " differed, so a failure may not be reproducible");
     return;
   }
   run.failure = sim::Failure{
