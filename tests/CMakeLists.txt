@@ -58,16 +58,18 @@ function(folder_tests name)
   target_link_libraries(${name}_tests PRIVATE catch_main ${ARGN})
   target_include_directories(${name}_tests PRIVATE ${PROJECT_SOURCE_DIR})
   tune(${name}_tests REST)
-  # It alone takes longer than most tests. Precompiled, the standard library is no system header to g++ 12 any more, which
-  # then warns of what it is wrong about (GCC bug 105651, in other words).
+  # Catch2's header alone takes longer than most tests.
   if(name STREQUAL core)
     target_precompile_headers(${name}_tests PRIVATE <catch2/catch.hpp>)
+  elseif(name STREQUAL net)
+    target_precompile_headers(${name}_tests PRIVATE <catch2/catch.hpp> ../tools/cmake/precompiled/net.hpp)
+  elseif(name STREQUAL tools)
+    target_precompile_headers(${name}_tests REUSE_FROM net_tests)
   else()
     target_precompile_headers(${name}_tests REUSE_FROM core_tests)
   endif()
   # What is tested is hot, the tests are not: to optimise them takes longer than to run them as they are.
-  target_compile_options(${name}_tests PRIVATE
-    $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread>)
+  target_compile_options(${name}_tests PRIVATE ${without_false_warnings})
   target_compile_definitions(${name}_tests PRIVATE SOURCE_DIR="${PROJECT_SOURCE_DIR}" BINARY_DIR="${PROJECT_BINARY_DIR}")
   set(units ~[long]~[programs]~[live])
   if(name STREQUAL tools)  # in two halves, by the first letters of their names: under a sanitizer each takes minutes

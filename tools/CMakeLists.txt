@@ -33,24 +33,19 @@ if(ALL_COMMANDS)
   folder(bench/suites TUNE RECORDS LINKS benchmark::benchmark USES tools/live tools/bench tools/fuzz tools/grade tools/trace/read)
   set_target_properties(bellwether_tools_bench_suites PROPERTIES UNITY_BUILD_BATCH_SIZE 9)  # suites use the same names
   set_source_files_properties(fuzz/coverage.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON  # it sees each record
-    COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+    SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 endif()
 
-# The commands of the first build are compiled apart from the others, so that the second build keeps them.
-file(GLOB later_commands RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.cpp)
-set(first_commands cli/command_line.cpp cli/cmd_run.cpp cli/cmd_explain.cpp cli/cmd_diff.cpp cli/cmd_validate.cpp)
-list(REMOVE_ITEM later_commands ${first_commands} cli/commands.cpp cli/first_build.cpp)
-set_source_files_properties(${first_commands} PROPERTIES UNITY_GROUP first)
-set_source_files_properties(${later_commands} PROPERTIES UNITY_GROUP later)
 if(ALL_COMMANDS)
   folder(cli WITHOUT cli/first_build.cpp LINKS CLI11::CLI11
     USES tools/bench tools/schema tools/export tools/statistics/compare tools/view tools/replay tools/grade tools/check
          tools/city tools/node tools/backup)
 else()
-  folder (cli WITHOUT ${later_commands} cli/first_build.cpp LINKS CLI11::CLI11 USES tools/runner)
+  file(GLOB later_commands RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.cpp)
+  list(FILTER later_commands EXCLUDE REGEX "/(command_line|commands|cmd_(run|explain|diff|validate))\\.cpp$")
+  folder (cli WITHOUT ${later_commands} LINKS CLI11::CLI11 USES tools/runner)
   set_source_files_properties(cli/commands.cpp PROPERTIES COMPILE_DEFINITIONS FIRST_BUILD)
 endif()
-set_target_properties(bellwether_tools_cli PROPERTIES UNITY_BUILD_MODE GROUP)
 
 # The pages are built from web/src by npm and committed, so building the program needs no npm.
 set(pages ${CMAKE_CURRENT_SOURCE_DIR}/web/dist)

@@ -21,6 +21,10 @@ Json json_of_bytes(const std::string& bytes) {
   }
 }
 
+std::string dumped(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
 std::string text_or_empty(const Json& object, const char* key) {
   const auto found = object.find(key);  // end() if it is no object
   return found != object.end() && found->is_string() ? found->get<std::string>() : "";

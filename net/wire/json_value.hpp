@@ -20,9 +20,7 @@ Json json_of_bytes(const std::string& bytes);
 std::string text_or_empty(const Json& object, const char* key);
 
 // As text on one line. Bytes that are not UTF-8 are replaced.
-inline std::string dumped(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
+std::string dumped(const Json& json);
 
 // Values to JSON. `raw`: strings become arrays of numbers, for bytes that are not UTF-8.
 class JsonWriter {

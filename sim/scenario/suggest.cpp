@@ -57,7 +57,7 @@ std::string hint(std::string_view wrong, const Words& known) {
   return "; known: " + list;
 }
 
-std::string quoted(std::string_view text) {
+std::string Quoted::operator()(std::string_view text) const {
   std::string out = "'";
   std::size_t at = 0;
   for (int characters = 0; at < text.size() && characters < 40; ++characters) {

@@ -21,7 +21,11 @@ std::string nearest(std::string_view wrong, const Words& known);
 // "; did you mean 'near'?", or "; known: a, b, c" if no word is similar and the list is short.
 std::string hint(std::string_view wrong, const Words& known);
 
-// What the user wrote, in quotes and cut to 40 characters, for a message.
-std::string quoted(std::string_view text);
+// What the user wrote, in quotes and cut to 40 characters, for a message. An object, since a call of a function with
+// this name would find std::quoted instead wherever <iomanip> is included.
+struct Quoted {
+  std::string operator()(std::string_view text) const;
+};
+inline constexpr Quoted quoted;
 
 }  // namespace sim
