@@ -2,6 +2,13 @@
 
 import dataclasses
 
+# By workload: the rules that these bugs break. A crash or a hang of the program is no find.
+RULES = {
+    "lin-kv": {"not-linearizable"},
+    "total-order": {"prefix_agreement", "durability"},
+    "broadcast": {"lost-broadcast"},
+}
+
 
 @dataclasses.dataclass
 class Bug:
@@ -9,6 +16,10 @@ class Bug:
     flags: str
     old: str
     new: str
+
+    @property
+    def rules(self):
+        return RULES[self.flags.split()[1]]
 
 
 LIN_KV, CRASHES = "-w lin-kv", "-w lin-kv --crashes"

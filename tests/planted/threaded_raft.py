@@ -4,7 +4,7 @@ import threading
 
 import raft
 
-lock = threading.Lock()
+lock = threading.RLock()  # on_vote calls tick()
 
 
 class ThreadedRaft(raft.Raft):
