@@ -47,6 +47,16 @@ class Campaign(Lab):
         run = self.simulate(nodes=3, removal="sh -c 'echo out with {name}'", faults=[{"at": "1s", "remove": "n1"}])
         self.assertEqual([run.lines(node) for node in ("n1", "n2", "n3")], [[], ["out with n1"], []])
 
+    def test_the_supervisor_restarts_a_node_only_after_its_removal(self):
+        def supervised(words, exit_code, code):
+            return self.simulate(f"print({words!r}, file=sys.stderr); time.sleep(3); sys.exit({exit_code})", code=code,
+                                 server=f"sh '{SHIPPED}/supervise.sh' {sys.executable} -S server.py")
+
+        removed = "n1 was removed from the group and stops"
+        self.assertEqual(supervised(removed, 1, code=0).lines().count(removed), 3)
+        for words, exit_code in ("n1 cannot go on", 1), (removed, 11):
+            self.assertEqual(supervised(words, exit_code, code=1).violated, {"server-ended"})
+
     def test_the_history_survives_a_power_failure_of_all_members(self):
         self.call("run", OPERATED, "--set", "duration=30s", "--set", "workload.0.rate=30/s",
                   "--set", "workload.0.stop=18s", "--set", "faults=[{at: 13s, power_off: all, for: 1s}]")
