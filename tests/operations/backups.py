@@ -179,7 +179,7 @@ def case_first_start_killed_at_each_sync(lab):
 
 
 def case_restore_from_folders_of_releases(lab):
-    for i, release in (7, "b5195b8f"), (8, "c8f2b2e2"):
+    for i, release in (7, "b5195b8f"), (8, "c8f2b2e2"), (9, "54085717"):
         unpack(release)
         expected = json.loads(text("expected.json"))
         succeeds(lab, f"restore n2 --data n{i}")
@@ -189,3 +189,18 @@ def case_restore_from_folders_of_releases(lab):
         assert all(events.get(int(seq)) == payload for seq, payload in expected["events"].items())
         assert lab.status(i)["dispatch"] == expected["dispatch"]
         shell("rm -r n1 n2 n3")
+
+
+def case_backups_of_54085717(lab):
+    unpack("54085717")
+    succeeds(lab, "restore backup --data n7")
+    lab.start(7, flags="--config node.yaml", seeds=[])
+    assert lab.kv(7, "get stored") == (0, "in the snapshot\n")
+    assert {str(seq): payload for seq, payload in lab.events(7).items()} == json.loads(text("expected.json"))["events"]
+    unpack("truncated-backups")
+    assert lab.call("restore complete --data complete.d").stderr == ""
+    for i, name, warning in (8, "first", "is incomplete"), (9, "second", "may be incomplete"):
+        done = lab.call(f"restore {name} --data n{i}")
+        assert done.returncode == 0 and warning in done.stderr, done
+        lab.start(i, seeds=[])
+        until(lambda i=i: list(lab.events(i).values()) == ["Monday"])

@@ -45,11 +45,20 @@ def case_folders_of_b5195b8f(lab):
     opens(lab, "b5195b8f")
 
 
-def case_folders_of_c8f2b2e2(lab):
+def opens_with_key_and_cursor(lab, release):
     lab.flags += ["--key", "key"]
-    opens(lab, "c8f2b2e2")
+    opens(lab, release)
     done = lab.call(f"tail --to {lab.at(2)} --cursor cursor --count 1")
     assert json.loads(done.stdout)["seq"] == 6
+
+
+def case_folders_of_c8f2b2e2(lab):
+    opens_with_key_and_cursor(lab, "c8f2b2e2")
+
+
+def case_folders_of_54085717(lab):
+    opens_with_key_and_cursor(lab, "54085717")
+    assert lab.kv(4, "get stored") == (0, "in the snapshot\n")
 
 
 def case_stores_that_were_set_aside(lab):
@@ -96,7 +105,7 @@ def case_migration_killed_at_each_write(lab):
 
 
 def case_recordings_and_shards(lab):
-    for release, compared in ("b5195b8f", False), ("c8f2b2e2", True):
+    for release, compared in ("b5195b8f", False), ("c8f2b2e2", True), ("54085717", True):
         unpack(release)
         done = lab.call("replay recordings --json")
         assert done.returncode == 0, done
@@ -110,7 +119,7 @@ def case_recordings_and_shards(lab):
     assert "another version" in lab.call("fuzz --merge shards").stderr
 
 
-def case_rolling_upgrade(lab):
+def rolling_upgrade(lab, before_each):
     done = threading.Event()
 
     def client(i):
@@ -127,8 +136,7 @@ def case_rolling_upgrade(lab):
         try:
             for i in 1, 3, 2:  # an old node leads a new one, and a new one an old one
                 time.sleep(3)
-                assert lab.call(f"submit --type kv.put --to {lab.at(1)}", "early x\n").returncode == 0
-                assert lab.kv(1, "put early y --timeout 1s")[0] == 2
+                before_each(i)
                 lab.stop(i, gently=True)
                 time.sleep(2)
                 lab.start(i)
@@ -142,6 +150,23 @@ def case_rolling_upgrade(lab):
     order = lab.events(1)
     assert len(acknowledged) > 300 and all(order[seq] == payload for seq, payload in acknowledged)
     assert lab.kv(1, "put late z")[0] == 0
-    assert all(lab.kv(i, "get early")[0] == 1 and lab.kv(i, "get late") == (0, "z\n") for i in ALL)
+    assert all(lab.kv(i, "get late") == (0, "z\n") for i in ALL)
     assert not any("lost its memory" in lab.log(i) for i in ALL)
     print(f"  {len(acknowledged)} acknowledged events are at all three, in one order")
+
+
+def case_rolling_upgrade_from_c8f2b2e2(lab):
+    def store_is_closed(_):
+        assert lab.call(f"submit --type kv.put --to {lab.at(1)}", "early x\n").returncode == 0
+        assert lab.kv(1, "put early y --timeout 1s")[0] == 2
+
+    rolling_upgrade(lab, store_is_closed)
+    assert all(lab.kv(i, "get early")[0] == 1 for i in ALL)
+
+
+def case_rolling_upgrade_from_54085717(lab):
+    def store_is_open(i):
+        assert lab.kv(i, f"put key{i} value{i}")[0] == 0
+
+    rolling_upgrade(lab, store_is_open)
+    assert all(lab.kv(i, f"get key{j}") == (0, f"value{j}\n") for i in ALL for j in ALL)
