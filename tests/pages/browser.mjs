@@ -1,4 +1,5 @@
 // Debian's chromium, driven by playwright-core, as all tests of the pages use it; nothing is downloaded.
+import { execSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { readFileSync } from 'node:fs';
 
@@ -10,7 +11,9 @@ const flags =
   '--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking ' +
   '--disable-component-update --disable-sync';
 
-export const launch = () => chromium.launch({ executablePath: '/usr/bin/chromium', args: flags.split(' ') });
+const executablePath = execSync('command -v chromium', { encoding: 'utf8' }).trim();
+
+export const launch = () => chromium.launch({ executablePath, args: flags.split(' ') });
 
 /** A page that keeps what went wrong in it, and every request that was no file of its own. */
 export async function open(browser, url, options = {}) {

@@ -1,7 +1,6 @@
 // The live page of a real group: three processes, a browser that looks at one of them, and kill -9.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { faultsOfAccess, launch, open } from './browser.mjs';
 import { Group } from './group.mjs';
@@ -97,7 +96,7 @@ test('the keyboard pauses the feed, filters it, and lets it go on', async () => 
   await page.getByLabel('show').selectOption('all');
 });
 
-test('Prometheus understands the metrics', { skip: !process.env.CI && !existsSync('/usr/bin/promtool') }, async () => {
+test('Prometheus understands the metrics', { skip: spawnSync('promtool').error && 'promtool is missing' }, async () => {
   for (const i of [0, 2]) {
     const answer = await get('metrics', i);
     assert.match(answer.headers.get('content-type'), /^text\/plain; version=0\.0\.4/);

@@ -39,7 +39,7 @@ test('a violating run opens at its first violation, with the card open and the c
     assert.ok(state.chain.length > 6);
     const withChain = await inkOver(page);
     await page.evaluate(() => (window.__viewer.state.chain.value = []));
-    await page.waitForTimeout(100);
+    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
     assert.ok(withChain > 1.5 * (await inkOver(page)));
     assert.match(await page.locator('#spoken').textContent(), /^n\d delivers .* as #\d+, at \d+\.\d+ s$/);
   }));
@@ -245,7 +245,7 @@ test('the address keeps all that is looked at, and brings it back', async () => 
     await page.fill('#search', 'kind:deliver,send event:n1:4 or+more');
     await page.keyboard.press('Enter');
     await page.click('#tab-phi');
-    await page.waitForTimeout(500);
+    await page.waitForURL(/=phi\b/);
     kept = await now(page);
     address = new URL(page.url()).hash;
   });
