@@ -23,11 +23,7 @@ package_of() {
     ip) echo iproute2 ;;
     man) echo man-db ;;
     dpkg-shlibdeps) echo dpkg-dev ;;
-    mpirun) echo openmpi-bin ;;
-    sbatch) echo slurm-wlm ;;
-    etcd) echo etcd-server ;;
-    munged) echo munge ;;
-    promtool) echo prometheus ;;
+    javac) echo default-jdk-headless ;;
     clang++-*) echo "clang-${1#clang++-} libclang-rt-${1#clang++-}-dev" ;;
     yaml-cpp/*) echo libyaml-cpp-dev ;;
     nlohmann/*) echo nlohmann-json3-dev ;;
@@ -136,7 +132,9 @@ build() {
 # The same with all commands and the tests, which tools/run leaves out.
 build_all() {
   local log
-  log=$(cmake -DALL_COMMANDS=ON "$1" 2>&1) || { say "$log"; exit 2; }
+  if ! grep -qs '^ALL_COMMANDS:BOOL=ON' "$1/CMakeCache.txt"; then
+    log=$(cmake -DALL_COMMANDS=ON "$1" 2>&1) || { say "$log"; exit 2; }
+  fi
   build "$@"
 }
 

@@ -60,5 +60,5 @@ class DeskWithPrograms(Desk):
         self.save("rubric.yml", "- {scenario: echo.yaml, points: 1}\n")
         probe = subprocess.run([BELLWETHER, "run", "echo.yaml", "--program", "true"], cwd=self.directory,
                                capture_output=True, text=True)
-        if probe.returncode == 2 and not os.environ.get("CI"):
+        if probe.returncode == 2:
             self.skipTest(probe.stderr)

@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/live_group.hpp"
+#include "tests/tools/skip.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has, tests::Pipe;
@@ -155,7 +156,7 @@ TEST_CASE("a node that is told to stop still answers what it has accepted", "[li
 TEST_CASE("a datagram whose sender has no port does no harm", "[live]") {
   const int raw = socket(AF_INET, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_UDP);
   if (raw < 0) {
-    WARN("not tested: only root can send such a datagram");
+    tests::skip("only root can send such a datagram");
     return;
   }
   Group group("live_group_port_0", 1);

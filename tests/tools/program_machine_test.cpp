@@ -63,10 +63,7 @@ int main() {
 }
 
 TEST_CASE("a run of a Java program does not depend on earlier ones", "[programs]") {
-  if (std::system("command -v java >/dev/null") != 0) {  // CI has none
-    WARN("java is missing, so programs in Java are not tested");
-    return;
-  }
+  if (!tests::can_run("javac")) return;
   Program program("java", "");
   program.folder.write("Node.java", R"(
 public class Node {
