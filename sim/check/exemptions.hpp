@@ -1,8 +1,8 @@
-// All reasons for which time does not count against `progress`, `liveness` and `bully`. The other invariants have no
-// deadlines, and so no exemptions.
+// The named reasons for which time does not count against `progress`, `liveness` and `bully`. tools/docs/verdicts.md
+// lists what else the judge leaves out.
 //
-// An exemption is an interval that begins at the present and has a bound. It stops the clock of a deadline: it never
-// sets that clock back, and a deadline that has passed stays missed.
+// An exemption is an interval that begins at the present and has a bound. It stops the clock of a deadline, and never
+// sets that clock back.
 #pragma once
 
 #include <array>
