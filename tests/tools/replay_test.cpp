@@ -23,14 +23,18 @@ namespace {
 
 using core::Storage;
 
-std::vector<tools::RecordedRun> runs_of(const tests::RecordedGroup& group) {
+std::vector<tools::RecordedRun> runs_of(const std::vector<std::string>& files) {
   std::vector<tools::RecordedRun> runs;
-  for (const std::string& file : group.recordings()) {
+  for (const std::string& file : files) {
     net::RecordingReader recorded(file);
     runs.push_back(tools::replay_recording(recorded, {}));
     REQUIRE(!runs.back().replayed.difference);
   }
   return runs;
+}
+
+std::vector<tools::RecordedRun> runs_of(const tests::RecordedGroup& group) {
+  return runs_of(group.recordings());
 }
 
 sim::Scenario read_again(const sim::Scenario& scenario) {
@@ -72,6 +76,9 @@ void live_a_little(tests::RecordedGroup& group) {
   group.until_delivered(0, 33);
   group.processes[0].engine->step(net::Leave{});
   group.until([&] { return group.processes[0].facts.left; });
+  // The simulation ends with the recording. If it lags by a moment, it must not miss the last election.
+  group.io.restart();
+  group.io.run_for(std::chrono::milliseconds(500));
 }
 
 }  // namespace
@@ -92,21 +99,44 @@ TEST_CASE("a live group is replayed in the simulator", "[live]") {
   REQUIRE(scenario.membership.size() == 1);
   CHECK(scenario.membership[0].kind == sim::MembershipChange::Kind::leave);
 
+  sim::Outcome outcome;
+  const auto failure = sim::try_out(scenario, scenario.seed, &outcome);
+  if (failure) FAIL(failure->signature + ": " + failure->detail);
+  const sim::Scenario again = read_again(scenario);
+  CHECK(sim::replay(again, again.seed).digest == outcome.digest);
+}
+
+// How well a run can be fitted depends on its timing, so these runs are stored. REWRITE=1 records them again.
+TEST_CASE("stored recordings have their leaders and deliveries in the simulator") {
+  const Storage storage = GENERATE(Storage::durable, Storage::memory);
+  const std::string archive =
+      std::string(SOURCE_DIR "/tests/tools/recordings/") + (storage == Storage::durable ? "durable" : "volatile");
+  const auto tar = [&](const std::string& mode, const std::string& directory) {
+    REQUIRE(std::system(("tar " + mode + " '" + archive + ".tar.gz' -C '" + directory + "' .").c_str()) == 0);
+  };
+  if (std::getenv("REWRITE") != nullptr) {
+    tests::RecordedGroup group(storage);
+    live_a_little(group);
+    tar("--numeric-owner -czf", group.folder / "recordings");
+  }
+  const tests::Folder folder("stored_recordings");
+  tar("--no-same-owner -xf", folder.path);
+  std::vector<std::string> files;
+  for (const char* name : {"n1.1.rec", "n2.1.rec", "n3.1.rec", "n3.2.rec"}) files.push_back(folder.path / name);
+  const std::vector<tools::RecordedRun> runs = runs_of(files);
+  const tools::RebuiltScenario rebuilt = tools::rebuild_scenario(runs, nullptr, nullptr);
+  REQUIRE(rebuilt.has_messages);
+
   tools::RunSummarySink sink(3);
   std::vector<core::RecordSink*> sinks{&sink};
-  sim::Outcome outcome;
-  const auto failure = sim::try_out(scenario, scenario.seed, &outcome, sinks);
+  const auto failure = sim::try_out(rebuilt.scenario, rebuilt.scenario.seed, nullptr, sinks);
   if (failure) FAIL(failure->signature + ": " + failure->detail);
   const tools::RunSummary live = tools::summary_of(runs);
-  REQUIRE(sink.summary().leaders.size() >= 2);  // at a busy moment the third comes too late
-  CHECK(live.leaders[0] == sink.summary().leaders[0]);
-  CHECK(live.leaders[1] == sink.summary().leaders[1]);
+  CHECK(live.leaders.size() >= 3);
+  CHECK(live.leaders == sink.summary().leaders);
   const std::size_t all = tools::deliveries(live);
   CHECK(all > 3 * 33);
   CHECK(tools::same_deliveries(live, sink.summary()) * 10 >= all * 9);
-
-  const sim::Scenario again = read_again(scenario);
-  CHECK(sim::replay(again, again.seed).digest == outcome.digest);
 }
 
 TEST_CASE("a live failure becomes small", "[live]") {
