@@ -80,7 +80,15 @@ TEST_CASE("the protocol, the engine and the simulator's actor include no applica
 }
 
 TEST_CASE("the root holds little") {
-  CHECK(house::top_level_names(house::top_level(SOURCE_DIR)) == Complaints{});
+  std::vector<std::string> names = house::top_level(SOURCE_DIR);
+  // Users and other suites leave their output here, so a checkout is judged by what git tracks.
+  const std::string untracked =
+      "\n" + output_of("git -C '" SOURCE_DIR "' ls-files -z --others --directory 2>/dev/null | tr '\\0' '\\n'");
+  std::erase_if(names, [&](const std::string& name) {
+    return untracked.find("\n" + name + "\n") != std::string::npos ||
+           untracked.find("\n" + name + "/\n") != std::string::npos;
+  });
+  CHECK(house::top_level_names(names) == Complaints{});
   CHECK(house::top_level_names({"core", ".ci", "README.md"}).empty());
   CHECK(house::top_level_names({"core", "utils", "notes.md"}).size() == 2);
 }
