@@ -11,7 +11,7 @@ host: 127.0.0.1               # where others find this node; an address that oth
 # tcp_port: 8888              # for members and clients
 # udp_port: 8888              # for heartbeats; as tcp_port if left out
 # advertise: n1.example:8888  # the address that others use, behind NAT or with `host: 0.0.0.0`
-# data: /var/lib/bellwether   # the folder for the node's state
+# data: /var/lib/bellwether   # the directory for the node's state
 # id: 3                       # a whole number or a UUID; the highest leads. Made once and kept if left out
 # name: n3
 # rank: 0                     # compared before the id
@@ -22,7 +22,7 @@ discovery: [beacon]           # multicast, beacon, seeds
 # beacon_port: 9999
 # interval: 2s                # between two announcements
 # wire: binary                # or json
-# record: recordings         # a folder for recordings, which `bellwether replay` reads
+# record: recordings         # a directory for recordings, which `bellwether replay` reads
 # print: false                # print each event when it is delivered
 # http: 8001                  # a live page; HOST:PORT makes it reachable from other machines
 # dispatch: on                # serve cars, ambulances and hospitals
