@@ -88,10 +88,16 @@ def case_backup_must_reach_its_own_event(lab):
 
     pathlib.Path("backup").write_text("the last good one")
     with socketserver.TCPServer(("127.0.0.1", 7002), TruncatingNode) as server:
-        threading.Thread(target=server.handle_request, daemon=True).start()
-        done = lab.call(f"backup --to {lab.at(2)} -o backup")
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        succeeds(lab, f"backup --to {lab.at(2)},{lab.at(1)} -o from-the-next")
+        lab.stop(1)
+        done = lab.call(f"backup --to {lab.at(2)} -o backup --timeout 5s")
+        shell(f"! {lab.program} backup --to {lab.at(2)} -o - >stream 2>errors")
+        server.shutdown()
     assert done.returncode == 1 and "but must reach event" in done.stderr, done
     assert text("backup") == "the last good one"
+    assert "but must reach event" in text("errors")
+    assert lab.call("restore stream --data n7").returncode == 2
 
 
 def case_majority_lost(lab):

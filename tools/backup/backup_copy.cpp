@@ -4,7 +4,9 @@ namespace tools {
 
 void BackupCopy::add(std::string_view bytes) {
   reader_.feed(bytes);
-  file_.write(bytes);
+  if (bytes.empty()) return;
+  file_.write(last_piece_);
+  last_piece_ = bytes;
   bytes_ += bytes.size();
   if (progress_.due()) progress_.show(std::to_string(bytes_ >> 20) + " MB copied");
 }
@@ -21,6 +23,7 @@ net::Backup BackupCopy::finish(core::Seq required) {
           " runs a release that cannot back up events over 64 KiB; upgrade it, or stop it and copy its directory";
     throw net::BadBackup(problem);
   }
+  file_.write(last_piece_);
   file_.commit_durably();
   return backup;
 }

@@ -22,6 +22,7 @@ class BackupCopy {
 
  private:
   OutputFile file_;
+  std::string last_piece_;  // not written yet: a stream that fails the checks must not look whole
   net::BackupReader reader_;
   StatusLine progress_{std::chrono::seconds(5)};
   std::uint64_t bytes_ = 0;

@@ -50,25 +50,29 @@ ExitCode take_backup(const BackupOptions& options) {
   const bool is_stream = OutputFile::is_in_place(options.file);
   auto copy = std::make_unique<BackupCopy>(options.file);
   ServingNode node{options.contact, options.timeout};
-  try {
-    for (std::size_t passed_over = 0; const auto status = node.next();) {
-      if (status->value("history_complete", net::Json()) != true && passed_over++ < node.nodes()) continue;
-      const std::optional<core::Seq> own_event = catch_up(node, options.timeout / 3);
-      if (!own_event) continue;
+  std::string problem;
+  for (std::size_t passed_over = 0, refused = 0; const auto status = node.next();) {
+    if (status->value("history_complete", net::Json()) != true && passed_over++ < node.nodes()) continue;
+    const std::optional<core::Seq> own_event = catch_up(node, options.timeout / 3);
+    if (!own_event) continue;
+    try {
       if (copy_pieces(node, *copy, options.timeout)) {
         const std::string text = copy->describe(copy->finish(*own_event));
         std::cout << options.file << ": " << text;
         return ExitCode::held;
       }
-      if (is_stream) break;
-      copy.reset();  // the next one has the same temporary name
-      copy = std::make_unique<BackupCopy>(options.file);
+    } catch (const net::BadBackup& bad) {
+      problem = std::string("what the node has sent ") + bad.what();
+      if (++refused >= node.nodes()) break;
     }
-    std::cerr << "no backup was made: " << node.problem()
-              << "\nIf the majority is gone for good, stop a surviving member and `restore` from its folder.\n";
-  } catch (const net::BadBackup& bad) {
-    std::cerr << "no backup was made: what the node has sent " << bad.what() << '\n';
+    if (is_stream) break;
+    copy.reset();  // the next one has the same temporary name
+    copy = std::make_unique<BackupCopy>(options.file);
   }
+  if (problem.empty())
+    problem =
+        node.problem() + "\nIf the majority is gone for good, stop a surviving member and `restore` from its folder.";
+  std::cerr << "no backup was made: " << problem << '\n';
   return ExitCode::failed;
 }
 
