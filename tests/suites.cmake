@@ -45,6 +45,7 @@ suite(house 5 QUICK $<TARGET_FILE:house_tests>)
 suite(net 40 REAL_TIME PORTS $<TARGET_FILE:net_tests> ${units})
 suite(tools 30 PORTS $<TARGET_FILE:tools_tests> "${units}~\"a*\"~\"t*\"")
 suite(tools_2 30 PORTS $<TARGET_FILE:tools_tests> "${units}a*,${units}t*")
+suite(tools_long 20 $<TARGET_FILE:tools_tests> [long])
 
 # The simulator's commands.
 suite(fuzz 5 QUICK ${tests}/fuzz ${program})

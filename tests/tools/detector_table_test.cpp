@@ -54,7 +54,7 @@ std::string rows(const std::string& trouble) {
 
 }  // namespace
 
-TEST_CASE("the table that compares the failure detectors is what the runs give") {
+TEST_CASE("the table that compares the failure detectors is what the runs give", "[long]") {
   std::string table =
       "| trouble | detector | p50 | p99 | longest | false suspicions | flaps |\n"
       "| --- | --- | --- | --- | --- | --- | --- |\n";

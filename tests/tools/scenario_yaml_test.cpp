@@ -142,7 +142,7 @@ TEST_CASE("texts have quotes where they need them") {
   }
 }
 
-TEST_CASE("random scenarios are the same again after they were written and read") {
+TEST_CASE("random scenarios are the same again after they were written and read", "[long]") {
   std::size_t replayed = 0;
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);
@@ -180,7 +180,7 @@ expect:
   CHECK(tools::scenario_yaml(decoded(text)) == text);
 }
 
-TEST_CASE("every random scenario is a valid file") {
+TEST_CASE("every random scenario is a valid file", "[long]") {
   for (std::uint64_t seed = 1; seed <= 3'000; ++seed) {
     CAPTURE(seed);
     CHECK(complaints(tools::scenario_yaml(sim::swarm(seed))) == "");

@@ -148,7 +148,7 @@ TEST_CASE("shipped scenarios keep the rules of the schema") {
   }
 }
 
-TEST_CASE("random scenarios keep the rules of the schema, as YAML and as JSON") {
+TEST_CASE("random scenarios keep the rules of the schema, as YAML and as JSON", "[long]") {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     CAPTURE(seed);
     const sim::Scenario scenario = sim::swarm(seed);
@@ -157,7 +157,7 @@ TEST_CASE("random scenarios keep the rules of the schema, as YAML and as JSON") 
   }
 }
 
-TEST_CASE("what the decoder takes, the schema takes, and the writer writes again") {
+TEST_CASE("what the decoder takes, the schema takes, and the writer writes again", "[long]") {
   const std::vector<Json> files = shipped_scenarios();
   Values values;
   for (const Json& file : files) collect(file, values);
