@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;
@@ -312,7 +313,8 @@ TEST_CASE("results that cannot be written are reported") {
 
 TEST_CASE("Ctrl-C ends with what is done and exit code 130") {
   const Folder folder;
-  const Call made = call(folder, "run good.yaml --seeds 1..1000000 --json", "timeout --preserve-status -s INT 0.5");
+  const Call made =
+      call(folder, "run good.yaml --seeds 1..1000000 --json", tests::signalled_once("test -s results/out"));
   CHECK(made.code == 130);
   const json document = json::parse(made.out);
   CHECK(document["interrupted"] == true);

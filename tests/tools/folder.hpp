@@ -13,6 +13,10 @@ namespace tests {
 
 // Ctrl-C after a third of a second of work.
 constexpr const char* kInterrupted = SOURCE_DIR "/tests/tools/interrupted";
+// Likewise, but only once this shell command succeeds, however slow the machine is.
+inline std::string signalled_once(const std::string& condition, const std::string& signal = "INT") {
+  return "SIGNAL=" + signal + " ONCE='" + condition + "' " + kInterrupted;
+}
 
 struct Folder {
   std::filesystem::path path;

@@ -176,9 +176,10 @@ TEST_CASE("a campaign ends in time, and at Ctrl-C with what it has") {
 TEST_CASE("what a campaign has found is there even if it is killed") {
   const Folder folder;
   std::ofstream(folder.path / "fails.yaml") << kFails;
-  CHECK(folder.call("fails.yaml --runs 1000000 --out found", "timeout -s KILL 3").code != 1);
+  CHECK(folder.call("fails.yaml --runs 1000000 --out found", tests::signalled_once("ls found/*.yaml", "KILL")).code !=
+        1);
   CHECK_FALSE(std::filesystem::is_empty(folder.path / "found"));
-  CHECK(folder.call("--runs 1000000", "timeout --preserve-status -s HUP 0.3").code == 130);
+  CHECK(folder.call("--runs 1000000", tests::signalled_once("test -d fuzz-out", "HUP")).code == 130);
 }
 
 TEST_CASE("flags that do not go together are refused") {

@@ -198,7 +198,7 @@ TEST_CASE("a program that never ends costs the others nothing, and Ctrl-C stops 
   course.write("rubric.yaml", "- {scenario: echo.yaml, seeds: 1..1000, points: 4}\n");
   CHECK(course.call("grade rubric.yaml in/endless --timeout 1s") == 1);
   CHECK(has(course.read("out"), "0 of 1000 runs passed; time-limit with seed 1"));
-  CHECK(course.call("grade rubric.yaml in", "TMPDIR=tmp timeout --preserve-status -s INT 1") == 130);
+  CHECK(course.call("grade rubric.yaml in", "TMPDIR=tmp " + tests::signalled_once("ls tmp/*")) == 130);
   CHECK(has(course.read("err"), "interrupted; 0 of 2 programs are graded"));
   CHECK(is_empty(course.path / "tmp"));
   course.write("rubric.yaml", "- {scenario: echo.yaml, points: 4}\n");

@@ -132,7 +132,7 @@ TEST_CASE("Ctrl-C leaves no files of programs behind", "[programs]") {
   folder.write("ids.yaml",
                "version: 1\nduration: 10h\nnodes: 1\nprogram: python3 code/ids.py\n"
                "workload: [{test: unique-ids}]\n");
-  const std::string by = "TMPDIR=tmp timeout --preserve-status -s INT 1";
+  const std::string by = "TMPDIR=tmp " + tests::signalled_once("ls tmp/*");
   CHECK(folder.call("run ids.yaml", by) == 130);
   CHECK(is_empty(folder.path / "tmp"));
   CHECK(folder.call("maelstrom test -w unique-ids --time-limit 36000 --bin python3 -- code/ids.py", by) == 130);
