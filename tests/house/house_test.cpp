@@ -107,7 +107,7 @@ TEST_CASE("the project can be built wherever it stands") {
   const std::string above = folder.path / "sim/check/a b/explore";
   std::filesystem::create_directories(above);
   std::filesystem::create_directory_symlink(SOURCE_DIR, above + "/hunt");
-  const std::string output = output_of("cmake -S '" + above + "/hunt' -B '" + above + "/build' 2>&1");
+  const std::string output = output_of("cmake -G Ninja -S '" + above + "/hunt' -B '" + above + "/build' 2>&1");
   CHECK(output.find("written to") != std::string::npos);
 }
 
