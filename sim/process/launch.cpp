@@ -123,10 +123,10 @@ bool prepare(const Child& child, StartReport& report) {
     syscall(SYS_close, i);
     if (fails(Step::files, syscall(SYS_open, child.files[i].c_str(), kModes[i]))) return false;
   }
+  setpgid(0, 0);  // first, or a Ctrl-C for the host's group could kill it
   for (int signal = 1; signal < NSIG; ++signal) std::signal(signal, SIG_DFL);
   sigset_t none{};
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  setpgid(0, 0);
   if (child.own_mask) umask(022);
   setrlimit(RLIMIT_NOFILE, &child.open_files);
   if (fails(Step::folder, chdir(child.folder))) return false;
