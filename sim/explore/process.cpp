@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/audit/node_step.hpp"
 #include "sim/explore/fingerprints.hpp"
 
 namespace sim {
@@ -145,7 +146,7 @@ void ProcessRunner::give(Process& process, const Input& input) {
       else
         process.node->on_message(process.now, without_time(*input.message, *process.node), *effects_);
   }
-  run_effects(process, step);
+  run_effects(process, step, input.message);
 }
 
 void ProcessRunner::start(Process& process, core::Member member, bool forgot) {
@@ -175,9 +176,11 @@ void ProcessRunner::sync(Process& process, const Step& step) {
   run_effects(process, step);
 }
 
-void ProcessRunner::run_effects(Process& process, const Step& step) {
+void ProcessRunner::run_effects(Process& process, const Step& step, const core::Message* input) {
   if (!process.disk_hangs) process.node->on_own_messages(process.now, *effects_);
   reaction_.inconsistency = process.node->inconsistency();
+  if (reaction_.inconsistency == nullptr && config_.quorum == core::Quorum::majority)
+    reaction_.inconsistency = broken_step_rule({step.node, *process.node, input, *effects_});
   if (process.is_newcomer && process.node->parts().participation.leaving())
     reaction_.inconsistency = "a new member leaves, because the one before it in its place has left";
   if (process.disk_hangs) return hold_effects(process, step);

@@ -75,7 +75,7 @@ struct Reaction {
   bool cuts_log = false;                   // its disk has lost an entry
   std::vector<Output> outputs;             // messages to others, and facts
   std::vector<std::uint8_t> crash_points;  // numbers of effects after which a crash could have cut it short, ascending
-  const char* inconsistency = nullptr;     // see Node::inconsistency()
+  const char* inconsistency = nullptr;     // see Node::inconsistency() and broken_step_rule()
   core::Log log;                           // of the node, if it has begun to lead
 };
 
@@ -93,7 +93,7 @@ class ProcessRunner {
   void give(Process& process, const Input& input);
   void start(Process& process, core::Member member, bool forgot);
   void sync(Process& process, const Step& step);
-  void run_effects(Process& process, const Step& step);
+  void run_effects(Process& process, const Step& step, const core::Message* input = nullptr);
   void hold_effects(Process& process, const Step& step);
   void write(Process& process, const core::WriteAheadRecord& record);
   bool execute(Process& process, const Step& step, Output output);

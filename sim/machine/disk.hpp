@@ -59,7 +59,11 @@ class Disk {
   void damage() { damaged_ = true; }
   [[nodiscard]] bool damaged() const { return damaged_; }
   // An old copy takes the place of the synced state, which read() does not notice. REQUIRES: nothing is unsynced.
-  void replace(core::PersistentState copy) { synced_ = std::move(copy); }
+  void replace(core::PersistentState copy) {
+    synced_ = std::move(copy);
+    went_back_ = true;
+  }
+  [[nodiscard]] bool went_back() const { return went_back_; }
   // A new process reads the disk. False: the data was damaged, and the disk now holds PersistentState::forgotten.
   bool read(Member self, std::uint64_t incarnation);
 
@@ -83,6 +87,7 @@ class Disk {
   std::size_t syncing_ = 0;                    // so many of them, from the front, are covered by the sync in progress
   std::uint64_t written_ = 0;
   bool damaged_ = false;
+  bool went_back_ = false;
   bool overdue_ = false;  // a sync was due while the disk hung
 };
 

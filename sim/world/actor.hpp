@@ -37,7 +37,7 @@ class Actor {
 };
 
 // The protocol of this project.
-class NodeActor final : public Actor {
+class NodeActor : public Actor {
  public:
   NodeActor(const core::Config& config, core::Member self, core::PersistentState disk, core::Rng rng)
       : node_{config, self, std::move(disk), rng} {}
@@ -66,6 +66,7 @@ class NodeActor final : public Actor {
   [[nodiscard]] const core::Application* application(std::string_view name) const override {
     return node_.leader() != core::kNobody ? node_.application(name) : nullptr;
   }
+  [[nodiscard]] const core::Node& node() const { return node_; }
 
  private:
   core::Node node_;

@@ -1,6 +1,7 @@
 #include "sim/world/nodes.hpp"
 
 #include "sim/record/recorder.hpp"
+#include "sim/world/audited_node.hpp"
 #include "sim/world/programs.hpp"
 #include "sim/world/simulated_lamps.hpp"
 #include "sim/world/simulated_outside.hpp"
@@ -11,7 +12,7 @@ namespace {
 class BuiltInNodes final : public Nodes {
  public:
   BuiltInNodes(const Scenario& scenario, std::uint64_t seed, Timeline& timeline, core::RecordSink& records)
-      : scenario_{scenario}, seed_{seed}, lamps_{scenario, seed, timeline, records} {}
+      : scenario_{scenario}, seed_{seed}, lamps_{scenario, seed, timeline, records}, audit_{scenario, records} {}
 
   // The first process of a member draws from the member's random stream, each later one from a stream of its own.
   std::unique_ptr<Actor> start(const NodeStart& start) override {
@@ -20,7 +21,7 @@ class BuiltInNodes final : public Nodes {
                               : core::Rng::stream(seed_, core::Purpose::node, {start.member, start.incarnation});
     const auto own = scenario_.own_settings.find(start.member);
     const core::Config& config = own == scenario_.own_settings.end() ? scenario_.group : own->second;
-    return std::make_unique<NodeActor>(config, start.member, start.disk.synced(), rng);
+    return std::make_unique<AuditedNode>(config, start.member, start.disk, rng, audit_);
   }
   Devices& devices() override { return lamps_; }
   Hardware& hardware() override { return hardware_; }
@@ -29,6 +30,7 @@ class BuiltInNodes final : public Nodes {
   const Scenario& scenario_;
   std::uint64_t seed_;
   SimulatedLamps lamps_;
+  StepAudit audit_;
   Hardware hardware_;
 };
 
