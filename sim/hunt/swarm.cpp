@@ -270,6 +270,11 @@ bool is_strained(std::uint64_t seed) {
   return Random{core::Rng::stream(seed, core::Purpose::fault, {kStrained})}.one_in(8);
 }
 
+bool aims_at_exchanges(std::uint64_t seed) {
+  constexpr std::uint64_t kExchanges = 14;  // the stream's key
+  return Random{core::Rng::stream(seed, core::Purpose::fault, {kExchanges})}.one_in(3);
+}
+
 // How long the links need for all that is submitted until then. When the faults end, as much may still wait.
 Duration backlog(const Scenario& scenario, Duration until) {
   std::uint64_t bits = 0;
@@ -302,8 +307,8 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   out.expect.settle = timing.election_timeout * 3;
   const Duration calm = random.ms(scale.first_calm_ms, scale.last_calm_ms);
   out.duration = calm + out.expect.settle + timing.election_timeout + timing.hold_timeout + random.ms(1'000, 5'000);
-  if (out.group.size() > 2 && calm >= Duration::s(12) && !bulk && is_strained(seed)) {
-    draw_strain(random, out, calm);
+  if (out.group.size() > 2 && calm >= Duration::s(12) && !bulk && (is_strained(seed) || aims_at_exchanges(seed))) {
+    is_strained(seed) ? draw_strain(random, out, calm) : draw_exchanges(random, out, calm);
     core::seal(out.group);
     return out;
   }

@@ -55,6 +55,9 @@ Member draw_replacements(std::uint64_t seed, Scenario& scenario, Duration end);
 // neither faults nor events; end >= 10 s.
 void draw_strain(Random& random, Scenario& scenario, Duration end);
 
+// Likewise, with faults that aim at the rare exchanges of messages.
+void draw_exchanges(Random& random, Scenario& scenario, Duration end);
+
 // About the silence after which a node is suspected.
 Duration rough_detection_time(const core::Timing& timing);
 
