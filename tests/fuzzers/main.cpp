@@ -13,11 +13,19 @@ namespace {
 
 auto chosen_target() {
   using namespace fuzzers;
-  const std::map<std::string_view, void (*)(std::string_view)> all{
-      {"frames", frames},       {"lines", lines},           {"beacons", beacons},
-      {"http", http},           {"recordings", recordings}, {"traces", traces},
-      {"stores", stores},       {"scenarios", scenarios},   {"node", node},
-      {"histories", histories}, {"backups", backups},       {"placeholders", placeholders}};
+  const std::map<std::string_view, void (*)(std::string_view)> all{{"frames", frames},
+                                                                   {"lines", lines},
+                                                                   {"beacons", beacons},
+                                                                   {"http", http},
+                                                                   {"recordings", recordings},
+                                                                   {"traces", traces},
+                                                                   {"stores", stores},
+                                                                   {"scenarios", scenarios},
+                                                                   {"node", node},
+                                                                   {"histories", histories},
+                                                                   {"backups", backups},
+                                                                   {"placeholders", placeholders},
+                                                                   {"edn", edn}};
   const char* const name = std::getenv("FUZZ_TARGET");
   if (name != nullptr && all.contains(name)) return all.at(name);
   std::cerr << "FUZZ_TARGET names no target; use tests/fuzzers/run\n";

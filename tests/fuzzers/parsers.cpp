@@ -10,6 +10,7 @@
 #include "sim/scenario/placeholders.hpp"
 #include "tests/core/cluster.hpp"
 #include "tests/fuzzers/targets.hpp"
+#include "tools/history/edn.hpp"
 #include "tools/history/history_file.hpp"
 
 namespace fuzzers {
@@ -26,6 +27,16 @@ void histories(std::string_view bytes) try {
   if (file.history.size() <= kMostJudged) static_cast<void>(tools::check_history(workload, file.history, file.rules));
 } catch (const tools::BadInput&) {
   return;
+}
+
+// Plain ASCII without escapes always gives valid JSON.
+void edn(std::string_view bytes) try {
+  std::string json;
+  core::check(tools::edn_to_json(bytes, json) <= bytes.size(), "it reads within its text");
+  const bool plain = std::ranges::all_of(bytes, [](unsigned char c) { return c < 128 && c != '\\'; });
+  core::check(!plain || tools::Json::accept(json), "EDN becomes JSON");
+} catch (const tools::BadEdn& bad) {
+  core::check(bad.offset <= bytes.size(), "an error is within the text");
 }
 
 // The checksums are made right, or no change would get past them.

@@ -14,6 +14,7 @@ void traces(std::string_view bytes);
 void stores(std::string_view bytes);
 void scenarios(std::string_view bytes);
 void histories(std::string_view bytes);
+void edn(std::string_view bytes);
 void backups(std::string_view bytes);
 void placeholders(std::string_view bytes);
 void node(std::string_view bytes);

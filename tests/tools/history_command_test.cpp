@@ -101,7 +101,12 @@ TEST_CASE("history: a bad file is refused with its line") {
   const std::string read = entry(0, "invoke", "read", "null");
   const std::vector<std::pair<std::string, std::string>> cases{
       {"[]", "has no operation"},
-      {"[{:type :ok}]", "h.json:1: this is EDN"},
+      {"[{:type :ok}", "h.json:1: the list has no end"},
+      {"; note\n{:type\n:ok :f}", "h.json:3: the last key of this map has no value"},
+      {"{:type :ok}\n{:value [1 2}", "h.json:2: a value is expected"},
+      {"{:type :ok}\n{:error \"cut\noff", "h.json:2: this entry has no end"},
+      {"({:type :ok} 7)", "h.json:1: an entry such as {:process 0"},
+      {"{:value " + std::string(100'000, '^'), "levels"},
       {"[" + read, "was the file cut off"},
       {read + "{\"type\": ", "h.json:2: this entry is not JSON"},
       {read + "7", "h.json:2: an entry such as"},
@@ -118,4 +123,21 @@ TEST_CASE("history: a bad file is refused with its line") {
     CHECK(judged.code == 2);
     CHECK(has(judged.read("err"), message));
   }
+}
+
+TEST_CASE("history: EDN, as Clojure prints it") {
+  const auto history = [](const std::string& read) {
+    return R"edn(; a comment with a ]
+      #jepsen.history.Op{:process :nemesis, :type :info, :f :start, :value [:isolated {"n1" #{"n2"}, [1 "a"] \}}]}
+      {:process 0 :type :invoke :f :write :value 18446744073709551617N :at #inst "2020-01-01"}
+      #_{:process 0 :type :fail :f :write}
+      {:process 0, :type :ok, :f :write, :error #error {:cause "two \"
+        lines", :via (#object[java.lang.Thread 0x1f "t"] #"\d" #'a/b 1/2 ##-Inf +1.5M #:ns{:a ^:meta b})}}
+      {:process 1, :type :invoke, :f :read, :value nil} {:process 1, :type :ok, :f :read, :value )edn" +
+           read + "}\n";
+  };
+  const std::string right = history("18446744073709551617");
+  for (const std::string& text : {right, "[" + right + "]", "(" + right + ") ; end"})
+    CHECK(Judged{text, "register"}.code == 0);
+  CHECK(has(Judged{history("18446744073709551616N"), "register"}.read("out"), "not-linearizable"));
 }

@@ -15,6 +15,9 @@ std::vector<std::pair<std::string, std::string>> history_workloads() {
   auto names = named_itself(sim::format::kTests);
   std::erase_if(names, [](const auto& name) { return name.first == "total-order"; });
   names.emplace_back(kCasRegister, kCasRegister);
+  names.emplace_back("register", kCasRegister);
+  names.emplace_back("set", "g-set");
+  names.emplace_back("set-full", "g-set");
   names.emplace_back("list-append", "txn-list-append");
   names.emplace_back("rw-register", "txn-rw-register");
   return names;
@@ -24,7 +27,7 @@ std::vector<std::pair<std::string, std::string>> history_workloads() {
 
 void add_history(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<HistoryOptions>();
-  command.add_option("FILE", options->file, "A history in JSON or JSON Lines; - is stdin")->required();
+  command.add_option("FILE", options->file, "A history in JSON, JSON Lines or EDN; - is stdin")->required();
   add_choice(command, "-w,--workload", options->workload, history_workloads(), "What the clients did")->required();
   add_consistency_models(command, options->models);
   add_flag_with(command, "--initial", "VALUE", "For lin-kv: the initial value of each key (default: none)",

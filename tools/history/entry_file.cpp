@@ -5,9 +5,15 @@
 #include "sim/history/wire.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/text_file.hpp"
+#include "tools/history/edn.hpp"
 
 namespace tools {
 namespace {
+
+bool is_edn(std::string_view text) {
+  const std::size_t first = text.find_first_not_of(" \t\r\n[{");
+  return first != std::string_view::npos && std::string_view{":;(#"}.find(text[first]) != std::string_view::npos;
+}
 
 class EntrySplitter {
  public:
@@ -30,6 +36,24 @@ class EntrySplitter {
     return entries;
   }
 
+  std::vector<FileEntry> all_in_edn() try {
+    skip(skip_edn_space(rest_));
+    const char closing = rest_.starts_with('(') ? ')' : ']';
+    const bool list = take('[') || take('(');
+    std::vector<FileEntry> entries;
+    for (skip(skip_edn_space(rest_)); !rest_.empty() && !rest_.starts_with(closing); skip(skip_edn_space(rest_))) {
+      const std::size_t line = line_;
+      entries.push_back({edn_map(), line, entries.size()});
+    }
+    if (list && !take(closing)) fail("the list has no end; was the file cut off?");
+    skip(skip_edn_space(rest_));
+    if (!rest_.empty()) fail("the history has ended, but " + excerpt_of(rest_.substr(0, 40)) + " follows");
+    return entries;
+  } catch (const BadEdn& bad) {
+    skip(bad.offset);
+    fail(bad.what());
+  }
+
  private:
   [[noreturn]] void fail(const std::string& what) const {
     throw BadInput(path_ + ":" + std::to_string(line_) + ": " + what);
@@ -48,7 +72,6 @@ class EntrySplitter {
   }
 
   Json object() {
-    if (rest_.starts_with("{:")) fail("this is EDN; convert it to JSON first, as with `jet --to json`");
     const std::optional<std::size_t> size = size_of_value(rest_);
     if (!size)
       fail("this entry has more than " + std::to_string(kMaxNesting) + " levels, or lacks its closing bracket");
@@ -58,6 +81,20 @@ class EntrySplitter {
       return json;
     } catch (const Json::exception&) {
       fail("this entry is not JSON in UTF-8, or was cut off: " + excerpt_of(rest_.substr(0, *size)));
+    }
+  }
+
+  Json edn_map() {
+    std::string text;
+    const std::string_view source = rest_.substr(0, edn_to_json(rest_, text));
+    if (!text.starts_with('{'))
+      fail("an entry such as {:process 0, :type :invoke, :f :read, :value nil} is expected, not " + excerpt_of(source));
+    try {
+      Json json = parse_json(mark_long_integers(text));
+      skip(source.size());
+      return json;
+    } catch (const Json::exception&) {
+      fail("this entry has a text that is not UTF-8, or an unknown escape: " + excerpt_of(source));
     }
   }
 
@@ -71,7 +108,8 @@ class EntrySplitter {
 std::vector<FileEntry> read_entries(const std::string& path) {
   constexpr std::size_t kMostMib = 256;  // in memory it takes twenty times as much
   const std::string text = read_text_file(path, kMostMib, "judge parts of it, such as each key");
-  return EntrySplitter{path, text}.all();
+  EntrySplitter splitter{path, text};
+  return is_edn(text) ? splitter.all_in_edn() : splitter.all();
 }
 
 }  // namespace tools

@@ -1,4 +1,4 @@
-// Splits the file of a history into its entries: a JSON list of objects, or objects one after the other.
+// Splits the file of a history into its entries: a list of objects, or objects one after the other, in JSON or EDN.
 #pragma once
 
 #include <string>
