@@ -22,6 +22,7 @@ struct HistoryRules {
   std::vector<std::string> clients{};  // their names, in place of the nodes, which are not known
   bool timed = true;                   // false: a time is the number of an entry, in nanoseconds
   Json initial{};                      // lin-kv: the value of each key at first; null: it has none
+  bool fresh_reads = false;            // counters: each read has all adds that were acknowledged before it
 
   // `names`: with commas between them. REQUIRES: one is known.
   void set_models(std::string_view names) {

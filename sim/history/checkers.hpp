@@ -10,6 +10,7 @@ void check_echo(const History& history, const HistoryRules& options, Contradicti
 void check_unique_ids(const History& history, const HistoryRules& options, Contradictions& found);
 void check_broadcast(const History& history, const HistoryRules& options, Contradictions& found);
 void check_g_set(const History& history, const HistoryRules& options, Contradictions& found);
+void check_counter_reads(const History& history, const HistoryRules& options, Contradictions& found);
 void check_counter(const History& history, const HistoryRules& options, Contradictions& found);
 void check_lin_kv(const History& history, const HistoryRules& options, Contradictions& found);
 void check_kafka(const History& history, const HistoryRules& options, Contradictions& found);

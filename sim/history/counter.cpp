@@ -39,11 +39,15 @@ struct Adds {
 
 Adds adds_of(const History& history) {
   Adds adds;
+  const auto first_final = std::ranges::find_if(history, &Operation::last);
   for (const Operation& each : history) {
     if (each.request.at("type") != "add") continue;
     const std::int64_t delta = each.request.at("delta").get<std::int64_t>();
-    if (each.result == Operation::Result::ok) adds.acknowledged += delta;
-    if (each.result == Operation::Result::unknown) ++adds.unknown[delta];
+    const bool in_time = first_final == history.end() || each.end <= first_final->begin;
+    if (each.result == Operation::Result::ok && in_time)
+      adds.acknowledged += delta;
+    else if (each.result != Operation::Result::failed)
+      ++adds.unknown[delta];
   }
   return adds;
 }
@@ -68,7 +72,9 @@ std::string expected_sums(const Adds& adds, const Sums& sums) {
 
 }  // namespace
 
-void check_counter(const History& history, const HistoryRules& /*options*/, Contradictions& found) {
+void check_counter(const History& history, const HistoryRules& options, Contradictions& found) {
+  check_counter_reads(history, options, found);
+  if (options.fresh_reads) return;
   const Adds adds = adds_of(history);
   const std::optional<Sums> sums = possible_sums(adds);
   if (!sums) return found.add_not_decided("too many adds have an unknown result");

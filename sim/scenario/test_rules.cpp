@@ -34,7 +34,7 @@ const std::vector<InvariantRule>& test_rules() {
       {"lost-add", "g-set: when the faults are over, each node has every element that was acknowledged or read."},
       {"unsent-message", "broadcast, kafka: nodes return only messages that clients have sent."},
       {"unsent-element", "g-set: a read returns only elements that clients have added."},
-      {"wrong-sum", "g-counter, pn-counter: when the faults are over, each node returns the sum of what was added."},
+      {"wrong-sum", "g-counter, pn-counter: each read is the sum of some adds, and when the faults are over, of all."},
       {"not-linearizable",
        "lin-kv: the answers are those of a single store that executes one operation after another, each between its "
        "request and its answer. Errors 20 and 22 are answers, too: the key is missing, or has another value."},

@@ -141,3 +141,18 @@ TEST_CASE("history: EDN, as Clojure prints it") {
     CHECK(Judged{text, "register"}.code == 0);
   CHECK(has(Judged{history("18446744073709551616N"), "register"}.read("out"), "not-linearizable"));
 }
+
+TEST_CASE("history: an impossible read of a counter is wrong at any time") {
+  const auto code = [](int read, const std::string& workload) {
+    return Judged{operation("add", "2", "2") + operation("add", "5", "5") + operation("add", "1", "1", "fail") +
+                      operation("read", "null", std::to_string(read)) + operation("add", "1", "1") +
+                      operation("read", "null", "8"),
+                  workload}
+        .code;
+  };
+  for (int read = -1; read <= 9; ++read) {
+    CAPTURE(read);
+    CHECK((code(read, "g-counter") == 0) == (read == 0 || read == 2 || read == 5 || read == 7));
+    CHECK((code(read, "counter") == 0) == (read == 7));
+  }
+}

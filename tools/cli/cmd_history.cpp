@@ -16,6 +16,7 @@ std::vector<std::pair<std::string, std::string>> history_workloads() {
   std::erase_if(names, [](const auto& name) { return name.first == "total-order"; });
   names.emplace_back(kCasRegister, kCasRegister);
   names.emplace_back("register", kCasRegister);
+  names.emplace_back(kCounter, kCounter);
   names.emplace_back("set", "g-set");
   names.emplace_back("set-full", "g-set");
   names.emplace_back("list-append", "txn-list-append");

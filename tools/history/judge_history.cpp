@@ -17,11 +17,14 @@ namespace tools {
 namespace {
 
 Json judge_history(const HistoryOptions& options) {
-  const std::string workload = options.workload == kCasRegister ? "lin-kv" : options.workload;
+  std::string workload = options.workload;
+  if (workload == kCasRegister) workload = "lin-kv";
+  if (workload == kCounter) workload = "pn-counter";
   if (workload != "lin-kv" && !options.initial.is_null()) wrong_usage("--initial is for lin-kv and cas-register");
   HistoryFile file = read_history(options.file, workload);
   file.rules.set_models(options.models);
   file.rules.initial = options.initial;
+  file.rules.fresh_reads = options.workload == kCounter;
   Json problems = Json::array(), notes = Json::array(), counts = Json::object();
   for (const OperationStats::Count& count : stats_of(file.history).counts) {
     counts[count.type] = {{"ok", count.ok}, {"failed", count.failed}, {"unknown", count.unknown}};

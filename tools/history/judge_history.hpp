@@ -9,6 +9,7 @@
 namespace tools {
 
 constexpr std::string_view kCasRegister = "cas-register";  // as lin-kv, but a read of null tells nothing
+constexpr std::string_view kCounter = "counter";           // as pn-counter, but no read may be stale
 
 struct HistoryOptions {
   std::string file, workload, models = "strict-serializable";
