@@ -48,8 +48,10 @@ class ReplicaCheck::Replica final : public core::UserApplication {
       throw ApplicationFailure{"exception", "apply() at " + core::name_of(check_.group_, self_) + " throws \"" +
                                                 error.what() + "\" for " + check_.event_text(event)};
     }
-    check_.on_applied(self_, before, event, save());
-    check_.on_reply(self_, before, event, out.facts.size() > facts ? out.facts.back().details.detail : "");
+    const std::string reply = out.facts.size() > facts ? out.facts.back().details.detail : "";
+    check_.require_invariant(self_, *this, &event);
+    check_.on_applied(self_, before, event, save(), reply);
+    check_.on_reply(self_, before, event, reply);
   }
 
  private:
@@ -59,6 +61,7 @@ class ReplicaCheck::Replica final : public core::UserApplication {
 
 std::unique_ptr<core::Application> ReplicaCheck::make_replica(core::Member self) {
   auto replica = std::make_unique<Replica>(*this, self);
+  require_invariant(self, *replica, nullptr);
   on_start(self, replica->save());
   return replica;
 }
@@ -76,14 +79,14 @@ void ReplicaCheck::on_start(core::Member member, const std::string& state) {
 }
 
 void ReplicaCheck::on_applied(core::Member member, const std::string& before, const core::Event& event,
-                              const std::string& after) {
+                              const std::string& after, const std::string& reply) {
   ++applied_;
   changed_ = changed_ || before != after;
   const core::Digest from = digest_of(before, event.type, event.payload);
   const auto [next, first] = next_.try_emplace({from.high, from.low, event.id});
   if (first) {
     next->second = {member, digest_of(after), shown(after)};
-    return apply_to_restored(member, before, event, after);
+    return apply_to_restored(member, before, event, after, reply);
   }
   if (next->second.digest == digest_of(after)) return;
   throw ApplicationFailure{"replicas_diverge", "from the state " + shown(before) + ", " + event_text(event) +
@@ -106,18 +109,33 @@ void ReplicaCheck::on_reply(core::Member member, const std::string& before, cons
 
 // Any state may become a snapshot, and a member may begin from that. So each is tried, also where the run takes none.
 void ReplicaCheck::apply_to_restored(core::Member member, const std::string& before, const core::Event& event,
-                                     const std::string& after) const {
+                                     const std::string& after, const std::string& reply) const {
   core::UserApplication restored{factory_};
   require_restorable(member, before, restored);
-  core::AppOutput ignored;
-  restored.apply(event, ignored);
+  core::AppOutput output;
+  restored.apply(event, output);
   if (const std::string again = restored.save(); again != after)
     throw ApplicationFailure{"replicas_diverge",
                              "from the state " + shown(before) + ", " + event_text(event) + " gives " + shown(after) +
                                  " at " + core::name_of(group_, member) + ", but " + shown(again) +
                                  " at a replica that has restored that state; apply() is not deterministic, or "
                                  "depends on something that save() leaves out"};
+  if (const std::string again = output.facts.empty() ? "" : output.facts.back().details.detail; again != reply)
+    throw ApplicationFailure{"replicas_diverge",
+                             "in the state " + shown(before) + ", the reply to " + event_text(event) + " is " +
+                                 shown(reply) + " at " + core::name_of(group_, member) + ", but " + shown(again) +
+                                 " at a replica that has restored that state; it depends on something that save() "
+                                 "leaves out"};
   require_restorable(member, after, restored);
+}
+
+void ReplicaCheck::require_invariant(core::Member member, const core::UserApplication& replica,
+                                     const core::Event* event) const {
+  if (!invariant_ || invariant_(replica.instance())) return;
+  throw ApplicationFailure{"invariant",
+                           "the invariant is false at " + core::name_of(group_, member) + " in the state " +
+                               shown(replica.save()) +
+                               (event == nullptr ? ", before any event" : ", after " + event_text(*event))};
 }
 
 void ReplicaCheck::require_restorable(core::Member member, const std::string& state,

@@ -3,6 +3,7 @@
 // same next state, and that a snapshot has all of a state.
 #pragma once
 
+#include <bellwether/simulate.hpp>
 #include <map>
 #include <optional>
 #include <string>
@@ -21,8 +22,8 @@ struct ApplicationFailure {
 class ReplicaCheck final : public core::RecordSink {
  public:
   // REQUIRES: the group outlives this.
-  ReplicaCheck(const core::Config& group, bellwether::AppFactory factory)
-      : group_{group}, factory_{std::move(factory)} {}
+  ReplicaCheck(const core::Config& group, bellwether::AppFactory factory, bellwether::StateInvariant invariant)
+      : group_{group}, factory_{std::move(factory)}, invariant_{std::move(invariant)} {}
 
   // An application that reports to this check. It, and this function, throw ApplicationFailure.
   [[nodiscard]] std::unique_ptr<core::Application> make_replica(core::Member self);
@@ -43,15 +44,19 @@ class ReplicaCheck final : public core::RecordSink {
 
   // Each gets saved states.
   void on_start(core::Member member, const std::string& state);
-  void on_applied(core::Member member, const std::string& before, const core::Event& event, const std::string& after);
+  void on_applied(core::Member member, const std::string& before, const core::Event& event, const std::string& after,
+                  const std::string& reply);
   void on_reply(core::Member member, const std::string& before, const core::Event& event, const std::string& reply);
   void apply_to_restored(core::Member member, const std::string& before, const core::Event& event,
-                         const std::string& after) const;
+                         const std::string& after, const std::string& reply) const;
+  // `event`: the last that it has applied; null: none.
+  void require_invariant(core::Member member, const core::UserApplication& replica, const core::Event* event) const;
   void require_restorable(core::Member member, const std::string& state, core::UserApplication& fresh) const;
   [[nodiscard]] std::string event_text(const core::Event& event) const;
 
   const core::Config& group_;
   bellwether::AppFactory factory_;
+  bellwether::StateInvariant invariant_;
   core::Instant now_;
   std::optional<Seen> initial_;
   std::map<std::tuple<std::uint64_t, std::uint64_t, core::EventId>, Seen> next_;  // by digest of state and event

@@ -5,15 +5,14 @@
 #include <utility>
 
 #include "core/base/text_input.hpp"
+#include "core/library/user_application.hpp"
 #include "sim/check/names.hpp"
-#include "sim/hunt/failure.hpp"
 #include "sim/hunt/swarm.hpp"
-#include "sim/library/replica_check.hpp"
+#include "sim/library/application_run.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/text_check.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/world/workload.hpp"
 
 namespace bellwether {
 namespace {
@@ -28,25 +27,11 @@ struct Files final : sim::FileReader {
   }
 };
 
-class UserEvents final : public sim::EventContent {
- public:
-  explicit UserEvents(const EventSource& source) : source_{source} {}
-
-  void draw(core::Rng rng, core::Submission& submission) const override {
-    Event event = source_(rng.next());
-    submission.type = std::move(event.type);
-    submission.payload = std::move(event.payload);
-  }
-
- private:
-  const EventSource& source_;
-};
-
 // Adds up runs, until one fails.
 class Runs {
  public:
-  Runs(const AppFactory& app, const EventSource& events) : app_{app}, events_{events} {
-    static_cast<void>(core::UserApplication{app});  // a bad factory is an error of the caller, not a verdict
+  explicit Runs(const sim::ApplicationTest& test) : test_{test} {
+    static_cast<void>(core::UserApplication{test.app});  // a bad factory is an error of the caller, not a verdict
   }
 
   // A random scenario may have a fault that finds no target; a written one fails by that.
@@ -55,33 +40,23 @@ class Runs {
   bool run(sim::Scenario scenario, std::uint64_t seed, Origin origin) {
     scenario.seed = verdict_.seed = seed;
     verdict_.scenario = tools::scenario_yaml(scenario);
-    verdict_.digest.clear();
     ++verdict_.runs;
-    sim::ReplicaCheck check{scenario.group, app_};
-    scenario.group.apps.of<sim::CheckedPlan>().check = &check;
-    if (events_) scenario.event_content = std::make_shared<UserEvents>(events_);
-    sim::seal(scenario);
-    const auto when = [&] { return "at " + sim::in_seconds(check.now()) + ": "; };
-    try {
-      core::RecordSink* const sinks[] = {&check};
-      judge(scenario, sim::replay(scenario, seed, sinks), origin);
-    } catch (const sim::ApplicationFailure& failure) {
-      fail(failure.name, when() + failure.detail);
-    } catch (const core::CheckFailed& failed) {
-      fail("check", when() + failed.what());
-    } catch (const std::exception& error) {
-      fail("exception", when() + error.what());
+    const sim::ApplicationRun run = sim::run_application(scenario, test_);
+    verdict_.digest = run.outcome ? run.outcome->digest.hex() : "";
+    verdict_.applied += run.applied;
+    changed_ = changed_ || run.changed_state;
+    if (run.failure) {
+      fail(run.failure->signature, "at " + sim::in_seconds(run.failure->at) + ": " + run.failure->detail);
+      if (!run.outcome && run.failure->signature != "check")
+        verdict_.shrunk = tools::scenario_yaml(sim::shrink_for_application(scenario, *run.failure, test_));
+    } else if (run.outcome && origin == Origin::written) {
+      judge_expectations(*run.outcome);
     }
-    verdict_.applied += check.applied();
-    changed_ = changed_ || check.state_has_changed();
     return verdict_.passed();
   }
 
   Verdict end() {
-    if (verdict_.passed() && !changed_)
-      verdict_.notes.push_back(sim::untested(verdict_.applied == 0
-                                                 ? "no event was applied; the scenario needs a `workload`"
-                                                 : "no event has changed the state; give an EventSource"));
+    if (verdict_.passed() && !changed_) verdict_.notes.push_back(sim::untested(why_unchanged()));
     return std::move(verdict_);
   }
 
@@ -91,19 +66,20 @@ class Runs {
     verdict_.detail = std::move(detail);
   }
 
-  void judge(const sim::Scenario& scenario, const sim::Outcome& outcome, Origin origin) {
-    verdict_.digest = outcome.digest.hex();
-    if (const auto failure = sim::failure_of(scenario, outcome))
-      return fail(failure->signature, "at " + sim::in_seconds(failure->at) + ": " + failure->detail);
-    if (origin == Origin::random) return;
+  [[nodiscard]] std::string why_unchanged() const {
+    if (verdict_.applied == 0) return "no event was applied; the scenario needs a `workload`";
+    return test_.events ? "no event has changed the state; does save() return all of it?"
+                        : "no event has changed the state; give an EventSource";
+  }
+
+  void judge_expectations(const sim::Outcome& outcome) {
     for (const std::string& note : outcome.judgement.notes)
       if (note.starts_with(sim::kUntested)) verdict_.notes.push_back(note);
     for (const sim::Expectation& expectation : outcome.judgement.expectations)
       if (!expectation.held) return fail("expect " + expectation.name, expectation.detail);
   }
 
-  const AppFactory& app_;
-  const EventSource& events_;
+  sim::ApplicationTest test_;
   Verdict verdict_;
   bool changed_ = false;
 };
@@ -119,9 +95,8 @@ std::vector<sim::Scenario> variants_in(std::string_view yaml, const std::string&
   return std::get<std::vector<sim::Scenario>>(std::move(decoded));
 }
 
-Verdict simulate_all(const std::vector<sim::Scenario>& variants, std::uint64_t seed, const AppFactory& app,
-                     const EventSource& events) {
-  Runs runs{app, events};
+Verdict simulate_all(const std::vector<sim::Scenario>& variants, std::uint64_t seed, const sim::ApplicationTest& test) {
+  Runs runs{test};
   for (const sim::Scenario& scenario : variants) {
     if (sim::node_traits(scenario).are_processes)
       throw std::invalid_argument(scenario.file + ": tests programs, which run no Application; use `bellwether run`");
@@ -143,20 +118,23 @@ sim::Scenario random_scenario(std::uint64_t seed) {
 
 }  // namespace
 
-Verdict simulate(std::string_view yaml, std::uint64_t seed, const AppFactory& app, const EventSource& events) {
-  return simulate_all(variants_in(yaml, "scenario.yaml"), seed, app, events);
+Verdict simulate(std::string_view yaml, std::uint64_t seed, const AppFactory& app, const EventSource& events,
+                 const StateInvariant& invariant) {
+  return simulate_all(variants_in(yaml, "scenario.yaml"), seed, {app, events, invariant});
 }
 
-Verdict simulate_file(const std::string& path, std::uint64_t seed, const AppFactory& app, const EventSource& events) {
+Verdict simulate_file(const std::string& path, std::uint64_t seed, const AppFactory& app, const EventSource& events,
+                      const StateInvariant& invariant) {
   const sim::Parsed<std::string> text = Files{}.read(path);
   if (!text.value) throw std::invalid_argument(text.problem);
-  return simulate_all(variants_in(*text.value, path), seed, app, events);
+  return simulate_all(variants_in(*text.value, path), seed, {app, events, invariant});
 }
 
-Verdict simulate(const RandomScenarios& scenarios, const AppFactory& app, const EventSource& events) {
+Verdict simulate(const RandomScenarios& scenarios, const AppFactory& app, const EventSource& events,
+                 const StateInvariant& invariant) {
   if (scenarios.runs == 0)
     throw std::invalid_argument("bellwether: RandomScenarios::runs is 0; nothing would be tested");
-  Runs runs{app, events};
+  Runs runs{{app, events, invariant}};
   for (std::uint64_t run = 0; run < scenarios.runs; ++run) {
     const std::uint64_t seed = scenarios.first_seed + run;
     if (!runs.run(random_scenario(seed), seed, Runs::Origin::random)) break;

@@ -177,3 +177,34 @@ TEST_CASE("simulate: a right application passes all shipped scenarios and random
   CHECK(files > 200);
   CHECK(simulate({.runs = 200}, make<Chain>, numbered));
 }
+
+TEST_CASE("simulate: a reply that depends on what save() leaves out is found without a snapshot") {
+  struct Lock final : Chain {
+    void apply(const bellwether::Event& event) override {
+      Chain::apply(event);
+      reply(std::to_string(++token));
+    }
+    int token = 0;
+  };
+  const Verdict verdict = simulate(kCrash, 1, make<Lock>, numbered);
+  CHECK(verdict.failure == "replicas_diverge");
+  CHECK(has(verdict.detail, "but \"1\" at a replica that has restored"));
+}
+
+TEST_CASE("simulate: a false invariant fails, with a shrunk scenario that fails too") {
+  struct Count final : Chain {
+    void apply(const bellwether::Event& /*event*/) override { ++value; }
+  };
+  const auto below = [](std::uint64_t limit) {
+    return bellwether::invariant_of<Count>([limit](const Count& count) { return count.value < limit; });
+  };
+  CHECK(simulate(kCrash, 7, make<Count>, numbered, below(1'000)));
+  CHECK(has(simulate(kCrash, 7, make<Count>, numbered, below(0)).detail, "before any event"));
+  const Verdict verdict = simulate({.first_seed = 7}, make<Count>, numbered, below(3));
+  CHECK(verdict.failure == "invariant");
+  const auto small = std::get<sim::Scenario>(sim::decode(verdict.shrunk, "shrunk.yaml"));
+  CHECK(small.group.size() == 1);
+  CHECK(small.faults.empty());
+  CHECK(simulate(verdict.shrunk, verdict.seed, make<Count>, numbered, below(3)).failure == "invariant");
+  CHECK(simulate(verdict.shrunk, verdict.seed, make<Count>, numbered, below(4)));
+}

@@ -1,0 +1,29 @@
+// Runs of a user's application in one scenario, and in smaller ones that fail in the same way.
+#pragma once
+
+#include <bellwether/simulate.hpp>
+
+#include "sim/hunt/failure.hpp"
+
+namespace sim {
+
+struct ApplicationTest {
+  const bellwether::AppFactory& app;
+  const bellwether::EventSource& events;
+  const bellwether::StateInvariant& invariant;
+};
+
+struct ApplicationRun {
+  std::optional<Failure> failure;
+  std::optional<Outcome> outcome;  // none: the application has ended the run
+  std::uint64_t applied = 0;
+  bool changed_state = false;
+};
+
+// With the scenario's own seed.
+ApplicationRun run_application(Scenario scenario, const ApplicationTest& test);
+
+// It has the same seed. REQUIRES: the scenario fails so.
+Scenario shrink_for_application(const Scenario& scenario, const Failure& failure, const ApplicationTest& test);
+
+}  // namespace sim
