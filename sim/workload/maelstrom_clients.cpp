@@ -58,6 +58,7 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
       next_operation_{core::Instant{} + NodeSetup::kTimeout},
       has_printed_(plan_.node_names.size()) {
   core::check(plan_.problem().empty(), "the test plan is usable");
+  if (plan_.fresh_clients && plan_.has_final_reads()) replace_waiting_at_ = plan_.first_final_read();
   if (plan_.judges_order()) events_.emplace(plan_.node_names.size());
   for (std::uint32_t i = 0; i < plan_.concurrency; ++i)
     clients_.push_back({.number = i + 1, .node = static_cast<core::Member>(i % plan_.node_names.size())});
@@ -65,7 +66,15 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
 
 void MaelstromClients::on_start(core::Instant now, core::Member node, Output& out) {
   if (events_) events_->on_start(node);
+  for (Client& client : clients_)
+    if (client.node == node && client.busy && plan_.fresh_clients) replace(client);
   send_setup(now, node, setup_.on_start(node), out);
+}
+
+// Its open request may still be answered.
+void MaelstromClients::replace(Client& client) const {
+  client.number += plan_.concurrency;
+  client.busy = false;
 }
 
 void MaelstromClients::on_line(core::Instant now, core::Member from, std::string_view line, Output& out) {
@@ -89,7 +98,8 @@ void MaelstromClients::on_timers(core::Instant now, Output& out) {
 }
 
 core::Instant MaelstromClients::next_timer() const {
-  return std::min(requests_.next_deadline(), next_ask());
+  const core::Instant next = std::min(requests_.next_deadline(), next_ask());
+  return std::ranges::any_of(clients_, &Client::busy) ? std::min(next, replace_waiting_at_) : next;
 }
 
 // --- Clients ask.
@@ -101,6 +111,11 @@ void MaelstromClients::ask(core::Instant now, Output& out) {
     if (plan_.interval == core::Duration::forever() && plan_.requests.empty()) next_operation_ = plan_.last_operation();
   }
   if (now >= plan_.last_operation()) next_operation_ = std::max(next_operation_, plan_.first_final_read());
+  if (now >= replace_waiting_at_) {
+    replace_waiting_at_ = core::Instant::never();
+    for (Client& client : clients_)
+      if (client.busy) replace(client);
+  }
   while (next_ask() <= now) ask_once(now, out);
 }
 
@@ -241,15 +256,16 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   operation.result = result;
   operation.answer = std::move(answer);
   Client& client = clients_[(request.client - 1) % plan_.concurrency];
-  client.busy = false;
-  if (result == Operation::Result::unknown)
-    client.number += plan_.concurrency;
-  else
+  const bool waits = client.number == request.client;  // else it was replaced
+  if (waits) client.busy = false;
+  if (result != Operation::Result::unknown)
     operation.end = now;
+  else if (waits)
+    replace(client);
   if (events_) events_->on_result(operation, out.facts);
   if (!plan_.keeps_answers && (plan_.workload == "broadcast" || plan_.workload == "g-set"))
     pack_elements(operation, history_.size());
-  if (Json next = generator_->on_result(operation); !next.is_null() && plan_.requests.empty())
+  if (Json next = generator_->on_result(operation); waits && !next.is_null() && plan_.requests.empty())
     start_operation(now, client, std::move(next), false, out);
 }
 

@@ -65,6 +65,7 @@ class MaelstromClients final : public sim::Outside {
     std::uint32_t final_reads = 0;
   };
 
+  void replace(Client& client) const;
   void ask(core::Instant now, Output& out);
   void ask_once(core::Instant now, Output& out);
   void ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out);
@@ -104,9 +105,10 @@ class MaelstromClients final : public sim::Outside {
   std::vector<PlannedRequest> planned_;  // of the plan, those that are not made yet
   std::vector<Client> clients_;
   History history_;
-  bool begun_ = false;            // clients may ask
-  core::Instant next_operation_;  // not before
-  std::uint64_t next_line_ = 0;   // id
+  bool begun_ = false;                                         // clients may ask
+  core::Instant next_operation_;                               // not before
+  std::uint64_t next_line_ = 0;                                // id
+  core::Instant replace_waiting_at_ = core::Instant::never();  // see TestPlan::fresh_clients
   std::uint64_t service_messages_ = 0;
   std::vector<bool> has_printed_;        // by node
   std::optional<OrderedEvents> events_;  // of the workload total-order

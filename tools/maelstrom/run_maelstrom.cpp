@@ -47,9 +47,12 @@ class LogPrinter final : public core::RecordSink {
 // One scenario. Its faults depend on the seed.
 std::vector<sim::Scenario> test_with(const MaelstromOptions& options, std::uint64_t seed, const std::string& store) {
   std::vector<sim::Scenario> scenarios{scenario_of(options.test, seed)};
-  attach_programs(
-      scenarios, "",
-      {.store = store, .availability = options.test.availability, .each_type_succeeds = true, .ends_with_reads = true});
+  attach_programs(scenarios, "",
+                  {.store = store,
+                   .availability = options.test.availability,
+                   .each_type_succeeds = true,
+                   .ends_with_reads = true,
+                   .fresh_clients = false});
   return scenarios;
 }
 

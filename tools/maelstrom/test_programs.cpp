@@ -167,6 +167,7 @@ class TestLauncher final : public sim::ProgramLauncher {
                                                      const sim::RunParts& run) const override {
     TestPlan plan = plan_of(scenario);
     plan.each_type_succeeds = options_.each_type_succeeds;
+    plan.fresh_clients = options_.fresh_clients;
     plan.keeps_answers = !options_.store.empty();
     return std::make_unique<TestPrograms>(scenario, plan, seed, options_, run);
   }

@@ -21,6 +21,7 @@ struct TestOptions {
   double availability = 0;          // the part of the operations that must succeed, from 0 to 1
   bool each_type_succeeds = false;  // see TestPlan
   bool ends_with_reads = false;     // the run ends with the last final read, not with its duration
+  bool fresh_clients = true;        // see TestPlan
 };
 
 // Gives each scenario with a test what starts its programs, for whoever replays it. `program`: a command line in place
