@@ -60,7 +60,7 @@ Expectation delivered_all(const RunFacts& run) {
   for (std::size_t node = 0; node < run.scenario.group.size(); ++node) all.insert(node);
   const BitSet due = run.history.accepted(latest, all);
   if (const auto halted = run.electorate.halted())
-    return {"delivered", true, "not required: the group halted by design at " + in_seconds(*halted)};
+    return not_required("delivered", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
   if (due.count() == 0)
     return {"delivered", false,
             "no event was accepted early enough: those of the last " + in_seconds(run.end - latest) +
@@ -84,9 +84,10 @@ Expectation delivered_all(const RunFacts& run) {
 Expectation completed_all(const RunFacts& run) {
   const core::Instant latest = run.end - run.scenario.expect.settle;
   if (const auto halted = run.electorate.halted())
-    return {"completed", true, "not required: the group halted by design at " + in_seconds(*halted)};
+    return not_required("completed", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
   if (!run.liveness.ended_settled() || !run.connectivity.any_majority())
-    return {"completed", true, "not required: the run does not end in a settled period with a connected majority"};
+    return not_required("completed", run.connectivity.any_majority() ? Exemption::settling : Exemption::no_quorum,
+                        "the run does not end in a settled period with a connected majority");
   const DispatchChecker::Account account = run.dispatch.account(latest);
   if (account.acknowledged == 0)
     return {"completed", false, "no crash was acknowledged by " + in_seconds(latest), "no crash"};

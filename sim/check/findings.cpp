@@ -72,6 +72,21 @@ std::uint64_t Findings::count(std::string_view invariant) const {
   return found == counts_.end() ? 0 : found->second;
 }
 
+// What else the records of observed servers can show depends on their patterns, so sim/observe accounts for that.
+std::vector<RuleAccount> Findings::accounts(const Scenario& scenario) const {
+  std::vector<RuleAccount> rules;
+  for (std::size_t i = 0; i < kInvariants; ++i) {
+    const auto invariant = static_cast<Invariant>(i);
+    const bool recorded = !scenario.test || invariant == Invariant::prefix_agreement ||
+                          (judges_order(*scenario.test) && is_about_order(invariant));
+    if (judged_[i] && recorded && applies(invariant, scenario))
+      rules.push_back({std::string{name_of(invariant)}, exercised_[i], count(name_of(invariant)) > 0, skipped_[i]});
+  }
+  for (const auto& [name, violations] : counts_)
+    if (std::ranges::find(rules, name, &RuleAccount::name) == rules.end()) rules.push_back({name, violations, true});
+  return rules;
+}
+
 bool Findings::only_allowed(const Expect& expect) const {
   return std::ranges::all_of(counts_, [&](const auto& entry) {
     return contains(expect.violations, entry.first) || contains(expect.tolerated, entry.first);

@@ -57,6 +57,9 @@ class Findings {
   [[nodiscard]] bool judges(Invariant invariant) const { return judged_[static_cast<std::size_t>(invariant)]; }
   // The invariant applied to something in the run. An invariant that never does is reported as `not exercised`.
   void exercised(Invariant invariant) { ++exercised_[static_cast<std::size_t>(invariant)]; }
+  void skipped(Invariant invariant, Exemption why, std::uint64_t cases = 1) {
+    skipped_[static_cast<std::size_t>(invariant)].add(why, cases);
+  }
 
   // `describe()` returns the detail. It is called only if the detail will be kept. `line`: of the call, which tells the
   // conditions of an invariant apart.
@@ -78,6 +81,8 @@ class Findings {
   [[nodiscard]] std::uint64_t count(std::string_view invariant) const;            // number of violations
   [[nodiscard]] std::uint64_t total() const { return total_; }
   [[nodiscard]] const std::vector<Violation>& kept() const { return kept_; }
+  // Of the invariants that apply, and of all other rules that were violated.
+  [[nodiscard]] std::vector<RuleAccount> accounts(const Scenario& scenario) const;
   // Each violation is expected or tolerated.
   [[nodiscard]] bool only_allowed(const Expect& expect) const;
 
@@ -86,6 +91,7 @@ class Findings {
 
   std::array<bool, kInvariants> judged_{};
   std::array<std::uint64_t, kInvariants> exercised_{};
+  std::array<Skipped, kInvariants> skipped_{};
   std::map<std::string, std::uint64_t, std::less<>> counts_;  // violations by invariant
   std::uint64_t total_ = 0;
   std::vector<Violation> fresh_, kept_;

@@ -88,7 +88,8 @@ void LightsChecker::check_wait(LampName lamp, const Shown& shown, Instant until)
   const Instant settled = std::max(liveness_->settled_from(), components_since_);
   if (until - settled <= two_cycles) return;
   const core::Member keeper = plan_->keeper_of(lamp, scenario_->group.size());
-  if (!in_majority_component(keeper) || !is_quick_enough(keeper)) return;
+  if (!in_majority_component(keeper)) return findings_->skipped(Invariant::no_starvation, Exemption::no_quorum);
+  if (!is_quick_enough(keeper)) return findings_->skipped(Invariant::no_starvation, Exemption::slow_node);
   findings_->exercised(Invariant::no_starvation);
   const Instant since = shown.ever_green ? std::max(settled, shown.green_since) : settled;
   if (until - since <= two_cycles) return;

@@ -36,6 +36,19 @@ bool Observer::judges() const {
   return deliver_.given() || !states_.empty() || (leader_.given() && !cannot_judge_leaders());
 }
 
+std::vector<RuleAccount> Observer::accounts() const {
+  std::vector<RuleAccount> rules;
+  if (leader_.given() && leader_.has_group("epoch"))
+    rules.push_back({"epoch_leader", leader_.matched_lines()});
+  else if (leader_.given())
+    rules.push_back({"two-leaders", follower_.given() ? leader_.matched_lines() : 0});
+  if (deliver_.given() && deliver_.has_group("seq")) rules.push_back({"no_gap", deliver_.matched_lines()});
+  if (deliver_.given() && deliver_.has_group("event")) rules.push_back({"integrity", deliver_.matched_lines()});
+  if (!states_.empty()) rules.push_back({"exclusive"});
+  for (const State& state : states_) rules.back().judged += state.from.matched_lines();
+  return rules;
+}
+
 void Observer::on_line(core::Instant now, Member node, const std::string& line, core::Effects& out) {
   ++lines_;
   if (leader_.matches(line))
@@ -137,7 +150,7 @@ void Observer::end(core::Instant now, core::Effects& out) {
   std::vector<const Pattern*> patterns{&leader_, &follower_, &deliver_};
   for (const State& state : states_) patterns.insert(patterns.end(), {&state.from, &state.until});
   for (const Pattern* pattern : patterns)
-    if (pattern->given() && !pattern->has_matched())
+    if (pattern->given() && pattern->matched_lines() == 0)
       report(0,
              {.text = "pattern-unmatched",
               .detail = pattern->description() + " matches nothing in " + counted(lines_, "line") +

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/check/rule_account.hpp"
 #include "sim/observe/deliveries.hpp"
 #include "sim/observe/pattern.hpp"
 #include "sim/scenario/servers.hpp"
@@ -23,6 +24,8 @@ class Observer {
   void on_pause(core::Instant now, Member node, bool paused);
   void end(core::Instant now, core::Effects& out);
 
+  // Of the rules that the patterns capture enough for. Whether they have failed is left to the judge.
+  [[nodiscard]] std::vector<RuleAccount> accounts() const;
   // Some rule is checked by the patterns.
   [[nodiscard]] bool judges() const;
   // Leaders are known, but neither their epochs nor when they step down.

@@ -65,7 +65,8 @@ bool Pattern::matches(std::string_view line) {
   if (result < 0)
     throw tools::BadInput(description() + " fails on the line " + sim::quoted(line) + ": " + error_text(result) +
                           "; simplify the pattern");
-  return matched_ = true;
+  ++matched_lines_;
+  return true;
 }
 
 std::optional<std::string> Pattern::group(const char* name) const {

@@ -23,14 +23,14 @@ class Pattern {
   [[nodiscard]] bool has_group(const char* name) const;
 
   [[nodiscard]] bool given() const { return !text_.empty(); }
-  [[nodiscard]] bool has_matched() const { return matched_; }
+  [[nodiscard]] std::size_t matched_lines() const { return matched_lines_; }
   [[nodiscard]] std::string description() const { return "observe." + key_ + ": '" + text_ + "'"; }
 
  private:
   struct Compiled;
   std::string key_, text_;
   std::unique_ptr<Compiled> compiled_;
-  bool matched_ = false;
+  std::size_t matched_lines_ = 0;
 };
 
 }  // namespace sim

@@ -1,5 +1,7 @@
 #include "sim/world/nodes.hpp"
 
+#include <algorithm>
+
 #include "sim/record/recorder.hpp"
 #include "sim/world/audited_node.hpp"
 #include "sim/world/programs.hpp"
@@ -50,6 +52,9 @@ class ProgramNodes final : public Nodes {
   void add_report(Outcome& outcome) override {
     outcome.programs = programs_->report();
     for (const std::string& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
+    std::vector<RuleAccount>& rules = outcome.judgement.rules;  // it has those that were violated
+    for (const RuleAccount& rule : outcome.programs.rules)
+      if (std::ranges::find(rules, rule.name, &RuleAccount::name) == rules.end()) rules.push_back(rule);
   }
 
  private:

@@ -5,11 +5,13 @@
 #include "tools/explain/rules.hpp"
 #include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
+#include "tools/report/rule_accounts.hpp"
 
 namespace tools {
 
 void SeedResults::add(const Result& result, const std::string& program) {
   ++runs;
+  add_accounts(rules, result.outcome.judgement.rules);
   wall_s += result.wall_s;
   if (result.outcome.judgement.passed) {
     ++passed;
@@ -29,6 +31,7 @@ std::string text_of(const FailedRun& failed, const std::string& indent) {
 
 JunitCase junit_case(const std::string& group, const sim::Scenario& scenario, const SeedResults& results) {
   JunitCase one{.group = group, .name = with_variant(scenario.name, scenario), .seconds = results.wall_s};
+  for (const sim::RuleAccount& rule : results.rules) one.output += rule.name + ": " + account_text(rule) + "\n";
   if (!results.first_failed) return one;
   const FailedRun& failed = *results.first_failed;
   one.failure = {.type = failed.violated,

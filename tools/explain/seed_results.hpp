@@ -23,6 +23,7 @@ struct SeedResults {
   std::uint64_t runs = 0, passed = 0;
   double wall_s = 0;
   std::optional<FailedRun> first_failed;
+  std::vector<sim::RuleAccount> rules{};  // of all runs together
 
   // `program`: as it was called.
   void add(const Result& result, const std::string& program);

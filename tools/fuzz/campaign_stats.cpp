@@ -47,6 +47,8 @@ void CampaignStats::add(const FuzzRun& run) {
   simulated = simulated + run.simulated;
   add_counts(faults, run.faults);
   add_counts(records, run.records);
+  add_counts(tested, run.tested);
+  add_counts(notes, run.notes);
   for (const FirstHit& hit : run.first_hits) features.insert(hit.feature);
   warnings.insert(run.warnings.begin(), run.warnings.end());
   if (!run.failure) return;
@@ -62,6 +64,8 @@ void CampaignStats::add(const CampaignStats& other) {
   simulated = simulated + other.simulated;
   add_counts(faults, other.faults);
   add_counts(records, other.records);
+  add_counts(tested, other.tested);
+  add_counts(notes, other.notes);
   features.add(other.features);
   warnings.insert(other.warnings.begin(), other.warnings.end());
   for (const auto& [signature, more] : other.failures) {
@@ -81,9 +85,10 @@ std::uint64_t CampaignStats::failed() const {
 Json CampaignStats::json() const {
   Json failed = Json::object();
   for (const auto& [signature, same] : failures) failed[signature] = json_of(same);
-  return {{"runs", runs},         {"done_twice", repeated},        {"settled", settled},        {"halted", halted},
-          {"events", events},     {"simulated_ns", simulated.ns},  {"faults", faults},          {"records", records},
-          {"warnings", warnings}, {"failures", std::move(failed)}, {"features", features.hex()}};
+  return {{"runs", runs},         {"done_twice", repeated},        {"settled", settled},         {"halted", halted},
+          {"events", events},     {"simulated_ns", simulated.ns},  {"faults", faults},           {"records", records},
+          {"warnings", warnings}, {"failures", std::move(failed)}, {"features", features.hex()}, {"tested", tested},
+          {"notes", notes}};
 }
 
 CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
@@ -97,6 +102,8 @@ CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
   json.at("faults").get_to(out.faults);
   json.at("records").get_to(out.records);
   if (json.contains("warnings")) json.at("warnings").get_to(out.warnings);  // not in shards of version 1
+  out.tested = json.value("tested", Counts{});                              // nor in all of version 2
+  out.notes = json.value("notes", Counts{});
   for (const auto& [signature, same] : json.at("failures").items()) out.failures.emplace(signature, failures_of(same));
   out.features = Features::from_hex(json.at("features").get<std::string>());
   return out;

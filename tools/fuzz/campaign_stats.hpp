@@ -37,6 +37,7 @@ class CampaignStats {
   std::uint64_t runs = 0, repeated = 0, settled = 0, halted = 0, events = 0;
   core::Duration simulated;
   Counts faults, records;
+  Counts tested, notes;  // runs, by rule and by topic
   Features features;
   std::set<std::string> warnings;                // see FuzzRun
   std::map<std::string, FailureGroup> failures;  // by signature

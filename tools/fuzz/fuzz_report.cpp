@@ -48,7 +48,8 @@ std::string figures(const CampaignStats& stats, const Plan& plan) {
          sim::counted(stats.events, "event") + ", " + sim::counted(stats.features.count(), "distinct feature") + "; " +
          sim::counted(stats.repeated, "run") + " repeated to compare the digests\n" +
          (plan.test ? "" : liveness(stats, plan)) + "faults: " + listed(stats.faults) + "\n" +
-         "records: " + listed(stats.records) + "\n";
+         "records: " + listed(stats.records) + "\n" +
+         (stats.tested.empty() ? "" : "runs that tested each rule: " + listed(stats.tested) + "\n");
 }
 
 std::string failure_text(const Campaign& campaign, const std::string& signature, const FailureGroup& failures,
@@ -85,8 +86,12 @@ std::string fuzz_text(const Campaign& campaign, const Style& style) {
   const CampaignStats& stats = campaign.stats;
   std::string out = style.bold(head(campaign)) + "\n" + figures(stats, campaign.plan);
   for (const auto& [signature, failures] : stats.failures) out += failure_text(campaign, signature, failures, style);
-  for (const std::string& warning : stats.warnings) out += style.yellow(warning) + "\n";
+  for (const std::string& warning : stats.warnings)
+    if (!stats.notes.contains(warning)) out += style.yellow(warning) + "\n";
+  for (const auto& [note, runs] : stats.notes) out += style.yellow(note) + " (" + sim::counted(runs, "run") + ")\n";
   if (!campaign.complete) out += "interrupted; what was done until then is above\n";
+  const std::uint64_t in_vain = stats.notes.contains(kTooFewAnswers) ? stats.notes.at(kTooFewAnswers) : 0;
+  if (in_vain == stats.runs) return out + style.yellow("! nothing was tested") + "\n";
   return out + style.mark(stats.failures.empty()) + " " +
          (stats.failures.empty() ? "nothing failed" : sim::counted(stats.failed(), "run") + " failed") + "\n";
 }
@@ -101,7 +106,8 @@ Json fuzz_json(const Campaign& campaign) {
             {"done_twice", stats.repeated}, {"settled", stats.settled},
             {"halted", stats.halted},       {"faults", stats.faults},
             {"records", stats.records},     {"warnings", stats.warnings},
-            {"failed", stats.failed()},     {"failures", std::move(failures)}};
+            {"failed", stats.failed()},     {"failures", std::move(failures)},
+            {"tested", stats.tested},       {"notes", stats.notes}};
   if (!campaign.complete) json["interrupted"] = true;
   return json;
 }

@@ -83,6 +83,11 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   run.settled = outcome.judgement.settled_at_end && !run.halted;
   for (std::size_t i = 0; i < outcome.counts.size(); ++i)
     if (outcome.counts[i] != 0) run.records[std::string(name_of(static_cast<core::Kind>(i)))] = outcome.counts[i];
+  for (const sim::RuleAccount& rule : outcome.judgement.rules)
+    if (rule.name != "expect faults")
+      run.tested[rule.name] = rule.judged > 0 && !run.notes.contains(kTooFewAnswers) ? 1 : 0;
+  for (const std::string& note : outcome.judgement.notes)
+    if (note.starts_with(sim::kUntested)) run.notes[sim::topic_of(note)] = 1;
 }
 
 }  // namespace
@@ -120,7 +125,8 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
     if (says_nothing(scenario, run)) {
-      run.warnings.insert(sim::untested("in some runs the faults left too few answers to judge"));
+      run.warnings.insert(kTooFewAnswers);
+      run.notes[kTooFewAnswers] = 1;
       run.failure.reset();
     }
   } catch (const CutShort&) {

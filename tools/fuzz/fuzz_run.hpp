@@ -34,12 +34,16 @@ struct FuzzRun {
   bool halted = false;    // the group halted by design: too many nodes had lost their memory
   Counts faults;          // injections by kind of fault
   Counts records;         // records by kind
+  Counts tested;          // by rule: 1 if it has judged anything, else 0
+  Counts notes;           // of what was not tested: 1 for each topic
   std::vector<FirstHit> first_hits;
   std::set<std::string> warnings;  // what could not be repeated or simulated of programs, each a sentence
 };
 
 // The signature of a run that gives another digest when it is repeated.
 constexpr const char* kNotDeterministic = "determinism";
+// The note of a run that says nothing about its programs.
+constexpr const char* kTooFewAnswers = "not tested: in some runs the faults left too few answers to judge";
 
 // The scenario of a run: a random one for this seed; a random test of the programs that `base` names, if that comes
 // from no file; or a random variation of `base`.

@@ -59,6 +59,7 @@ std::vector<sim::Scenario> test_with(const MaelstromOptions& options, std::uint6
 // That a random fault finds its nodes stopped already is no mistake of the program.
 void excuse_idle_faults(sim::Judgement& judgement) {
   std::erase_if(judgement.expectations, [](const sim::Expectation& one) { return one.name == "faults"; });
+  std::erase_if(judgement.rules, [](const sim::RuleAccount& one) { return one.name == "expect faults"; });
   judgement.passed =
       judgement.violation_count == 0 && std::ranges::all_of(judgement.expectations, &sim::Expectation::held);
 }

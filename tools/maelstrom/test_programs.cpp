@@ -126,7 +126,11 @@ class TestPrograms final : public sim::Programs {
 
   void end() override {
     notes_ = computers_->end();
-    if (command_) command_->judge();
+    rules_ = computers_->accounts();
+    if (clients_ && !plan_.judges_order()) rules_.push_back(workload_account());
+    if (!command_) return;
+    command_->judge();
+    rules_.push_back({"command", 1});
   }
 
   sim::ProgramReport report() override {
@@ -139,10 +143,16 @@ class TestPrograms final : public sim::Programs {
             .contradictions = by_rule(contradictions_),
             .warnings = std::move(output_.warnings),
             .notes = std::move(notes_),
+            .rules = std::move(rules_),
             .printed = std::move(output_.printed)};
   }
 
  private:
+  [[nodiscard]] sim::RuleAccount workload_account() const {
+    const auto answered = std::ranges::count(clients_->history(), Operation::Result::ok, &Operation::result);
+    return {plan_.workload, static_cast<std::uint64_t>(answered), !contradictions_.empty()};
+  }
+
   const sim::Scenario& scenario_;
   TestPlan plan_;
   std::string store_;
@@ -157,6 +167,7 @@ class TestPrograms final : public sim::Programs {
   std::unique_ptr<Computers> computers_;
   std::optional<JudgingCommand> command_;
   std::vector<std::string> notes_;
+  std::vector<sim::RuleAccount> rules_;
 };
 
 // All that a run needs is in its scenario, which may have changed since the programs were attached.

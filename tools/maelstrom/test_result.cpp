@@ -5,6 +5,7 @@
 
 #include "sim/check/names.hpp"
 #include "tools/report/program_stats.hpp"
+#include "tools/report/rule_accounts.hpp"
 
 namespace tools {
 namespace {
@@ -63,6 +64,7 @@ Json json_of(const Result& result) {
             {"digest", digest_of(result.outcome).hex()},
             {"seed", result.job.seed},
             {"problems", std::move(problems)},
+            {"rules", accounts_json(result.outcome.judgement.rules)},
             {"stats", program_stats_json(result.outcome)}};
   if (!result.outcome.programs.warnings.empty()) json["warnings"] = result.outcome.programs.warnings;
   if (!result.outcome.judgement.notes.empty()) json["notes"] = result.outcome.judgement.notes;

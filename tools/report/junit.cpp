@@ -21,9 +21,12 @@ std::string time_attribute(double seconds) {
 std::string case_xml(const JunitCase& one) {
   const std::string out =
       "    <testcase" + attribute("classname", one.group) + attribute("name", one.name) + time_attribute(one.seconds);
-  if (!one.failure) return out + "/>\n";
-  return out + ">\n      <failure" + attribute("type", one.failure->type) + attribute("message", one.failure->message) +
-         ">" + markup_text(one.failure->text) + "</failure>\n    </testcase>\n";
+  std::string inner;
+  if (one.failure)
+    inner = "      <failure" + attribute("type", one.failure->type) + attribute("message", one.failure->message) + ">" +
+            markup_text(one.failure->text) + "</failure>\n";
+  if (!one.output.empty()) inner += "      <system-out>" + markup_text(one.output) + "</system-out>\n";
+  return out + (inner.empty() ? "/>\n" : ">\n" + inner + "    </testcase>\n");
 }
 
 std::string suite_xml(const JunitSuite& suite) {

@@ -18,6 +18,7 @@ struct JunitCase {
   std::string name;
   double seconds = 0;
   std::optional<JunitFailure> failure{};  // none: it has passed
+  std::string output{};
 };
 
 struct JunitSuite {

@@ -10,6 +10,7 @@
 #include "tools/report/findings.hpp"
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
+#include "tools/report/rule_accounts.hpp"
 
 namespace tools {
 namespace {
@@ -98,9 +99,12 @@ std::string Story::verdict(const Result& result, const Style& style) const {
   const sim::Judgement& judgement = result.outcome.judgement;
   std::string out = findings(result, style, "  ");
   for (const sim::Expectation& expectation : judgement.expectations)
-    if (expectation.held) out += "  " + style.mark(true) + " " + expectation.name + ": " + expectation.detail + "\n";
+    if (expectation.held && expectation.judged > 0)
+      out += "  " + style.mark(true) + " " + expectation.name + ": " + expectation.detail + "\n";
+  out += accounts_text(judgement.rules, style);
   for (const std::string& note : judgement.notes)
-    out += "  " + (note.starts_with(sim::kUntested) ? style.yellow("! " + note) : style.faint("· " + note)) + "\n";
+    if (!note.starts_with(sim::kNotExercised))
+      out += "  " + (note.starts_with(sim::kUntested) ? style.yellow("! " + note) : style.faint("· " + note)) + "\n";
   const std::string word = judgement.passed ? style.green("passed") : style.red("failed");
   const std::vector<std::string> expected = expected_violations();
   const bool demonstrates = judgement.passed && !expected.empty();

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "sim/check/names.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
@@ -16,6 +17,15 @@ constexpr std::size_t kFailuresInFull = 3, kSeedsNamed = 12;
 
 std::string label_of(const Job& job) {
   return with_variant(job.scenario->file, *job.scenario);
+}
+
+// By topic.
+std::map<std::string, std::string> remarks_of(const sim::Outcome& outcome) {
+  std::map<std::string, std::string> remarks;
+  for (const std::string& note : outcome.judgement.notes)
+    if (note.starts_with(sim::kUntested)) remarks.emplace(sim::topic_of(note), note);
+  for (const std::string& warning : outcome.programs.warnings) remarks.emplace(sim::topic_of(warning), warning);
+  return remarks;
 }
 
 }  // namespace
@@ -38,8 +48,8 @@ void Summary::add(const Result& result) {
   for (const sim::JudgedTime& time : judgement.judged)
     if (time.invariant == "progress" && (!file_.least_judged || time.judged() < file_.least_judged->judged()))
       file_.least_judged = time;
-  for (const std::string& note : judgement.notes)
-    if (note.starts_with(sim::kUntested)) ++file_.untested[note];
+  for (const auto& [topic, text] : remarks_of(result.outcome))
+    ++file_.remarks.try_emplace(topic, Remark{text}).first->second.runs;
   ++(judgement.passed ? file_.passed : file_.failed);
   ++(judgement.passed ? passed_ : failed_);
   if (!judgement.passed && file_.failures.size() < kFailuresInFull)
@@ -60,8 +70,9 @@ void Summary::print_file(const std::string& name) {
   if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;
   if (file_.least_judged) text << "; progress judged at least " << judged_share_text(*file_.least_judged);
   text << '\n';
-  for (const auto& [note, runs] : file_.untested)
-    text << "    " << style_.yellow("! " + note) << " (" << sim::counted(runs, "run") << ")\n";
+  for (const auto& [topic, remark] : file_.remarks)
+    text << "    " << style_.yellow("! " + inert_text(remark.first)) << " (" << sim::counted(remark.runs, "run")
+         << ")\n";
   for (const std::string& failure : file_.failures) text << failure;
   if (file_.failed > file_.failures.size()) {
     text << "    … " << file_.failed - file_.failures.size() << " more: seeds";

@@ -22,6 +22,10 @@ class Summary {
   void end(bool complete);         // prints the totals
 
  private:
+  struct Remark {
+    std::string first;
+    std::size_t runs = 0;
+  };
   struct File {
     std::size_t passed = 0, failed = 0;
     bool programs = false;  // the nodes are programs, so there is nothing to say about leaders
@@ -29,7 +33,7 @@ class Summary {
     core::Duration leaderless;  // the worst
     std::uint64_t leaderless_seed = 0;
     std::optional<sim::JudgedTime> least_judged;  // by `progress`
-    std::map<std::string, std::size_t> untested;  // runs with each such note
+    std::map<std::string, Remark> remarks;        // warnings, and notes of what was not tested, by their topic
     std::vector<std::string> failures;            // the first few, as text
     std::vector<std::uint64_t> more;              // seeds of the next few
   };

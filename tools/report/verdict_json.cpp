@@ -3,6 +3,7 @@
 #include "sim/text/json.hpp"
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
+#include "tools/report/rule_accounts.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {
@@ -60,6 +61,7 @@ Json verdict_json(const Result& result) {
             {"longest_leaderless_s", seconds(judgement.longest_leaderless)},
             {"violations", violations(judgement)},
             {"expectations", expectations_json(judgement)},
+            {"rules", accounts_json(judgement.rules)},
             {"detector", detector(judgement.detector)},
             {"judged", judged_json(judgement.judged)},
             {"notes", judgement.notes}};

@@ -13,8 +13,10 @@ constexpr std::size_t kBufferBytes = 1 << 16;
 
 Json expectations_json(const sim::Judgement& judgement) {
   Json list = Json::array();
-  for (const sim::Expectation& expectation : judgement.expectations)
+  for (const sim::Expectation& expectation : judgement.expectations) {
     list.push_back({{"name", expectation.name}, {"held", expectation.held}, {"detail", expectation.detail}});
+    if (expectation.judged == 0) list.back()["tested"] = false;
+  }
   return list;
 }
 

@@ -105,6 +105,8 @@ class ServerComputers final : public Computers {
     return {};
   }
 
+  [[nodiscard]] std::vector<sim::RuleAccount> accounts() const override { return site_.observer.accounts(); }
+
  private:
   [[nodiscard]] core::Instant now() const { return site_.run.parts.timeline.now(); }
 

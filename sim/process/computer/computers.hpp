@@ -16,6 +16,7 @@ class Computers : public sim::Hardware {
   virtual std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) = 0;
   // The time is over: records what can be known only now. Returns notes for the verdict.
   virtual std::vector<std::string> end() { return {}; }
+  [[nodiscard]] virtual std::vector<sim::RuleAccount> accounts() const { return {}; }  // of the patterns
 };
 
 struct ComputerRun {

@@ -1,6 +1,6 @@
 // What the terminal tells of a run: its main events, each a way into the diagram, and its results.
 import { useState } from 'preact/hooks';
-import type { StoryLine } from '../report/account';
+import type { RuleAccount, StoryLine } from '../report/account';
 import { showRecordOf } from '../report/look';
 import { chain, current, selected, shownAccount, trace } from '../report/state';
 import { NOWHERE, type Trace } from '../trace/trace';
@@ -41,28 +41,45 @@ export function StoryLines() {
 }
 
 export function Results() {
-  const { end, header } = trace.value!;
+  const { end } = trace.value!;
   if (end === null) return <BrokenOff />;
-  const { figures = [], notes = [] } = shownAccount.value!;
-  const watched = header.config.expect?.invariants;
+  const { figures = [], notes = [], rules } = shownAccount.value!;
   const violations = end.counts.violation ?? 0;
+  const expectations = end.expectations ?? [];
+  const remarks = notes.filter((note) => !note.startsWith('not exercised'));
+  const untested =
+    notes.some((note) => note.startsWith('not tested')) || expectations.some((one) => one.tested === false);
   return (
     <article class={end.verdict === 'pass' ? 'results held' : 'results'}>
-      <h3>{end.verdict === 'pass' && violations === 0 ? 'Everything held' : 'Results'}</h3>
+      <h3>{end.verdict === 'pass' && violations === 0 && !untested ? 'Everything held' : 'Results'}</h3>
       <ul>
-        <Result held={violations === 0} name="invariants">
-          {`${violations === 0 ? 'none' : 'some'} violated; watched: ${[watched ?? 'all'].flat().join(', ')}`}
-        </Result>
-        {end.expectations?.map(({ name, held, detail }, i) => <Result key={i} {...{ name, held }}>{detail}</Result>)}
+        {rules ? <Rules rules={rules} /> : <li><b>invariants:</b> {violations === 0 ? 'none' : 'some'} violated</li>}
+        {expectations.map(({ name, held, tested, detail }, i) => (
+          <Result key={i} name={name} status={!held ? 'failed' : tested === false ? 'not tested' : 'held'}>
+            {detail}
+          </Result>
+        ))}
         {figures.map(({ name, text }) => <li key={name}><b>{name}:</b> {text}</li>)}
-        {notes.map((note) => <li key={note} class="quiet">{note}</li>)}
+        {remarks.map((note) => <li key={note} class="quiet">{note}</li>)}
       </ul>
     </article>
   );
 }
 
-function Result({ held, name, children }: { held: boolean; name: string; children: string }) {
-  return <li><b class={held ? 'pass' : 'fail'}>{held ? '✓' : '✗'} {name}:</b> {children}</li>;
+const MARKS = { failed: ['fail', '✗'], held: ['pass', '✓'], 'not tested': ['untested', '!'] } as const;
+
+function Rules({ rules }: { rules: RuleAccount[] }) {
+  const invariants = rules.filter((rule) => !rule.name.startsWith('expect '));
+  const lines = (['failed', 'held', 'not tested'] as const).map((status) => {
+    const names = invariants.filter((rule) => rule.status === status).map((rule) => rule.name);
+    return names.length > 0 && <Result key={status} name={status} status={status}>{names.join(', ')}</Result>;
+  });
+  return <>{lines}</>;
+}
+
+function Result({ status, name, children }: { status: RuleAccount['status']; name: string; children: string }) {
+  const [style, mark] = MARKS[status];
+  return <li><b class={style}>{mark} {name}:</b> {children}</li>;
 }
 
 function BrokenOff() {

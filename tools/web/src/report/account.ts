@@ -31,6 +31,11 @@ export interface StoryLine {
   text: string;
 }
 
+export interface RuleAccount {
+  name: string;
+  status: 'held' | 'failed' | 'not tested';
+}
+
 export interface TraceAccount {
   /** The name of the file, or of the scenario. */
   name: string;
@@ -40,6 +45,7 @@ export interface TraceAccount {
   story?: StoryLine[];
   figures?: { name: string; text: string }[];
   notes?: string[];
+  rules?: RuleAccount[];
 }
 
 export interface Account {

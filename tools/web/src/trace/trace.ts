@@ -23,7 +23,7 @@ export interface End {
   verdict: 'pass' | 'fail';
   digest: string;
   counts: Record<string, number>;
-  expectations?: { name: string; held: boolean; detail: string }[];
+  expectations?: { name: string; held: boolean; tested?: boolean; detail: string }[];
 }
 
 export const NOBODY = -1;

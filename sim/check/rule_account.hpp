@@ -1,0 +1,39 @@
+// What one invariant, expectation or checker has judged in a run. Every report takes its marks from these.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+
+#include "sim/check/exemptions.hpp"
+
+namespace sim {
+
+// How many cases a rule has left out, by Exemption.
+struct Skipped {
+  std::array<std::uint64_t, kExemptions> counts{};
+
+  void add(Exemption why, std::uint64_t cases = 1) { counts[static_cast<std::size_t>(why)] += cases; }
+};
+
+struct RuleAccount {
+  enum class Status : std::uint8_t { held, failed, untested };
+
+  std::string name;          // of an expectation: "expect NAME"
+  std::uint64_t judged = 0;  // cases, such as deliveries or requests
+  bool failed = false;
+  Skipped skipped{};
+
+  [[nodiscard]] Status status() const {
+    if (failed) return Status::failed;
+    return judged > 0 ? Status::held : Status::untested;
+  }
+  [[nodiscard]] bool is_expectation() const { return name.starts_with("expect "); }
+};
+
+constexpr std::string_view name_of(RuleAccount::Status status) {
+  constexpr std::array<std::string_view, 3> kNames{"held", "failed", "not tested"};
+  return kNames[static_cast<std::size_t>(status)];
+}
+
+}  // namespace sim
