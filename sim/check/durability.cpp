@@ -67,6 +67,13 @@ void DurabilityChecker::on_rejection(const Record& record, EventIndex entry, Eve
                       [&] { return acknowledged(rejected) + "is rejected by " + names_.of(record.id); });
 }
 
+void DurabilityChecker::on_lost_quorum() {
+  findings_->skipped(Invariant::durability, Exemption::no_quorum, acked_.count());
+  acked_.each([&](std::size_t event) { history_->facts(static_cast<EventIndex>(event)).acked = 0; });
+  acked_.clear();
+  promised_ = {};
+}
+
 void DurabilityChecker::end(core::Instant at) {
   acked_.each([&](std::size_t index) {
     const auto event = static_cast<EventIndex>(index);

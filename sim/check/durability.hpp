@@ -1,5 +1,5 @@
 // Checks `durability`: an acknowledged event keeps its number for ever and is acknowledged only once. If fewer than a
-// quorum still have their memory, the group halts by design; from then on nothing is checked.
+// quorum still have their memory, the events that were acknowledged until then are exempt, but no later one is.
 #pragma once
 
 #include "sim/check/findings.hpp"
@@ -18,6 +18,7 @@ class DurabilityChecker {
   // To be called before the delivery is added to the history.
   void on_deliver(const core::Record& record, EventIndex event);
   void on_rejection(const core::Record& record, EventIndex entry, EventIndex rejected);
+  void on_lost_quorum();
   void end(core::Instant at);
 
  private:

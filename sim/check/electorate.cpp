@@ -18,8 +18,11 @@ BitSet as_bits(const core::MemberSet& set, std::size_t size) {
 
 }  // namespace
 
-Electorate::Electorate(const core::Config& group)
-    : group_{&group}, voters_{as_bits(core::founders_of(group), group.size())}, remembering_{voters_} {}
+Electorate::Electorate(const core::Config& group, bool halt_is_final)
+    : group_{&group},
+      halt_is_final_{halt_is_final},
+      voters_{as_bits(core::founders_of(group), group.size())},
+      remembering_{voters_} {}
 
 bool Electorate::on(const Record& record) {
   switch (record.kind) {
@@ -101,6 +104,7 @@ void Electorate::forget(const Record& record) {
 
 void Electorate::update(core::Instant at) {
   remembering_ = voters_.minus(forgetful_);
+  if (!halt_is_final_ && makes_quorum(voters_, voters_)) halted_.reset();
   if (group_->quorum == core::Quorum::none || halted_) return;
   const bool halts_soon = std::any_of(proposed_.begin(), proposed_.end(), [&](const Proposed& change) {
     return change.replaced_by.count() == 0 && !makes_quorum(change.voters, change.voters);

@@ -18,7 +18,8 @@ namespace sim {
 // REQUIRES: the configuration outlives it.
 class Electorate {
  public:
-  explicit Electorate(const core::Config& group);
+  // Programs need not halt for good: their group goes on once a quorum has served clients again.
+  explicit Electorate(const core::Config& group, bool halt_is_final = true);
 
   // Uses start, restart, crash, leave and role records of the group's nodes. Returns true if a node that had lost its
   // memory has recovered it.
@@ -65,6 +66,7 @@ class Electorate {
   }
 
   const core::Config* group_;
+  bool halt_is_final_;
   BitSet voters_, leaving_;
   std::vector<Proposed> proposed_;
   BitSet forgetful_;    // nodes that have lost their memory and not recovered it
