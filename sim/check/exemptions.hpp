@@ -78,6 +78,8 @@ struct JudgedTime {
   std::string_view invariant;
   core::Duration total{};
   std::array<core::Duration, kExemptions> exempt{};
+  // Only `progress`, summed over the members: how long events waited, and how much of that was not exempt.
+  core::Duration waited{}, waited_judged{};
 
   void book(Exemption exemption, core::Duration time) {
     core::Duration& sum = exempt[static_cast<std::size_t>(exemption)];

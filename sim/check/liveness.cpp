@@ -26,6 +26,15 @@ void LivenessChecker::end_period(Instant at) {
   }
 }
 
+void LivenessChecker::before_decision(Member node, Instant submitted, Instant at) {
+  const core::Timing& timing = sources_.scenario.group.timing;
+  if (submitted >= at - (timing.election_timeout + timing.hold_timeout) || at < next_look_ || !settled(at)) return;
+  if (sources_.electorate.halted() || !findings_->judges(Invariant::liveness)) return;
+  next_look_ = at + timing.heartbeat_interval;
+  for (const Component& component : sources_.connectivity.components())
+    if (component.majority && component.members.has(node)) check_deliveries(component, at);
+}
+
 void LivenessChecker::begin_period(Instant at) {
   book_time(at);
   sources_.fitness.begin_period();

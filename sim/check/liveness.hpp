@@ -42,6 +42,8 @@ class LivenessChecker {
   void leadership_changed(core::Instant at);
   // Books the time up to now. To be called when a link begins or ceases to hold up messages.
   void book_time(core::Instant at);
+  // The node is about to decide an event that was submitted then, which may be too late.
+  void before_decision(core::Member node, core::Instant submitted, core::Instant at);
   void end(core::Instant at);
 
   // The instant `at`, which must be the present one, lies in a settled period.
@@ -93,6 +95,7 @@ class LivenessChecker {
   core::Instant leaderless_since_, longest_from_;
   Duration longest_;
   JudgedTime liveness_times_{name_of(Invariant::liveness)}, bully_times_{name_of(Invariant::bully)};
+  core::Instant next_look_;  // for late events: a node that catches up decides thousands at once
   core::Instant booked_until_;
   std::optional<Exemption> exempt_;  // since then, whether the group has settled or not
 };

@@ -153,6 +153,7 @@ void ProgressChecker::judge(Member member, Instant until) {
   Node& node = nodes_[member];
   const Duration time = until - std::exchange(node.judged_until, until);
   const std::int64_t members = quorum_.size() + outsiders_;
+  if (!node.events.empty()) times_.waited = times_.waited + time;
   if (node.waits_outside) times_.book(Exemption::no_quorum, time / members);
   if (!quorum_.has(member)) return;
   if (const auto exemption = exempt_.of(member)) return times_.book(*exemption, time / members);

@@ -94,12 +94,15 @@ void WaitingEvents::run(Duration time, JudgedTime& times, std::int64_t members) 
   const Allowance& allowed = events_.front().allowed;
   const Duration from = waited(events_.front()), to = from + time - held;
   clock_ = clock_ + time - held;
-  const auto share = [&](Duration begin, Duration length) {
-    return (std::clamp(to, begin, begin + length) - std::clamp(from, begin, begin + length)) / members;
+  const auto within = [&](Duration begin, Duration length) {
+    return std::clamp(to, begin, begin + length) - std::clamp(from, begin, begin + length);
   };
+  const Duration transfer = within(TimeLimits::kBound, allowed.bound - TimeLimits::kBound + allowed.transfer);
+  const Duration repeats = within(allowed.bound + allowed.transfer, allowed.repeats);
   times.book(Exemption::lost_cause, held / members);
-  times.book(Exemption::transfer, share(TimeLimits::kBound, allowed.bound - TimeLimits::kBound + allowed.transfer));
-  times.book(Exemption::lost_message, share(allowed.bound + allowed.transfer, allowed.repeats));
+  times.book(Exemption::transfer, transfer / members);
+  times.book(Exemption::lost_message, repeats / members);
+  times.waited_judged = times.waited_judged + time - held - transfer - repeats;
 }
 
 const WaitingEvent* WaitingEvents::take_overdue() {

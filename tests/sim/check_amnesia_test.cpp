@@ -172,7 +172,7 @@ TEST_CASE("a halted group does not have to deliver, but safety still holds") {
   auto scenario = forgetful_group(3);
   scenario.expect.delivered_all = true;
   HandMadeRun log{scenario};
-  log.start_all().lead(n3, 1).submit(a1).at_s(20);
+  log.start_all().lead(n3, 1).at_s(15).submit(a1).at_s(20);
   SECTION("halted") {
     log.deliver({n1, n2, n3}, 1, a1).crash(n1).crash(n2);
     const auto judgement = log.end_s(60);

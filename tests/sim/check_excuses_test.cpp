@@ -138,12 +138,14 @@ TEST_CASE("a highest member that lacks much of the log may be passed over until 
   }
   SECTION("it takes over in time") {
     log.deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(30).lead(n5, 2).at_s(60);
-    CHECK(log.broken() == kNone);
+    CHECK(log.broken() == kLiveness);  // for the late deliveries
   }
   SECTION("it does not take over") {
     log.deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(60);
-    CHECK(log.broken() == kBully);
-    CHECK(log.fresh[0].detail.find("led by n4 from 35.000 s to 60.000 s") != std::string::npos);
+    CHECK(log.broken() == kBoth);
+    const auto bully = std::ranges::find(log.fresh, "bully", &sim::Violation::invariant);
+    REQUIRE(bully != log.fresh.end());
+    CHECK(bully->detail.find("led by n4 from 35.000 s to 60.000 s") != std::string::npos);
   }
 }
 
@@ -151,6 +153,7 @@ TEST_CASE("a member that catches up late may take over when the group has settle
   const std::int64_t gap_ms = GENERATE(900, 1'100);  // answer_timeout is a second
   const Names& broken = gap_ms == 900 ? kNone : kBoth;
   HandMadeRun log{5};
+  log.scenario.group.timing.hold_timeout = Duration::s(30);  // so that no delivery is late
   log.start_all().lead(n4, 1).at_s(2).submit(a1).submit(a2).submit(a3);
   log.deliver({n1, n2, n3, n4}, 1, a1).at_s(10).deliver({n1, n2, n3, n4}, 2, a2);
   log.at_s(20).deliver({n1, n2, n3, n4}, 3, a3);

@@ -25,12 +25,21 @@ std::string judged_text(const sim::JudgedTime& time) {
   return judged_share_text(time) + " of the time" + exempt;
 }
 
+std::string waited_text(const sim::JudgedTime& time) {
+  return sim::in_seconds(time.waited) + " at all nodes together; progress judged " +
+         std::to_string(static_cast<int>(100 * ratio_of(time.waited_judged, time.waited))) + "% of that";
+}
+
 Json judged_json(const std::vector<sim::JudgedTime>& times) {
   constexpr core::Duration second = core::Duration::s(1);
   Json all = Json::object();
   for (const sim::JudgedTime& time : times) {
     Json& one = all[std::string{time.invariant}];
     one = {{"share", ratio_of(time.judged(), time.total)}, {"judged_s", ratio_of(time.judged(), second)}};
+    if (time.invariant == "progress") {
+      one["waited_s"] = ratio_of(time.waited, second);
+      one["waited_share"] = ratio_of(time.waited_judged, time.waited);
+    }
     for (std::size_t i = 0; i < sim::kExemptions; ++i)
       one["exempt_s"][std::string{sim::kExemptionRules[i].name}] = ratio_of(time.exempt[i], second);
   }

@@ -83,8 +83,12 @@ std::vector<Figure> figures_of(const sim::Scenario& scenario, const sim::Outcome
                      sim::counted(scenario.group.size(), "node")},
       {"failure detector", detector_text(judgement.detector)},
       {"messages", count(Kind::send) + " sent, " + count(Kind::recv) + " received, " + count(Kind::drop) + " lost"}};
-  for (const sim::JudgedTime& time : judgement.judged)
-    figures.push_back({std::string{time.invariant} + " judged", judged_text(time)});
+  for (const sim::JudgedTime& time : judgement.judged) {
+    const bool idle = time.invariant == "progress" && outcome.count(Kind::submit) == 0;
+    if (time.waited > core::Duration{}) figures.push_back({"events waited", waited_text(time)});
+    figures.push_back(
+        {std::string{time.invariant} + " judged", idle ? "nothing: there was no event" : judged_text(time)});
+  }
   return figures;
 }
 

@@ -46,7 +46,8 @@ void Summary::add(const Result& result) {
   file_.programs = result.job.scenario->test.has_value();
   file_.detector.add(judgement.detector);
   for (const sim::JudgedTime& time : judgement.judged)
-    if (time.invariant == "progress" && (!file_.least_judged || time.judged() < file_.least_judged->judged()))
+    if (time.invariant == "progress" && result.outcome.count(core::Kind::submit) > 0 &&
+        (!file_.least_judged || time.judged() < file_.least_judged->judged()))
       file_.least_judged = time;
   for (const auto& [topic, text] : remarks_of(result.outcome))
     ++file_.remarks.try_emplace(topic, Remark{text}).first->second.runs;
