@@ -41,6 +41,7 @@ class Disk {
   [[nodiscard]] bool set(const Condition& condition);
   [[nodiscard]] bool hangs() const { return condition_.hangs; }
   [[nodiscard]] bool full() const { return condition_.full; }
+  [[nodiscard]] bool slow() const { return condition_.slow != nullptr; }
   // Syncs take no time.
   [[nodiscard]] bool instant() const { return latency() == nullptr && !condition_.hangs; }
 

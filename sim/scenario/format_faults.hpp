@@ -65,7 +65,8 @@ inline constexpr auto disk_fault_keys = [](auto&& disk, auto&& key) {
            "state; full: the next write stops the node; slow: each sync takes `latency`; hang: no sync ends before the "
            "fault does. For programs and servers, corrupt empties the directory, and full makes writes fail.",
        .needed = true});
-  key("latency", disk.latency, Delay{}, {"With fault: slow, how long a sync takes."});
+  key("latency", disk.latency, Delay{},
+      {"With fault: slow, how long a sync takes. That of a built-in node ends at most a second after the fault."});
 };
 
 inline constexpr std::array kShapes{Word{"halves", Shape::halves}, Word{"one", Shape::one},

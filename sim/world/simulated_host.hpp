@@ -51,6 +51,7 @@ struct alignas(core::kCacheLine) SimulatedHost {
   bool left = false;                // the node stops because it has left the group
   core::EventId last_submitted;     // from its newest `submit` record
   std::uint64_t awaited_sync = 0;   // insertion number of the disk sync in progress; 0: none
+  core::Instant sync_due;           // of that sync
   std::deque<EffectBatch> waiting;  // steps with effects that wait for syncs or a pause, oldest first
   std::size_t all_written = 0;      // so many of them, from the front, have written all they can
   HostBacklog backlog;
