@@ -51,6 +51,7 @@ class Connectivity {
   [[nodiscard]] bool reaches_quorum(core::Member node) const { return live(node) && reach_quorum_.has(node); }
   // No link fault is in force, and within each component every node reaches every other one directly.
   [[nodiscard]] bool clean() const { return link_faults_.empty() && clean_; }
+  [[nodiscard]] bool all_direct() const { return clean_; }  // the second of these
 
  private:
   enum class State : std::uint8_t { down, live, paused };

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/check/availability.hpp"
+#include "sim/check/outages.hpp"
 #include "sim/check/verdict.hpp"
 
 namespace sim {

@@ -20,7 +20,8 @@ void expect_keys(auto&& expect, auto&& key) {
        "2s"});
   key("available_within", expect.available_within, Span{},
       {"For programs and servers: the longest time in which a node of a connected majority may serve none of its "
-       "requests. Each fault, its end, and each start of a node begins this time anew.",
+       "requests. A crash or start of a node begins this time anew; the begin and the end of another fault each take "
+       "ten times its length off it.",
        "10s"});
   key("delivered", expect.delivered_all, kAll,
       {"Every event that is accepted early enough is delivered or rejected at every live node."});
