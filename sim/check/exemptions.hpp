@@ -1,5 +1,5 @@
-// The named reasons for which time does not count against `progress`, `liveness` and `bully`. tools/docs/verdicts.md
-// lists what else the judge leaves out.
+// The named reasons for which time does not count against `progress`, `liveness` and `bully`. Other rules skip single
+// cases under the same names: see tools/docs/verdicts.md.
 //
 // An exemption is an interval that begins at the present and has a bound. It stops the clock of a deadline, and never
 // sets that clock back.
@@ -37,7 +37,7 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "No quorum is well (`progress`) or connected (the others), or the group has halted because a quorum lost its "
      "memory. With `quorum: none`, no quorum is ever well. For `progress` also: events wait at a node outside "
      "the well quorum.",
-     "Until the faults end. A halt is final."},
+     "Until the faults end. A halt of built-in nodes is final."},
     {"bad_link", "all three",
      "Messages that a `link` fault delayed are still in transit. For `liveness` and `bully` also: a `link` fault is in "
      "force, or a connected group is not fully connected.",

@@ -70,6 +70,11 @@ class Findings {
     }
     add_to_count(name_of(invariant));
   }
+  // Of a rule of tests.
+  void add(Violation violation) {
+    add_to_count(violation.invariant);
+    fresh_.push_back(std::move(violation));
+  }
   // A node has found this violation itself, so it is in the trace already.
   void on_reported(std::string_view invariant, core::Instant at, std::string_view detail, std::string_view condition);
 

@@ -23,6 +23,9 @@ const std::vector<InvariantRule>& test_rules() {
       {"unasked-answer", "An answer to a client names one of its requests in `in_reply_to`."},
       {"malformed-answer", "An answer has the type and the fields that its request asks for."},
       {"nothing-answered", "Some operation of each type succeeds."},
+      {"no-recovery",
+       "When all faults have ended, each type of request succeeds again at some node. That may take `expect.settle`, "
+       "at least 15 s, and as long again as the faults have lasted without a break, up to 2 min."},
       {"wrong-delivery", "total-order: nodes deliver events that clients have submitted, and count them from 1."},
       {"nothing-delivered", "total-order: some node tells the service `judge` what it delivers."},
       {"not-available", "With `availability: total`, and in the test `echo`, every operation succeeds."},
