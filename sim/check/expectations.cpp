@@ -37,19 +37,36 @@ Expectation violations(const std::vector<std::string>& names, const Findings& fi
 }
 
 Expectation final_leader(const Expect::FinalLeader& wanted, const RunFacts& run) {
-  const LeaderAnswer answer = ask_for_leader(wanted, run.scenario.group, run.connectivity, run.leadership);
+  const LeaderAnswer answer = ask_for_leader(wanted, run.scenario, run.connectivity, run.leadership);
   return {"final_leader", answer.held, answer.detail, answer.reason};
 }
 
 Expectation leader_within(Duration limit, const RunFacts& run) {
   const LivenessChecker& liveness = run.liveness;
   if (!liveness.any_majority()) return {"leader_within", false, "there never was a connected majority", "no majority"};
-  if (run.leadership.highest_epoch() == 0) return {"leader_within", false, "no node ever led", "no leader"};
+  if (run.findings.times_exercised("epoch_leader") == 0)
+    return {"leader_within", false, "no node ever led", "no leader"};
   const Duration longest = liveness.longest_leaderless();
   return {"leader_within", longest <= limit,
           "the longest time in which a connected majority had no leader was " + in_seconds(longest) + ", from " +
               in_seconds(liveness.longest_from()) + " on; the limit is " + in_seconds(limit),
           liveness.longest_from() == core::Instant{} ? "late at the start" : "late"};
+}
+
+// Nobody submits the events of servers. Nor need a server that restarts print again what it has delivered.
+Expectation observed_at_all(const RunFacts& run, core::Instant latest) {
+  const core::Seq due = run.history.reached_by(latest);
+  if (due == 0) return {"delivered", false, "no node had delivered an event by " + in_seconds(latest), "no event"};
+  const BitSet live = run.connectivity.live_nodes();
+  if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
+  BitSet behind;
+  live.each([&](std::size_t node) {
+    if (run.history.reached(static_cast<Member>(node)) < due) behind.insert(node);
+  });
+  const std::string events = "the " + counted(due, "event") + " that any node had delivered by " + in_seconds(latest);
+  if (behind.count() == 0) return {"delivered", true, counted(live.count(), "live node") + " delivered " + events};
+  return {"delivered", false, Names{run.scenario.group}.of(behind) + " did not deliver all of " + events,
+          "undelivered"};
 }
 
 Expectation delivered_all(const RunFacts& run) {
@@ -61,6 +78,7 @@ Expectation delivered_all(const RunFacts& run) {
   const BitSet due = run.history.accepted(latest, all);
   if (const auto halted = run.electorate.halted())
     return not_required("delivered", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
+  if (run.scenario.servers && !judges_order(*run.scenario.test)) return observed_at_all(run, latest);
   if (due.count() == 0)
     return {"delivered", false,
             "no event was accepted early enough: those of the last " + in_seconds(run.end - latest) +

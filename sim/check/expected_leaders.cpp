@@ -33,10 +33,24 @@ std::string wrong_leader(const Expect::FinalLeader& wanted, Member followed, con
   return group.outranks(followed, wanted.member) ? "a higher node leads" : "a lower node leads";
 }
 
+// Servers say that they lead, not whom they follow.
+LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const core::Config& group,
+                             const Connectivity& connectivity, const Leadership& leadership) {
+  Member leader = leadership.of_all(connectivity), highest = kNobody;
+  for (const Component& component : connectivity.components()) {
+    if (component.majority) leader = leadership.of(component, connectivity);
+    if (component.members.has(leader)) highest = component.highest;
+  }
+  const bool held = names_right(wanted, leader, leader, highest);
+  return {held, Names{group}.of(leader) + " leads", held ? "" : wrong_leader(wanted, leader, group)};
+}
+
 }  // namespace
 
-LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const core::Config& group,
+LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& scenario,
                             const Connectivity& connectivity, const Leadership& leadership) {
+  const core::Config& group = scenario.group;
+  if (scenario.servers) return observed_leader(wanted, group, connectivity, leadership);
   const Names names{group};
   const bool majority = connectivity.any_majority();
   bool held = true;
@@ -67,7 +81,7 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const core::Confi
 
 void LeaderTimes::ask() {
   const Expect::LeaderAt& wanted = scenario_.expect.leader_at[answers_.size()];
-  answers_.push_back(ask_for_leader(wanted.leader, scenario_.group, connectivity_, leadership_));
+  answers_.push_back(ask_for_leader(wanted.leader, scenario_, connectivity_, leadership_));
   set_next();
 }
 

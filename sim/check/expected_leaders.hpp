@@ -17,7 +17,7 @@ struct LeaderAnswer {
 };
 
 // Whom the nodes follow now. The nodes of connected majorities are asked; if there is none, all live nodes.
-LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const core::Config& group,
+LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& scenario,
                             const Connectivity& connectivity, const Leadership& leadership);
 
 // Asks at the times of `leader_at`, after everything that happens at that instant. REQUIRES: all given outlive it.

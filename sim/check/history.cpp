@@ -71,6 +71,13 @@ std::vector<EventIndex> History::undecided(core::Member node, const BitSet& due)
   return open;
 }
 
+core::Seq History::reached_by(core::Instant at) const {
+  core::Seq highest = 0;
+  for (const EventFacts& facts : facts_)
+    if (facts.delivered <= at) highest = std::max(highest, facts.seq);
+  return highest;
+}
+
 core::Seq History::place(core::Member node, EventIndex event) const {
   if (!holds(node, event)) return 0;
   for (const auto& [seq, own] : nodes_[node].different)
@@ -98,6 +105,8 @@ void History::deliver(const core::Record& record, EventIndex event) {
   } else if (!state.different.empty()) {
     state.different.erase(seq);
   }
+  facts_[event].delivered = std::min(facts_[event].delivered, record.at);
+  state.reached = std::max(state.reached, seq);
   state.next = seq + 1;
   hold(state, event);
 }

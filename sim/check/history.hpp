@@ -21,7 +21,8 @@ struct EventFacts {
   std::uint32_t origin = 0;         // number of the event's origin; the members come first
   core::Member by = core::kNobody;  // the node that submitted it
   core::Instant submitted = core::Instant::never();
-  std::uint64_t causes = 0;    // fingerprint of depends_on as submitted
+  core::Instant delivered = core::Instant::never();  // for the first time
+  std::uint64_t causes = 0;                          // fingerprint of depends_on as submitted
   core::Seq seq = 0;           // its number in the total order, from its first delivery; 0: not delivered yet
   core::Seq acked = 0;         // the number in its acknowledgement; 0: not acknowledged
   EventIndex rejected_by = 0;  // the entry that rejects it
@@ -46,6 +47,9 @@ class History {
   [[nodiscard]] EventIndex at(core::Seq seq) const { return order_.get(seq); }
   // The number that `node` delivers next if it leaves no gap.
   [[nodiscard]] core::Seq next(core::Member node) const { return nodes_[node].next; }
+  // The highest number that the node has ever delivered, and that any node had by some time.
+  [[nodiscard]] core::Seq reached(core::Member node) const { return nodes_[node].reached; }
+  [[nodiscard]] core::Seq reached_by(core::Instant at) const;
   // The event is part of the node's state: delivered in this incarnation, or contained in the state that it started
   // with.
   [[nodiscard]] bool holds(core::Member node, EventIndex event) const { return nodes_[node].held.has(event); }
@@ -77,7 +81,7 @@ class History {
 
  private:
   struct Node {
-    core::Seq next = 1;
+    core::Seq next = 1, reached = 0;
     BitSet held;
     std::map<core::Seq, EventIndex> different;  // its deliveries that differ from `order_`
     std::vector<std::uint64_t> last;            // by origin: the highest event number delivered

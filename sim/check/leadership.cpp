@@ -2,12 +2,18 @@
 
 #include <algorithm>
 
+#include "sim/scenario/servers.hpp"
+
 namespace sim {
 
 using core::Kind;
 using core::Member;
 
-Leadership::Leadership(const core::Config& group) : quorum_{group.quorum}, nodes_(group.size()) {}
+// A server that tells when it follows leads until then.
+Leadership::Leadership(const Scenario& scenario)
+    : fenced_{scenario.group.quorum == core::Quorum::majority &&
+              (!scenario.servers || scenario.servers->observe.follower.empty())},
+      nodes_(scenario.group.size()) {}
 
 bool Leadership::on(const core::Record& record) {
   if (record.node >= nodes_.size()) return false;
@@ -45,7 +51,7 @@ Member Leadership::of(const Component& component, const Connectivity& connectivi
     const bool leads =
         hangs ? all_follow(node, component) : component.members.has(node) && connectivity.reaches_quorum(node);
     if (!leads) continue;
-    if (quorum_ == core::Quorum::majority && epoch_of(node) != highest_epoch_) continue;
+    if (fenced_ && epoch_of(node) != highest_epoch_) continue;
     if (best == core::kNobody || epoch_of(node) > epoch_of(best)) best = node;
   }
   return best;

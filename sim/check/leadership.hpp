@@ -11,7 +11,7 @@ namespace sim {
 
 class Leadership {
  public:
-  explicit Leadership(const core::Config& group);
+  explicit Leadership(const Scenario& scenario);
 
   // Returns true if a node began or ceased to lead.
   bool on(const core::Record& record);
@@ -39,7 +39,7 @@ class Leadership {
   [[nodiscard]] bool all_follow(Member leader, const Component& component) const;
   bool set_leading(core::Member node, bool leads, core::Epoch epoch);
 
-  core::Quorum quorum_;
+  bool fenced_;  // a higher epoch ends all lower ones
   std::vector<Node> nodes_;
   std::vector<core::Member> leaders_;  // live or not, in the order in which they began to lead
   core::Epoch highest_epoch_ = 0;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/outages.hpp"
+
 namespace sim {
 
 using core::Instant;
@@ -72,6 +74,9 @@ void LivenessChecker::leadership_changed(Instant at) {
       end_tenure(components[i], tenures_[i], hands_over(tenures_[i], leader, at), at);
     tenures_[i] = {leader, at, tenures_[i].leader, tenures_[i].since};
   }
+  // Only the built-in protocol promises a leader on any links.
+  if (leaderless && sources_.scenario.servers && !sources_.connectivity.clean())
+    leaderless = links_are_usable(sources_.connectivity, sources_.conditions);
   set_leaderless(leaderless, at);
 }
 

@@ -31,6 +31,7 @@ class LivenessChecker {
     const History& history;
     Fitness& fitness;
     const HeldUpLinks& held_up;
+    Conditions& conditions;
   };
   LivenessChecker(const Sources& sources, Findings& findings);
 

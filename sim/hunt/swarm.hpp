@@ -24,10 +24,11 @@ Scenario swarm(const Scenario& programs, std::uint64_t seed, const ProgramTraits
 // n0, n1 and so on, as with Maelstrom's --node-count.
 std::vector<core::MemberInfo> numbered_from_zero(std::size_t count);
 
-// The given scenario with its network, workload and faults changed at random. Of its expectations only the invariants
-// remain, since the others describe the one run of the original file. Invariants that the file declares as violated or
+// The given scenario with its network, workload and faults changed at random. Most of its expectations are dropped,
+// since they describe the one run of the original file. Invariants that the file declares as violated or
 // tolerates may be violated.
 Scenario vary(const Scenario& scenario, std::uint64_t seed);
+std::vector<std::string> expectations_not_varied(const Scenario& scenario);  // the keys of those that are dropped
 
 // The faults of a test as operations: those that follow each other within `expect.settle` belong together. Returns a
 // few of them in a random order, on other nodes, shorter, and often overlapping. One that destroys a disk's state or

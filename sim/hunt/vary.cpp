@@ -82,7 +82,9 @@ void add_faults(Random& random, Scenario& out) {
 }
 
 // The expectations that must hold for every variation.
-Expect general(const Expect& given) {
+Expect general(const Scenario& scenario) {
+  using Leader = Expect::FinalLeader::Who;
+  const Expect& given = scenario.expect;
   Expect out;
   out.all_invariants = given.all_invariants;
   out.invariants = given.invariants;
@@ -90,10 +92,30 @@ Expect general(const Expect& given) {
   out.tolerated.insert(out.tolerated.end(), given.violations.begin(), given.violations.end());
   out.settle = given.settle;
   out.available_within = given.available_within;
+  if (node_traits(scenario).have_roles) return out;  // `liveness` and `bully` ask for what follows
+  out.delivered_all = given.delivered_all;
+  out.leader_within = given.leader_within;
+  if (given.final_leader && given.final_leader->who != Leader::none)
+    out.final_leader = {given.final_leader->who == Leader::highest ? Leader::highest : Leader::any};
   return out;
 }
 
 }  // namespace
+
+std::vector<std::string> expectations_not_varied(const Scenario& scenario) {
+  const Expect &given = scenario.expect, kept = general(scenario);
+  std::vector<std::string> keys;
+  if (given.final_leader && !kept.final_leader) keys.emplace_back("final_leader");
+  if (!given.leader_at.empty()) keys.emplace_back("leader_at");
+  if (given.leader_within && !kept.leader_within) keys.emplace_back("leader_within");
+  if (given.acked_within) keys.emplace_back("acked_within");
+  if (given.delivered_all && !kept.delivered_all) keys.emplace_back("delivered");
+  if (given.completed_all) keys.emplace_back("completed");
+  if (!given.at_least.empty()) keys.emplace_back("at_least");
+  if (!given.at_most.empty()) keys.emplace_back("at_most");
+  if (!given.order.empty()) keys.emplace_back("order");
+  return keys;
+}
 
 Scenario vary(const Scenario& scenario, std::uint64_t seed) {
   constexpr std::uint64_t kVariation = 1;
@@ -101,7 +123,7 @@ Scenario vary(const Scenario& scenario, std::uint64_t seed) {
   Scenario out = scenario;
   out.name += "-" + std::to_string(seed);
   out.seed = seed;
-  out.expect = general(scenario.expect);
+  out.expect = general(scenario);
   if (random.one_in(2)) vary_network(random, out.network);
   if (!node_traits(scenario).tolerate_duplicates && !scenario.servers)
     out.network.duplicate_ppm = scenario.network.duplicate_ppm;

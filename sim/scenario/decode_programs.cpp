@@ -10,6 +10,7 @@
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/program_names.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/test_scenario.hpp"
 
 namespace sim {
 namespace {
@@ -44,14 +45,18 @@ void check_requests(Context& context) {
                            "at: the clients stop at " + show(stop) + "; ask earlier, or give the test a later `stop`");
 }
 
-void check_expect(const yaml::Node& root, const TestLoad& test, Problems& problems) {
-  constexpr std::array refused{Refused{"final_leader", kNoLeader},  Refused{"leader_at", kNoLeader},
-                               Refused{"leader_within", kNoLeader}, Refused{"acked_within", kNoEvents},
-                               Refused{"completed", kNoEvents},     Refused{"order", kNoEvents}};
+void check_expect(const yaml::Node& root, const Scenario& scenario, Problems& problems) {
   const yaml::Node& expect = value_in(root, "expect");
   if (&expect == &root) return;
+  const std::string_view no_leader =
+      scenario.servers ? "which server leads is not known; add `observe: {leader: PATTERN}`" : kNoLeader;
+  const std::string_view no_events =
+      scenario.servers ? "what servers deliver is not known; add `observe: {deliver: PATTERN}`" : kNoEvents;
+  std::vector<Refused> refused{{"acked_within", kNoEvents}, {"completed", kNoEvents}, {"order", kNoEvents}};
+  if (!observes_leaders(scenario))
+    for (const char* key : {"final_leader", "leader_at", "leader_within"}) refused.push_back({key, no_leader});
+  if (!judges_order(*scenario.test) && !observes_deliveries(scenario)) refused.push_back({"delivered", no_events});
   refuse(expect, refused, problems);
-  if (!judges_order(test)) refuse(expect, std::array{Refused{"delivered", kNoEvents}}, problems);
   if (const yaml::Node& list = value_in(expect, "invariants"); &list != &expect && list.list())
     problems.add(list,
                  "invariants: programs are judged by all rules of their test; leave this out, and name under "
@@ -165,13 +170,13 @@ void check_programs(const yaml::Node& root, Context& context) {
   if (!scenario.test)
     return context.problems.add(value_in(root, "program"),
                                 "program: there is no test; add one to the workload, as in {test: broadcast}");
-  scenario.expect.delivered_all = judges_order(*scenario.test);
+  expect_what_test_implies(scenario);
   for (const yaml::Node& item : value_in(root, "workload").items)
     if (&value_in(item, "test") != &item && &value_in(item, "stop") == &item && context.problems.none())
       scenario.test->stop = default_stop(scenario);
   check_loads(root, context.problems);
   check_requests(context);
-  check_expect(root, *scenario.test, context.problems);
+  check_expect(root, scenario, context.problems);
   for (std::size_t i = 0; i < scenario.faults.size(); ++i)
     check_fault(scenario.faults[i], *context.items.faults[i], scenario, context.problems);
   if (has_clients(scenario)) check_names(root, context);

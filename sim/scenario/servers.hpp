@@ -47,6 +47,9 @@ std::string address_text(std::uint32_t address);
 inline bool observes_leaders(const Scenario& scenario) {
   return scenario.servers && !scenario.servers->observe.leader.empty();
 }
+inline bool knows_leaders(const Scenario& scenario) {
+  return !scenario.test || observes_leaders(scenario);
+}
 inline bool observes_deliveries(const Scenario& scenario) {
   return scenario.servers && !scenario.servers->observe.deliver.empty();
 }

@@ -7,7 +7,9 @@
 #include <iostream>
 
 #include "sim/scenario/format_test.hpp"
+#include "sim/scenario/test_scenario.hpp"
 #include "sim/scenario/units.hpp"
+#include "sim/text/group_text.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/heap.hpp"
 #include "tools/base/in_order.hpp"
@@ -160,13 +162,11 @@ std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
     throw BadInput(flag + (options.file.empty() ? ": names a test of programs; say which one, with --program"
                                                 : ": " + options.file + " says that itself; leave the flag out"));
   }
-  sim::Scenario test;
-  test.group.members = sim::numbered_from_zero(options.nodes > 0 ? options.nodes : 3);
-  test.test.emplace();
-  if (!options.workload.empty()) test.test->test = options.workload;
-  if (!options.models.empty()) test.test->consistency_model = options.models;
-  test.test->program = {options.tested};
-  test.expect.settle = test.group.timing.election_timeout * 3;  // the default
+  sim::TestLoad load;
+  if (!options.workload.empty()) load.test = options.workload;
+  if (!options.models.empty()) load.consistency_model = options.models;
+  load.program = {options.tested};
+  sim::Scenario test = sim::test_scenario(sim::numbered_from_zero(options.nodes > 0 ? options.nodes : 3), load);
   if (options.crashes || options.power_loss)
     test.faults.push_back({.trigger = sim::At{}, .action = sim::Crash{{}, options.power_loss}, .lasts = {}});
   return {test};
@@ -198,6 +198,9 @@ ExitCode fuzz(const FuzzOptions& options) {
   catch_interrupts();
   keep_freed_memory();
   CampaignStats stats(plan.keep);
+  if (base != nullptr && !options.shuffle)
+    if (const std::vector<std::string> dropped = sim::expectations_not_varied(*base); !dropped.empty())
+      stats.warnings.insert(sim::untested(list_text(dropped) + " of `expect`, since variations have other faults"));
   run_all(plan, shard, options, base, stats);
   shrink_saved(plan, {options.out, options.program, options.threads}, stats);
   const bool complete = !interrupted();

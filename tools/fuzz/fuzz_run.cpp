@@ -64,10 +64,13 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
 
 // If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
 // about the programs. Nor does it if that is for the seed: a short test may have no write that could succeed.
-bool says_nothing(const sim::Scenario& scenario, const FuzzRun& run) {
+bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
-  if (!undecided && run.failure->signature != "nothing-answered" && run.failure->signature != "pattern-unmatched")
+  const bool of_end = run.failure->signature == "expect delivered" || run.failure->signature == "expect final_leader";
+  const bool unreachable = of_end && (run.failure->reason == "no event" || !outcome.judgement.connected_at_end);
+  if (!undecided && !unreachable && run.failure->signature != "nothing-answered" &&
+      run.failure->signature != "pattern-unmatched")
     return false;
   const sim::Scenario calm = sim::without_trouble(scenario);
   const std::uint64_t seeds = run.failure->signature == "nothing-answered" ? 3 : 1;
@@ -124,7 +127,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
     }
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    if (says_nothing(scenario, run)) {
+    if (says_nothing(scenario, outcome, run)) {
       run.warnings.insert(kTooFewAnswers);
       run.notes[kTooFewAnswers] = 1;
       run.failure.reset();

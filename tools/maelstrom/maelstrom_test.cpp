@@ -4,6 +4,7 @@
 #include <array>
 #include <filesystem>
 
+#include "sim/scenario/test_scenario.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/maelstrom/nemesis.hpp"
 #include "tools/maelstrom/test_programs.hpp"
@@ -53,30 +54,28 @@ sim::Scenario scenario_of(const MaelstromFlags& flags, std::uint64_t seed) {
   std::vector<std::string> command = flags.arguments;
   command.insert(command.begin(), program_of(flags));
   const std::vector<std::string> nodes = node_names(flags);
-  sim::Scenario scenario;
+  std::vector<core::MemberInfo> members;
+  for (const std::string& name : nodes) members.push_back({name, {0, members.size() + 1}, 0});
+  const sim::TestLoad test{.program = {command_line(command)},
+                           .launcher = nullptr,
+                           .test = flags.workload,
+                           .interval = interval_of(flags),
+                           .start = {},
+                           .stop = flags.time_limit,
+                           .concurrency = clients_in(flags.concurrency, nodes.size()),
+                           .topology = flags.topology,
+                           .total_availability = flags.availability == 1,
+                           .consistency_model = flags.consistency_model,
+                           .key_count = static_cast<std::uint32_t>(flags.key_count),
+                           .max_txn_length = static_cast<std::uint32_t>(flags.max_txn_length),
+                           .max_writes_per_key = static_cast<std::uint32_t>(flags.max_writes_per_key)};
+  sim::Scenario scenario = sim::test_scenario(std::move(members), test);
   scenario.name = flags.workload;
   scenario.seed = seed;
-  for (const std::string& name : nodes)
-    scenario.group.members.push_back({name, {0, scenario.group.members.size() + 1}, 0});
-  scenario.test = {.program = {command_line(command)},
-                   .launcher = nullptr,
-                   .test = flags.workload,
-                   .interval = interval_of(flags),
-                   .start = {},
-                   .stop = flags.time_limit,
-                   .concurrency = clients_in(flags.concurrency, nodes.size()),
-                   .topology = flags.topology,
-                   .total_availability = flags.availability == 1,
-                   .consistency_model = flags.consistency_model,
-                   .key_count = static_cast<std::uint32_t>(flags.key_count),
-                   .max_txn_length = static_cast<std::uint32_t>(flags.max_txn_length),
-                   .max_writes_per_key = static_cast<std::uint32_t>(flags.max_writes_per_key)};
   scenario.network = {.latency = latency_of(flags), .loss_ppm = 0};
-  scenario.expect.settle = scenario.group.timing.election_timeout * 3;
   scenario.faults = nemesis_faults(flags, nodes.size(), seed);
   scenario.duration = flags.time_limit + Duration::s(25);  // Maelstrom's time for the last reads
   scenario.duration = plan_of(scenario).run_length();      // less if there are none
-  scenario.expect.delivered_all = sim::judges_order(*scenario.test);
   return scenario;
 }
 

@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/scenario/node_traits.hpp"
 #include "tools/explain/explain_report.hpp"
 #include "tools/report/rule_accounts.hpp"
 #include "tools/report/story.hpp"
@@ -26,7 +25,6 @@ Json Account::end(const sim::Outcome* outcome, const std::string& program) {
   if (outcome == nullptr) return account;
   account["notes"] = outcome->judgement.notes;
   account["rules"] = accounts_json(outcome->judgement.rules);
-  if (!sim::node_traits(scenario).have_roles) return account;
   for (const Figure& figure : figures_of(scenario, *outcome))
     account["figures"].push_back({{"name", figure.name}, {"text", figure.text}});
   return account;

@@ -1,6 +1,7 @@
 #include "tools/report/story.hpp"
 
 #include "core/group/voters.hpp"
+#include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/excerpt.hpp"
 #include "sim/text/group_text.hpp"
@@ -34,8 +35,9 @@ std::string Story::text(const Result& result, const Style& style, const std::str
   const std::string hint = explainable ? "  explain: " + explain_command(program, result.job) + "\n" : "";
   const std::string picture = timeline_.draw(outcome.end, outcome.judgement.leaderless, style);
   return title(result, style) + "\n" + picture + (picture.empty() ? "" : "\n") + lines_text() + "\n" +
-         (scenario_.test ? program_stats_text(outcome) + program_warnings_text(outcome, style) : figures(outcome)) +
-         "\n" + verdict(result, style) + "  repeat: " + repeat_command(program, result.job) + "\n" + hint;
+         figures(outcome) +
+         (scenario_.test ? program_stats_text(outcome) + program_warnings_text(outcome, style) : "") + "\n" +
+         verdict(result, style) + "  repeat: " + repeat_command(program, result.job) + "\n" + hint;
 }
 
 std::string Story::title(const Result& result, const Style& style) const {
@@ -69,20 +71,22 @@ std::string Story::lines_text() {
 }
 
 std::vector<Figure> figures_of(const sim::Scenario& scenario, const sim::Outcome& outcome) {
+  if (!sim::knows_leaders(scenario)) return {};
   const auto count = [&](Kind kind) { return std::to_string(outcome.count(kind)); };
   const sim::Judgement& judgement = outcome.judgement;
   std::string leader = "none";
   if (judgement.leader != core::kNobody)
     leader = scenario.group.members[judgement.leader].name + ", in epoch " + std::to_string(judgement.epoch);
-  std::vector<Figure> figures{
-      {"final leader", leader},
-      {"availability",
-       "a connected majority was without a leader for at most " + sim::in_seconds(judgement.longest_leaderless)},
-      {"events", count(Kind::submit) + " accepted, " + count(Kind::ack) + " acknowledged, " + count(Kind::reject) +
-                     " rejected; " + count(Kind::deliver) + " deliveries at " +
-                     sim::counted(scenario.group.size(), "node")},
-      {"failure detector", detector_text(judgement.detector)},
-      {"messages", count(Kind::send) + " sent, " + count(Kind::recv) + " received, " + count(Kind::drop) + " lost"}};
+  std::vector<Figure> figures{{"final leader", leader},
+                              {"availability", "a connected majority was without a leader for at most " +
+                                                   sim::in_seconds(judgement.longest_leaderless)}};
+  if (scenario.test) return figures;
+  figures.insert(figures.end(), {{"events", count(Kind::submit) + " accepted, " + count(Kind::ack) + " acknowledged, " +
+                                                count(Kind::reject) + " rejected; " + count(Kind::deliver) +
+                                                " deliveries at " + sim::counted(scenario.group.size(), "node")},
+                                 {"failure detector", detector_text(judgement.detector)},
+                                 {"messages", count(Kind::send) + " sent, " + count(Kind::recv) + " received, " +
+                                                  count(Kind::drop) + " lost"}});
   for (const sim::JudgedTime& time : judgement.judged) {
     const bool idle = time.invariant == "progress" && outcome.count(Kind::submit) == 0;
     if (time.waited > core::Duration{}) figures.push_back({"events waited", waited_text(time)});

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/servers.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/jobs/repeat_command.hpp"
@@ -43,7 +44,7 @@ void Summary::add(const Result& result) {
     file_.leaderless = judgement.longest_leaderless;
     file_.leaderless_seed = result.job.seed;
   }
-  file_.programs = result.job.scenario->test.has_value();
+  file_.programs = !sim::knows_leaders(*result.job.scenario);
   file_.detector.add(judgement.detector);
   for (const sim::JudgedTime& time : judgement.judged)
     if (time.invariant == "progress" && result.outcome.count(core::Kind::submit) > 0 &&
