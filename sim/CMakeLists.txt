@@ -13,7 +13,7 @@ if(NOT whole_library)  # see tools/cli/first_build.cpp
   file(GLOB search RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} explore/*.cpp)
 endif()
 folder(explore TUNE SEARCH WITHOUT ${search} USES sim/audit sim/record)
-folder(world TUNE NODE USES sim/explore)
+folder(world TUNE NODE USES sim/text sim/explore)
 if(NOT whole_library)
   return()
 endif()

@@ -7,6 +7,7 @@
 #include "sim/world/programs.hpp"
 #include "sim/world/simulated_lamps.hpp"
 #include "sim/world/simulated_outside.hpp"
+#include "sim/world/uncaught_exceptions.hpp"
 
 namespace sim {
 namespace {
@@ -38,8 +39,10 @@ class BuiltInNodes final : public Nodes {
 
 class ProgramNodes final : public Nodes {
  public:
-  ProgramNodes(std::unique_ptr<Programs> programs, Timeline& timeline, core::RecordSink& records)
-      : programs_{std::move(programs)}, outside_{programs_->outside(), timeline, records} {}
+  ProgramNodes(std::unique_ptr<Programs> programs, const core::Config& group, const RunParts& run)
+      : programs_{std::move(programs)}, outside_{programs_->outside(), run.timeline, run.recorder}, group_{group} {
+    run.recorder.add_sink(exceptions_);
+  }
 
   std::unique_ptr<Actor> start(const NodeStart& start) override { return programs_->start(start); }
   Devices& devices() override { return outside_; }
@@ -51,6 +54,7 @@ class ProgramNodes final : public Nodes {
   }
   void add_report(Outcome& outcome) override {
     outcome.programs = programs_->report();
+    exceptions_.add_warnings(group_, outcome.programs.warnings);
     for (const std::string& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
     std::vector<RuleAccount>& rules = outcome.judgement.rules;  // it has those that were violated
     for (const RuleAccount& rule : outcome.programs.rules)
@@ -60,6 +64,8 @@ class ProgramNodes final : public Nodes {
  private:
   std::unique_ptr<Programs> programs_;
   SimulatedOutside outside_;
+  const core::Config& group_;
+  UncaughtExceptions exceptions_;
 };
 
 }  // namespace
@@ -67,8 +73,7 @@ class ProgramNodes final : public Nodes {
 std::unique_ptr<Nodes> nodes_of(const Scenario& scenario, std::uint64_t seed, const RunParts& run) {
   if (!scenario.test) return std::make_unique<BuiltInNodes>(scenario, seed, run.timeline, run.recorder);
   core::check(scenario.test->launcher != nullptr, "a test has programs");
-  return std::make_unique<ProgramNodes>(scenario.test->launcher->begin(scenario, seed, run), run.timeline,
-                                        run.recorder);
+  return std::make_unique<ProgramNodes>(scenario.test->launcher->begin(scenario, seed, run), scenario.group, run);
 }
 
 }  // namespace sim

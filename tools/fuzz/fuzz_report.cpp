@@ -4,6 +4,7 @@
 
 #include "sim/check/names.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 
 namespace tools {
 namespace {
@@ -86,8 +87,10 @@ std::string fuzz_text(const Campaign& campaign, const Style& style) {
   const CampaignStats& stats = campaign.stats;
   std::string out = style.bold(head(campaign)) + "\n" + figures(stats, campaign.plan);
   for (const auto& [signature, failures] : stats.failures) out += failure_text(campaign, signature, failures, style);
+  std::set<std::string> topics;  // of each, one warning is enough
   for (const std::string& warning : stats.warnings)
-    if (!stats.notes.contains(warning)) out += style.yellow(warning) + "\n";
+    if (!stats.notes.contains(warning) && topics.insert(sim::topic_of(warning)).second)
+      out += style.yellow(inert_text(warning)) + "\n";
   for (const auto& [note, runs] : stats.notes) out += style.yellow(note) + " (" + sim::counted(runs, "run") + ")\n";
   if (!campaign.complete) out += "interrupted; what was done until then is above\n";
   const std::uint64_t in_vain = stats.notes.contains(kTooFewAnswers) ? stats.notes.at(kTooFewAnswers) : 0;

@@ -1,6 +1,7 @@
 #include "tools/report/program_stats.hpp"
 
 #include <cstdio>
+#include "tools/base/inert_text.hpp"
 
 namespace tools {
 namespace {
@@ -66,7 +67,7 @@ std::string program_stats_text(const sim::Outcome& outcome) {
 
 std::string program_warnings_text(const sim::Outcome& outcome, const Style& style) {
   std::string text;
-  for (const std::string& warning : outcome.programs.warnings) text += "  " + style.yellow(warning) + "\n";
+  for (const std::string& warning : outcome.programs.warnings) text += "  " + style.yellow(inert_text(warning)) + "\n";
   return text;
 }
 
