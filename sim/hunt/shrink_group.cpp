@@ -7,6 +7,7 @@
 #include "sim/hunt/shrink_passes.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/world/send_limit.hpp"
 
 namespace sim {
 namespace {
@@ -91,6 +92,7 @@ std::vector<core::MemberInfo> plain_members(std::size_t count) {
 }
 
 void expect_no_more(ShrinkSearch& search) {
+  if (send_limit_of(search.best())) return;  // without it, a run might not end
   search.begin("what is expected");
   const auto default_expect = [](const Scenario& scenario) {
     Expect expect;

@@ -5,6 +5,7 @@
 #include "sim/hunt/swarm_parts.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/world/send_limit.hpp"
 
 namespace sim {
 namespace {
@@ -94,6 +95,7 @@ Expect general(const Scenario& scenario) {
   out.available_within = given.available_within;
   if (node_traits(scenario).have_roles) return out;  // `liveness` and `bully` ask for what follows
   out.delivered_all = given.delivered_all;
+  if (const auto most = send_limit_of(scenario)) out.at_most = {{core::Kind::send, *most}};
   out.leader_within = given.leader_within;
   if (given.final_leader && given.final_leader->who != Leader::none)
     out.final_leader = {given.final_leader->who == Leader::highest ? Leader::highest : Leader::any};
@@ -112,7 +114,7 @@ std::vector<std::string> expectations_not_varied(const Scenario& scenario) {
   if (given.delivered_all && !kept.delivered_all) keys.emplace_back("delivered");
   if (given.completed_all) keys.emplace_back("completed");
   if (!given.at_least.empty()) keys.emplace_back("at_least");
-  if (!given.at_most.empty()) keys.emplace_back("at_most");
+  if (given.at_most != kept.at_most) keys.emplace_back("at_most");
   if (!given.order.empty()) keys.emplace_back("order");
   return keys;
 }

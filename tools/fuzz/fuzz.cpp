@@ -22,6 +22,7 @@
 #include "tools/fuzz/learner.hpp"
 #include "tools/fuzz/saved_failures.hpp"
 #include "tools/fuzz/shard_files.hpp"
+#include "tools/fuzz/test_runs.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace tools {
@@ -126,12 +127,16 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   std::optional<Learner> learner;
   if (plan.learn) learner.emplace(base, traits);
   std::uint64_t done = 0;  // in earlier rounds
+  const auto draw = [&](std::uint64_t seed) {
+    return plan.shuffle ? sim::shuffle(*base, seed) : scenario_of(base, seed, traits);
+  };
+  TestRuns tests{draw};
   Work<FuzzRun> work;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
-    if (learner) return run_drawn(learner->draw(seed), seed, place == 0);
-    return run_drawn({plan.shuffle ? sim::shuffle(*base, seed) : scenario_of(base, seed, traits)}, seed, place == 0);
+    Drawn drawn = learner ? learner->draw(seed) : Drawn{draw(seed)};
+    return plan.test ? tests.run(drawn, seed, place == 0) : run_drawn(std::move(drawn), seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
     stats.add(run);
@@ -147,6 +152,10 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     if (learner) learner->end_round();
   line.hide();
   print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
+  if (tests.unfinished().empty() || stats.failed() > 0) return;
+  const auto& [seed, scenario] = *tests.unfinished().begin();  // it may be why the user has given up
+  stats.warnings.insert(sim::untested("seed " + std::to_string(seed) + " did not finish; it is saved as " +
+                                      save_unfinished({options.out, options.program}, scenario, seed)));
 }
 
 // Names the program and its test; the rest of each run is random. Throws BadInput if the flags contradict each other.

@@ -6,6 +6,7 @@
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/world/send_limit.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/fuzz/program_coverage.hpp"
 
@@ -81,6 +82,7 @@ bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, co
 
 void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   run.simulated = outcome.end - core::Instant{};
+  run.recovery_needs = outcome.judgement.recovery_needs;
   run.events = outcome.events;
   run.halted = outcome.judgement.halted;
   run.settled = outcome.judgement.settled_at_end && !run.halted;
@@ -121,7 +123,9 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   sim::Outcome outcome;
   try {
     run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, shortcuts);
-    if (run.failure && run.failure->at == outcome.end && outcome.end < core::Instant{} + scenario.duration) {
+    if (run.failure && run.failure->signature == sim::kRunaway) {
+      run.repeated = false;  // it has cost enough
+    } else if (run.failure && run.failure->at == outcome.end && outcome.end < core::Instant{} + scenario.duration) {
       shortcuts.ends_at_rest_from = core::Duration::forever();  // what is judged at the end counts at the real end only
       run.failure = sim::try_out(scenario, scenario.seed, &outcome, interrupt_only, shortcuts);
     }

@@ -28,6 +28,7 @@ struct FuzzRun {
   std::shared_ptr<const sim::Scenario> scenario;
   std::optional<sim::Failure> failure;
   core::Duration simulated;
+  core::Duration recovery_needs;  // see sim::Judgement
   std::uint64_t events = 0;
   bool repeated = false;  // it was run a second time, to compare the digests
   bool settled = false;   // it ended in a settled period and had not halted, so liveness was judged

@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "sim/scenario/write/scenario_yaml.hpp"
+#include "sim/world/send_limit.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
@@ -71,10 +72,16 @@ void save_drawn(const Plan& plan, const SaveOptions& options, const FuzzRun& run
   found->second.saved = write_drawn(*run.scenario, comment, path_for(options, signature, run.seed));
 }
 
+std::string save_unfinished(const SaveOptions& options, const sim::Scenario& scenario, std::uint64_t seed) {
+  const fs::path path = path_for(options, "unfinished", seed);
+  write_drawn(scenario, "This run was in progress when the search was interrupted.", path);
+  return path.string();
+}
+
 void shrink_saved(const Plan& plan, const SaveOptions& options, CampaignStats& stats) {
   if (!plan.shrink) return;
   for (auto& [signature, failures] : stats.failures) {
-    if (signature == kNotDeterministic) continue;
+    if (signature == kNotDeterministic || signature == sim::kRunaway) continue;
     for (auto& [seed, run] : failures.first) {
       if (interrupted()) return;
       if (const auto small = write_shrunk(*run.scenario, seed, options, path_for(options, signature, seed)))

@@ -23,6 +23,9 @@ std::string failure_file_name(const std::string& signature, std::uint64_t seed);
 // statistics do not keep this run. Throws BadInput if the folder cannot be written.
 void save_drawn(const Plan& plan, const SaveOptions& options, const FuzzRun& run, CampaignStats& stats);
 
+// Returns the path of its file. Throws BadInput.
+std::string save_unfinished(const SaveOptions& options, const sim::Scenario& scenario, std::uint64_t seed);
+
 // Puts a shrunk scenario in the place of each, unless the plan says not to or the user presses Ctrl-C. Throws BadInput.
 void shrink_saved(const Plan& plan, const SaveOptions& options, CampaignStats& stats);
 

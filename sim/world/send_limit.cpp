@@ -1,0 +1,31 @@
+#include "sim/world/send_limit.hpp"
+
+#include <algorithm>
+
+#include "sim/check/names.hpp"
+
+namespace sim {
+
+std::optional<std::uint64_t> send_limit_of(const Scenario& scenario) {
+  for (const auto& [kind, most] : scenario.expect.at_most)
+    if (scenario.test && kind == core::Kind::send && most >= kLeastSendLimit) return most;
+  return std::nullopt;
+}
+
+void SendLimit::on(const core::Record& record) {
+  if (record.kind != core::Kind::send) return;
+  ++sent_;
+  if (sent_ > most_ - kLeastSendLimit) ++counts_[{record.node, std::string{type_of_message(record)}}];
+}
+
+void SendLimit::report(const core::Config& group, core::RecordSink& records) const {
+  const auto most = std::ranges::max_element(counts_, {}, [](const auto& each) { return each.second; });
+  const auto& [node, type] = most->first;
+  const core::Details details{.text = kRunaway,
+                              .detail = "the run was stopped after " + std::to_string(most_) +
+                                        " messages; the most frequent of the last ones is " + type + " from " +
+                                        Names{group}.of(node) + " (" + counted(most->second, "time") + ")"};
+  records.on({.kind = core::Kind::violation, .node = node, .more = &details});
+}
+
+}  // namespace sim

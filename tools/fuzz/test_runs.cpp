@@ -1,0 +1,88 @@
+#include "tools/fuzz/test_runs.hpp"
+
+#include <algorithm>
+
+#include "sim/world/send_limit.hpp"
+#include "tools/base/interrupt.hpp"
+
+namespace tools {
+namespace {
+
+sim::Scenario with_send_limit(sim::Scenario scenario, std::uint64_t most) {
+  scenario.expect.at_most.emplace_back(core::Kind::send, most);
+  return scenario;
+}
+
+bool was_stopped(const std::optional<FuzzRun>& run) {
+  return run && run->tested.contains(sim::kRunaway);
+}
+
+double pair_seconds(const sim::Scenario& scenario, core::Duration time) {
+  return static_cast<double>(scenario.group.size() * scenario.group.size()) * static_cast<double>(time.ns) / 1e9;
+}
+
+struct HalfOfLimit final : core::RecordSink {
+  void on(const core::Record& record) override {
+    if (record.kind == core::Kind::send && ++sent == sim::kLeastSendLimit / 2) reached = record.at;
+  }
+  std::uint64_t sent = 0;
+  core::Instant reached;
+};
+
+// A sibling that is a storm itself justifies nothing.
+double message_rate_of(const sim::Scenario& scenario) {
+  HalfOfLimit half;
+  InterruptSink interrupt;
+  core::RecordSink* const sinks[] = {&half, &interrupt};
+  const core::Instant end = sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks).end;
+  if (half.sent > sim::kLeastSendLimit && end - half.reached < core::Duration::ms(500)) return 0;
+  return static_cast<double>(half.sent) / pair_seconds(scenario, end - core::Instant{});
+}
+
+}  // namespace
+
+std::uint64_t TestRuns::limit_for(const sim::Scenario& scenario, Siblings siblings) {
+  constexpr double kTimesUsual = 30;
+  const std::scoped_lock lock{mutex_};
+  if (!usual_rate_ && siblings == Siblings::measure) {
+    const double a = message_rate_of(sibling_(1)), b = message_rate_of(sibling_(2));
+    usual_rate_ = a == b ? a : std::clamp(message_rate_of(sibling_(3)), std::min(a, b), std::max(a, b));  // the median
+  }
+  const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(scenario, scenario.duration);
+  return std::max(sim::kLeastSendLimit, static_cast<std::uint64_t>(most));
+}
+
+// Few runs reach the least limit, so the siblings are measured only then.
+std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint64_t seed, bool first) try {
+  const auto of_sends = [](const auto& bound) { return bound.first == core::Kind::send; };
+  if (std::ranges::any_of(drawn.scenario.expect.at_most, of_sends)) return run_drawn(drawn, seed, first);
+  const auto within = [&](std::uint64_t most) {
+    return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from}, seed, first);
+  };
+  const std::uint64_t limit = limit_for(drawn.scenario, Siblings::if_measured);
+  std::optional<FuzzRun> run = within(limit);
+  if (was_stopped(run))
+    if (const std::uint64_t higher = limit_for(drawn.scenario, Siblings::measure); higher > limit) run = within(higher);
+  if (run && !was_stopped(run)) run->scenario = std::make_shared<const sim::Scenario>(drawn.scenario);
+  if (run && drawn.scenario.expect.at_most.empty()) run->tested.erase("expect at_most");
+  return run;
+} catch (const CutShort&) {
+  return std::nullopt;
+}
+
+std::optional<FuzzRun> TestRuns::run(const Drawn& drawn, std::uint64_t seed, bool first) {
+  constexpr core::Duration kTimeouts = core::Duration::s(16);  // of the requests before and after the outage
+  std::optional<FuzzRun> run = run_within_limit(drawn, seed, first);
+  if (run && !run->failure && run->recovery_needs > core::Duration{} && drawn.scenario.events.empty()) {
+    Drawn longer = drawn;
+    longer.scenario.test->stop = drawn.scenario.test->stop + run->recovery_needs + kTimeouts;
+    longer.scenario.duration = drawn.scenario.duration + run->recovery_needs + kTimeouts;
+    run = run_within_limit(longer, seed, first);
+  }
+  if (run) return run;
+  const std::scoped_lock lock{mutex_};
+  unfinished_.emplace(seed, drawn.scenario);
+  return std::nullopt;
+}
+
+}  // namespace tools

@@ -1,0 +1,36 @@
+// The runs of a search in programs or servers, of which nobody knows beforehand how long they must be. One that sends
+// far more messages than its siblings is stopped. One that ends before the group has recovered is made longer.
+#pragma once
+
+#include <functional>
+#include <mutex>
+
+#include "tools/fuzz/fuzz_run.hpp"
+
+namespace tools {
+
+// Several threads may use it. No result depends on their order, or on which other seeds have run.
+class TestRuns {
+ public:
+  // `sibling`: draws a scenario of the search for a seed.
+  explicit TestRuns(std::function<sim::Scenario(std::uint64_t)> sibling) : sibling_{std::move(sibling)} {}
+
+  // As run_drawn().
+  std::optional<FuzzRun> run(const Drawn& drawn, std::uint64_t seed, bool first);
+
+  // By seed: the runs that Ctrl-C has ended. REQUIRES: no run is in progress.
+  [[nodiscard]] const std::map<std::uint64_t, sim::Scenario>& unfinished() const { return unfinished_; }
+
+ private:
+  enum class Siblings : bool { if_measured, measure };
+
+  std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool first);
+  std::uint64_t limit_for(const sim::Scenario& scenario, Siblings siblings);
+
+  std::function<sim::Scenario(std::uint64_t)> sibling_;
+  std::mutex mutex_;
+  std::optional<double> usual_rate_;  // messages for each second and pair of nodes
+  std::map<std::uint64_t, sim::Scenario> unfinished_;
+};
+
+}  // namespace tools
