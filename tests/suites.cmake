@@ -56,6 +56,7 @@ suite(corpora 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
 suite(one_program 5 QUICK ${with_ptrace} ${program} run scenarios/programs/broadcast.yaml scenarios/programs/broadcast-once.yaml)
 suite(programs 150 ${with_ptrace} $<TARGET_FILE:tools_tests> [programs])
 suite(planted 100 ${with_ptrace} ${tests}/planted/run ${program} --quick)
+suite(wrong 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
 suite(servers 200 ${tests}/servers/run ${program})
 if(CMAKE_CXX_FLAGS MATCHES sanitize)  # what CI has time for
   suite(programs_sample 100 ${with_ptrace} $<TARGET_FILE:tools_tests> --filenames-as-tags

@@ -1,0 +1,143 @@
+"""A primary with proxies, for every workload. The first node has the state, and the others pass requests on to it.
+
+usage: system.py WORKLOAD WAY [server | adapter]     WAY: `right`, or how it is wrong
+"""
+import copy
+import json
+import os
+import select
+import socket
+import sys
+import time
+
+from models import MODELS
+
+WORKLOAD, WAY, ROLE = [*sys.argv[1:], "program"][:3]
+SERVER, ADAPTER = 5000, 5001
+UPDATES = {"echo", "generate", "broadcast", "add", "write", "send", "txn", "submit"}
+
+
+def invented(value, key=""):
+    """The request with values that no client uses."""
+    if key == "txn":
+        return [[step, name, written and written + 10**6] for step, name, written in value]
+    if isinstance(value, dict):
+        return {name: invented(one, name) for name, one in value.items()}
+    if key in ("echo", "event"):
+        return value + "000"
+    return value + 10**6 if key in ("message", "element", "delta", "value", "msg") else value
+
+
+class Node:
+    def __init__(self):
+        self.name = self.primary = self.delayed = None
+        self.model, self.updates = MODELS[WORKLOAD](), 0
+        self.answers, self.passed_on, self.delivered = {}, {}, 0
+        self.began = time.monotonic()
+
+    def send(self, to, body):
+        line = json.dumps({"src": self.name, "dest": to, "body": body}) + "\n"
+        if ROLE == "server":
+            udp.sendto(line.encode(), (to, SERVER) if to.startswith("n") else ("127.0.0.1", ADAPTER))
+        else:
+            os.write(1, line.encode())
+
+    def execute(self, request):
+        """Every third update goes wrong."""
+        if request["type"] not in UPDATES:
+            return self.model.apply(request)
+        self.updates += 1
+        way = WAY if self.updates % 3 == 0 else "right"
+        model = copy.deepcopy(self.model) if way in ("loses", "reorders") else self.model
+        answer = model.apply(invented(request) if way == "invents" else request)
+        if way == "invents" and "txn" in request:
+            answer["txn"] = [got if got[0] == "r" else asked for got, asked in zip(answer["txn"], request["txn"], strict=True)]
+        if way == "repeats":
+            self.model.apply(request)
+        if self.delayed:
+            self.model.apply(self.delayed)
+        self.delayed = request if way == "reorders" else None
+        return answer
+
+    def on_request(self, client, request):
+        key = f"{client}:{request['msg_id']}"
+        if WAY == "never-answers":
+            return
+        if WAY == "stops" and time.monotonic() > self.began + 4:
+            self.send(client, {"type": "error", "code": 11, "in_reply_to": request["msg_id"]})
+        elif self.name == self.primary:
+            self.send(client, self.answer(key, request))
+        else:
+            self.passed_on[key] = (time.monotonic(), {"type": "pass", "key": key, "request": request})
+            self.send(self.primary, self.passed_on[key][1])
+
+    def answer(self, key, request):
+        if key not in self.answers:
+            head = {"type": request["type"] + "_ok", "in_reply_to": request["msg_id"]}
+            self.answers[key] = head | self.execute(request)
+            self.deliver(0, self.model.events)
+        return self.answers[key]
+
+    def deliver(self, first, events):
+        events = events[self.delivered - first:]
+        for event in reversed(events) if WAY == "reorders" else events:
+            self.delivered += 1
+            self.send("judge", {"type": "deliver", "event": event, "seq": self.delivered})
+
+    def on_message(self, source, body):
+        if body["type"] == "init":
+            self.name = body["node_id"]
+            self.primary = self.name if WAY == "never-replicates" else body["node_ids"][0]
+        if body["type"] in ("init", "topology"):
+            self.send(source, {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]})
+        elif source.startswith("c"):
+            self.on_request(source, body)
+        elif self.name:
+            self.on_peer(source, body)
+
+    def on_peer(self, source, body):
+        if body["type"] == "pass":
+            self.send(source, {"type": "result", "key": body["key"], "answer": self.answer(body["key"], body["request"])})
+        elif body["type"] == "result" and self.passed_on.pop(body["key"], None):
+            self.send(body["key"].split(":")[0], body["answer"])
+        elif body["type"] == "fetch":
+            self.send(source, body | {"type": "events", "events": self.model.events[body["first"]:]})
+        elif body["type"] == "events":
+            self.deliver(body["first"], body["events"])
+
+    def tick(self):
+        self.passed_on = {key: one for key, one in self.passed_on.items() if one[0] + 3 > time.monotonic()}
+        for _, body in self.passed_on.values():
+            self.send(self.primary, body)
+        if WORKLOAD == "total-order" and self.name != self.primary:
+            self.send(self.primary, {"type": "fetch", "first": self.delivered})
+
+
+def serve(descriptor):
+    node, rest, due = Node(), b"", time.monotonic()
+    while True:
+        if select.select([descriptor], [], [], max(0, due - time.monotonic()))[0]:
+            *lines, rest = (rest + os.read(descriptor, 1 << 16)).split(b"\n")
+            for message in map(json.loads, lines):
+                node.on_message(message["src"], message["body"])
+        if time.monotonic() >= due:
+            due = time.monotonic() + 0.5
+            node.tick()
+
+
+def adapt():
+    time.sleep(0.2)  # until the server listens
+    while True:
+        if 0 in select.select([0, udp], [], [])[0]:
+            udp.sendto(os.read(0, 1 << 15), ("127.0.0.1", SERVER))
+        else:
+            os.write(1, udp.recv(1 << 16))
+
+
+if ROLE == "program":
+    serve(0)
+udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+udp.bind(("", SERVER if ROLE == "server" else ADAPTER))
+if ROLE == "server":
+    serve(udp.fileno())
+adapt()
