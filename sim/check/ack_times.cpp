@@ -16,7 +16,7 @@ AckTimes::AckTimes(const Scenario& scenario, const Connectivity& connectivity, c
       nodes_(on_ ? scenario.group.size() : 0) {}
 
 void AckTimes::on_submit(const core::Record& record, EventIndex event) {
-  if (on_) nodes_[record.node].open.emplace(event, record.at);
+  if (on_) nodes_[record.node].open.emplace(event, nodes_[record.node].clock(record.at));
 }
 
 void AckTimes::on_decided(const core::Record& record, EventIndex event) {
@@ -24,7 +24,10 @@ void AckTimes::on_decided(const core::Record& record, EventIndex event) {
   Node& node = nodes_[record.node];
   const auto found = node.open.find(event);
   if (found == node.open.end()) return;
-  if (node.well) measure(node, event, found->second, record.at, true);
+  if (node.well)
+    measure({event, node.clock(record.at) - found->second, true});
+  else
+    skipped_.add(Exemption::no_quorum);
   node.open.erase(found);
 }
 
@@ -35,7 +38,7 @@ void AckTimes::on_snapshot(const core::Record& record) {
   Node& node = nodes_[record.node];
   std::erase_if(node.open, [&](const auto& entry) {
     if (!history_.decided(record.node, entry.first)) return false;
-    if (node.well) measure(node, entry.first, entry.second, record.at, true);
+    if (node.well) measure({entry.first, node.clock(record.at) - entry.second, true});
     return true;
   });
 }
@@ -48,6 +51,7 @@ void AckTimes::update(core::Instant at) {
     Node& node = nodes_[i];
     if (well.has(i) == node.well) continue;
     if (node.well) leave(node, at);
+    node.before = node.clock(at);
     node.well = !node.well;
     node.since = at;
   }
@@ -61,13 +65,12 @@ void AckTimes::end(core::Instant at) {
 // The oldest open event has waited longest. Events that were lost with their node's memory wait no more.
 void AckTimes::leave(Node& node, core::Instant at) {
   std::erase_if(node.open, [&](const auto& entry) { return history_.facts(entry.first).forgotten; });
-  if (!node.open.empty()) measure(node, node.open.begin()->first, node.open.begin()->second, at, false);
+  if (!node.open.empty()) measure({node.open.begin()->first, node.clock(at) - node.open.begin()->second, false});
 }
 
-void AckTimes::measure(const Node& node, EventIndex event, core::Instant submitted, core::Instant until,
-                       bool answered) {
-  const Duration length = until - std::max(submitted, node.since);
-  if (longest_.event == 0 || length > longest_.length) longest_ = {event, length, answered};
+void AckTimes::measure(const Wait& wait) {
+  ++measured_;
+  if (longest_.event == 0 || wait.length > longest_.length) longest_ = wait;
 }
 
 Expectation AckTimes::answer(const LivenessChecker& liveness) const {
@@ -81,11 +84,15 @@ Expectation AckTimes::answer(const LivenessChecker& liveness) const {
   const std::vector<Span>& leaderless = liveness.leaderless();
   const bool early =
       !leaderless.empty() && leaderless.front().from == core::Instant{} && facts.submitted < leaderless.front().to;
-  return {"acked_within", longest_.length <= limit,
+  return {"acked_within",
+          longest_.length <= limit,
           "the longest wait was " + in_seconds(longest_.length) + ": " + event +
               (longest_.answered ? "was answered then" : "was not answered in that time") + "; the limit is " +
               in_seconds(limit),
-          early ? "late at the start" : "late"};
+          early ? "late at the start" : "late",
+          0,
+          measured_,
+          skipped_};
 }
 
 }  // namespace sim

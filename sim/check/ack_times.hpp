@@ -1,6 +1,6 @@
 // Measures how long events wait for their `ack` (or `reject`), for the expectation `acked_within`. An event waits only
 // while its node belongs to the well quorum (well_quorum.hpp; with `quorum: none`, while it runs): if the node crashes
-// or is cut off, the wait ends, and a new one begins when it is back.
+// or is cut off, its clock stops until it is back.
 #pragma once
 
 #include <map>
@@ -33,7 +33,10 @@ class AckTimes {
   struct Node {
     bool well = false;  // belongs to the well quorum, since `since`
     core::Instant since;
-    std::map<EventIndex, core::Instant> open;  // accepted and not answered; when each wait began, ascending
+    Duration before;                      // how long it has belonged to it before that
+    std::map<EventIndex, Duration> open;  // accepted and not answered; when each wait began by clock(), ascending
+
+    [[nodiscard]] Duration clock(core::Instant now) const { return well ? before + (now - since) : before; }
   };
   struct Wait {
     EventIndex event = 0;  // 0: none was measured
@@ -41,7 +44,7 @@ class AckTimes {
     bool answered = false;
   };
 
-  void measure(const Node& node, EventIndex event, core::Instant submitted, core::Instant until, bool answered);
+  void measure(const Wait& wait);
   void leave(Node& node, core::Instant at);
 
   const Scenario& scenario_;
@@ -51,6 +54,8 @@ class AckTimes {
   bool on_;  // the scenario asks for it
   std::vector<Node> nodes_;
   Wait longest_;
+  std::uint64_t measured_ = 0;
+  Skipped skipped_;
 };
 
 }  // namespace sim
