@@ -46,6 +46,10 @@ class BitSet {
     return left;
   }
 
+  [[nodiscard]] bool equals(const BitSet& other) const {
+    return count() == other.count() && count() == count_common(other);
+  }
+
   // Calls `use(number)` for each element, ascending.
   void each(auto&& use) const {
     any([&](std::size_t number) { return use(number), false; });

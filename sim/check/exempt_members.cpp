@@ -96,7 +96,7 @@ std::optional<Exemption> ExemptMembers::own_exemption(Member member, bool led, I
   if (led && node.awaits_leader) grant(member, Exemption::election, at + quorum_.speed().pace * 4);
   const bool elects = !led && lasts(std::max(elections_.election_until(), node.seeks_until), at);
   node.awaits_leader = elects || (!led && lasts(elections_.slow_node_until(), at));
-  if (held_up_) return Exemption::bad_link;
+  if (led ? held_up_.has(member) : held_up_.count() > 0) return Exemption::bad_link;
   if (node.awaits_leader) return elects ? Exemption::election : Exemption::slow_node;
   for (std::size_t i = 0; i < kExemptions; ++i)
     if (lasts(node.until[i], at)) return static_cast<Exemption>(i);

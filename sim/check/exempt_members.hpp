@@ -20,7 +20,7 @@ class ExemptMembers {
   // None of these shows before the next refresh().
   void on_change(const QuorumChange& change, core::Instant at);
   void on_new_leader(core::Instant at);
-  void on_held_up(bool any) { held_up_ = any; }
+  void on_held_up(const BitSet& ends) { held_up_ = ends; }
   // The scenario has dropped or delayed a message on this link.
   void on_lost(core::Link link, core::MessageType type, core::Instant at);
   // The member has delivered something. Returns true if it has caught up with that.
@@ -52,7 +52,7 @@ class ExemptMembers {
   const QuorumWatch& quorum_;
   const ElectionTimes& elections_;
   std::vector<Node> nodes_;
-  bool held_up_ = false;
+  BitSet held_up_;  // the ends of links
   core::Instant valid_until_ = core::Instant::never();
 };
 

@@ -39,14 +39,16 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "the well quorum.",
      "Until the faults end. A halt of built-in nodes is final."},
     {"bad_link", "all three",
-     "Messages that a `link` fault delayed are still in transit. For `liveness` and `bully` also: a `link` fault is in "
+     "Messages that a `link` fault delayed are still in transit; for `progress`, only from or to the member or its "
+     "leader, if it has one. For `liveness` and `bully` also: a `link` fault is in "
      "force, or a connected group is not fully connected.",
      "Until the fault ends and the next message on that link arrives; after a quorum becomes quicker, eight times the "
      "difference."},
     {"settling", "`liveness`, `bully`", "The run starts, a fault begins or ends, or the voters change.",
      "`expect.settle`."},
     {"election", "all three",
-     "A fault takes the leader or a candidate, or a quorum forms. For `liveness` and `bully`: the lead is handed over "
+     "A fault takes the leader or a candidate, a quorum forms, or `messages:` drops or delays one while a member has "
+     "no leader. For `liveness` and `bully`: the lead is handed over "
      "because of a slow disk, or to a member that has caught up.",
      "The election time, and only until four round trips after the member has a leader in the well quorum. With "
      "`takeover: eager`, also the transfer time of what a candidate lacks. A hand-over: `answer_timeout` and "
@@ -80,6 +82,7 @@ struct JudgedTime {
   std::array<core::Duration, kExemptions> exempt{};
   // Only `progress`, summed over the members: how long events waited, and how much of that was not exempt.
   core::Duration waited{}, waited_judged{};
+  core::Duration longest_allowed{};  // to an event when it was accepted
 
   void book(Exemption exemption, core::Duration time) {
     core::Duration& sum = exempt[static_cast<std::size_t>(exemption)];

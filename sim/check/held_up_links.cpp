@@ -56,11 +56,16 @@ bool HeldUpLinks::on(const core::Record& record) {
 }
 
 bool HeldUpLinks::update() {
-  const bool any = std::any_of(links_.begin(), links_.end(), [&](const HeldUp& held) {
-    return held.message != 0 && connectivity_->live(held.link.from) && connectivity_->live(held.link.to) &&
-           connectivity_->open(held.link);
-  });
-  return std::exchange(any_, any) != any;
+  std::swap(ends_, ends_before_);
+  ends_.clear();
+  for (const HeldUp& held : links_) {
+    const auto [from, to] = held.link;
+    if (held.message == 0 || !connectivity_->live(from) || !connectivity_->live(to) || !connectivity_->open(held.link))
+      continue;
+    ends_.insert(from);
+    ends_.insert(to);
+  }
+  return !ends_.equals(ends_before_);
 }
 
 }  // namespace sim

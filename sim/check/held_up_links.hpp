@@ -20,8 +20,9 @@ class HeldUpLinks {
   bool on(const core::Record& record);
   [[nodiscard]] bool empty() const { return links_.empty(); }
   // A message between two live nodes is held up.
-  [[nodiscard]] bool any() const { return any_; }
-  // To be called after each record about messages, nodes or links. Returns true if any() has changed.
+  [[nodiscard]] bool any() const { return ends_.count() > 0; }
+  [[nodiscard]] const BitSet& ends() const { return ends_; }  // of those links
+  // To be called after each record about messages, nodes or links. Returns true if ends() has changed.
   bool update();
 
  private:
@@ -37,7 +38,7 @@ class HeldUpLinks {
   const Connectivity* connectivity_;
   std::vector<std::vector<core::Member>> faults_;  // the nodes of each link fault in force
   std::vector<HeldUp> links_;
-  bool any_ = false;
+  BitSet ends_, ends_before_;
 };
 
 }  // namespace sim

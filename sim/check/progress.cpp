@@ -29,6 +29,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
   added.event = event;
   added.volume = Volume::of(record);
   added.allowed = allowances_at(record.node, waiting() + added.volume)({});
+  if (quorum_.has(record.node)) times_.longest_allowed = std::max(times_.longest_allowed, added.allowed.sum());
   if (record.event != nullptr)
     for (const core::EventId& id : record.event->depends_on)
       if (const EventIndex cause = quorum_.sources().history.find(id); cause != 0) added.causes.push_back(cause);
@@ -113,11 +114,11 @@ void ProgressChecker::on_send(const Record& record) {
   exempt_.refresh(record.at);
 }
 
-void ProgressChecker::on_held_up(bool any, bool arrived_late, Instant at) {
+void ProgressChecker::on_held_up(const BitSet& ends, bool arrived_late, Instant at) {
   if (!on_) return;
   judge_all(at);
   if (arrived_late) elections_.allow_election(at);
-  exempt_.on_held_up(any);
+  exempt_.on_held_up(ends);
   exempt_.refresh(at);
 }
 

@@ -31,8 +31,8 @@ class ProgressChecker {
   void on_state(const core::Record& record);        // deliver, snapshot
   void on_disturbance(const core::Record& record);  // of nodes, links, disks or voters
   void on_send(const core::Record& record);
-  // `any`: a link holds up messages now. `arrived_late`: such a message has just arrived.
-  void on_held_up(bool any, bool arrived_late, core::Instant at);
+  // `ends`: of the links that hold up messages now. `arrived_late`: such a message has just arrived.
+  void on_held_up(const BitSet& ends, bool arrived_late, core::Instant at);
   void end(core::Instant at);
 
   [[nodiscard]] bool needs_messages() const { return on_ && !fates_.empty(); }

@@ -20,11 +20,22 @@ std::uint64_t bits_per_second(const SubmitLoad& load) {
   return rate / spread_ms * length_ms + rate % spread_ms * length_ms / spread_ms;  // the whole product may be too large
 }
 
+std::uint64_t peak_of(const std::vector<SubmitLoad>& loads) {
+  std::uint64_t peak = 0;
+  for (const SubmitLoad& newest : loads) {
+    std::uint64_t sum = 0;
+    for (const SubmitLoad& load : loads)
+      if (load.start <= newest.start && newest.start < std::max(load.stop, load.start + kSpread))
+        sum += bits_per_second(load);
+    peak = std::max(peak, sum);
+  }
+  return peak;
+}
+
 }  // namespace
 
-WellQuorumFinder::WellQuorumFinder(const Sources& sources) : sources_{sources} {
-  for (const SubmitLoad& load : sources.scenario.workload) load_ += bits_per_second(load);
-}
+WellQuorumFinder::WellQuorumFinder(const Sources& sources)
+    : sources_{sources}, load_{peak_of(sources.scenario.workload)} {}
 
 bool WellQuorumFinder::is_well(Member member) const {
   return sources_.connectivity.live(member) && sources_.electorate.remembering().has(member) &&

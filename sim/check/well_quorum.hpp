@@ -42,7 +42,7 @@ class WellQuorumFinder {
   [[nodiscard]] bool is_well(Member member) const;
   // Their disks and their link, if it is open, would do for the quickest quorum.
   [[nodiscard]] bool are_quick(Member a, Member b) const;
-  // The workload of the scenario, without repeats.
+  // The peak of the scenario's workload, without repeats.
   [[nodiscard]] std::uint64_t load_bits_per_second() const { return load_; }
 
  private:

@@ -27,7 +27,8 @@ std::string judged_text(const sim::JudgedTime& time) {
 
 std::string waited_text(const sim::JudgedTime& time) {
   return sim::in_seconds(time.waited) + " at all nodes together; progress judged " +
-         std::to_string(static_cast<int>(100 * ratio_of(time.waited_judged, time.waited))) + "% of that";
+         std::to_string(static_cast<int>(100 * ratio_of(time.waited_judged, time.waited))) +
+         "% of that, and allowed up to " + sim::in_seconds(time.longest_allowed);
 }
 
 Json judged_json(const std::vector<sim::JudgedTime>& times) {
@@ -38,6 +39,7 @@ Json judged_json(const std::vector<sim::JudgedTime>& times) {
     one = {{"share", ratio_of(time.judged(), time.total)}, {"judged_s", ratio_of(time.judged(), second)}};
     if (time.invariant == "progress") {
       one["waited_s"] = ratio_of(time.waited, second);
+      one["longest_allowed_s"] = ratio_of(time.longest_allowed, second);
       one["waited_share"] = ratio_of(time.waited_judged, time.waited);
     }
     for (std::size_t i = 0; i < sim::kExemptions; ++i)
