@@ -52,6 +52,7 @@ class Connectivity {
   // No link fault is in force, and within each component every node reaches every other one directly.
   [[nodiscard]] bool clean() const { return link_faults_.empty() && clean_; }
   [[nodiscard]] bool all_direct() const { return clean_; }  // the second of these
+  [[nodiscard]] bool any_link_fault() const { return !link_faults_.empty(); }
 
  private:
   enum class State : std::uint8_t { down, live, paused };

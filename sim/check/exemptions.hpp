@@ -43,7 +43,7 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "leader, if it has one. For `liveness` and `bully` also: a `link` fault is in "
      "force, or a connected group is not fully connected.",
      "Until the fault ends and the next message on that link arrives; after a quorum becomes quicker, eight times the "
-     "difference."},
+     "difference. Closed links delay the deadline for deliveries by three election timeouts."},
     {"settling", "`liveness`, `bully`", "The run starts, a fault begins or ends, or the voters change.",
      "`expect.settle`."},
     {"election", "all three",

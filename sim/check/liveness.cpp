@@ -15,22 +15,34 @@ LivenessChecker::LivenessChecker(const Sources& sources, Findings& findings)
     : sources_{sources}, findings_{&findings}, names_{sources.scenario.group} {}
 
 void LivenessChecker::end_period(Instant at) {
-  if (!settled(at)) return;
-  any_settled_ = true;
-  if (sources_.electorate.halted()) return;
+  any_settled_ = any_settled_ || settled(at);
+  if ((!settled(at) && !must_relay(at)) || sources_.electorate.halted()) return;
   const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i) {
     if (!components[i].majority) continue;
     findings_->exercised(Invariant::liveness);
-    findings_->exercised(Invariant::bully);
-    end_tenure(components[i], tenures_[i], is_handing_over(components[i], tenures_[i], at), at);
+    if (settled(at)) {
+      findings_->exercised(Invariant::bully);
+      end_tenure(components[i], tenures_[i], is_handing_over(components[i], tenures_[i], at), at);
+    }
     check_deliveries(components[i], at);
   }
 }
 
+// Some nodes have reached each other only through others, or in one direction, for long.
+bool LivenessChecker::must_relay(Instant at) const {
+  return !sources_.connectivity.all_direct() && !sources_.connectivity.any_link_fault() && !sources_.held_up.any() &&
+         at > settled_from() + time_to_relay();
+}
+
+Duration LivenessChecker::time_to_relay() const {
+  return sources_.connectivity.all_direct() ? Duration{} : sources_.scenario.group.timing.election_timeout * 3;
+}
+
 void LivenessChecker::before_decision(Member node, Instant submitted, Instant at) {
   const core::Timing& timing = sources_.scenario.group.timing;
-  if (submitted >= at - (timing.election_timeout + timing.hold_timeout) || at < next_look_ || !settled(at)) return;
+  if (submitted >= at - (timing.election_timeout + timing.hold_timeout) || at < next_look_) return;
+  if (!settled(at) && !must_relay(at)) return;
   if (sources_.electorate.halted() || !findings_->judges(Invariant::liveness)) return;
   next_look_ = at + timing.heartbeat_interval;
   for (const Component& component : sources_.connectivity.components())
@@ -197,7 +209,8 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
 
 void LivenessChecker::check_deliveries(const Component& component, Instant until) {
   const core::Timing& timing = sources_.scenario.group.timing;
-  const Instant latest = until - (timing.election_timeout + timing.hold_timeout + sources_.fitness.transfer_time());
+  const Instant latest =
+      until - (timing.election_timeout + timing.hold_timeout + sources_.fitness.transfer_time() + time_to_relay());
   const BitSet due = sources_.history.accepted(latest, component.members);
   component.members.each([&](std::size_t member) {
     const auto node = static_cast<Member>(member);

@@ -4,6 +4,7 @@
 // A disturbance is a fault, a crash, a restart, a change of the voters and the like. A period between two disturbances
 // counts as settled when the scenario's `expect.settle` has passed, unless a link fault is in force or some links are
 // open in one direction only. Only settled periods are judged, and nothing after the group has halted by design.
+// Where only some links are closed, deliveries are still due, three election timeouts later.
 // All other time is booked to an exemption (sim/check/exemptions.hpp).
 #pragma once
 
@@ -80,6 +81,8 @@ class LivenessChecker {
   [[nodiscard]] bool hands_over(const Tenure& gap, core::Member next, core::Instant at) const;
   [[nodiscard]] bool has_caught_up(core::Member next, const Tenure& gap) const;
   [[nodiscard]] bool is_handing_over(const Component& component, const Tenure& gap, core::Instant at) const;
+  [[nodiscard]] bool must_relay(core::Instant at) const;
+  [[nodiscard]] Duration time_to_relay() const;
   void check_deliveries(const Component& component, core::Instant until);
   void set_leaderless(bool leaderless, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;

@@ -51,8 +51,8 @@ void draw_gray_failures(std::uint64_t seed, Scenario& scenario, Duration begin, 
 // disk takes its place. Returns that member, or kNobody. Uses a random stream of its own.
 Member draw_replacements(std::uint64_t seed, Scenario& scenario, Duration end);
 
-// Gives the scenario a load, one kind of trouble until `end`, and a calm. REQUIRES: it has three nodes or more, and
-// neither faults nor events; end >= 10 s.
+// Gives the scenario a load, one kind of trouble until `end` or for a minute, and a calm. REQUIRES: it has three nodes
+// or more, and neither faults nor events; end >= 10 s.
 void draw_strain(Random& random, Scenario& scenario, Duration end);
 
 // Likewise, with faults that aim at the rare exchanges of messages.

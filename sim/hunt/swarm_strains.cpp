@@ -89,15 +89,53 @@ void loss_after_large_event(const Strain& strain) {
 constexpr std::array kStrains{faltering_leader, troubled_failover, failing_claimants,
                               saturated_leader, shuffled_burst,    loss_after_large_event};
 
+void lasting_partition(const Strain& strain) {
+  strain.add(strain.begin, ShapedPartition{strain.random.one_in(2) ? Shape::bridge : Shape::ring});
+}
+
+// Some links of one member, often the highest.
+void lasting_cuts(const Strain& strain) {
+  const core::Config& group = strain.scenario.group;
+  Member member = strain.any_member();
+  if (!strain.random.one_in(3))
+    for (Member other = 0; other < group.size(); ++other)
+      if (group.outranks(other, member)) member = other;
+  Cut cut{Strain::only(member), {}, strain.random.one_in(3)};
+  for (Member other = 0; other < group.size(); ++other)
+    if (other != member && (cut.to.empty() || !strain.random.one_in(3))) cut.to.push_back(Strain::only(other).front());
+  if (strain.random.one_in(2)) std::swap(cut.from, cut.to);
+  strain.add(strain.random.one_in(3) ? Duration::ms(1) : strain.begin, std::move(cut));
+}
+
+void lasting_slow_leader(const Strain& strain) {
+  const Target leader = Strain::word(Atom::Who::leader);
+  const Latency latency{Latency::Shape::fixed, strain.detections(20, 80), {}};
+  LinkPatch slow;
+  slow.latency = latency;
+  if (strain.scenario.group.storage == core::Storage::durable && strain.random.one_in(2))
+    strain.add(strain.begin, DiskFault{.what = DiskFault::What::slow, .who = leader, .latency = latency});
+  else
+    strain.add(strain.begin, LinkFault{leader, Strain::word(Atom::Who::all), slow, strain.random.one_in(2)});
+}
+
+// These outlast every exemption.
+constexpr std::array kLastingStrains{lasting_partition, lasting_cuts, lasting_slow_leader};
+constexpr Duration kLasting = Duration::s(60);
+
 }  // namespace
 
 void draw_strain(Random& random, Scenario& out, Duration end) {
   out.network.loss_ppm = 0;
   out.links.clear();
+  const bool lasting = random.one_in(4);
+  if (lasting) {
+    out.duration = out.duration + kLasting - end;
+    end = kLasting;
+  }
   const Target all = Strain::word(Atom::Who::all);
   out.workload = {{.interval = random.ms(100, 500), .from = all, .start = {}, .stop = end, .size = 20}};
   const Duration begin = out.group.timing.answer_timeout + random.ms(300, 2'000);
-  random.pick(kStrains)({random, out, begin, end});
+  (lasting ? random.pick(kLastingStrains) : random.pick(kStrains))({random, out, begin, end});
   out.faults.push_back({.trigger = At{end + Duration::ms(1)}, .action = Calm{all}, .lasts = {}});
 }
 

@@ -202,3 +202,17 @@ TEST_CASE("the longest time without a leader") {
     CHECK(log.end_s(30).longest_leaderless == Duration::s(1));
   }
 }
+
+TEST_CASE("liveness: a node that reaches the leader only through others must deliver too") {
+  HandMadeRun log{3};
+  log.start_all().lead(n3, 1).fault("cut", 0, between({n1}, {n3})).at_s(1).submit(b1).deliver({n2, n3}, 1, b1);
+  SECTION("in time") {
+    CHECK(log.at_s(29).deliver(n1, 1, b1).at_s(60).broken().empty());
+  }
+  SECTION("late") {
+    CHECK(log.at_s(31).deliver(n1, 1, b1).at_s(60).broken() == Names{"liveness"});
+  }
+  SECTION("never") {
+    CHECK(log.at_s(60).broken() == Names{"liveness"});
+  }
+}
