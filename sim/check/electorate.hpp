@@ -38,6 +38,8 @@ class Electorate {
   // The node starts with this record and has lost its memory.
   [[nodiscard]] bool forgets(const core::Record& record) const;
 
+  [[nodiscard]] const BitSet& voters() const { return voters_; }
+  [[nodiscard]] bool is_leaving(core::Member node) const { return leaving_.has(node); }
   // The voters whose votes count: those that have their memory.
   [[nodiscard]] const BitSet& remembering() const { return remembering_; }
   // These nodes form a quorum by themselves.

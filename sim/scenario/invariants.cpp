@@ -42,7 +42,9 @@ const std::vector<InvariantRule>& invariants() {
       {"honesty",
        "Only messages of a liar are refused as lies: correct nodes never contradict each other. Judged even if it is "
        "not listed."},
-      {"membership", "A member leaves the group only if it was asked to leave, or was removed."}};
+      {"membership",
+       "A member leaves the group only if it was asked to leave, or was removed. In a settled majority, a join, leave "
+       "or removal completes within `election_timeout` and `hold_timeout`."}};
   return all;
 }
 

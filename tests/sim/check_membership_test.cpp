@@ -24,3 +24,31 @@ TEST_CASE("membership: a member leaves only if it was asked to, and only once fo
       .deliver_voters({3}, 2, core::EventId::made_in(1, 2), "0 1 2 3");
   CHECK_FALSE(may_leave(0));
 }
+
+TEST_CASE("membership: a requested change completes, if the others can do without the member") {
+  using namespace records;
+  HandMadeRun run(3);
+  run.scenario.membership = {{sim::MembershipChange::Kind::leave, {{.member = n1}}, {}}};
+  const auto is_late = [&] { return run.lead(n3, 1).at_s(30).broken().contains("membership"); };
+  SECTION("a join") {
+    run.scenario.group.members[n1].founder = false;
+    run.start_all();
+    CHECK(is_late());
+  }
+  SECTION("a removal") {
+    run.start_all().crash(n1).fault("remove", 0, {}, {n1});
+    CHECK(is_late());
+  }
+  SECTION("a leave") {
+    run.start_all().leave(n1);
+    CHECK(is_late());
+  }
+  SECTION("a leave that completes") {
+    run.start_all().leave(n1).deliver_voters({n1, n2, n3}, 1, EventId::made_in(1, 1), "1 2").left(n1);
+    CHECK_FALSE(is_late());
+  }
+  SECTION("a leave of a member that the quorum needs") {
+    run.start_all().crash(n2).leave(n1);
+    CHECK_FALSE(is_late());
+  }
+}

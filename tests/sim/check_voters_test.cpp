@@ -90,7 +90,7 @@ TEST_CASE("who votes: from the ordering of the entry on, a quorum must be one of
   }
   SECTION("three of the four are one of the three") {
     log.at_s(2).crash(n3).at_s(30);
-    CHECK(log.broken() == Names{"bully", "liveness"});
+    CHECK(log.broken() == Names{"bully", "liveness", "membership"});
   }
   SECTION("nor when later entries follow it") {
     log.order(n1, 2, a1, 2).at_s(2).crash(n3).crash(n4).at_s(30);
@@ -165,7 +165,7 @@ TEST_CASE("a node that is about to leave does not have to lead") {
   }
   SECTION("asking to leave is a disturbance") {
     log.at_s(15).follow(n5, 1).at_s(15).lead(n4, 2).at_s(40);
-    CHECK(log.broken().empty());
+    CHECK(log.broken() == Names{"membership"});  // it never leaves
   }
   SECTION("a restart makes it stay") {
     log.at_s(2).crash(n5).restart(n5).lead(n5, 2).at_s(20);

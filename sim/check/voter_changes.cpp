@@ -1,0 +1,56 @@
+#include "sim/check/voter_changes.hpp"
+
+namespace sim {
+
+void VoterChanges::begin_period(const core::Record& disturbance) {
+  removed_.clear();
+  if (disturbance.kind != core::Kind::fault || disturbance.more == nullptr || disturbance.more->text != "remove")
+    return;
+  for (const Member member : disturbance.more->nodes) removed_.insert(member);
+}
+
+const char* VoterChanges::open_change(Member member, const Component& component) const {
+  const Electorate& electorate = sources_.electorate;
+  if (removed_.has(member) && electorate.voters().has(member)) return " has not been removed";
+  if (!component.members.has(member) || electorate.may_lead(member)) return nullptr;
+  return electorate.is_leaving(member) ? " has not left" : " has not got its vote";
+}
+
+std::optional<Exemption> VoterChanges::exemption(Member member, const Component& component, core::Instant at) const {
+  const core::Config& group = sources_.scenario.group;
+  BitSet others = sources_.electorate.voters();
+  others.erase(member);
+  if (component.highest == core::kNobody || component.members.count_common(others) < group.quorum_of(others.count()))
+    return Exemption::no_quorum;
+  const auto is_slow = [&](std::size_t i) {
+    return sources_.fitness.writing_time(static_cast<Member>(i)) > group.timing.election_timeout / 4;
+  };
+  if (component.members.any(is_slow)) return Exemption::slow_node;
+  const core::Instant latest = at - (group.timing.election_timeout + group.timing.hold_timeout);
+  if (liveness_.settled_from() >= latest) return Exemption::settling;
+  if (component.members.has(member) && sources_.fitness.lagged_at(member, liveness_.settled_from(), at) >= latest)
+    return Exemption::catching_up;
+  return std::nullopt;
+}
+
+void VoterChanges::end_period(core::Instant at) {
+  const core::Config& group = sources_.scenario.group;
+  if (!liveness_.settled(at) || sources_.electorate.halted() || group.quorum != core::Quorum::majority) return;
+  for (const Component& component : sources_.connectivity.components()) {
+    for (Member member = 0; member < group.size() && component.majority; ++member) {
+      const char* open = open_change(member, component);
+      if (open == nullptr) continue;
+      if (const auto why = exemption(member, component, at)) {
+        findings_.skipped(Invariant::membership, *why);
+        continue;
+      }
+      findings_.exercised(Invariant::membership);
+      findings_.violated(Invariant::membership, at, [&] {
+        return Names{group}.of(member) + open + " by " + in_seconds(at) + ", though the group has been settled since " +
+               in_seconds(liveness_.settled_from());
+      });
+    }
+  }
+}
+
+}  // namespace sim
