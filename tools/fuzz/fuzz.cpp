@@ -106,6 +106,12 @@ sim::ProgramTraits traits_of(const sim::Scenario* base, const FuzzOptions& optio
   return {};
 }
 
+bool mostly_says_nothing(const CampaignStats& stats) {
+  constexpr std::uint64_t kLeastRuns = 16;
+  const auto excused = stats.notes.find(kTooFewAnswers);
+  return stats.runs >= kLeastRuns && excused != stats.notes.end() && excused->second * 4 > stats.runs * 3;
+}
+
 // Adds up the results; after Ctrl-C those of the first runs, without a gap.
 void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const sim::Scenario* base,
              CampaignStats& stats) {
@@ -139,6 +145,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     return plan.test ? tests.run(drawn, seed, place == 0) : run_drawn(std::move(drawn), seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
+    if (run.excused && mostly_says_nothing(stats)) run.failure = run.excused;
     stats.add(run);
     // A wrong program fails again and again, and each run takes long.
     enough = (plan.test || options.first) && stats.failed() >= plan.keep;

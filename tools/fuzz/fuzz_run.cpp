@@ -134,7 +134,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
     if (says_nothing(scenario, outcome, run)) {
       run.warnings.insert(kTooFewAnswers);
       run.notes[kTooFewAnswers] = 1;
-      run.failure.reset();
+      std::swap(run.failure, run.excused);
     }
   } catch (const CutShort&) {
     return std::nullopt;
