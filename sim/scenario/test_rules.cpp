@@ -15,7 +15,7 @@ const std::vector<InvariantRule>& test_rules() {
       {"command", "The command under `expect` ends with exit code 0."},
       {"message-storm", "All programs together print fewer than 100000 lines, and 128 MB, in a second."},
       {"runaway",
-       "The nodes send no more messages than `expect.at_most` allows, if that is 30000 or more; the run ends there. "
+       "The nodes send no more messages than `expect.at_most` allows, if that is 10000 or more; the run ends there. "
        "`fuzz` allows 30 times as many as its first runs send."},
       {"no-init-answer", "Each program answers `init` within 10 s."},
       {"no-topology-answer", "Each program answers `topology` within 10 s, if the test sends it."},

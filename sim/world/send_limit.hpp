@@ -10,7 +10,7 @@
 
 namespace sim {
 
-constexpr std::uint64_t kLeastSendLimit = 30'000;
+constexpr std::uint64_t kLeastSendLimit = 10'000;
 constexpr const char* kRunaway = "runaway";
 
 std::optional<std::uint64_t> send_limit_of(const Scenario& scenario);

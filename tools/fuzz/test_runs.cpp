@@ -35,7 +35,10 @@ double message_rate_of(const sim::Scenario& scenario) {
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&half, &interrupt};
   const core::Instant end = sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks).end;
-  if (half.sent > sim::kLeastSendLimit && end - half.reached < core::Duration::ms(500)) return 0;
+  constexpr double kStorm = 2'500;  // messages a second on each link
+  if (half.sent > sim::kLeastSendLimit &&
+      pair_seconds(scenario, end - half.reached) * kStorm * 2 < sim::kLeastSendLimit)
+    return 0;
   return static_cast<double>(half.sent) / pair_seconds(scenario, end - core::Instant{});
 }
 
