@@ -66,8 +66,9 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "repeats, or the detection time for a link that stays closed."},
     {"lost_cause", "`progress`", "A member's oldest event waits for a cause that is not decided.",
      "`hold_timeout` for each such event and leader."},
-    {"transfer", "`progress`", "The event, and those ahead of it, occupy links and disks.",
-     "Eight round trips and syncs, and their transfer time."},
+    {"transfer", "`progress`, `liveness`", "The event, and those ahead of it, occupy links and disks.",
+     "Eight round trips and syncs, and their transfer time. For `liveness`, only if the event is delivered before the "
+     "period ends: the transfer time of the entries of that period."},
 }};
 
 constexpr std::string_view name_of(Exemption exemption) {

@@ -51,14 +51,29 @@ void Fitness::begin_period() {
 core::Instant Fitness::lagged_at(Member member, core::Instant settled, core::Instant now) const {
   const core::Instant last = history_.next(member) <= before_tick_ ? now : lagged_[member];
   if (last <= settled || conditions_.sync(member) >= Duration::forever()) return last;
-  WellQuorum worst{.members = {}, .pace = {}, .loss_ppm = 0, .bits_per_second = UINT64_MAX};  // of its links
+  const Volume lacked = history_.backlog().from(next_at_first_[member]);
+  return std::min(last, settled + limits_.of_catching_up(worst_link_of(member), lacked));
+}
+
+Duration Fitness::queueing_time(const BitSet& members) const {
+  Duration longest;
+  members.each([&](std::size_t i) {
+    WellQuorum link = worst_link_of(static_cast<Member>(i));
+    link.pace = {};
+    longest = std::max(longest, limits_.of_transfer(link, history_.backlog().from(next_at_first_[i])));
+  });
+  return longest;
+}
+
+WellQuorum Fitness::worst_link_of(Member member) const {
+  WellQuorum worst{.members = {}, .pace = {}, .loss_ppm = 0, .bits_per_second = UINT64_MAX};
   for (std::size_t i = 0; i < scenario_.group.size(); ++i) {
     if (i == member) continue;
     const Conditions::LinkQuality link = conditions_.between(member, static_cast<Member>(i));
     worst.pace = std::max(worst.pace, link.round_trip + conditions_.sync(member));
     worst.bits_per_second = std::min(worst.bits_per_second, link.bits_per_second);
   }
-  return std::min(last, settled + limits_.of_catching_up(worst, history_.backlog().from(next_at_first_[member])));
+  return worst;
 }
 
 bool Fitness::has_slower_disk(Member member, Member leader) const {

@@ -34,11 +34,15 @@ class Fitness {
   [[nodiscard]] EventIndex deliverable(Member member, core::Instant by, EventIndex last) const;
   // How long the largest event of the scenario is on its way: to the leader and from there to all, each with a repeat.
   [[nodiscard]] Duration transfer_time() const { return transfer_time_; }
+  // How long the thinnest link needs for all entries that any of these members has lacked in this period.
+  [[nodiscard]] Duration queueing_time(const BitSet& members) const;
   // The last time at which the member lacked much of the log; `now` if it still does. But no later than it must have
   // caught up, in a period that has been settled since `settled`.
   [[nodiscard]] core::Instant lagged_at(Member member, core::Instant settled, core::Instant now) const;
 
  private:
+  [[nodiscard]] WellQuorum worst_link_of(Member member) const;
+
   const Scenario& scenario_;
   Conditions& conditions_;
   const History& history_;

@@ -46,7 +46,8 @@ void LivenessChecker::before_decision(Member node, Instant submitted, Instant at
   if (sources_.electorate.halted() || !findings_->judges(Invariant::liveness)) return;
   next_look_ = at + timing.heartbeat_interval;
   for (const Component& component : sources_.connectivity.components())
-    if (component.majority && component.members.has(node)) check_deliveries(component, at);
+    if (component.majority && component.members.has(node))
+      check_deliveries(component, at, sources_.fitness.queueing_time(component.members));
 }
 
 void LivenessChecker::begin_period(Instant at) {
@@ -207,10 +208,10 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
   });
 }
 
-void LivenessChecker::check_deliveries(const Component& component, Instant until) {
+void LivenessChecker::check_deliveries(const Component& component, Instant until, Duration extra) {
   const core::Timing& timing = sources_.scenario.group.timing;
-  const Instant latest =
-      until - (timing.election_timeout + timing.hold_timeout + sources_.fitness.transfer_time() + time_to_relay());
+  const Instant latest = until - (timing.election_timeout + timing.hold_timeout + sources_.fitness.transfer_time() +
+                                  time_to_relay() + extra);
   const BitSet due = sources_.history.accepted(latest, component.members);
   component.members.each([&](std::size_t member) {
     const auto node = static_cast<Member>(member);

@@ -83,7 +83,7 @@ class LivenessChecker {
   [[nodiscard]] bool is_handing_over(const Component& component, const Tenure& gap, core::Instant at) const;
   [[nodiscard]] bool must_relay(core::Instant at) const;
   [[nodiscard]] Duration time_to_relay() const;
-  void check_deliveries(const Component& component, core::Instant until);
+  void check_deliveries(const Component& component, core::Instant until, Duration extra = {});
   void set_leaderless(bool leaderless, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;
 
