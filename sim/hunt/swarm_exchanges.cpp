@@ -1,6 +1,6 @@
 // Scenarios that aim at the rare exchanges of the protocol: claims, fetches, recoveries, snapshots and changes of the
 // voters. On a usual network each is over in milliseconds, so faults at random times hardly ever meet one. Here a chain
-// of operations causes many, slow links draw them out, and further faults wait for their messages.
+// of operations causes many, slow links and disks draw them out, and further faults wait for their messages.
 #include <algorithm>
 
 #include "sim/hunt/swarm_parts.hpp"
@@ -91,10 +91,11 @@ void submit_twice(const Exchanges& draw, Duration at) {
 // More than a node sends ahead, and more than one message carries.
 void submit_bulk(const Exchanges& draw, Duration at) {
   if (draw.scenario.workload.size() > 1) return;
-  draw.scenario.workload.push_back({.interval = Duration::ms(1),
+  const Duration interval = draw.random.ms(1, 20);
+  draw.scenario.workload.push_back({.interval = interval,
                                     .from = draw.some_member(),
                                     .start = at,
-                                    .stop = at + draw.random.ms(5, 40),
+                                    .stop = at + interval * draw.random.between(5, 40),
                                     .size = 16'000});
 }
 
@@ -172,6 +173,11 @@ void draw_exchanges(Random& random, Scenario& out, Duration end) {
     LinkPatch slow = Exchanges::delay({}, draw.slow);
     slow.loss_ppm = random.one_in(2) ? 0 : random.ppm(300'000);
     draw.add(At{Duration::ms(1)}, LinkFault{all, all, slow}, end);
+  }
+  if (random.one_in(4)) {
+    const Latency sync{Latency::Shape::uniform, {}, draw.slow};
+    draw.add(At{Duration::ms(1)}, DiskFault{.what = DiskFault::What::slow, .who = draw.some_member(), .latency = sync},
+             end);
   }
   const WeightedChoice<kOperations.size()> operations(random);
   const Duration gap = random.ms(1'000, 4'000);
