@@ -24,8 +24,13 @@ class SendLimit final : public core::RecordSink {
   void report(const core::Config& group, core::RecordSink& records) const;  // REQUIRES: exceeded()
 
  private:
+  struct Tally {
+    std::uint64_t count = 0;
+    std::string example;
+  };
+
   std::uint64_t most_, sent_ = 0;
-  std::map<std::pair<Member, std::string>, std::uint64_t> counts_;  // by sender and type
+  std::map<std::pair<Member, std::string>, Tally> counts_;  // by sender and type
 };
 
 }  // namespace sim
