@@ -6,6 +6,17 @@
 #include "sim/check/names.hpp"
 
 namespace sim {
+namespace {
+
+// A request for a removal is repeated for a while, and lasts until its last message has arrived.
+core::Instant end_of_request(const Scenario& scenario, core::Instant begin) {
+  core::Instant end = begin + scenario.group.timing.election_timeout * 3;
+  for (const MessageFate& fate : scenario.messages)
+    if (fate.type == core::MessageType::leave) end = std::max(end, core::Instant{} + fate.at);
+  return end;
+}
+
+}  // namespace
 
 MembershipChecker::MembershipChecker(const Scenario& scenario, Findings& findings)
     : scenario_{scenario}, findings_{findings} {
@@ -15,8 +26,7 @@ MembershipChecker::MembershipChecker(const Scenario& scenario, Findings& finding
 void MembershipChecker::on(const core::Record& record) {
   if (record.kind == core::Kind::fault && record.more != nullptr && record.more->text == "remove")
     for (const core::Member member : record.more->nodes)
-      if (member < members_.size())
-        members_[member].removal_until = record.at + scenario_.group.timing.election_timeout * 3;
+      if (member < members_.size()) members_[member].removal_until = end_of_request(scenario_, record.at);
   if (record.kind == core::Kind::restart && !members_[record.node].votes) members_[record.node].restarted = record.at;
   if (record.kind != core::Kind::leave) return;
   findings_.exercised(Invariant::membership);
