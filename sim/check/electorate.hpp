@@ -39,6 +39,7 @@ class Electorate {
   [[nodiscard]] bool forgets(const core::Record& record) const;
 
   [[nodiscard]] const BitSet& voters() const { return voters_; }
+  [[nodiscard]] const BitSet& forgetful() const { return forgetful_; }
   [[nodiscard]] bool is_leaving(core::Member node) const { return leaving_.has(node); }
   // The voters whose votes count: those that have their memory.
   [[nodiscard]] const BitSet& remembering() const { return remembering_; }

@@ -29,10 +29,15 @@ void LivenessChecker::end_period(Instant at) {
   }
 }
 
-// Some nodes have reached each other only through others, or in one direction, for long.
+// Some nodes have reached each other only through others, or in one direction, for long. One that has lost its
+// state needs direct answers from a quorum before it can deliver or relay anything.
 bool LivenessChecker::must_relay(Instant at) const {
+  const auto cannot_recover = [&](std::size_t i) {
+    const auto node = static_cast<Member>(i);
+    return sources_.connectivity.live(node) && !sources_.connectivity.reaches_quorum(node);
+  };
   return !sources_.connectivity.all_direct() && !sources_.connectivity.any_link_fault() && !sources_.held_up.any() &&
-         at > settled_from() + time_to_relay();
+         at > settled_from() + time_to_relay() && !sources_.electorate.forgetful().any(cannot_recover);
 }
 
 Duration LivenessChecker::time_to_relay() const {
