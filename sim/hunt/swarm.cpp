@@ -270,11 +270,6 @@ bool is_strained(std::uint64_t seed) {
   return Random{core::Rng::stream(seed, core::Purpose::fault, {kStrained})}.one_in(8);
 }
 
-bool aims_at_exchanges(std::uint64_t seed) {
-  constexpr std::uint64_t kExchanges = 14;  // the stream's key
-  return Random{core::Rng::stream(seed, core::Purpose::fault, {kExchanges})}.one_in(3);
-}
-
 // How long the links need for all that is submitted until then. When the faults end, as much may still wait.
 Duration backlog(const Scenario& scenario, Duration until) {
   std::uint64_t bits = 0;
@@ -286,6 +281,11 @@ Duration backlog(const Scenario& scenario, Duration until) {
 }
 
 }  // namespace
+
+bool aims_at_exchanges(std::uint64_t seed) {
+  constexpr std::uint64_t kExchanges = 14;  // the stream's key
+  return Random{core::Rng::stream(seed, core::Purpose::fault, {kExchanges})}.one_in(3);
+}
 
 Duration rough_detection_time(const core::Timing& timing) {
   if (timing.detector == core::DetectorKind::fixed) return timing.fixed_timeout;

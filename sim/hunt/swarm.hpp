@@ -12,6 +12,8 @@ namespace sim {
 // begins with a phase of faults, in which only safety is judged. Then comes `calm` for a majority, and time for it to
 // elect a leader and deliver everything.
 Scenario swarm(std::uint64_t seed);
+// The scenario of this seed may aim at rare exchanges of messages. That tests safety, on links too bad for deadlines.
+bool aims_at_exchanges(std::uint64_t seed);
 
 // Likewise, but most have three nodes, and more faults come in a third of the time. Most errors need no more than that
 // (Yuan and others: "Simple Testing Can Prevent Most Critical Failures", OSDI 2014).

@@ -111,7 +111,7 @@ TEST_CASE("a run says so if its load met no fault") {
 }
 
 TEST_CASE("most hidden outages are noticed, and each of the others has an exemption", "[long]") {
-  for (auto& [seconds, outcomes] : hidden_outage::survey(4'000)) {
+  for (auto& [seconds, outcomes] : hidden_outage::survey(6'000)) {
     std::cout << runs_in(outcomes) << " outages of " << seconds << " s:";
     for (const auto& [name, seeds] : outcomes) std::cout << ' ' << name << ' ' << seeds.size();
     std::cout << '\n';

@@ -71,6 +71,7 @@ inline std::map<std::int64_t, Outcomes> survey(std::uint64_t seeds) {
   constexpr Duration second = Duration::s(1);
   std::map<std::int64_t, Outcomes> all;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    if (sim::aims_at_exchanges(seed)) continue;
     const sim::Scenario told = sim::swarm(seed);
     if (told.group.size() < 3 || sim::time_of_calm(told) <= second * 12) continue;
     Onlooker usual{told};
