@@ -13,7 +13,14 @@ constexpr const char* kNoRecovery = "no-recovery";
 
 void RecoveryChecker::on(const core::Record& record) {
   if (sets_up(record) || record.more == nullptr) return;
-  if (record.kind == core::Kind::request) return outages_.on_request(record, record.more->detail, exemption());
+  if (record.kind == core::Kind::request) {
+    outages_.on_request(record, record.more->detail, exemption());
+    at_nodes_.on_request(
+        record, Names{scenario_.group}.of(record.node) + " served no \"" + record.more->detail + '"',
+        connectivity_.reaches_quorum(record.node) ? std::nullopt : std::optional{Exemption::no_quorum});
+    return;
+  }
+  at_nodes_.on_answer(record);
   if (outages_.on_answer(record) && is_served(record)) served_since_ = true;
 }
 
@@ -49,13 +56,24 @@ std::optional<RecoveryChecker::LastOutage> RecoveryChecker::last_outage() const 
     const Outages::Group& requests = named.second;
     if (!requests.served || !requests.present || requests.present->failures < kLeastFailures) continue;
     const Outages::Outage& outage = *requests.present;
-    if (longest && longest->length >= outage.length()) continue;
+    if (outage.length() <= (longest ? longest->length : Duration::s(1))) continue;
     longest = {outage.length(), "no \"" + named.first + "\" succeeded after " + in_seconds(*requests.served) +
                                     ", though " + std::to_string(outage.failures) + " were made from " +
                                     in_seconds(outage.from) + " to " + in_seconds(outage.to) +
                                     " with no fault in force"};
   }
   return longest;
+}
+
+// A node may refuse by design, as a former leader does, and a group may need all its nodes.
+std::optional<std::string> RecoveryChecker::unjudged_outage() const {
+  for (const auto& named : at_nodes_.groups()) {
+    const Outages::Group& requests = named.second;
+    if (requests.served && requests.present && requests.present->length() > limit())
+      return named.first + " after " + in_seconds(*requests.served) + ", though it was asked until " +
+             in_seconds(requests.present->to) + " and reached a majority";
+  }
+  return std::nullopt;
 }
 
 void RecoveryChecker::end(core::Instant at, Findings& findings) const {
@@ -72,6 +90,8 @@ void RecoveryChecker::add_to(Judgement& judgement) const {
   if (outage)
     judgement.notes.push_back(untested("whether the group recovers; " + outage->text +
                                        ". The run fails if that lasts for " + in_seconds(limit())));
+  else if (const auto text = unjudged_outage())
+    judgement.notes.push_back(untested("whether each node recovers; " + *text));
 }
 
 }  // namespace sim

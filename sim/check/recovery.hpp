@@ -16,7 +16,7 @@ class RecoveryChecker {
   void on(const core::Record& record);  // `request` or `answer`
   void on_disturbance(const core::Record& record);
   void end(core::Instant at, Findings& findings) const;
-  // Its account, a note if an outage was too short to judge, and Judgement::recovery_needs.
+  // Its account, a note if an outage could not be judged, and Judgement::recovery_needs.
   void add_to(Judgement& judgement) const;
 
  private:
@@ -27,6 +27,7 @@ class RecoveryChecker {
 
   [[nodiscard]] std::optional<Exemption> exemption() const;
   [[nodiscard]] std::optional<LastOutage> last_outage() const;
+  [[nodiscard]] std::optional<std::string> unjudged_outage() const;
   [[nodiscard]] Duration limit() const;
   [[nodiscard]] bool is_overdue(const std::optional<LastOutage>& outage) const {
     return outage && outage->length > limit();
@@ -36,6 +37,7 @@ class RecoveryChecker {
   const Connectivity& connectivity_;
   Conditions& conditions_;
   Outages outages_;                   // by type
+  Outages at_nodes_;                  // by type and node, under any faults that leave it a quorum; only for a note
   std::optional<Exemption> trouble_;  // the faults in force
   core::Instant trouble_since_;
   Duration longest_trouble_;

@@ -80,7 +80,7 @@ void check_counter_reads(const History& history, const HistoryRules& options, Co
     found.add("wrong-sum",
               found.node(each) + " answered a read at " + found.time_text(each.end) + " with " + std::to_string(value) +
                   ", which the adds until then cannot make; their sums are between " + std::to_string(least) + " and " +
-                  std::to_string(most),
+                  std::to_string(most) + (value >= least && value <= most ? ", with gaps" : ""),
               {i});
   }
 }

@@ -42,6 +42,13 @@ class Programs(Lab):
     def test_a_fault_that_lasts_excuses_a_dead_group(self):
         run = self.replay(self.file(GIVES_UP, nodes=3, faults=[{"at": "4s", "crash": "n1"}]))
         self.assertEqual(status(run, "no-recovery"), "not tested")
+        self.assertIn('n2 served no "generate" after', " ".join(run.result["notes"]))
+
+    def test_one_dead_node_is_named_in_each_report(self):
+        file = self.file(GIVES_UP.replace("age < 5", "age < 5 or message['dest'] != 'n2'"), nodes=3)
+        note = "not tested: whether each node recovers; n2 served no"
+        self.assertIn(note, self.call("run", file, "--seeds", "1..2", "--junit", "junit.xml"))
+        self.assertIn(note, (self.directory / "junit.xml").read_text())
 
     def test_a_harmless_fault_hides_no_outage(self):
         for fault in ({"at": "4s", "link": {"from": "n1", "to": "n2", "latency": "11ms"}},
@@ -91,6 +98,12 @@ class Servers(Lab):
             run = self.simulate(f"print('got a'), NAME == {silent!r} or print('got b')", code, nodes=2, duration="20s",
                                 observe={"deliver": "got (?<text>.)"}, expect={"delivered": "all"})
             self.assertEqual([rule["name"] for rule in run.result["rules"]], ["prefix_agreement", "expect delivered"])
+
+    def test_a_pass_says_that_deliveries_have_stopped(self):
+        for second, noted in ((1, True), (9, False)):
+            file = self.write(f"time.sleep({second}), print('got a')", nodes=2, duration="30s",
+                              observe={"deliver": "got (?<text>.)"}, faults=[{"at": "5s", "isolate": "n1", "for": "1s"}])
+            self.assertEqual("nothing new was delivered after 6.000 s" in self.call("run", file), noted)
 
     def test_a_dead_thread_is_shown(self):
         run = self.simulate("import threading; threading.Timer(2, int, ['x']).start()")

@@ -59,7 +59,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "  bellwether fuzz scenarios/servers/operated.yaml --shuffle              a campaign against real servers\n"
       "  bellwether fuzz --runs 200000 --shard 3/8 --out results    shard 3 of 8, on its own machine\n"
       "  bellwether fuzz --merge results                  one report for all shards\n"
-      "Variations of FILE drop expectations such as `delivered` and `leader_within` (tools/docs/fuzzing.md).\n"
+      "Variations of FILE drop some expectations, and the report names them (tools/docs/fuzzing.md).\n"
       "Programs must survive lost, late and reordered messages, partitions, pauses and wrong clocks. They crash with\n"
       "--crashes, or if FILE has a crash. All faults end before the test does.\n"
       "With programs, the search stops at the first run that fails; with --keep N, at the Nth.\n"

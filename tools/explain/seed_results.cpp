@@ -12,6 +12,8 @@ namespace tools {
 void SeedResults::add(const Result& result, const std::string& program) {
   ++runs;
   add_accounts(rules, result.outcome.judgement.rules);
+  for (const std::string& note : result.outcome.judgement.notes)
+    if (note.starts_with(sim::kUntested)) notes.try_emplace(sim::topic_of(note), note);
   wall_s += result.wall_s;
   if (result.outcome.judgement.passed) {
     ++passed;
@@ -32,6 +34,7 @@ std::string text_of(const FailedRun& failed, const std::string& indent) {
 JunitCase junit_case(const std::string& group, const sim::Scenario& scenario, const SeedResults& results) {
   JunitCase one{.group = group, .name = with_variant(scenario.name, scenario), .seconds = results.wall_s};
   for (const sim::RuleAccount& rule : results.rules) one.output += rule.name + ": " + account_text(rule) + "\n";
+  for (const auto& [topic, note] : results.notes) one.output += note + "\n";
   if (!results.first_failed) return one;
   const FailedRun& failed = *results.first_failed;
   one.failure = {.type = failed.violated,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -23,7 +24,8 @@ struct SeedResults {
   std::uint64_t runs = 0, passed = 0;
   double wall_s = 0;
   std::optional<FailedRun> first_failed;
-  std::vector<sim::RuleAccount> rules{};  // of all runs together
+  std::vector<sim::RuleAccount> rules{};       // of all runs together
+  std::map<std::string, std::string> notes{};  // of what was not tested: the first of each topic
 
   // `program`: as it was called.
   void add(const Result& result, const std::string& program);
