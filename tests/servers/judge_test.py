@@ -87,7 +87,8 @@ class Servers(Lab):
     def test_expected_leaders(self):
         for key, value in (("leader_within", "3s"), ("final_leader", "highest"), ("leader_at", {"9s": "n2"})):
             self.replay(self.election("n2", **{key: value}))
-            self.assertEqual(status(self.replay(self.election(None, **{key: value}), code=1), f"expect {key}"), "failed")
+            run = self.replay(self.election(None, **{key: value}), code=1)
+            self.assertEqual(status(run, f"expect {key}"), "failed")
         self.replay(self.election("n1", final_leader="highest"), code=1)
         text = self.call("fuzz", self.election(None, leader_within="3s", leader_at={"1s": "n3"}), "--no-shrink", code=1)
         self.assertIn("✗ expect leader_within", text)
@@ -102,7 +103,8 @@ class Servers(Lab):
     def test_a_pass_says_that_deliveries_have_stopped(self):
         for second, noted in ((1, True), (9, False)):
             file = self.write(f"time.sleep({second}), print('got a')", nodes=2, duration="30s",
-                              observe={"deliver": "got (?<text>.)"}, faults=[{"at": "5s", "isolate": "n1", "for": "1s"}])
+                              observe={"deliver": "got (?<text>.)"},
+                              faults=[{"at": "5s", "isolate": "n1", "for": "1s"}])
             self.assertEqual("nothing new was delivered after 6.000 s" in self.call("run", file), noted)
 
     def test_a_dead_thread_is_shown(self):

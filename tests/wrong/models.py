@@ -1,4 +1,4 @@
-"""What a single, right server does for each workload. A method takes the fields of a request, and returns its answer's."""
+"""What a single, right server does for each workload. A method maps a request's fields to its answer's."""
 
 
 class Model:

@@ -51,7 +51,8 @@ class Node:
         model = copy.deepcopy(self.model) if way in ("loses", "reorders") else self.model
         answer = model.apply(invented(request) if way == "invents" else request)
         if way == "invents" and "txn" in request:
-            answer["txn"] = [got if got[0] == "r" else asked for got, asked in zip(answer["txn"], request["txn"], strict=True)]
+            steps = zip(answer["txn"], request["txn"], strict=True)
+            answer["txn"] = [got if got[0] == "r" else asked for got, asked in steps]
         if way == "repeats":
             self.model.apply(request)
         if self.delayed:
@@ -97,7 +98,8 @@ class Node:
 
     def on_peer(self, source, body):
         if body["type"] == "pass":
-            self.send(source, {"type": "result", "key": body["key"], "answer": self.answer(body["key"], body["request"])})
+            answer = self.answer(body["key"], body["request"])
+            self.send(source, {"type": "result", "key": body["key"], "answer": answer})
         elif body["type"] == "result" and self.passed_on.pop(body["key"], None):
             self.send(body["key"].split(":")[0], body["answer"])
         elif body["type"] == "fetch":
