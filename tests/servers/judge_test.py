@@ -44,6 +44,10 @@ class Programs(Lab):
         self.assertEqual(status(run, "no-recovery"), "not tested")
         self.assertIn('n2 served no "generate" after', " ".join(run.result["notes"]))
 
+    def test_a_later_fault_excuses_no_overdue_recovery(self):
+        file = self.file(GIVES_UP, nodes=3, faults=[{"at": "28s", "isolate": "n1", "for": "1s"}])
+        self.assertEqual(self.replay(file, code=1).violated, {"no-recovery"})
+
     def test_one_dead_node_is_named_in_each_report(self):
         file = self.file(GIVES_UP.replace("age < 5", "age < 5 or message['dest'] != 'n2'"), nodes=3)
         note = "not tested: whether each node recovers; n2 served no"

@@ -216,3 +216,20 @@ TEST_CASE("liveness: a node that reaches the leader only through others must del
     CHECK(log.at_s(60).broken() == Names{"liveness"});
   }
 }
+
+TEST_CASE("liveness: a bridge excuses a node without memory only while that reaches no quorum") {
+  HandMadeRun log{5};
+  log.start_all().lead(n5, 1).crash(n1).restart_forgetful(n1);
+  const bool reaches_quorum = GENERATE(true, false);
+  log.fault("cut", 0, reaches_quorum ? between({n1}, {n5}) : between({n1}, {n3, n4, n5}));
+  log.at_s(1).submit(b1).deliver({n2, n3, n4, n5}, 1, b1).at_s(60);
+  CHECK(log.broken().contains("liveness") == reaches_quorum);
+}
+
+TEST_CASE("liveness: a thin link excuses no stall of a small event") {
+  sim::Scenario scenario = group_of(3);
+  scenario.network.bits_per_second = 1'000'000;
+  HandMadeRun log{scenario};
+  log.start_all().lead(n3, 1).at_s(20).submit(b1).deliver({n2, n3}, 1, b1);
+  CHECK(log.at_s(35).deliver(n1, 1, b1).at_s(60).broken() == Names{"liveness"});
+}
