@@ -29,6 +29,10 @@ class Hasher {
   }
   void text(std::string_view bytes) {
     word(bytes.size());
+    words(bytes);
+  }
+  // A part of a text. REQUIRES: it is the last one, or its size is a multiple of eight.
+  void words(std::string_view bytes) {
     for (; bytes.size() >= 8; bytes.remove_prefix(8)) word(number_of({bytes.data(), 8}));
     if (!bytes.empty()) word(number_of(bytes));
   }

@@ -20,7 +20,7 @@ Seq LogSource::send_entries(const Context& c, Member to, Seq after, Seq until) c
 void send_snapshot(const Context& c, Member to, const ReplicatedLog& log, Epoch epoch, std::uint64_t offset) {
   const SnapshotRef& snapshot = log.snapshot();
   if (snapshot == nullptr) return;
-  const std::string& bytes = snapshot->bytes;
+  const Rope& bytes = snapshot->bytes;
   std::string piece = bytes.substr(std::min<std::uint64_t>(offset, bytes.size()), kPieceBytes);
   const std::uint64_t sum = checksum(piece);
   c.send(to, StateSync{epoch, snapshot->state.at, bytes.size(), snapshot->checksum, offset, std::move(piece), sum});

@@ -84,7 +84,7 @@ bool ReplicatedLog::snapshot_due(const Config& config) const {
 }
 
 // The log keeps the entries since the snapshot before this one, for peers that lag a little.
-void ReplicatedLog::take_snapshot(const Context& c, std::string applications) {
+void ReplicatedLog::take_snapshot(const Context& c, Rope applications) {
   const Point base = snapshot_ == nullptr ? Point{} : snapshot_->state.at;
   snapshot_ = keep({.at = entries_.point_at(delivered_),
                     .voters = voters_.at(delivered_),

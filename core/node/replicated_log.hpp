@@ -61,7 +61,7 @@ class ReplicatedLog {
 
   [[nodiscard]] bool snapshot_due(const Config& config) const;
   // `applications`: their state after the last delivered entry.
-  void take_snapshot(const Context& c, std::string applications);
+  void take_snapshot(const Context& c, Rope applications);
   // A snapshot from another node replaces what was delivered here, and the log as far as it does not go on from there.
   void install(const Context& c, Snapshot snapshot);
 

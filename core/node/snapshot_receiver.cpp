@@ -13,14 +13,14 @@ bool SnapshotReceiver::add(const StateSync& piece) {
     checksum_ = piece.checksum;
   }
   if (piece.offset != bytes_.size() || piece.piece.size() > total_ - bytes_.size()) return false;
-  bytes_ += piece.piece;
+  bytes_.append(piece.piece);
   return true;
 }
 
 std::optional<Snapshot> SnapshotReceiver::finish(std::size_t members) {
   const SnapshotReceiver whole = std::exchange(*this, {});
-  if (checksum(whole.bytes_) != whole.checksum_) return std::nullopt;
-  std::optional<Snapshot> state = decode_snapshot(whole.bytes_, members);
+  if (LazyChecksum{whole.bytes_} != whole.checksum_) return std::nullopt;
+  std::optional<Snapshot> state = adopt_snapshot(whole.bytes_, members);
   return state && state->at == whole.at_ ? state : std::nullopt;
 }
 

@@ -19,6 +19,7 @@ class SnapshotReceiver {
   [[nodiscard]] bool active() const { return at_.seq != 0; }
   [[nodiscard]] Point at() const { return at_; }
   [[nodiscard]] std::uint64_t offset() const { return bytes_.size(); }
+  [[nodiscard]] std::uint64_t total() const { return total_; }
   [[nodiscard]] bool complete() const { return active() && bytes_.size() == total_; }
   // The snapshot, which is removed from here; nothing if its bytes are damaged. REQUIRES: complete().
   std::optional<Snapshot> finish(std::size_t members);
@@ -26,14 +27,14 @@ class SnapshotReceiver {
   bool should_resume() { return active() && (asked_ = !asked_); }
 
   static void fields(auto& m, auto&& visit) {
-    visit("at", m.at_), visit("total", m.total_), visit("checksum", m.checksum_), visit("bytes", m.bytes_);
+    visit("at", m.at_), visit("total", m.total_), visit("checksum", m.checksum_), visit("bytes", m.bytes_.substr());
     visit("asked", m.asked_);
   }
 
  private:
   Point at_;
   std::uint64_t total_ = 0, checksum_ = 0;
-  std::string bytes_;
+  Rope bytes_;
   bool asked_ = false;
 };
 

@@ -1,6 +1,5 @@
-// The state after all entries up to a place, so that the entries themselves can be dropped. Every node takes snapshots
-// at the same places, the multiples of Config::snapshot_every, and gets the same bytes: so one node can continue a
-// transfer that another one began.
+// The state after all entries up to a place, so that the entries themselves can be dropped. Snapshots of the same place
+// have the same bytes at every node: so one node can continue a transfer that another one began.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +10,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/member_set.hpp"
+#include "core/base/rope.hpp"
 #include "core/order/client_table.hpp"
 
 namespace core {
@@ -19,7 +19,7 @@ struct Snapshot {
   Point at;          // of the last entry that it covers
   MemberSet voters;  // as of that entry
   ClientTable clients;
-  std::string applications{};  // the state of the applications, encoded; empty: there are none
+  Rope applications{};  // the state of the applications, encoded; empty: there are none
   static void fields(auto& m, auto&& visit) {
     visit("at", m.at), visit("voters", m.voters), visit("decided", m.clients);
   }
@@ -28,15 +28,29 @@ struct Snapshot {
 std::string encode(const Snapshot& snapshot);
 // Nothing if the bytes are no snapshot of a group of `members`.
 std::optional<Snapshot> decode_snapshot(std::string_view bytes, std::size_t members);
+// The same; the state of the applications shares its chunks with the bytes.
+std::optional<Snapshot> adopt_snapshot(const Rope& bytes, std::size_t members);
 
 // Of pieces and whole snapshots that are sent.
 std::uint64_t checksum(std::string_view bytes);
 
+// The same of a rope. That of a large one is computed at its first use, since most snapshots are never sent.
+class LazyChecksum {
+ public:
+  LazyChecksum(std::uint64_t sum = 0) : sum_{sum} {}
+  explicit LazyChecksum(const Rope& bytes);
+  operator std::uint64_t() const;
+
+ private:
+  Rope bytes_;
+  mutable std::optional<std::uint64_t> sum_;
+};
+
 // A snapshot and its bytes, made once and shared by the disk and the node.
 struct KeptSnapshot {
   Snapshot state;
-  std::string bytes;
-  std::uint64_t checksum = 0;  // of the bytes
+  Rope bytes;
+  LazyChecksum checksum;  // of the bytes
 };
 using SnapshotRef = std::shared_ptr<const KeptSnapshot>;
 

@@ -49,7 +49,7 @@ void BackupReader::on_block(BackupBlock kind, std::string_view content) {
   if ((kind == BackupBlock::head) == last_.has_value() || kind < last_ || kind > BackupBlock::end)
     damaged("a block is out of order");
   last_ = kind;
-  if (kind == BackupBlock::snapshot) snapshot_ += content;
+  if (kind == BackupBlock::snapshot) snapshot_.append(std::string{content});
   if (kind == BackupBlock::history || kind == BackupBlock::log) on_entries(kind, content);
   try {
     if (kind == BackupBlock::head) backup_ = backup_with_head(parse_received(content));
@@ -82,7 +82,7 @@ Backup BackupReader::finish() {
   const core::Log& log = backup_.log;
   if (history_end_ != log.base().seq) unbroken_from_ = log.base().seq + 1;
   if (snapshot_.empty() && log.base().seq == 0) return std::move(backup_);
-  auto snapshot = core::decode_snapshot(snapshot_, backup_.charter.places);
+  auto snapshot = core::adopt_snapshot(snapshot_, backup_.charter.places);
   if (!snapshot || snapshot->at.seq < log.base().seq || !log.has(snapshot->at))
     damaged("its snapshot does not fit the log");
   backup_.snapshot = core::keep(std::move(*snapshot));

@@ -31,7 +31,8 @@ class BackupReader {
 
   OnHistory on_history_;
   Backup backup_;
-  std::string unread_, snapshot_;
+  std::string unread_;
+  core::Rope snapshot_;
   std::uint64_t position_ = 0, checksum_ = 0;  // position_: of the unread bytes
   std::optional<BackupBlock> last_;
   core::Seq unbroken_from_ = 1, history_end_ = 0, last_backup_event_ = 0;

@@ -12,7 +12,7 @@ std::string BackupWriter::next() {
   if (const auto entries = next_of_history(); !entries.empty())
     return block(BackupBlock::history, core::bytes_of(entries));
   if (backup_.snapshot != nullptr && snapshot_bytes_ < backup_.snapshot->bytes.size()) {
-    const std::string_view piece = std::string_view{backup_.snapshot->bytes}.substr(snapshot_bytes_, kPiece);
+    const std::string piece = backup_.snapshot->bytes.substr(snapshot_bytes_, kPiece);
     snapshot_bytes_ += piece.size();
     return block(BackupBlock::snapshot, piece);
   }

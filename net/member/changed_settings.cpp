@@ -18,7 +18,7 @@ std::string without_store(const std::string& states) {
 }
 
 std::string settings_in(const core::Snapshot& snapshot) {
-  const std::string state = without_store(snapshot.applications);
+  const std::string state = without_store(snapshot.applications.substr());
   if (state.empty()) return "--dispatch off and without `lights`";
   const auto city = core::value_in<core::CityState>(state);
   if (!city) return "other applications";
@@ -32,7 +32,7 @@ std::string settings_in(const core::Snapshot& snapshot) {
 
 void refuse_changed_settings(const std::filesystem::path& folder, const core::Config& config,
                              const core::Snapshot& snapshot) {
-  if (core::applications_of(config, 0).restore(snapshot.applications)) return;
+  if (core::applications_of(config, 0).adopt(snapshot.applications)) return;
   throw BadInput(
       "bellwether: " + folder.string() + ": has a snapshot that was made with " + settings_in(snapshot) +
       ", and that cannot change any more; start the node with those settings, or found a new group in other folders");

@@ -53,7 +53,7 @@ void scalars(auto& durable, auto&& visit) {
 void put(core::Writer& out, const core::PersistentState& durable) {
   scalars(durable, [&](const auto& field) { out.put(field); });
   out.put(durable.pending);
-  out.put(durable.snapshot == nullptr ? std::string{} : durable.snapshot->bytes);
+  out.put(durable.snapshot == nullptr ? std::string{} : durable.snapshot->bytes.substr());
 }
 
 // False: the snapshot cannot be decoded.

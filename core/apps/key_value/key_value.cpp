@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "core/app/applications.hpp"
-#include "core/app/payload.hpp"
 #include "core/apps/key_value/on_demand_store.hpp"
 
 namespace core {
@@ -12,12 +11,11 @@ namespace core {
 // Otherwise the nodes come to hold different values.
 KeyValueStore::Outcome KeyValueStore::execute(const KeyValueOperation& operation) {
   using enum KeyValueOperation::Kind;
-  const auto found = values_.find(operation.key);
-  const Value value = found == values_.end() ? nullptr : found->second;
+  const Value value = operation.kind == put ? nullptr : values_.find(operation.key);
   if (operation.kind == get) return {value != nullptr, value};
   const bool as_expected = value == nullptr ? operation.if_missing : *value == operation.expected;
   if (operation.kind == cas && !as_expected) return {false, value};
-  values_.insert_or_assign(found, operation.key, std::make_shared<const std::string>(operation.value));
+  values_.put(operation.key, operation.value);
   return {true, nullptr};
 }
 
@@ -33,12 +31,12 @@ void KeyValueStore::apply(const Event& event, AppOutput& out) {
 
 // A snapshot replaces the beginning of the log. A node that restarts or has fallen far behind gets the state from these
 // bytes, and then only the events that came after them.
-std::string KeyValueStore::save() const {
-  return bytes_of(values_);
+Rope KeyValueStore::share() const {
+  return values_.share();
 }
 
-bool KeyValueStore::restore(std::string_view bytes) {
-  auto values = value_in<decltype(values_)>(bytes);
+bool KeyValueStore::adopt(const Rope& bytes) {
+  auto values = PagedMap::adopt(bytes);
   if (values) values_ = std::move(*values);
   return values.has_value();
 }
@@ -49,7 +47,7 @@ void KeyValueStore::hash(Hasher& out) const {
 
 std::string KeyValueStore::value_of(const std::string& key) const {
   const auto found = values_.find(key);
-  return found == values_.end() ? std::string{kNoValue} : *found->second;
+  return found == nullptr ? std::string{kNoValue} : *found;
 }
 
 void KeyValuePlan::add_to(Applications& apps, const Config& /*config*/, Member /*self*/) const {

@@ -13,7 +13,6 @@
 // A key that was never set has the value "none". operation.hpp has a second form, for text that is no single word.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,6 +21,7 @@
 #include "core/app/application.hpp"
 #include "core/apps/key_value/key_value_plan.hpp"
 #include "core/apps/key_value/operation.hpp"
+#include "core/apps/key_value/paged_map.hpp"
 #include "core/event/submission.hpp"
 
 namespace core {
@@ -32,11 +32,13 @@ class KeyValueStore final : public Application {
   [[nodiscard]] std::string_view name() const override { return "kv"; }
 
   void apply(const Event& event, AppOutput& out) override;
-  [[nodiscard]] std::string save() const override;
-  bool restore(std::string_view bytes) override;
+  [[nodiscard]] std::string save() const override { return share().substr(); }
+  bool restore(std::string_view bytes) override { return adopt(std::string{bytes}); }
+  [[nodiscard]] Rope share() const override;
+  bool adopt(const Rope& bytes) override;
   void hash(Hasher& out) const override;
 
-  using Value = std::shared_ptr<const std::string>;
+  using Value = PagedMap::Value;
   struct Outcome {
     bool ok = false;
     Value value{};  // that a get, or a cas that fails, has found
@@ -45,9 +47,10 @@ class KeyValueStore final : public Application {
 
   // What this node has applied so far. Another node may be ahead: to be sure, submit a kv.get.
   [[nodiscard]] std::string value_of(const std::string& key) const;
+  [[nodiscard]] const PagedMap& values() const { return values_; }
 
  private:
-  std::map<std::string, Value> values_;  // sorted: every node saves and hashes the same bytes
+  PagedMap values_;  // sorted: every node saves and hashes the same bytes
 };
 
 }  // namespace core

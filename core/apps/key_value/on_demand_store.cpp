@@ -13,14 +13,17 @@ void OnDemandStore::apply(const Event& event, AppOutput& out) {
   out.reply(event, ok ? "ok " : "differs ", value);
 }
 
-std::string OnDemandStore::save() const {
-  return store_ ? std::string{kStateHead} + store_->save() : "";
+Rope OnDemandStore::share() const {
+  if (!store_) return {};
+  Rope bytes{std::string{kStateHead}};
+  bytes.append(store_->share());
+  return bytes;
 }
 
-bool OnDemandStore::restore(std::string_view bytes) {
+bool OnDemandStore::adopt(const Rope& bytes) {
+  const std::string head = bytes.substr(0, kStateHead.size());
   std::optional<KeyValueStore> restored;
-  if (!bytes.empty() && !(bytes.starts_with(kStateHead) && restored.emplace().restore(bytes.substr(kStateHead.size()))))
-    return false;
+  if (!bytes.empty() && !(head == kStateHead && restored.emplace().adopt(bytes.slice(head.size())))) return false;
   store_ = std::move(restored);
   return true;
 }

@@ -19,8 +19,10 @@ class OnDemandStore final : public Application {
   [[nodiscard]] std::unique_ptr<Application> clone() const override { return std::make_unique<OnDemandStore>(*this); }
   [[nodiscard]] std::string_view name() const override { return kName; }
   void apply(const Event& event, AppOutput& out) override;
-  [[nodiscard]] std::string save() const override;
-  bool restore(std::string_view bytes) override;
+  [[nodiscard]] std::string save() const override { return share().substr(); }
+  bool restore(std::string_view bytes) override { return adopt(std::string{bytes}); }
+  [[nodiscard]] Rope share() const override;
+  bool adopt(const Rope& bytes) override;
   void hash(Hasher& out) const override { out.text(save()); }
   [[nodiscard]] bool is_optional() const override { return true; }
 
