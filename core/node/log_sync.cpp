@@ -8,22 +8,13 @@ namespace core {
 
 Seq LogSource::send_entries(const Context& c, Member to, Seq after, Seq until) const {
   const Log& entries = log.entries();
-  if (after < entries.base().seq) return send_snapshot(c, to, log, epoch, 0), entries.base().seq;
+  if (after < entries.base().seq) return log.offer_snapshot(c, to, epoch), entries.base().seq;
   std::vector<Entry> piece = entries.piece(after, std::min(until, end), kPieceBytes);
   std::vector<Entry> small = entries.piece(after, end, kRepairBytes);
   if (piece.size() <= small.size()) piece = std::move(small);
   const Seq last = after + piece.size();
   c.send(to, Order{epoch, leader, entries.point_at(after), std::move(piece), log.commit()}, wait);
   return last;
-}
-
-void send_snapshot(const Context& c, Member to, const ReplicatedLog& log, Epoch epoch, std::uint64_t offset) {
-  const SnapshotRef& snapshot = log.snapshot();
-  if (snapshot == nullptr) return;
-  const Rope& bytes = snapshot->bytes;
-  std::string piece = bytes.substr(std::min<std::uint64_t>(offset, bytes.size()), kPieceBytes);
-  const std::uint64_t sum = checksum(piece);
-  c.send(to, StateSync{epoch, snapshot->state.at, bytes.size(), snapshot->checksum, offset, std::move(piece), sum});
 }
 
 bool LogSync::match(const Context& c, const Log& log, Seq seq) {
@@ -113,7 +104,7 @@ bool LogSync::answer(const Context& c, Member from, const Nack& m, const LogSour
   const Log& log = source.log.entries();
   Seq& end = answers_sent_[from].end;
   if (!log.may_match(m.have)) {
-    send_snapshot(c, from, source.log, m.epoch, 0);
+    source.log.offer_snapshot(c, from, m.epoch);
     end = log.base().seq;
     return true;
   }

@@ -30,8 +30,6 @@ struct LogSource {
   // back so far, STATE_SYNC. Returns the last entry that the message covers.
   Seq send_entries(const Context& c, Member to, Seq after, Seq until) const;
 };
-// The snapshot from `offset` on, in a message of `epoch`.
-void send_snapshot(const Context& c, Member to, const ReplicatedLog& log, Epoch epoch, std::uint64_t offset);
 
 class LogSync {
  public:
@@ -68,6 +66,7 @@ class LogSync {
   // sent entries that are `unacknowledged`. They are late or lost; repeat the last one.
   bool answer(const Context& c, Member from, const Nack& m, const LogSource& source, bool unacknowledged);
 
+  [[nodiscard]] const SnapshotReceiver& receiver() const { return receiver_; }
   // A piece of a snapshot has come.
   enum class Piece : std::uint8_t { ignored, more, last };  // more: the next piece has been asked for
   Piece on_piece(const Context& c, Member from, const StateSync& m);

@@ -85,7 +85,8 @@ bool ReplicatedLog::snapshot_due(const Config& config) const {
 
 // The log keeps the entries since the snapshot before this one, for peers that lag a little.
 void ReplicatedLog::take_snapshot(const Context& c, Rope applications) {
-  const Point base = snapshot_ == nullptr ? Point{} : snapshot_->state.at;
+  const Seq previous = snapshot_ == nullptr ? 0 : snapshot_->state.at.seq;
+  const Point base = entries_.point_at(std::min(previous, sender_.prune(c, entries_)));
   snapshot_ = keep({.at = entries_.point_at(delivered_),
                     .voters = voters_.at(delivered_),
                     .clients = clients_,
@@ -106,6 +107,7 @@ void ReplicatedLog::install(const Context& c, Snapshot snapshot) {
   clients_ = snapshot_->state.clients;
   learn_crashes(c, clients_.crashes());
   c.out.fact(Record{.kind = Kind::snapshot, .node = c.self, .epoch = at.epoch, .seq = at.seq});
+  sender_ = {};
 }
 
 }  // namespace core

@@ -8,6 +8,7 @@
 
 #include "core/group/voters.hpp"
 #include "core/node/context.hpp"
+#include "core/node/snapshot_sender.hpp"
 #include "core/order/client_table.hpp"
 #include "core/order/log.hpp"
 #include "core/order/snapshot.hpp"
@@ -65,9 +66,17 @@ class ReplicatedLog {
   // A snapshot from another node replaces what was delivered here, and the log as far as it does not go on from there.
   void install(const Context& c, Snapshot snapshot);
 
+  // For peers that lack entries which were dropped here: see SnapshotSender.
+  void offer_snapshot(const Context& c, Member to, Epoch epoch) const { sender_.offer(c, to, epoch, snapshot_); }
+  void send_piece(const Context& c, Member to, const StateWanted& m) { sender_.on_request(c, to, m, snapshot_); }
+  void on_peer_commit(Instant now, Member peer, Seq commit) {
+    if (!sender_.empty()) sender_.on_commit(now, peer, commit, snapshot_);
+  }
+
   static void fields(auto& m, auto&& visit) {
     visit("entries", m.entries_), visit("voters", m.voters_), visit("clients", m.clients_);
     visit("crashes", m.crashes_), visit("commit", m.commit_), visit("delivered", m.delivered_);
+    visit("sender", m.sender_);
   }
 
  private:
@@ -81,6 +90,7 @@ class ReplicatedLog {
   CrashVector crashes_;   // durable
   Seq commit_ = 0;
   Seq delivered_ = 0;
+  SnapshotSender sender_;
 };
 
 }  // namespace core

@@ -37,7 +37,7 @@ void config_fields(auto& config, auto&& visit, RecordingVersion version = Record
   auto& city = config.apps.template of<core::CityPlan>();
   visit(city);
   if (version != RecordingVersion::b5195b8f) visit(config.apps.template of<core::KeyValuePlan>().on);
-  if (version == RecordingVersion::current) visit(city.dispatch.grace.ns);
+  if (version >= RecordingVersion::r54085717) visit(city.dispatch.grace.ns);
 }
 
 void node_fields(auto& initial_state, auto&& visit) {

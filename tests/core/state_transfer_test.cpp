@@ -24,16 +24,18 @@ struct Transfer : Watched {
     cluster.route = [this](const Flight& flight) { return counted(flight); };
   }
   std::optional<Duration> counted(const Flight& flight) {
-    if (flight.message.type() == MessageType::state_sync) ++pieces;
+    if (const auto* piece = std::get_if<StateSync>(&flight.message.body)) {
+      offsets.insert(piece->offset);
+      bytes += piece->piece.size();
+    }
     if (const auto* wanted = std::get_if<StateWanted>(&flight.message.body)) asked[flight.to].push_back(wanted->offset);
     return fate ? fate(flight) : Duration::ms(1);
   }
-  [[nodiscard]] std::size_t least_pieces() const { return (state->bytes.size() - 1) / core::kPieceBytes + 1; }
   // Until n1 is about to get the nth piece.
   Flight& nth_piece(std::size_t nth) {
     const auto reached = [&]() -> Flight* {
       for (Flight* flight : tests::flights<StateSync>(cluster, 0))
-        if (std::get<StateSync>(flight->message.body).offset == (nth - 1) * core::kPieceBytes) return flight;
+        if (offsets.size() == nth) return flight;
       return nullptr;
     };
     REQUIRE(cluster.run_until(Duration::s(30), [&] { return reached() != nullptr; }));
@@ -48,7 +50,8 @@ struct Transfer : Watched {
 
   core::SnapshotRef state;
   std::function<std::optional<Duration>(const Flight&)> fate;
-  std::size_t pieces = 0;
+  std::set<std::uint64_t> offsets;  // of the pieces that were sent
+  std::size_t bytes = 0;
   std::map<Member, std::vector<std::uint64_t>> asked;  // for which offsets, by whom was asked
 };
 
@@ -92,16 +95,16 @@ TEST_CASE("a claimant behind the best promised log fetches the state and leads")
 
 TEST_CASE("a state of several pieces is asked for one by one") {
   Transfer transfer{3};
-  REQUIRE(transfer.least_pieces() >= 4);
   transfer.check_arrived();
-  CHECK(transfer.pieces == transfer.least_pieces());
+  CHECK(transfer.offsets.size() >= 4);
+  CHECK(transfer.bytes == transfer.state->bytes.size());
 }
 
 TEST_CASE("a round trip longer than the repeat does not multiply the pieces") {
   Transfer transfer{3};
   transfer.fate = [](const Flight&) { return Duration::ms(250); };
   transfer.check_arrived();
-  CHECK(transfer.pieces <= 4 * transfer.least_pieces());
+  CHECK(transfer.bytes <= transfer.state->bytes.size() * 11 / 10);
 }
 
 TEST_CASE("pieces that are lost, repeated and damaged arrive in the end") {
@@ -132,14 +135,14 @@ TEST_CASE("pieces that are lost, repeated and damaged arrive in the end") {
 
 TEST_CASE("another holder goes on where the dead leader stopped") {
   Transfer transfer{5};
-  transfer.nth_piece(2);
+  const StateSync last = std::get<StateSync>(transfer.nth_piece(4).message.body);
   transfer.cluster.crash(4);
   transfer.asked.clear();
   REQUIRE(transfer.agree(5));
   CHECK(transfer.cluster.disk(0).snapshot->bytes == transfer.state->bytes);
   REQUIRE_FALSE(transfer.asked[3].empty());
-  CHECK(transfer.asked[3].front() == 2 * core::kPieceBytes);
-  CHECK(transfer.pieces <= transfer.least_pieces() + 2);
+  CHECK(transfer.asked[3].front() == last.offset + last.piece.size());
+  CHECK(transfer.bytes <= transfer.state->bytes.size() + 2 * core::SnapshotSender::kOfferBytes);
 }
 
 TEST_CASE("a holder of an older state only is not asked in a circle") {
