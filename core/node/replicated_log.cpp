@@ -64,6 +64,7 @@ const Entry* ReplicatedLog::deliver_next(const Context& c) {
   c.out.fact(
       Record{.kind = Kind::deliver, .node = c.self, .epoch = entry.epoch, .seq = entry.seq, .id = entry.event->id},
       entry.event);
+  reclaimable_ += size_of(*entry.event);
   return &entry;
 }
 
@@ -75,18 +76,26 @@ void ReplicatedLog::learn_crashes(const Context& c, const CrashVector& crashes) 
   }
 }
 
-// Snapshots are taken at every `snapshot_every`-th entry, but not if another one follows at once. Under `quorum: none`
-// the committed entries of two nodes may differ, so none can be dropped.
-bool ReplicatedLog::snapshot_due(const Config& config) const {
-  const Seq every = config.snapshot_every;
-  if (every == 0 || config.quorum == Quorum::none || delivered_ % every != 0) return false;
-  return delivered_ + every > std::min(commit_, entries_.size());
+// The limit grows with the state, since an application may have to copy all of it for a snapshot.
+bool ReplicatedLog::has_much_to_reclaim() const {
+  return reclaimable_ >= kSnapshotBytes && (snapshot_ == nullptr || reclaimable_ >= snapshot_->bytes.size() / 8);
 }
 
-// The log keeps the entries since the snapshot before this one, for peers that lag a little.
+// Snapshots are taken at every `snapshot_every`-th entry and after many bytes, but not if another one follows at once.
+// Under `quorum: none` the committed entries of two nodes may differ, so none can be dropped.
+bool ReplicatedLog::snapshot_due(const Config& config) const {
+  const Seq every = config.snapshot_every, end = std::min(commit_, entries_.size());
+  if (every == 0 || config.quorum == Quorum::none) return false;
+  if (delivered_ % every == 0) return delivered_ + every > end;
+  return delivered_ == end && has_much_to_reclaim();
+}
+
+// The log keeps at least one full interval between two snapshots, for peers that lag a little.
 void ReplicatedLog::take_snapshot(const Context& c, Rope applications) {
   const Seq previous = snapshot_ == nullptr ? 0 : snapshot_->state.at.seq;
-  const Point base = entries_.point_at(std::min(previous, sender_.prune(c, entries_)));
+  const bool full = delivered_ - previous >= c.config.snapshot_every || has_much_to_reclaim();
+  const Point base = full ? entries_.point_at(std::min(previous, sender_.prune(c, entries_))) : entries_.base();
+  reclaimable_ = 0;
   snapshot_ = keep({.at = entries_.point_at(delivered_),
                     .voters = voters_.at(delivered_),
                     .clients = clients_,
@@ -108,6 +117,7 @@ void ReplicatedLog::install(const Context& c, Snapshot snapshot) {
   learn_crashes(c, clients_.crashes());
   c.out.fact(Record{.kind = Kind::snapshot, .node = c.self, .epoch = at.epoch, .seq = at.seq});
   sender_ = {};
+  reclaimable_ = 0;
 }
 
 }  // namespace core

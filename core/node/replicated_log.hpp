@@ -17,6 +17,8 @@ namespace core {
 
 class ReplicatedLog {
  public:
+  static constexpr std::size_t kSnapshotBytes = 16 << 20;
+
   // Goes on from what is on the disk.
   ReplicatedLog(const Config& config, Log entries, SnapshotRef snapshot, CrashVector crashes);
 
@@ -60,6 +62,8 @@ class ReplicatedLog {
   // Members that have lost their memory, as another member knows them.
   void learn_crashes(const Context& c, const CrashVector& crashes);
 
+  // The state has lost so many bytes, which the snapshot still holds.
+  void on_freed(std::size_t bytes) { reclaimable_ += bytes; }
   [[nodiscard]] bool snapshot_due(const Config& config) const;
   // `applications`: their state after the last delivered entry.
   void take_snapshot(const Context& c, Rope applications);
@@ -82,6 +86,7 @@ class ReplicatedLog {
  private:
   // Adds the changes of voters in the entries from `first` on.
   void read_voter_changes(const Config& config, Seq first);
+  [[nodiscard]] bool has_much_to_reclaim() const;
 
   Log entries_;           // durable
   SnapshotRef snapshot_;  // durable; a function of the entries that it replaces
@@ -90,6 +95,7 @@ class ReplicatedLog {
   CrashVector crashes_;   // durable
   Seq commit_ = 0;
   Seq delivered_ = 0;
+  std::uint64_t reclaimable_ = 0;  // bytes delivered or freed since the snapshot
   SnapshotSender sender_;
 };
 

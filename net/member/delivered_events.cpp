@@ -26,7 +26,12 @@ void DeliveredEvents::on(const core::Record& record) {
   if (config_.snapshot_every == 0) return;
   if (record.kind == core::Kind::deliver) history_.add(record.seq, record.epoch, *record.event);
   if (record.kind == core::Kind::snapshot) history_.flush(net::EventHistory::Sync::now);  // the log has dropped them
-  if (record.seq % config_.snapshot_every == 0) history_.flush();
+  // The node may be a snapshot ahead of its records.
+  const core::SnapshotRef& newest = node_.parts().log.snapshot();
+  const bool is_newest = newest != nullptr && newest->state.at.seq == record.seq;
+  if (!is_newest && record.seq != node_.log().base().seq && record.seq % config_.snapshot_every != 0) return;
+  snapshot_passed_ = record.seq;
+  history_.flush();
 }
 
 net::Json DeliveredEvents::from(core::Seq seq) const {

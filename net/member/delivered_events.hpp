@@ -14,6 +14,8 @@ class DeliveredEvents {
   DeliveredEvents(const core::Node& node, const core::Config& config, net::EventHistory history, bool is_new);
 
   void on(const core::Record& record);
+  // The last delivery has reached the place of a snapshot. The next snapshot may drop the log up to there.
+  [[nodiscard]] bool at_snapshot() const { return snapshot_passed_ == recorded_; }
   // The answer to TAIL (net/api/client_api.hpp).
   [[nodiscard]] net::Json from(core::Seq seq) const;
   // Null: the node does not have it. Valid until the next call, or the next input of the node.
@@ -32,6 +34,7 @@ class DeliveredEvents {
   const core::Config& config_;
   net::EventHistory history_;
   mutable std::vector<core::Entry> read_;  // by at(): clients repeat consecutive events
+  core::Seq snapshot_passed_ = 0;
   core::Seq recorded_;  // the last delivery whose record has come; the node is ahead while its disk syncs
 };
 

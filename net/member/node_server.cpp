@@ -221,12 +221,11 @@ void NodeServer::on_delivery(const core::Record& delivery) {
       submits_held_ = false;
       api_.submit_held();
     });
-  const std::uint64_t snapshot_every = config().snapshot_every;
   const bool saved = membership_.on_delivery(delivery);
   services_->admissions.on_delivery(*delivery.event);
   services_->backups.drop_abandoned();
   const bool durable = runtime_->recovered.store != nullptr;
-  if (!saved && durable && snapshot_every != 0 && delivery.seq % snapshot_every == 0) data_.save();
+  if (!saved && durable && runtime_->delivered.at_snapshot()) data_.save();
 }
 
 bool NodeServer::on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) {
