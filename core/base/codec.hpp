@@ -71,7 +71,10 @@ class Writer {
     T::fields(value, [](const char*, const auto&) {});
   }
   void put(const T& value) {
-    T::fields(value, [&](const char*, const auto& field) { put(field); });
+    if constexpr (requires { value.encode(*this); })  // it has a form of its own
+      value.encode(*this);
+    else
+      T::fields(value, [&](const char*, const auto& field) { put(field); });
   }
 
  private:
@@ -171,7 +174,10 @@ class Reader {
     T::fields(value, [](const char*, auto&) {});
   }
   void get(T& value) {
-    T::fields(value, [&](const char*, auto& field) { get(field); });
+    if constexpr (requires { value.decode(*this); })
+      value.decode(*this);
+    else
+      T::fields(value, [&](const char*, auto& field) { get(field); });
   }
 
  private:

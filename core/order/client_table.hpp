@@ -4,12 +4,12 @@
 
 #include <deque>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 
 #include "core/event/event.hpp"
 #include "core/group/voters.hpp"
+#include "core/order/rejected_ids.hpp"
 
 namespace core {
 
@@ -76,7 +76,7 @@ class ClientTable {
   void forget_a_result(Client& of);
 
   std::map<std::uint64_t, std::uint64_t> last_;  // by origin, epochs after members; numbers are contiguous
-  std::set<EventId> rejected_;
+  RejectedIds rejected_;
   CrashVector crashes_;
   std::map<std::string, Client> clients_;
   std::uint64_t results_ = 0;   // of all clients together
