@@ -59,7 +59,13 @@ std::vector<Member> Participation::removals(Instant now, const MemberSet& voters
   return members;
 }
 
+void Participation::on_snapshot(const CrashVector& before, const CrashVector& now) {
+  std::erase_if(removals_,
+                [&](const auto& one) { return crash_count(before, one.first) != crash_count(now, one.first); });
+}
+
 void Participation::on_voters_delivered(const Context& c, Seq seq, const Voters& voters) {
+  std::erase_if(removals_, [&](const auto& one) { return !voters.at(seq).has(one.first); });
   if (voters.at(seq - 1).has(c.self) && !voters.at(seq).has(c.self)) on_removed(c, seq);
 }
 

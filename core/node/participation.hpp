@@ -61,6 +61,8 @@ class Participation {
   void remove(Member member, Instant until) { removals_[member] = until; }
   // The members that are to be removed and still have a vote.
   std::vector<Member> removals(Instant now, const MemberSet& voters);
+  // A snapshot replaces the state. A place whose memory has begun anew may have another member: its removal is over.
+  void on_snapshot(const CrashVector& before, const CrashVector& now);
   // An entry that changes the voters was delivered. If it takes away the vote of this node, which has not asked for it,
   // the group has removed the node: it leaves. When it starts again it knows that from its log, and joins anew.
   void on_voters_delivered(const Context& c, Seq seq, const Voters& voters);

@@ -16,6 +16,7 @@ ReplicatedLog::ReplicatedLog(const Config& config, Log entries, SnapshotRef snap
     clients_ = snapshot_->state.clients;
   }
   read_voter_changes(config, delivered_ + 1);
+  compacted_change_ = delivered_;
 }
 
 // A change of the voters counts as soon as it is in the log.
@@ -95,6 +96,7 @@ void ReplicatedLog::take_snapshot(const Context& c, Rope applications) {
   const Seq previous = snapshot_ == nullptr ? 0 : snapshot_->state.at.seq;
   const bool full = delivered_ - previous >= c.config.snapshot_every || has_much_to_reclaim();
   const Point base = full ? entries_.point_at(std::min(previous, sender_.prune(c, entries_))) : entries_.base();
+  compacted_change_ = std::min(voters_changed_by(), delivered_);
   reclaimable_ = 0;
   snapshot_ = keep({.at = entries_.point_at(delivered_),
                     .voters = voters_.at(delivered_),
@@ -117,6 +119,7 @@ void ReplicatedLog::install(const Context& c, Snapshot snapshot) {
   learn_crashes(c, clients_.crashes());
   c.out.fact(Record{.kind = Kind::snapshot, .node = c.self, .epoch = at.epoch, .seq = at.seq});
   sender_ = {};
+  compacted_change_ = at.seq;
   reclaimable_ = 0;
 }
 

@@ -32,6 +32,8 @@ class ReplicatedLog {
   [[nodiscard]] const ClientTable& clients() const { return clients_; }
   [[nodiscard]] ClientTable clients_at_end() const;
 
+  // The last change of the voters is this entry, or an earlier one.
+  [[nodiscard]] Seq voters_changed_by() const { return std::max(voters_.since(), compacted_change_); }
   // How many voters make a quorum.
   [[nodiscard]] std::size_t quorum(const Config& config) const { return config.quorum_of(voters_.count()); }
   // Whether this node and the other voters for which `holds(peer)` is true are a quorum.
@@ -95,6 +97,7 @@ class ReplicatedLog {
   CrashVector crashes_;   // durable
   Seq commit_ = 0;
   Seq delivered_ = 0;
+  Seq compacted_change_ = 0;       // the snapshot has no later change of the voters
   std::uint64_t reclaimable_ = 0;  // bytes delivered or freed since the snapshot
   SnapshotSender sender_;
 };

@@ -188,14 +188,15 @@ Json NodeServer::remove(const std::string& name) {
   const core::Node& node = runtime_->engine.node();
   const core::ReplicatedLog& log = node.parts().log;
   if (!log.voters().has(member) && !log.voters().at(log.delivered()).has(member))
-    return {{"type", "REMOVED"}, {"node", name}};
+    return {{"type", "REMOVED"}, {"node", name}, {"running", !runtime_->is_former(member)}};
   if (log.voters().count() == 1 && log.voters().has(member))
     throw net::BadValue(name + " is the last voter, and a group cannot be without one; stop that node instead");
-  runtime_->engine.step(net::Remove{member});
+  const net::Membership& members = *data_.file.membership;
+  if (members.as_of() >= log.voters_changed_by()) runtime_->engine.step(net::Remove{member});  // else it may be stale
   const core::Member leader = node.leader();
   return {{"type", "REMOVING"},
           {"node", name},
-          {"id", net::text_of(data_.file.membership->peers()[member].identity.id)},
+          {"id", net::text_of(members.peers()[member].identity.id)},
           {"leader", leader == core::kNobody ? Json() : Json(core::name_of(config(), leader))}};
 }
 
