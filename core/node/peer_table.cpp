@@ -35,7 +35,7 @@ bool PeerTable::on_message(const Context& c, const Message& message) {
 // sides can log what differs.
 bool PeerTable::has_other_settings(const Context& c, const Message& message) {
   if (const auto* heartbeat = std::get_if<Heartbeat>(&message.body)) {
-    if (heartbeat->config == c.config.digest) {
+    if (heartbeat->config == c.config.digest || heartbeat->config == c.config.synonym) {
       if (config_mismatches_.empty()) return false;
       config_mismatches_.erase(message.from);
     } else {

@@ -3,6 +3,7 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 
+#include "core/apps/city/default_patience.hpp"
 #include "core/apps/key_value/on_demand_store.hpp"
 #include "net/member/node_status.hpp"
 #include "net/mesh/endpoint_text.hpp"
@@ -94,10 +95,12 @@ void NodeServer::on_membership_change(core::Member place) {
 
 void NodeServer::start_member(core::Member self) {
   const net::GroupFile& file = data_.file;
+  core::Config group_config = net::config_of(*file.bootstrap.config, options_.settings);
+  core::set_synonym(group_config);
   runtime_ = std::make_unique<NodeRuntime>(
-      io_, net::config_of(*file.bootstrap.config, options_.settings), self, options_, data_,
-      static_cast<core::RecordSink&>(*this), static_cast<net::DeviceTransport&>(*this),
-      [this](const std::string& text) { throttled_log_("rejects " + text); }, key_.credentials());
+      io_, std::move(group_config), self, options_, data_, static_cast<core::RecordSink&>(*this),
+      static_cast<net::DeviceTransport&>(*this), [this](const std::string& text) { throttled_log_("rejects " + text); },
+      key_.credentials());
   began_with_vote_ = runtime_->engine.node().voters().has(self) && !runtime_->recovered.durable.recovering;
   membership_.on_member(*runtime_);
   log_(file.self.name + " is member " + runtime_->config.members[self].name + ", incarnation " +

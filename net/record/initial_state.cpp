@@ -4,7 +4,7 @@
 #include <vector>
 
 #include <algorithm>
-#include "core/apps/city/plan.hpp"
+#include "core/apps/city/default_patience.hpp"
 #include "core/apps/key_value/key_value_plan.hpp"
 #include "core/base/codec.hpp"
 #include "core/message/validate.hpp"
@@ -147,6 +147,7 @@ std::optional<InitialState> decode_initial_state(std::string_view bytes, Recordi
   const bool on_demand = in.left() == std::string_view{&kWithStoreOnDemand, 1};
   initial_state.config.apps.of<core::KeyValuePlan>().on_demand = on_demand;
   if (!(on_demand || in.done()) || !valid(initial_state)) return std::nullopt;
+  if (version == RecordingVersion::current) core::set_synonym(initial_state.config);
   return initial_state;
 }
 
