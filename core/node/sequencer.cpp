@@ -194,6 +194,12 @@ bool Sequencer::on_ack(const Context& c, const Ack& m, const Log& log) {
   return true;
 }
 
+bool Sequencer::keeps_up(const Context& c, Member peer, Seq commit) const {
+  const Replication::Progress& p = replication_.of(peer);
+  const bool advances = p.matched > 0 && c.now - p.acknowledged < c.config.timing.heartbeat_interval;
+  return p.matched >= commit || (advances && p.next > commit);
+}
+
 Seq Sequencer::committable(const Context& c, const ReplicatedLog& log) {
   const Log& entries = log.entries();
   const Seq held = replication_.held_by(log.quorum(c.config), log.voters().now(), std::min(held_, log.commit()));
