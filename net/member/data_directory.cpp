@@ -15,7 +15,6 @@
 #include "net/backup/restored_group.hpp"
 #include "net/member/changed_settings.hpp"
 #include "net/store/event_history.hpp"
-#include "net/store/old_snapshot.hpp"
 #include "net/store/set_aside.hpp"
 #include "net/store/sync_path.hpp"
 
@@ -140,12 +139,10 @@ void DataDirectory::check_store(const NodeOptions& options) const {
     throw BadInput(path_.string() +
                    ": this node keeps its state here, and would lose it; start it with --storage durable");
   }
-  const auto stored = net::SealedDatabase::peek(path_ / "store.db", copied_, "snapshot");
-  if (!stored || !file.bootstrap.founded) return;
-  const core::Config config = net::config_of(*file.bootstrap.config, options.settings);
-  const auto snapshot =
-      core::decode_snapshot(net::convert_old_snapshot(*stored, config.size()).value_or(""), config.size());
-  if (snapshot) refuse_changed_settings(path_, config, *snapshot);
+  const bool founded = file.bootstrap.founded;
+  const core::Config config = founded ? net::config_of(*file.bootstrap.config, options.settings) : core::Config{};
+  const auto snapshot = net::Store::peek_snapshot(path_ / "store.db", copied_, config.size());
+  if (snapshot && founded) refuse_changed_settings(path_, config, *snapshot);
 }
 
 void DataDirectory::give_up_place() {
@@ -174,6 +171,7 @@ void DataDirectory::restore(RecoveredState& state, const core::Config& config, c
   made.store->forget(state.incarnation);
   made.state = made.store->load();
   net::take_up(state.durable, made);
+  state.durable.snapshot = made.state.snapshot;  // the store knows its chunks
   state.store = std::move(made.store);
   syncfs(lock_);  // no other member has the history
 }
@@ -189,6 +187,7 @@ RecoveredState DataDirectory::recover(const core::Config& config, core::Member s
     state.incarnation = first ? 1 : std::max(file.incarnation + 1, file.boots);  // the folder may be an old copy
     if (state.incarnation > 1) state.durable = core::PersistentState::forgotten(self, state.incarnation);
   }
+  if (state.store != nullptr) state.store->defer_snapshots();
   state.memory = core::crash_count(state.durable.crashes, self);
   state.position = core::position_of(state.durable);
   if (file.starts.size() == net::GroupFile::kMostStarts) file.starts.erase(file.starts.begin());

@@ -1,6 +1,7 @@
 // Writes to a StableStorage on a thread of its own, one batch at a time, so that the node takes inputs meanwhile.
 #pragma once
 
+#include <atomic>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -17,7 +18,10 @@ class DiskThread {
  public:
   // REQUIRES: both outlive the thread.
   DiskThread(boost::asio::io_context& io, StableStorage& store) : io_{io}, store_{store} {}
-  ~DiskThread() { thread_.join(); }  // waits for the write in progress
+  ~DiskThread() {
+    ends_ = true;
+    thread_.join();  // waits for the write in progress
+  }
   DiskThread(const DiskThread&) = delete;
   DiskThread& operator=(const DiskThread&) = delete;
 
@@ -26,22 +30,35 @@ class DiskThread {
   template <class Done>
   void write(std::span<const core::WriteAheadRecord> records, Done done) {
     boost::asio::post(thread_, [this, records, done = std::move(done), work = make_work_guard(io_)]() mutable {
-      std::exception_ptr failure;
-      try {
-        store_.write(records);
-      } catch (...) {
-        failure = std::current_exception();
-      }
-      boost::asio::post(io_, [failure, done = std::move(done)]() mutable {
-        if (failure) std::rethrow_exception(failure);
-        done();
-      });
+      if (!attempt([&] { store_.write(records); })) return;
+      boost::asio::post(io_, std::move(done));
+      if (!maintains_) maintain();
     });
   }
 
  private:
+  // After a failure, nothing more is written.
+  template <class Work>
+  bool attempt(const Work& work) {
+    try {
+      if (!failed_) work();
+    } catch (...) {
+      failed_ = true;
+      boost::asio::post(io_, [failure = std::current_exception()] { std::rethrow_exception(failure); });
+    }
+    return !failed_;
+  }
+
+  // Its steps take turns with the writes.
+  void maintain() {
+    if (!ends_ && attempt([this] { maintains_ = store_.maintain(); }) && maintains_)
+      boost::asio::post(thread_, [this] { maintain(); });
+  }
+
   boost::asio::io_context& io_;
   StableStorage& store_;
+  bool maintains_ = false, failed_ = false;  // only the thread uses these
+  std::atomic<bool> ends_ = false;
   boost::asio::thread_pool thread_{1};
 };
 

@@ -16,8 +16,11 @@ class HistoryFirst final : public StableStorage {
 
   void on_written(std::filesystem::path file);  // from any thread; all are in one folder
   void write(std::span<const core::WriteAheadRecord> records) override;
+  bool maintain() override;
 
  private:
+  void sync_if_there_are(std::size_t least);
+
   StableStorage& store_;
   std::mutex mutex_;
   std::vector<std::filesystem::path> unsynced_;

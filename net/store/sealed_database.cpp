@@ -12,8 +12,11 @@ namespace {
 constexpr std::int64_t kApplication = 0x62656C6C;  // "bell"
 constexpr std::int64_t kUnsealed = 1;              // the version before rows were sealed
 constexpr std::int64_t kSealed = 2;                // the first one after that; its snapshots were different
-constexpr std::int64_t kVersion = 4;               // until 3, a row had one entry or event
-constexpr std::string_view kBatch = "batch";       // the fact with the number of the last batch and the sum of all rows
+constexpr std::int64_t kVersion = 5;          // until 3, a row had one entry or event; until 4, the snapshot was a fact
+constexpr std::string_view kBatch = "batch";  // the fact with the number of the last batch and the sum of all rows
+// The sum comes first, so that SQLite need not read a row to delete it.
+constexpr const char* kMakeSnapshotTable =
+    "CREATE TABLE IF NOT EXISTS snapshot (number INTEGER PRIMARY KEY, sum INTEGER, bytes BLOB)";
 
 std::int64_t sum_of(std::string_view key, std::string_view bytes) {
   std::string row;
@@ -51,6 +54,7 @@ SealedDatabase::SealedDatabase(const std::filesystem::path& file, const std::str
   const std::string found = fact("owner").value_or("nobody");
   if (found != owner)
     throw StoreError(file_ + ": belongs to " + found + ", not to " + owner + "; choose another folder");
+  if (old_version_ != 0) database_.run(kMakeSnapshotTable);
 }
 
 // Nothing is written before all is known to be there. A process that was killed may have left data that is not on the
@@ -64,7 +68,8 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   const std::int64_t found = empty ? 0 : checked_version(database_, file_, marked);
   if (mark->number > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
   if (found >= kSealed && !marked) damaged("its marks, in " + file_ + "-marks, are missing");
-  database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL");
+  if (empty) database_.run("PRAGMA auto_vacuum = INCREMENTAL");
+  database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA journal_size_limit = 8388608");
   database_.run("PRAGMA secure_delete = OFF");  // Debian's SQLite would write each freed page once more, with zeros
   if (!marked) marks_.create({});
   if (empty) return make_tables(owner);
@@ -79,22 +84,29 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
 }
 
 std::optional<std::string> SealedDatabase::peek(const std::string& file, CopiedStore copied, std::string_view name) {
+  std::optional<std::string> found;
+  inspect(file, copied, [&](Sqlite& database) {
+    FactStatements facts(database);
+    if (facts.get.bind(0, name).next() && facts.get.number(2) == sum_of(name, facts.get.bytes(1)))
+      found = facts.get.bytes(1);
+  });
+  return found;
+}
+
+void SealedDatabase::inspect(const std::string& file, CopiedStore copied, const std::function<void(Sqlite&)>& read) {
   require_sqlite();
   SyncMarks marks(file);
   if (marks.exist() && marks.newest() && marks.copied() && copied == CopiedStore::refuse) throw StoreCopied(file);
-  if (!std::filesystem::is_regular_file(file)) return std::nullopt;
+  if (!std::filesystem::is_regular_file(file)) return;
   try {
     Sqlite database(file);
     if (std::filesystem::exists(file + "-wal")) database.keep_log();
     database.run("PRAGMA locking_mode = EXCLUSIVE");
-    if (database.number("SELECT count(*) FROM sqlite_master") == 0) return std::nullopt;
+    if (database.number("SELECT count(*) FROM sqlite_master") == 0) return;
     checked_version(database, file, marks.exist());
-    FactStatements facts(database);
-    if (facts.get.bind(0, name).next() && facts.get.number(2) == sum_of(name, facts.get.bytes(1)))
-      return std::string(facts.get.bytes(1));
+    read(database);
   } catch (const StoreDamaged&) {
   }
-  return std::nullopt;
 }
 
 void SealedDatabase::set_version(std::int64_t version) {
@@ -108,6 +120,7 @@ void SealedDatabase::make_tables(const std::string& owner) {
         "CREATE TABLE log (number INTEGER PRIMARY KEY, bytes BLOB, sum INTEGER);"
         "CREATE TABLE pending (number INTEGER PRIMARY KEY, bytes BLOB, sum INTEGER);"
         "PRAGMA application_id = 0x62656C6C");
+    database_.run(kMakeSnapshotTable);
     set_version(kVersion);
     facts_.emplace(database_);
     put_fact("owner", owner);
@@ -158,6 +171,9 @@ std::uint64_t SealedDatabase::sum_of_rows() {
                  "SELECT sum FROM facts WHERE name != x'6261746368'"  // kBatch
                  " UNION ALL SELECT sum FROM log UNION ALL SELECT sum FROM pending");
   while (rows.next()) total += static_cast<std::uint64_t>(rows.number(0));
+  if (database_.number("SELECT count(*) FROM sqlite_master WHERE name = 'snapshot'") == 0) return total;
+  for (Statement parts(database_, "SELECT sum FROM snapshot"); parts.next();)
+    total += static_cast<std::uint64_t>(parts.number(0));
   return total;
 }
 
@@ -193,7 +209,7 @@ void SealedDatabase::transact(const std::function<void()>& change, Sync sync, st
 }
 
 void SealedDatabase::damaged(const std::string& what) const {
-  throw StoreDamaged(file_ + ": is damaged (" + what + ")");
+  database_.damaged(what);
 }
 
 void SealedDatabase::put_fact(std::string_view name, const std::string& bytes) {
@@ -204,6 +220,10 @@ void SealedDatabase::put_fact(std::string_view name, const std::string& bytes) {
   const std::int64_t sum = sum_of(name, bytes);
   total_ += static_cast<std::uint64_t>(sum);
   facts_->put.bind(0, name).bind(1, bytes).bind(2, sum).run();
+}
+
+void SealedDatabase::erase_fact(std::string_view name) {
+  remove(Statement(database_, "DELETE FROM facts WHERE name = ? RETURNING sum").bind(0, name));
 }
 
 std::optional<std::string> SealedDatabase::fact(std::string_view name) {
@@ -228,9 +248,12 @@ void SealedDatabase::remove(Statement& removal) {
 }
 
 std::string_view SealedDatabase::checked_row(const Statement& row, const char* what) const {
-  const std::string number = std::to_string(row.number(0));
-  if (row.number(2) != sum_of(number, row.bytes(1))) damaged("the sum of " + (what + (' ' + number)) + " is wrong");
+  if (!is_intact(row)) damaged("the sum of " + (what + (' ' + std::to_string(row.number(0)))) + " is wrong");
   return row.bytes(1);
+}
+
+bool SealedDatabase::is_intact(const Statement& row) {
+  return row.number(2) == sum_of(std::to_string(row.number(0)), row.bytes(1));
 }
 
 void SealedDatabase::check_pages() {

@@ -31,6 +31,8 @@ class SealedDatabase {
   // Reads one fact, and changes no file. Throws the StoreError that the constructor would for a copy, a newer format or
   // a missing permission. Damage is left to the constructor: the result is nothing then.
   static std::optional<std::string> peek(const std::string& file, CopiedStore copied, std::string_view name);
+  // The same for anything else. `read` is called only if there are tables.
+  static void inspect(const std::string& file, CopiedStore copied, const std::function<void(Sqlite&)>& read);
 
   // If the last batch is only there as the redo record in its mark, has `change` write it again from that. REQUIRES: it
   // is called before any other change.
@@ -45,6 +47,7 @@ class SealedDatabase {
   [[noreturn]] void damaged(const std::string& what) const;
 
   void put_fact(std::string_view name, const std::string& bytes);
+  void erase_fact(std::string_view name);
   // Nothing: there is no such row.
   [[nodiscard]] std::optional<std::string> fact(std::string_view name);
   // Runs a statement that inserts `number, bytes, sum`.
@@ -53,6 +56,7 @@ class SealedDatabase {
   void remove(Statement& removal);
   // The bytes of a row: `number, bytes, sum`.
   [[nodiscard]] std::string_view checked_row(const Statement& row, const char* what) const;
+  [[nodiscard]] static bool is_intact(const Statement& row);
   void check_pages();
 
   [[nodiscard]] Sqlite& sqlite() { return database_; }

@@ -51,6 +51,9 @@ class Sqlite {
   void keep_log() { sqlite3_db_config(database_.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr); }
   // Throws the last error, with the file's name.
   [[noreturn]] void fail(const std::string& doing) const;
+  [[noreturn]] void damaged(const std::string& what) const {
+    throw StoreDamaged(file_ + ": is damaged (" + what + ")");
+  }
 
  private:
   friend class Statement;

@@ -264,7 +264,7 @@ TEST_CASE("a store of version 3, with a row for each entry, is taken over") {
   core::Log expected;
   expected.write(entries);
   CHECK(folder.open().load().log == expected);
-  CHECK(net::Sqlite(folder.file().string()).number("PRAGMA user_version") == 4);  // older programs cannot read it
+  CHECK(net::Sqlite(folder.file().string()).number("PRAGMA user_version") == 5);  // older programs cannot read it
 }
 
 TEST_CASE("a store of version 2 is taken over, with the results of clients in its snapshot") {

@@ -50,9 +50,9 @@ def case_newer_formats(lab):
             store.execute(f"PRAGMA user_version = {version}")
 
     one_stopped_node(lab)
-    set_version(5)
+    set_version(6)
     refused(lab, "newer bellwether")
-    set_version(4)
+    set_version(5)
     shell("""sed -i 's/"version": 4/"version": 5/' n1/group.json*""")
     refused(lab, "newer bellwether; start the node with that one")
     shell("""sed -i 's/"version": 5/"version": 4/' n1/group.json*""")
