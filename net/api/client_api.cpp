@@ -77,9 +77,9 @@ Json ClientApi::answer(const std::string& type, const Json& request,
   if (type == "STATUS") return node_.status();
   if (type == "CHECK") return node_.on_check(request);
   if (!is_event_request(type) && type != "TAIL" && type != "BACKUP" && type != "ADMIT" && type != "REMOVE")
-    return error(
-        "type " + type +
-        " is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, TAIL, BACKUP, ADMIT, REMOVE, SIGHTING");
+    return error("type " + type +
+                 " is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, KV_DELETE, TAIL, BACKUP, ADMIT, "
+                 "REMOVE, SIGHTING");
   std::string why = node_.unavailable_because();
   if (why.empty() && type.starts_with("KV_")) why = node_.store_problem();
   if (!why.empty()) {
@@ -128,15 +128,14 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
     return std::nullopt;
   }
   if (causes.state == core::CauseReport::State::impossible) return refusal(causes.reason, true);
-  const core::EventId id = skips_refused(connection, event) ? core::EventId{} : node_.submit(event);
+  const bool skips = skips_refused(connection, event);
+  if (Json objection = skips ? Json() : objection_to(event, connection); !objection.is_null()) return objection;
+  const core::EventId id = skips ? core::EventId{} : node_.submit(event);
   if (id.number == 0) {
     on_refused(connection, event.client, event.client_number);
     return refusal(node_.retiring() ? "stopping" : "overloaded");
   }
-  if (const auto refused = refused_.find(connection); refused != refused_.end())
-    std::erase_if(refused->second, [&](const auto& first) {
-      return first.first == event.client && first.second == event.client_number;
-    });
+  on_settled(connection, event);
   if (last != last_.end()) {
     last->second = id;
   } else {
@@ -146,6 +145,23 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
   waiting_.push_back({id, connection, std::move(request.id), request.operation, std::move(event.client),
                       event.client_number, content_sum(event)});
   return Json();
+}
+
+// A repetition changes nothing, so it is accepted even where a new event is not.
+Json ClientApi::objection_to(const core::Submission& event, const std::shared_ptr<ClientConnection>& connection) {
+  const Acceptance acceptance = node_.acceptance_of(event);
+  if (acceptance.when == Acceptance::When::now || node_.result_of(event.client, event.client_number) != nullptr)
+    return {};
+  const bool final = acceptance.when == Acceptance::When::never;
+  final ? on_settled(connection, event) : on_refused(connection, event.client, event.client_number);
+  return refusal(acceptance.reason, final);
+}
+
+void ClientApi::on_settled(const std::shared_ptr<ClientConnection>& connection, const core::Submission& event) {
+  if (const auto refused = refused_.find(connection); refused != refused_.end())
+    std::erase_if(refused->second, [&](const auto& first) {
+      return first.first == event.client && first.second == event.client_number;
+    });
 }
 
 void ClientApi::on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client,

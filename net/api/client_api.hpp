@@ -20,6 +20,12 @@
 
 namespace net {
 
+// Whether a node takes an event; if not, why.
+struct Acceptance {
+  enum class When : std::uint8_t { now, not_yet, never } when = When::now;
+  std::string reason{};
+};
+
 // What the API needs from its node.
 class NodeApi {
  public:
@@ -33,6 +39,7 @@ class NodeApi {
   [[nodiscard]] virtual std::string unavailable_because() const = 0;
   // The functions below require that it is a member.
   [[nodiscard]] virtual const core::Config& config() const = 0;
+  [[nodiscard]] virtual Acceptance acceptance_of(const core::Submission& /*event*/) const { return {}; }
   virtual core::EventId submit(const core::Submission& event) = 0;
   // Why the key-value store cannot be used yet; empty: it can. Throws BadValue if the group has none.
   [[nodiscard]] virtual std::string store_problem() const = 0;
@@ -108,6 +115,8 @@ class ClientApi final : public LineHandler {
   Json submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
   // The same, but in place of holding it returns nothing.
   std::optional<Json> try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
+  // The answer to an event that is not submitted; null: it is.
+  Json objection_to(const core::Submission& event, const std::shared_ptr<ClientConnection>& connection);
   std::deque<Waiting>::iterator find_waiting(core::EventId id);
   // `seq`: 0 if it is unknown, or the event is rejected. `reason`: empty unless it is rejected.
   void answer_waiting(core::EventId id, core::Seq seq, std::string_view reason);
@@ -116,6 +125,8 @@ class ClientApi final : public LineHandler {
   [[nodiscard]] std::string repetition_line(const Waiting& waiting, const core::ClientTable::Result& first) const;
   // A numbered event was not accepted, but may be later.
   void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number);
+  // It was accepted, or never will be: later ones need not wait for it.
+  void on_settled(const std::shared_ptr<ClientConnection>& connection, const core::Submission& event);
   // An earlier event of this client must come first.
   [[nodiscard]] bool skips_refused(const std::shared_ptr<ClientConnection>& connection,
                                    const core::Submission& event) const;

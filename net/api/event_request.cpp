@@ -31,9 +31,9 @@ EventRequest read_submission(const Json& event, const JsonReader& reader) {
 
 EventRequest read_operation(const Json& request, std::string_view type, const JsonReader& reader) {
   using enum core::KeyValueOperation::Kind;
-  core::KeyValueOperation operation{type == "KV_PUT" ? put : type == "KV_GET" ? get : cas};
+  core::KeyValueOperation operation{type == "KV_PUT" ? put : type == "KV_GET" ? get : type == "KV_CAS" ? cas : erase};
   reader.get(request, "key", operation.key);
-  if (operation.kind != get) reader.get(request, "value", operation.value);
+  if (operation.has_value()) reader.get(request, "value", operation.value);
   operation.if_missing = operation.kind == cas && field_at(request, "old").is_null();
   if (operation.kind == cas && !operation.if_missing) reader.get(request, "old", operation.expected.emplace());
   return {.event = core::key_value_event(operation), .operation = operation.kind};
@@ -54,7 +54,7 @@ bool read_plain_event(PlainJsonReader& in, EventRequest& read) {
 }  // namespace
 
 bool is_event_request(std::string_view type) {
-  return type == "SUBMIT_EVENT" || type == "KV_PUT" || type == "KV_GET" || type == "KV_CAS";
+  return type == "SUBMIT_EVENT" || type == "KV_PUT" || type == "KV_GET" || type == "KV_CAS" || type == "KV_DELETE";
 }
 
 EventRequest read_event_request(const Json& request, const core::Config& config, bool trusted) {
@@ -69,7 +69,8 @@ EventRequest read_event_request(const Json& request, const core::Config& config,
   }
   if (event.payload.size() > kMaxPayload)
     throw BadValue(std::string(read.operation ? "has a key and values" : "has a `payload`") + " of more than " +
-                   std::to_string(kMaxPayload) + " bytes");
+                   std::to_string(kMaxPayload) +
+                   (read.operation ? " bytes, with up to 11 for their lengths" : " bytes"));
   if (is_reserved(event.type)) throw BadValue("has the `type` " + event.type + ", which is the group's own");
   if (needs_key(event.type) && !trusted)
     throw BadValue("has the `type` " + event.type + ", which only members may submit; use --key");

@@ -19,7 +19,8 @@ Json PeerCheck::to_json(const char* type, const std::string& group) const {
             {"to_since", to_since},
             {"start", start},
             {"last_event", last_event},
-            {"datagrams", datagrams}};
+            {"datagrams", datagrams},
+            {"store_version", store_version}};
   SeenPeer::fields(disk, [&](const char* key, std::uint64_t value) { json["disk"][key] = value; });
   return json;
 }
@@ -32,6 +33,7 @@ PeerCheck PeerCheck::from_json(const Json& json, std::size_t members) {
                   .start = number_at(json, "start"),
                   .last_event = number_at(json, "last_event"),
                   .datagrams = number_at(json, "datagrams")};
+  if (json.contains("store_version")) check.store_version = number_at(json, "store_version");
   if (json.contains("to_since"))
     check.from_since = number_at(json, "from_since"), check.to_since = number_at(json, "to_since");
   SeenPeer::fields(check.disk, [&](const char* key, std::uint64_t& value) {

@@ -16,6 +16,7 @@ struct PeerCheck {
   SeenPeer disk{};                         // of the member that is checked
   std::uint64_t last_event = 0;            // CHECK: the highest number of an event of that memory in the sender's log
   std::uint64_t datagrams = 0;             // that have come from the receiver
+  std::uint64_t store_version = 1;         // the newest of the key-value store that the sender knows
 
   [[nodiscard]] Json to_json(const char* type, const std::string& group) const;
   static PeerCheck from_json(const Json& json, std::size_t members);  // throws BadValue

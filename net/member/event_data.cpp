@@ -63,7 +63,7 @@ net::Json operation_data(const core::Event& event) {
   net::Json data{{"key", net::json_of_bytes(operation->key)}};
   if (operation->kind == cas)
     data["old"] = operation->expected ? net::json_of_bytes(*operation->expected) : net::Json();
-  if (operation->kind != get) data["value"] = net::json_of_bytes(operation->value);
+  if (operation->has_value()) data["value"] = net::json_of_bytes(operation->value);
   return data;
 }
 

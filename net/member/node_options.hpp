@@ -55,7 +55,8 @@ struct NodeOptions {
   OutputOptions output;
   std::optional<HttpOptions> http;
   KeyOptions key;
-  core::Config settings;  // but for the members
+  core::Config settings;           // but for the members
+  std::uint64_t quota_mb = 1'024;  // of the key-value store
 };
 
 // How a command finds the nodes of a group: these, or all that are discovered.

@@ -52,11 +52,6 @@ core::Member member_named(const std::string& name, const net::Membership& member
   return found;
 }
 
-// Null: the group has none.
-const core::OnDemandStore* store_of(const core::Node& node) {
-  return static_cast<const core::OnDemandStore*>(node.application(core::OnDemandStore::kName));
-}
-
 [[noreturn]] void refuse_datagram_port(const NodeOptions& options, const boost::system::system_error& error) {
   throw BadInput("bellwether: cannot listen for datagrams at " + net::text_of(options.host, options.udp_port) + ": " +
                  error.code().message() + "; choose another --udp-port");
@@ -114,6 +109,7 @@ void NodeServer::start_member(core::Member self) {
                                  {io_, *runtime_, log_},
                                  {*runtime_, *file.membership, file},
                                  {*runtime_, file}});
+    store_.emplace(runtime_->engine, file, services_->checks, options_.quota_mb);
     runtime_->begin(early_listener_.release(), options_.udp_port, *this, *file.membership);
     for (const auto& extension : extensions_) extension->on_started();
     services_->checks.begin();
@@ -133,6 +129,9 @@ Json NodeServer::status() const {
   if (runtime_ == nullptr) return status;
   add_member_status(*runtime_, *data_.file.membership, now, status);
   if (data_.file.group_id() != 0) status["group_id"] = net::hex_of(data_.file.group_id());
+  if (const core::OnDemandStore* const store = store_of(runtime_->engine.node()))
+    status["store"] = {
+        {"keys", store->values().size()}, {"bytes", store->values().bytes()}, {"quota_bytes", options_.quota_mb << 20}};
   status["history_complete"] = services_->history.complete();
   if (const std::string& problem = services_->progress.problem(); !problem.empty())
     status["stalled"] = true, status["trouble"] = problem;
@@ -152,16 +151,6 @@ std::string NodeServer::store_problem() const {
   if (store_of(runtime_->engine.node()) == nullptr)
     throw net::BadValue("is for the key-value store, which this group does not run");
   return data_.file.group_id() != 0 ? "" : "the key-value store opens when all voters are upgraded and running";
-}
-
-core::EventId NodeServer::submit(const core::Submission& event) {
-  net::Engine& running = runtime_->engine;
-  if (!store_opened_ && core::key_value_kind(event.type) && data_.file.group_id() != 0) {
-    const core::OnDemandStore* const store = store_of(running.node());
-    store_opened_ = store == nullptr || store->is_open() ||
-                    running.step(core::Submission{{}, std::string{core::kStoreOpened}, ""}).number != 0;
-  }
-  return running.step(event);
 }
 
 Json NodeServer::events_from(core::Seq from) const {

@@ -18,6 +18,7 @@
 #include "net/member/peer_checks.hpp"
 #include "net/member/progress_watch.hpp"
 #include "net/member/session.hpp"
+#include "net/member/store_access.hpp"
 #include "net/member/submissions.hpp"
 
 namespace tools {
@@ -56,7 +57,10 @@ class NodeServer final : public Session,
   [[nodiscard]] std::string unavailable_because() const override;
   net::Json on_check(const net::Json& check) override { return services_ ? services_->checks.answer(check) : status(); }
   [[nodiscard]] const core::Config& config() const override { return runtime_->config; }
-  core::EventId submit(const core::Submission& event) override;
+  [[nodiscard]] net::Acceptance acceptance_of(const core::Submission& event) const override {
+    return store_->acceptance_of(event);
+  }
+  core::EventId submit(const core::Submission& event) override { return store_->submit(event); }
   [[nodiscard]] std::string store_problem() const override;
   [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
     return core::check_causes(runtime_->engine.node().parts(), runtime_->config, runtime_->self, causes);
@@ -97,10 +101,10 @@ class NodeServer final : public Session,
   MembershipManager membership_;
   std::unique_ptr<NodeRuntime> runtime_;  // while the node is a member
   std::unique_ptr<Services> services_;    // while the node is a member
+  std::optional<StoreAccess> store_;      // likewise
   Extensions extensions_;
   bool began_with_vote_ = false;
   bool retiring_ = false;
-  bool store_opened_ = false;  // before any event that this process submits from now on
   bool submits_held_ = false;  // as soon as the present batch of records is complete
 };
 

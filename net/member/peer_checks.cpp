@@ -2,6 +2,7 @@
 
 #include "net/discovery/endpoints.hpp"
 #include "net/member/next_tick.hpp"
+#include "net/member/store_access.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
@@ -52,7 +53,8 @@ net::PeerCheck PeerChecks::check_for(core::Member peer) const {
           .from_since = since_of(runtime_.self),
           .to_since = since_of(peer),
           .start = data_.file.starts.back(),
-          .datagrams = runtime_.sockets.datagrams_from(peer)};
+          .datagrams = runtime_.sockets.datagrams_from(peer),
+          .store_version = core::OnDemandStore::kNewest};
 }
 
 void PeerChecks::ask(core::Member peer) {
@@ -109,6 +111,10 @@ void PeerChecks::on_checked(core::Member peer, const net::PeerCheck& checked) {
     return on_stranger_(members()[peer].address);
   }
   if (checked.group_id != file.group_id()) return;
+  peers_[peer].store_version = checked.store_version;
+  if (const auto* store = store_of(runtime_.engine.node());
+      store != nullptr && store->version() > checked.store_version)
+    return refuse(peer, "it runs an older release, which cannot delete keys; upgrade it");
   peers_[peer].without_id = checked.group_id == 0;
   runtime_.seen.on_report(peer, checked.disk);
   if (!runtime_.gate.open_for(peer)) peers_[peer].due = {};  // a connection from before it was a member breaks now
@@ -141,6 +147,16 @@ net::Json PeerChecks::answer(const net::Json& request) {
   net::PeerCheck checked = check_for(ours ? check.from : runtime_.self);
   checked.disk = disk_.own_disk();
   return checked.to_json("CHECKED", file.group);
+}
+
+std::uint64_t PeerChecks::common_store_version() const {
+  const core::Node& node = runtime_.engine.node();
+  const bool knows_members =
+      node.role() == core::Role::leader || (node.leader() != core::kNobody && node.parts().sync.matched() > 0);
+  std::uint64_t version = knows_members ? core::OnDemandStore::kNewest : 1;
+  for (core::Member peer = 0; peer < peers_.size(); ++peer)
+    if (peer != runtime_.self && !runtime_.is_former(peer)) version = std::min(version, peers_[peer].store_version);
+  return version;
 }
 
 void PeerChecks::draw_id() {

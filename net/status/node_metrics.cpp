@@ -5,6 +5,7 @@
 
 #include "core/apps/city/city.hpp"
 #include "net/http/metrics.hpp"
+#include "net/member/store_access.hpp"
 #include "net/port/clock.hpp"
 
 namespace tools {
@@ -41,6 +42,17 @@ void add_order(Metrics& metrics, const core::Node& node) {
       .sample(node.parts().events.outbox().pending().size());
   metrics.gauge("bellwether_hold_back_events", "Events that this leader holds back until their causes are in order.")
       .sample(node.parts().held_back());
+}
+
+void add_size(Metrics& metrics, const core::Node& node) {
+  const core::SnapshotRef& snapshot = node.parts().log.snapshot();
+  metrics.gauge("bellwether_snapshot_bytes", "The size of the node's last snapshot.")
+      .sample(snapshot == nullptr ? 0 : snapshot->bytes.size());
+  const core::OnDemandStore* const store = store_of(node);
+  if (store == nullptr) return;
+  metrics.gauge("bellwether_store_keys", "Keys in the key-value store.").sample(store->values().size());
+  metrics.gauge("bellwether_store_bytes", "The size of those keys and their values, which --quota limits.")
+      .sample(store->values().bytes());
 }
 
 void add_counts(Metrics& metrics, const RecordCounts& counts) {
@@ -123,6 +135,7 @@ std::string metrics_of(const std::string& group, const NodeRuntime* runtime, con
       .sample(runtime->recovered.incarnation);
   add_place(metrics, node);
   add_order(metrics, node);
+  add_size(metrics, node);
   add_counts(metrics, counts);
   if (runtime->config.timing.detector == core::DetectorKind::phi)
     metrics.gauge("bellwether_phi_threshold", "The phi from which a peer is suspected.")

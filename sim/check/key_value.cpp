@@ -54,6 +54,7 @@ std::string KeyValueChecker::apply(const std::string& operation) {
   std::string& value = model_.try_emplace(key, "none").first->second;
   const bool failed = type == "kv.cas" && value != first;
   if (type == "kv.put") value = first;
+  if (type == "kv.delete") value = "none";
   if (type == "kv.cas" && !failed) value = second;
   return key + " = " + value + (failed ? ", not " + first : "");
 }

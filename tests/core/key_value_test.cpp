@@ -46,9 +46,9 @@ TEST_CASE("an event that is not a valid operation changes nothing") {
   CHECK(kv.apply("kv.get", "x 1").empty());
   CHECK(kv.apply("kv.cas", "x 1").empty());
   CHECK(kv.apply("message", "x 2").empty());
-  CHECK(kv.apply("kv.delete", "x").empty());
+  CHECK(kv.apply("kv.delete", "x 1").empty());
   CHECK(kv.store.save() == before);
-  for (const char* operation : {"", "put", "put x", "get", "get x 1", "cas x 1", "delete x"})
+  for (const char* operation : {"", "put", "put x", "get", "get x 1", "cas x 1", "delete x 1", "list x"})
     CHECK_FALSE(core::key_value_event(operation));
 }
 

@@ -216,7 +216,8 @@ TEST_CASE("invalid requests are answered with a reason") {
   Fixture fixture;
   const auto [line, reason] = GENERATE(table<const char*, const char*>(
       {{R"({"type":"PING"})",
-        "type PING is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, TAIL, BACKUP, ADMIT, REMOVE, "
+        "type PING is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, KV_DELETE, TAIL, BACKUP, ADMIT, "
+        "REMOVE, "
         "SIGHTING"},
        {R"({"type":"STATUS","group":"other"})", "bad request: is for another group; this node is of group demo"},
        {R"({"type":"SUBMIT_EVENT"})", "bad request: has no `event`"},

@@ -12,11 +12,9 @@ using Verb = core::KeyValueOperation::Kind;
 
 net::Json request_for(const core::KeyValueOperation& operation) {
   const Verb verb = operation.kind;
-  net::Json request{{"type", verb == Verb::put   ? "KV_PUT"
-                             : verb == Verb::get ? "KV_GET"
-                                                 : "KV_CAS"},
-                    {"key", net::json_of_bytes(operation.key)}};
-  if (verb != Verb::get) request["value"] = net::json_of_bytes(operation.value);
+  constexpr std::array kTypes{"KV_PUT", "KV_GET", "KV_CAS", "KV_DELETE"};
+  net::Json request{{"type", kTypes[static_cast<std::size_t>(verb)]}, {"key", net::json_of_bytes(operation.key)}};
+  if (operation.has_value()) request["value"] = net::json_of_bytes(operation.value);
   if (verb == Verb::cas) request["old"] = operation.expected ? net::json_of_bytes(*operation.expected) : net::Json();
   return request;
 }
@@ -33,7 +31,7 @@ ExitCode print_outcome(const KeyValueOptions& options, net::Json answer) {
   } else if (options.operation.kind == Verb::get) {
     std::string bytes;
     net::JsonReader{core::Config{}}.get(value, bytes);
-    std::cout << bytes << '\n';
+    std::cout << bytes << (options.raw ? "" : "\n");
   }
   return ok ? ExitCode::held : ExitCode::failed;
 }
@@ -56,8 +54,8 @@ ExitCode run_key_value(const KeyValueOptions& options) {
       return ExitCode::uncertain;
     }
     if (net::text_or_empty(answer, "reason").starts_with("type KV_"))
-      throw BadInput("bellwether: kv: a node runs a release without the key-value store; upgrade all members");
-    if (type == "ERROR" && !uncertain && !answer.contains("closed")) break;
+      throw BadInput("bellwether: kv: a node runs a release without this operation; upgrade all members");
+    if (answer.contains("final") || (type == "ERROR" && !uncertain && !answer.contains("closed"))) break;
   }
   throw BadInput("bellwether: kv: nothing was done: " + node.problem());
 }

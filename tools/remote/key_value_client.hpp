@@ -12,6 +12,7 @@ struct KeyValueOptions {
   core::KeyValueOperation operation;
   core::Duration timeout = core::Duration::s(15);
   bool json = false;
+  bool raw = false;  // no line end follows a value
 };
 
 // Throws BadInput if no node accepts it.

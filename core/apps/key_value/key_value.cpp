@@ -11,6 +11,7 @@ namespace core {
 // Otherwise the nodes come to hold different values.
 KeyValueStore::Outcome KeyValueStore::execute(const KeyValueOperation& operation) {
   using enum KeyValueOperation::Kind;
+  if (operation.kind == erase) return {values_.erase(operation.key)};
   const Value value = operation.kind == put ? nullptr : values_.find(operation.key);
   if (operation.kind == get) return {value != nullptr, value};
   const bool as_expected = value == nullptr ? operation.if_missing : *value == operation.expected;

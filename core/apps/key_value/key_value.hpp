@@ -9,6 +9,7 @@
 //   kv.put      KEY VALUE           sets the key
 //   kv.get      KEY                 reads it: through the log, too, so never an old value
 //   kv.cas      KEY EXPECTED VALUE  compare-and-set: sets the key if it has the expected value
+//   kv.delete   KEY                 removes the key
 //
 // A key that was never set has the value "none". operation.hpp has a second form, for text that is no single word.
 #pragma once

@@ -4,6 +4,8 @@
 // therefore hold different parts of those events; the opening gives all of them the same place to begin. While the
 // store is closed, snapshots are those of that release, so both can be in one group.
 //
+// In the same way, a second opening brings version 2, with kv.delete, which release 54085717 ignores.
+//
 // Results: "ok"; "ok VALUE" of a get; "missing"; "differs VALUE" of a cas; "invalid"; "closed".
 #pragma once
 
@@ -14,7 +16,10 @@ namespace core {
 class OnDemandStore final : public Application {
  public:
   static constexpr std::string_view kName = "kv on demand";
-  static constexpr std::string_view kStateHead = "bellwether-kv 1\n";
+  static constexpr std::string_view kStateHead = "bellwether-kv ";  // the version and a line end follow
+  static constexpr std::uint64_t kWithDelete = 2, kNewest = 2;
+
+  static Submission opening(std::uint64_t version);
 
   [[nodiscard]] std::unique_ptr<Application> clone() const override { return std::make_unique<OnDemandStore>(*this); }
   [[nodiscard]] std::string_view name() const override { return kName; }
@@ -26,10 +31,13 @@ class OnDemandStore final : public Application {
   void hash(Hasher& out) const override { out.text(save()); }
   [[nodiscard]] bool is_optional() const override { return true; }
 
-  [[nodiscard]] bool is_open() const { return store_.has_value(); }
+  [[nodiscard]] bool is_open() const { return version_ > 0; }
+  [[nodiscard]] std::uint64_t version() const { return version_; }
+  [[nodiscard]] const PagedMap& values() const { return store_.values(); }
 
  private:
-  std::optional<KeyValueStore> store_;
+  KeyValueStore store_;
+  std::uint64_t version_ = 0;
 };
 
 }  // namespace core

@@ -11,7 +11,7 @@ namespace {
 
 using Verb = KeyValueOperation::Kind;
 
-constexpr std::array<std::string_view, 3> kVerbTypes{"kv.put", "kv.get", "kv.cas"};
+constexpr std::array<std::string_view, 4> kVerbTypes{"kv.put", "kv.get", "kv.cas", "kv.delete"};
 
 std::vector<std::string> words_of(std::string_view text) {
   std::vector<std::string> words;
@@ -36,7 +36,7 @@ std::optional<KeyValueOperation> key_value_operation(std::string_view type, std:
   if (!kind) return std::nullopt;
   const auto list = payload.starts_with('\0') ? value_in<std::vector<std::string>>(payload.substr(1)) : std::nullopt;
   const std::vector<std::string> parts = list ? *list : words_of(payload);
-  if (*kind == Verb::get && parts.size() == 1) return {{*kind, parts[0]}};
+  if ((*kind == Verb::get || *kind == Verb::erase) && parts.size() == 1) return {{*kind, parts[0]}};
   if (*kind == Verb::put && parts.size() == 2) return {{*kind, parts[0], parts[1]}};
   if (*kind == Verb::cas && parts.size() == 2 && list) return {{*kind, parts[0], parts[1], std::nullopt, true}};
   if (*kind == Verb::cas && parts.size() == 3)
@@ -47,7 +47,7 @@ std::optional<KeyValueOperation> key_value_operation(std::string_view type, std:
 Submission key_value_event(const KeyValueOperation& operation) {
   std::vector<std::string> parts{operation.key};
   if (operation.expected) parts.push_back(*operation.expected);
-  if (operation.kind != Verb::get) parts.push_back(operation.value);
+  if (operation.has_value()) parts.push_back(operation.value);
   Submission event{{}, std::string{kVerbTypes[static_cast<std::size_t>(operation.kind)]}, parts[0]};
   for (std::size_t i = 1; i < parts.size(); ++i) (event.payload += ' ') += parts[i];
   if (key_value_operation(event.type, event.payload) != operation) event.payload = '\0' + bytes_of(parts);

@@ -14,11 +14,12 @@ namespace core {
 constexpr std::string_view kNoValue = "none";  // the word for the value of a key that was never set
 
 struct KeyValueOperation {
-  enum class Kind : std::uint8_t { put, get, cas } kind{};
+  enum class Kind : std::uint8_t { put, get, cas, erase } kind{};
   std::string key{}, value{};
   std::optional<std::string> expected{};  // cas succeeds if the key has this value,
   bool if_missing = false;                // or if this is set and the key has none
 
+  [[nodiscard]] bool has_value() const { return kind == Kind::put || kind == Kind::cas; }
   friend bool operator==(const KeyValueOperation&, const KeyValueOperation&) = default;
 };
 

@@ -74,9 +74,11 @@ void PagedMap::put(const std::string& key, const std::string& value) {
   add_entries(others.after);
 }
 
-void PagedMap::erase(std::string_view key) {
+bool PagedMap::erase(std::string_view key) {
+  if (find(key) == nullptr) return false;
   const Neighbours others = take_out(key);
   add_entries(std::string{others.before}.append(others.after));
+  return true;
 }
 
 void PagedMap::add_entries(std::string_view entries) {

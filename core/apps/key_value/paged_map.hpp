@@ -18,7 +18,7 @@ class PagedMap {
 
   [[nodiscard]] Value find(std::string_view key) const;  // null: it is missing
   void put(const std::string& key, const std::string& value);
-  void erase(std::string_view key);
+  bool erase(std::string_view key);  // false: it is missing
 
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }  // of keys and values
