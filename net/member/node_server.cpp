@@ -135,6 +135,7 @@ Json NodeServer::status() const {
   status["history_complete"] = services_->history.complete();
   if (const std::string& problem = services_->progress.problem(); !problem.empty())
     status["stalled"] = true, status["trouble"] = problem;
+  if (const std::string why = services_->progress.not_ready_because(); !why.empty()) status["not_ready"] = why;
   status["recording"] = options_.record.empty() ? Json() : Json(options_.record);
   for (const auto& extension : extensions_) extension->add_status(status);
   return status;

@@ -17,6 +17,15 @@ class ProgressWatch {
 
   // Why the member is stalled; empty: it is not.
   [[nodiscard]] const std::string& problem() const { return problem_; }
+  // Why the group could not count on this member if another one stopped now; empty: it could.
+  [[nodiscard]] std::string not_ready_because() const {
+    const core::Node& node = runtime_.engine.node();
+    const core::ReplicatedLog& log = node.parts().log;
+    if (node.parts().sync.receiver().active()) return transfer_text();
+    if (node.role() == core::Role::recovering) return "recovers its state from the other members";
+    if (!log.voters().has_since(runtime_.self, log.delivered())) return "has no vote";
+    return has_reached_goal() ? "" : "catches up with the leader";
+  }
   // The last entry that the member knows to exist.
   [[nodiscard]] core::Seq end() const {
     const core::Node& node = runtime_.engine.node();
@@ -30,12 +39,36 @@ class ProgressWatch {
   }
 
  private:
+  [[nodiscard]] std::string transfer_text() const {
+    const core::SnapshotReceiver& receiver = runtime_.engine.node().parts().sync.receiver();
+    return "receives a snapshot, and has " + std::to_string(receiver.offset()) + " of " +
+           std::to_string(receiver.total()) + " bytes";
+  }
+  // Under load the end moves on, so it is enough to have reached an earlier one.
+  [[nodiscard]] bool has_reached_goal() const {
+    const core::Node& node = runtime_.engine.node();
+    const bool compared = node.role() == core::Role::leader || node.parts().sync.matched() > 0;
+    return compared && runtime_.delivered.last() >= std::min(goal_.value_or(end()), end());
+  }
+  void watch_catching_up() {
+    const core::Node& node = runtime_.engine.node();
+    if (node.leader() == core::kNobody || node.parts().sync.receiver().active())
+      goal_.reset();
+    else if (!goal_ && (node.role() == core::Role::leader || node.parts().sync.matched() > 0))
+      goal_ = end();
+  }
+
   void on_timer() {
+    watch_catching_up();
     const core::Node& node = runtime_.engine.node();
     const core::Instant now = net::machine_time();
     const bool moved = std::exchange(delivered_, runtime_.delivered.last()) != runtime_.delivered.last();
     const bool waits = end() > delivered_ || !node.parts().events.empty();
-    if (moved || !waits) {
+    const std::uint64_t received = node.parts().sync.receiver().offset();
+    if (std::exchange(received_, received) < received && received > core::kPieceBytes) {
+      since_ = now;
+      if (std::exchange(problem_, transfer_text()).empty()) log_(problem_);
+    } else if (moved || !waits) {
       since_ = now;
       if (!std::exchange(problem_, "").empty()) log_("delivers again");
     } else if (problem_.empty() && now - since_ > patience() && node.leader() != core::kNobody) {
@@ -52,6 +85,8 @@ class ProgressWatch {
   const NodeRuntime& runtime_;
   const Log& log_;
   core::Seq delivered_ = 0;
+  std::uint64_t received_ = 0;     // of a snapshot
+  std::optional<core::Seq> goal_;  // the end of the log when this member began to follow
   core::Instant since_ = net::machine_time();
   std::string problem_;
   boost::asio::steady_timer timer_;

@@ -173,11 +173,11 @@ HttpAnswer StatusServer::health() const {
   std::string problem = node_.unavailable_because();
   if (problem.empty()) {
     const core::Node& node = runtime_->engine.node();
-    if (const Json status = node_.status(); status.contains("stalled"))
-      problem = "this node " + net::text_or_empty(status, "trouble");
+    const Json status = node_.status();
+    if (status.contains("not_ready")) problem = "this node " + net::text_or_empty(status, "not_ready");
+    if (status.contains("stalled")) problem = "this node " + net::text_or_empty(status, "trouble");
     if (node.leader() == core::kNobody) problem = "this node knows no leader";
-    if (!node.heartbeat().sees_quorum && node.role() != core::Role::learner)
-      problem = "this node hears no quorum of the group";
+    if (!node.heartbeat().sees_quorum && node.role() != core::Role::learner) problem = "this node hears no quorum of the group";
   }
   if (problem.empty()) return json_answer({{"status", "ok"}});
   return json_answer({{"status", "failing"}, {"reason", problem}}, 503);
