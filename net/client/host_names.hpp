@@ -19,9 +19,10 @@ struct HostPort {
   HostPort(const boost::asio::ip::tcp::endpoint& at) : host{at.address().to_string()}, port{at.port()} {}
 };
 
-enum class Family : std::uint8_t { v4, v6 };
+enum class Family : std::uint8_t { v4, v6, both };
 
-// Waits for the name server. Returns at most 16 addresses: those of the preferred family, if it has any.
+// Waits for the name server. Returns at most 16 addresses: those of the preferred family, if it has any. Of
+// both, IPv4 comes first.
 std::vector<boost::asio::ip::address> look_up(const std::string& host, Family preferred = Family::v4);
 
 // Keeps a list of addresses resolved. Each name is looked up on a thread of its own, so that a silent name server
@@ -33,6 +34,8 @@ class HostNames {
   // As last known, in the order of the names. Never waits; starts a lookup for each result that is a second old. A
   // name that becomes unknown keeps its addresses.
   std::vector<boost::asio::ip::tcp::endpoint> endpoints();
+  // This one has answered. From now on, its name means only addresses of that family, while it has any.
+  void prefer_family_of(const boost::asio::ip::tcp::endpoint& reached);
   // Each name has been looked up once.
   [[nodiscard]] bool settled() const;
   // The names whose last lookup has failed.
@@ -42,7 +45,6 @@ class HostNames {
  private:
   struct Entry;
   std::vector<std::shared_ptr<Entry>> entries_;
-  Family preferred_;
 };
 
 }  // namespace net

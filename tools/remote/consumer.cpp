@@ -94,6 +94,7 @@ ExitCode Consumer::run() {
 
 std::string Consumer::read_from(const Endpoint& node) {
   if (!socket_.connect(node)) return "cannot be reached";
+  nodes_.on_reached(node);
   std::string problem = greet();
   if (problem.empty()) problem = compare_previous();
   while (problem.empty() && goes_on()) {

@@ -68,12 +68,14 @@ std::unique_ptr<net::Credentials> named_key_of(const ContactOptions& contact) {
   return contact.key.file.empty() ? nullptr : credentials_of(contact);
 }
 
-NodeList::NodeList(const ContactOptions& contact)
-    : named_{named_in(contact)}, status_due_{net::machine_time() + core::Duration::s(1)} {
+NodeList::NodeList(const ContactOptions& contact, core::Duration patience)
+    : named_{named_in(contact), net::Family::both}, status_due_{net::machine_time() + core::Duration::s(1)} {
   if (named_.size() == 0) members_ = listen_for(contact);
-  while (!named_.settled() && (named_.endpoints().empty() || net::machine_time() < status_due_))
+  const core::Instant end = net::machine_time() + patience;
+  while (!named_.settled() && net::machine_time() < (named_.endpoints().empty() ? end : status_due_))
     std::this_thread::sleep_for(std::chrono::microseconds(200));
   update();
+  if (empty() && !named_.settled()) throw BadInput("bellwether: the name server does not answer; give an IP address");
   for (const std::string& name : named_.unknown()) {
     const std::string text = "bellwether: '" + name + "' is no IP address, and no host of that name is known";
     if (empty()) throw BadInput(text);
@@ -92,6 +94,11 @@ NodeList::Endpoint NodeList::next() {
   update();
   if (next_ >= all_.size()) next_ = 0;
   return all_[next_++];
+}
+
+void NodeList::on_reached(const Endpoint& node) {
+  named_.prefer_family_of(node);
+  update();
 }
 
 void NodeList::learn(const net::Json& status) {

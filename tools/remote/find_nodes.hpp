@@ -16,14 +16,16 @@ class NodeList {
  public:
   using Endpoint = boost::asio::ip::tcp::endpoint;
 
-  // Warns of names that are unknown. Throws BadInput if all are.
-  explicit NodeList(const ContactOptions& contact);
+  // Warns of names that are unknown. Throws BadInput if all are, or if none is known in time.
+  explicit NodeList(const ContactOptions& contact, core::Duration patience = core::Duration::s(60));
 
   [[nodiscard]] const std::vector<Endpoint>& all() const { return all_; }
   [[nodiscard]] std::size_t size() const { return all_.size(); }
   [[nodiscard]] bool empty() const { return all_.empty(); }
   // Each in turn; names are looked up again meanwhile. REQUIRES: not empty.
   Endpoint next();
+  // Something listens there, so its name needs no address of the other family.
+  void on_reached(const Endpoint& node);
   // Takes the members from an answer to STATUS. Others are dropped if that node follows a leader.
   void learn(const net::Json& status);
   // True once a second. A command that stays connected then asks for the status: all members may be replaced meanwhile.

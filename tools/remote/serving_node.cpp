@@ -10,7 +10,7 @@
 namespace tools {
 
 ServingNode::ServingNode(const ContactOptions& contact, core::Duration timeout)
-    : nodes_{contact},
+    : nodes_{contact, timeout},
       socket_{contact},
       end_{net::machine_time() + timeout},
       problem_{"no node of group " + contact.group + " was found"} {}
@@ -29,6 +29,7 @@ std::optional<net::Json> ServingNode::next() {
       continue;
     }
     reached_ = true;
+    nodes_.on_reached(node);
     net::Json status = ask({{"type", "STATUS"}}, core::Duration::s(2));
     if (!socket_.denial().empty() || status.contains("reason")) ++refusals;
     if (net::text_or_empty(status, "type") != "STATUS") continue;

@@ -31,22 +31,26 @@ std::string problem_in(const net::LineCall::Answer& answer) {
   return answer.error.empty() ? "no answer of a node" : answer.error;
 }
 
-void ask(const ContactOptions& contact, const std::vector<tcp::endpoint>& nodes, Answers& answers) {
+void ask(const ContactOptions& contact, NodeList& nodes, Answers& answers) {
   const auto credentials = named_key_of(contact);
   const std::string token = contact.key.token.empty() ? "" : net::token_line(contact.key.token) + '\n';
   boost::asio::io_context io;
-  for (const tcp::endpoint& one : nodes) {
+  std::vector<std::pair<tcp::endpoint, std::string>> problems;
+  for (const tcp::endpoint& one : nodes.all()) {
     if (!answers.asked.insert(one).second) continue;
-    const auto on_answer = [&answers, one](const net::LineCall::Answer& answer) {
+    const auto on_answer = [&, one](const net::LineCall::Answer& answer) {
+      if (answer.error.empty()) nodes.on_reached(one);
       Json status = net::parse_received(answer.line);
       if (status.is_object() && status.value("type", Json()) == "STATUS")
         answers.status.push_back(std::move(status));
       else
-        answers.silent.push_back(net::text_of(one) + ": " + problem_in(answer));
+        problems.emplace_back(one, problem_in(answer));
     };
     net::LineCall::begin(io, one, token + R"({"type":"STATUS"})", on_answer, credentials.get());
   }
   io.run();
+  for (const auto& [node, problem] : problems)
+    if (std::ranges::count(nodes.all(), node) > 0) answers.silent.push_back(net::text_of(node) + ": " + problem);
 }
 
 std::string cell_text(const Json& value) {
@@ -158,9 +162,9 @@ void show(Answers& answers, bool as_json) {
 ExitCode show_status(const StatusOptions& options) {
   NodeList nodes{options.contact};
   Answers answers;
-  ask(options.contact, nodes.all(), answers);
+  ask(options.contact, nodes, answers);
   for (const Json& one : answers.status) nodes.learn(one);
-  ask(options.contact, nodes.all(), answers);
+  ask(options.contact, nodes, answers);
   try {
     show(answers, options.json);
   } catch (const Json::exception&) {

@@ -87,7 +87,8 @@ bool Submitter::connect() {
     }
     next_connect_ = now + kConnectInterval;
     session_ = {.node = nodes_.next(), .connected = now};
-    if (socket_.connect(session_.node)) {
+    if (socket_.connect(session_.node) || !socket_.denial().empty()) nodes_.on_reached(session_.node);
+    if (socket_.open()) {
       socket_.send(R"({"type":"STATUS"})");
       return true;
     }
