@@ -58,6 +58,7 @@ Consumer::Consumer(const TailOptions& options, NodeList nodes)
   cursor_.next = options.from;
   cursor_.load(options.cursor);
   cursor_.save(options.cursor);
+  if (cursor_.group_id != Cursor::kUnknown) nodes_.keep_to(cursor_.group_id);
 }
 
 bool Consumer::goes_on() const {
@@ -120,9 +121,8 @@ std::string Consumer::greet() {
   if (net::text_or_empty(status, "type") != "STATUS") return problem_with(status);
   answered_ = true;
   group_id_ = net::text_or_empty(status, "group_id");
-  if (!group_id_.empty() && cursor_.group_id != Cursor::kUnknown && group_id_ != cursor_.group_id)
-    return other_history("is of the group with the id " + group_id_ + ", not of " + cursor_.group_id);
-  nodes_.learn(status);
+  if (const std::string why = nodes_.learn(status); !why.empty())
+    return nodes_.is_of_other_group(status) ? other_history(why) : why;
   // Its id is not known yet, and it may become a member between two requests.
   return status.contains("progress") ? "is not a member yet" : "";
 }

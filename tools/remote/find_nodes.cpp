@@ -101,7 +101,16 @@ void NodeList::on_reached(const Endpoint& node) {
   update();
 }
 
-void NodeList::learn(const net::Json& status) {
+bool NodeList::is_of_other_group(const net::Json& status) const {
+  return !group_id_.empty() && status.contains("group_id") && status["group_id"] != group_id_;
+}
+
+std::string NodeList::learn(const net::Json& status) {
+  const std::string id = net::text_or_empty(status, "group_id");
+  if (is_of_other_group(status)) return "is of the group with the id " + id + ", not of " + group_id_;
+  // It may become a member of any group between two requests.
+  if (id.empty() && !group_id_.empty()) return "is not known to be a member of the group yet";
+  group_id_ = id;
   bool replaces = status.value("leader", net::Json()).is_string();
   for (const net::Json& peer : status.value("peers", net::Json::array())) {
     boost::system::error_code error;
@@ -113,6 +122,7 @@ void NodeList::learn(const net::Json& status) {
     if (std::ranges::count(members_, address) == 0) members_.push_back(address);
   }
   update();
+  return "";
 }
 
 bool NodeList::wants_status() {

@@ -11,7 +11,8 @@
 namespace tools {
 
 // The nodes that the options name, or else those that announce themselves within a few seconds; and the members that
-// these know. So one address is enough.
+// these know. So one address is enough. A command keeps to the first group that it meets: another founding may have the
+// same name, and run at the address of a member.
 class NodeList {
  public:
   using Endpoint = boost::asio::ip::tcp::endpoint;
@@ -27,7 +28,11 @@ class NodeList {
   // Something listens there, so its name needs no address of the other family.
   void on_reached(const Endpoint& node);
   // Takes the members from an answer to STATUS. Others are dropped if that node follows a leader.
-  void learn(const net::Json& status);
+  // Returns why the command must not use that node; empty: it may.
+  std::string learn(const net::Json& status);
+  [[nodiscard]] bool is_of_other_group(const net::Json& status) const;
+  // For a command that has met its group in an earlier run.
+  void keep_to(std::string group_id) { group_id_ = std::move(group_id); }
   // True once a second. A command that stays connected then asks for the status: all members may be replaced meanwhile.
   bool wants_status();
 
@@ -36,6 +41,7 @@ class NodeList {
 
   net::HostNames named_;
   std::vector<Endpoint> members_, all_;
+  std::string group_id_;  // empty: not known yet
   std::size_t next_ = 0;
   core::Instant status_due_;
 };

@@ -33,7 +33,10 @@ std::optional<net::Json> ServingNode::next() {
     net::Json status = ask({{"type", "STATUS"}}, core::Duration::s(2));
     if (!socket_.denial().empty() || status.contains("reason")) ++refusals;
     if (net::text_or_empty(status, "type") != "STATUS") continue;
-    nodes_.learn(status);
+    if (const std::string why = nodes_.learn(status); !why.empty()) {
+      problem_ = address_ + ' ' + why;
+      continue;
+    }
     if (status["leader"].is_string() && !status.contains("stalled")) return status;
     problem_ = address_ + (status.contains("stalled") ? " is stalled" : " knows no leader");
   }

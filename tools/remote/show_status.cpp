@@ -172,7 +172,9 @@ ExitCode show_status(const StatusOptions& options) {
   }
   for (const std::string& one : answers.silent) std::cerr << one << '\n';
   if (nodes.empty()) std::cerr << none_found(options.contact);
-  return answers.status.empty() ? ExitCode::failed : ExitCode::held;
+  const bool split = std::ranges::any_of(answers.status, [&](const Json& one) { return nodes.is_of_other_group(one); });
+  if (split) std::cerr << "these nodes belong to different groups of the same name; --json shows each `group_id`\n";
+  return answers.status.empty() || split ? ExitCode::failed : ExitCode::held;
 }
 
 }  // namespace tools

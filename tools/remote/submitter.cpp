@@ -218,8 +218,12 @@ void Submitter::on_answer(const std::string& text) {
   if (!answer.is_object()) return;
   const Json type = answer.value("type", Json());
   if (type == "STATUS") {
+    if (const std::string why = nodes_.learn(answer); !why.empty()) {
+      problem_ = net::text_of(session_.node) + ' ' + why;
+      session_.closing = true;
+    }
     session_.is_node = true;
-    return nodes_.learn(answer);
+    return;
   }
   const Json request = answer.value("request", Json());
   const auto found = request.is_number_unsigned()
