@@ -248,32 +248,38 @@ void ClientApi::answer_waiting(core::EventId id, core::Seq seq, std::string_view
   if (!waiting.connection->is_open()) return;
   const core::ClientTable::Result* const first =
       seq != 0 || waiting.client.empty() ? nullptr : node_.result_of(waiting.client, waiting.client_number);
-  if (first == nullptr) return waiting.connection->send(decision_line(waiting, id, seq, reason));
-  waiting.connection->send(first->event != id && first->reason.empty()
-                               ? repetition_line(waiting, *first)
-                               : decision_line(waiting, first->event, first->seq, first->reason));
+  if (first == nullptr) return send_decision(waiting, id, seq, reason);
+  if (first->event != id && first->reason.empty()) return answer_repetition(waiting, *first);
+  send_decision(waiting, first->event, first->seq, first->reason);
 }
 
-std::string ClientApi::decision_line(const Waiting& waiting, core::EventId id, core::Seq seq,
-                                     std::string_view reason) const {
+void ClientApi::send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const {
   std::string event = core::name_of(node_.config(), id);
-  if (reason.empty())
-    return ack_line(waiting.id, {std::move(event), seq, results_.of(seq), seq == 0 || results_.knows(seq)},
-                    waiting.operation);
-  return dumped({{"type", "REJECT"}, {"request", Json::parse(waiting.id)}, {"event", event}, {"reason", reason}});
+  ClientConnection& client = *waiting.connection;
+  if (!reason.empty())
+    return client.send(
+        dumped({{"type", "REJECT"}, {"request", Json::parse(waiting.id)}, {"event", event}, {"reason", reason}}));
+  const EventResults::Result* const found = results_.find(seq);
+  if (found == nullptr)
+    return client.send(
+        ack_line(waiting.id, {std::move(event), seq, {}, seq == 0 || results_.knows(seq)}, waiting.operation));
+  client.send_when_read([request = waiting.id, operation = waiting.operation, event, result = *found] {
+    return ack_line(request, {event, result.seq, result.text()}, operation);
+  });
 }
 
-std::string ClientApi::repetition_line(const Waiting& waiting, const core::ClientTable::Result& first) const {
+void ClientApi::answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const {
   const core::Event* const ordered = node_.event_at(first.seq);
   if (ordered != nullptr && content_sum(*ordered) == waiting.content)
-    return decision_line(waiting, first.event, first.seq, "");
+    return send_decision(waiting, first.event, first.seq, "");
   const std::string used = "number " + std::to_string(waiting.client_number) + " of client " + waiting.client +
                            " was used for event " + std::to_string(first.seq);
   if (ordered != nullptr)
-    return answer_line(waiting.id, refusal(used + ", which is another one; use a new name of a client", true));
+    return waiting.connection->send(
+        answer_line(waiting.id, refusal(used + ", which is another one; use a new name of a client", true)));
   Json unknown = error(used + ", which this node does not have to compare; ask another");
   unknown["closed"] = true;
-  return answer_line(waiting.id, unknown);
+  waiting.connection->send(answer_line(waiting.id, unknown));
 }
 
 }  // namespace net

@@ -120,9 +120,8 @@ class ClientApi final : public LineHandler {
   std::deque<Waiting>::iterator find_waiting(core::EventId id);
   // `seq`: 0 if it is unknown, or the event is rejected. `reason`: empty unless it is rejected.
   void answer_waiting(core::EventId id, core::Seq seq, std::string_view reason);
-  [[nodiscard]] std::string decision_line(const Waiting& waiting, core::EventId id, core::Seq seq,
-                                          std::string_view reason) const;
-  [[nodiscard]] std::string repetition_line(const Waiting& waiting, const core::ClientTable::Result& first) const;
+  void send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const;
+  void answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const;
   // A numbered event was not accepted, but may be later.
   void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number);
   // It was accepted, or never will be: later ones need not wait for it.

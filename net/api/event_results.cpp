@@ -22,10 +22,15 @@ void EventResults::on(const core::Record& record) {
 }
 
 std::optional<std::string> EventResults::of(core::Seq seq) const {
-  if (!last_ || seq > last_->seq) return std::nullopt;
-  if (seq == last_->seq) return last_->text();
+  const Result* const result = find(seq);
+  return result == nullptr ? std::nullopt : std::optional{result->text()};
+}
+
+const EventResults::Result* EventResults::find(core::Seq seq) const {
+  if (!last_ || seq > last_->seq) return nullptr;
+  if (seq == last_->seq) return &*last_;
   const auto found = std::ranges::lower_bound(numbered_, seq, {}, &Result::seq);
-  return found != numbered_.end() && found->seq == seq ? std::optional{found->text()} : std::nullopt;
+  return found != numbered_.end() && found->seq == seq ? &*found : nullptr;
 }
 
 }  // namespace net

@@ -21,7 +21,6 @@ class EventResults {
   // Nothing: it has none, or it is not known.
   [[nodiscard]] std::optional<std::string> of(core::Seq seq) const;
 
- private:
   struct Result {
     core::Seq seq = 0;
     std::string head{};
@@ -30,7 +29,10 @@ class EventResults {
     [[nodiscard]] std::size_t bytes() const { return head.size() + (rest == nullptr ? 0 : rest->size()); }
     [[nodiscard]] std::string text() const { return rest == nullptr ? head : head + *rest; }
   };
+  // The same without a copy of a shared value; null in place of nothing.
+  [[nodiscard]] const Result* find(core::Seq seq) const;
 
+ private:
   std::optional<Result> last_;
   std::deque<Result> numbered_;  // ascending
   std::size_t bytes_ = 0;        // of these

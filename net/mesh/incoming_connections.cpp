@@ -90,9 +90,12 @@ void IncomingConnections::limit_buffers() {
 
 void IncomingConnections::end_slow_ones() {
   const core::Instant now = machine_time();
-  for (const auto& one : all_)
-    if (const auto open = one.lock(); open != nullptr && open->owes_rest() && now - open->last_heard() > kPatience)
-      open->end("it did not complete a line in time");
+  for (const auto& one : all_) {
+    const auto open = one.lock();
+    if (open == nullptr) continue;
+    if (open->owes_rest() && now - open->last_heard() > kPatience) open->end("it did not complete a line in time");
+    if (open->has_stopped_reading(now)) open->end("does not read its answers");
+  }
   timer_.expires_after(std::chrono::seconds(1));
   timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
     if (!error) end_slow_ones();

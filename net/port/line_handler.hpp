@@ -1,6 +1,7 @@
 // Clients are programs, new members and people with a shell, that send JSON lines to a member's port.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -13,6 +14,8 @@ class ClientConnection {
  public:
   // `line` has no line end. A client that does not read its answers is disconnected when too much is queued.
   virtual void send(std::string line) = 0;
+  // The same for an answer that may be much larger than its request. It is made when the client has read those before.
+  virtual void send_when_read(const std::function<std::string()>& line) { send(line()); }
   // Closes the connection once all answers are written.
   virtual void close_when_sent() = 0;
   // False: what is sent is dropped.

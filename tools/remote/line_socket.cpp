@@ -41,12 +41,14 @@ void LineSocket::close() {
 void LineSocket::on_line(const std::string& line) {
   bytes_ += sizeof line + line.size();
   lines_.push_back(line);
-  if (bytes_ > net::kMaxMessageBytes) close();
 }
 
+// Reads no further while many lines wait for the command.
 bool LineSocket::run_ready_handlers() {
   io_.restart();
-  return io_.poll() > 0;
+  bool any = false;
+  while (bytes_ < net::kMaxPayload && io_.poll_one() > 0) any = true;
+  return any;
 }
 
 LineSocket::Ready LineSocket::wait(int timeout_ms, int other) {

@@ -36,6 +36,11 @@ std::string random_name() {
   return name;
 }
 
+bool needs_result(std::string_view type) {
+  const auto kind = core::key_value_kind(type);
+  return kind && kind != core::KeyValueOperation::Kind::put;
+}
+
 // Up to the type of the event, without the two closing braces.
 std::string head_of_requests(const SubmitOptions& options) {
   std::string head = net::dumped({{"type", "SUBMIT_EVENT"},
@@ -250,8 +255,13 @@ void Submitter::on_decision(const Json& answer, const Line& line) {
   last_event_ = net::text_or_empty(answer, "event");
   const Json seq = answer.value("seq", Json());
   const Json result = answer.value("result", Json());
-  print_accepted(line.number, seq.is_number_unsigned() ? seq.get<core::Seq>() : 0,
-                 result.is_null() ? "" : net::dumped(result));
+  const bool lost = result.is_null() && needs_result(options_.type);
+  const bool shown =
+      !result.is_null() || lost || (options_.json && options_.type != "message" && answer.contains("result"));
+  print_accepted(line.number, seq.is_number_unsigned() ? seq.get<core::Seq>() : 0, shown ? net::dumped(result) : "");
+  if (!lost) return;
+  failed_ = true;
+  std::cerr << "line " << line.number << " is ordered, but the node does not have its result\n";
 }
 
 // The line was certainly not accepted, so it can be submitted again: to another node, or to this one a little later.
