@@ -19,7 +19,8 @@
 namespace tools {
 namespace {
 
-constexpr std::size_t kMaxPending = 1'000;                      // lines
+constexpr std::size_t kMaxPending = 1'000;  // lines
+constexpr std::size_t kMaxPendingBytes = 4 << 20;
 constexpr core::Duration kGiveUpAfter = core::Duration::s(15);  // without a success
 constexpr core::Duration kConnectInterval = core::Duration::ms(50);
 constexpr core::Duration kStatusTimeout = core::Duration::s(2);  // for a node's first answer
@@ -73,6 +74,10 @@ ExitCode Submitter::run() {
   return failed_ ? ExitCode::failed : ExitCode::held;
 }
 
+bool Submitter::has_room() const {
+  return pending_.size() + queued_.size() < kMaxPending && held_bytes_ < kMaxPendingBytes;
+}
+
 // Tries one node after another. False: none accepted anything for too long, or there is nothing more to submit.
 bool Submitter::connect() {
   while (!interrupted()) {
@@ -81,7 +86,9 @@ bool Submitter::connect() {
     const core::Instant now = net::machine_time();
     const bool denied = !socket_.denial().empty();
     if (denied) problem_ = net::text_of(session_.node) + " " + socket_.denial();
-    if (now - last_success_ > kGiveUpAfter || timeouts_ >= nodes_.size() || (denied && nodes_.size() == 1)) {
+    if (queued_.empty() || queued_.front().number != lacking_.line) lacking_ = {};
+    if (now - last_success_ > kGiveUpAfter || std::max(timeouts_, lacking_.nodes.size()) >= nodes_.size() ||
+        (denied && nodes_.size() == 1)) {
       give_up();
       return false;
     }
@@ -92,6 +99,7 @@ bool Submitter::connect() {
     }
     next_connect_ = now + kConnectInterval;
     session_ = {.node = nodes_.next(), .connected = now};
+    if (lacking_.nodes.contains(session_.node)) continue;
     if (socket_.connect(session_.node) || !socket_.denial().empty()) nodes_.on_reached(session_.node);
     if (socket_.open()) {
       socket_.send(R"({"type":"STATUS"})");
@@ -133,7 +141,7 @@ void Submitter::wait_for_input() {
     return disconnect("does not answer as a node does");
   const bool idle = queued_.empty() && pending_.empty();
   if (session_.is_node && !session_.closing && idle) last_success_ = now;
-  const bool room = pending_.size() + queued_.size() < kMaxPending && !input_.ended();
+  const bool room = has_room() && !input_.ended();
   if (socket_.wait(kPollMs, room ? input_.descriptor() : -1).other) input_.read();
   read_answers();
   if (!pending_.empty() && net::machine_time() - session_.last_answer > options_.timeout) on_timeout();
@@ -156,11 +164,12 @@ void Submitter::on_timeout() {
 }
 
 void Submitter::queue_lines() {
-  while (queued_.size() + pending_.size() < kMaxPending) {
+  while (has_room()) {
     auto text = input_.next_line();
     if (!text) break;
     ++lines_read_;
     if (text->size() <= net::kMaxPayload) {
+      held_bytes_ += text->size();
       queued_.push_back({lines_read_, std::move(*text)});
       continue;
     }
@@ -206,6 +215,7 @@ bool Submitter::on_plain_ack(std::string_view text) {
   };
   if (!in.object(field) || !in.end() || type != "ACK" || pending_.empty() || pending_.front().number != line)
     return false;
+  held_bytes_ -= pending_.front().text.size();
   pending_.pop_front();
   last_event_ = event;
   print_accepted(line, seq, "");
@@ -248,6 +258,7 @@ void Submitter::on_answer(const std::string& text) {
 
 void Submitter::on_decision(const Json& answer, const Line& line) {
   on_success();
+  held_bytes_ -= line.text.size();
   if (answer.value("type", Json()) != "ACK") {
     const std::string reason = answer.contains("reason") ? net::text_or_empty(answer, "reason") : "no reason given";
     return print_failed(line.number, {{"rejected", reason}}, "rejected: " + reason);
@@ -266,8 +277,13 @@ void Submitter::on_decision(const Json& answer, const Line& line) {
 
 // The line was certainly not accepted, so it can be submitted again: to another node, or to this one a little later.
 void Submitter::on_refusal(Line line, const std::string& reason) {
-  if (reason == "overloaded") last_success_ = net::machine_time();
-  problem_ = net::text_of(session_.node) + ": " + reason;
+  const bool first = !session_.closing;  // later lines may be refused only because this one was
+  if (first && reason == "overloaded") last_success_ = net::machine_time();
+  if (first) problem_ = net::text_of(session_.node) + ": " + reason;
+  if (first && reason.ends_with("to compare; ask another")) {
+    if (line.number != lacking_.line) lacking_ = {line.number, {}};
+    lacking_.nodes.insert(session_.node);
+  }
   session_.closing = true;
   next_connect_ = net::machine_time() + kConnectInterval;
   const auto place = std::ranges::find_if(queued_, [&](const Line& other) { return other.number > line.number; });

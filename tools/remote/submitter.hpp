@@ -5,6 +5,7 @@
 
 #include <deque>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "core/base/time.hpp"
 #include "net/discovery/peer.hpp"
@@ -43,6 +44,7 @@ class Submitter {
   };
 
   [[nodiscard]] bool done() const { return input_.ended() && queued_.empty() && pending_.empty(); }
+  [[nodiscard]] bool has_room() const;
   bool connect();
   void read_meanwhile();
   void disconnect(const std::string& why);
@@ -72,8 +74,14 @@ class Submitter {
   LineSource input_;
   LineSocket socket_;
   Session session_;
-  std::deque<Line> queued_;   // read, but not submitted
-  std::deque<Line> pending_;  // submitted, but not answered; by number
+  std::deque<Line> queued_;     // read, but not submitted
+  std::deque<Line> pending_;    // submitted, but not answered; by number
+  std::size_t held_bytes_ = 0;  // of both
+  // These nodes cannot compare that line with the event that has its number. Each further try would add rejections.
+  struct {
+    std::uint64_t line = 0;
+    std::set<Endpoint> nodes;
+  } lacking_;
   std::uint64_t lines_read_ = 0;
   std::string last_event_;    // the id of the last accepted event
   std::size_t timeouts_ = 0;  // of how many nodes in a row
