@@ -42,6 +42,7 @@ class LineLink {
   // Closes the current connection first; no more callbacks come from it.
   void connect(const asio::ip::tcp::endpoint& to);
   void close();
+  void set_token(std::string token) { options_.token = std::move(token); }
   // Lines are sent in order. REQUIRES: the connection is open.
   void send(std::string_view line) { queue(line), flush(); }
   // The same for many lines with one system call.

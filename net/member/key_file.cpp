@@ -54,13 +54,23 @@ std::string read_token(const fs::path& file) {
                  "; `head -c 18 /dev/urandom | base64 > FILE` makes such a file");
 }
 
+std::optional<std::string> reread_token(const fs::path& file) {
+  try {
+    std::error_code ignored;
+    return fs::is_regular_file(file, ignored) ? std::optional{read_token(file)} : std::nullopt;
+  } catch (const BadInput&) {
+    return std::nullopt;
+  }
+}
+
 KeyFile::KeyFile(boost::asio::io_context& io, const KeyOptions& key, std::string group, net::Sender self, Log log)
-    : file_{key.file}, group_{std::move(group)}, log_{std::move(log)}, timer_{io} {
+    : file_{key.file}, token_file_{key.token_file}, group_{std::move(group)}, log_{std::move(log)}, timer_{io} {
   if (file_.empty()) return;
   std::error_code ignored;
   read_ = fs::last_write_time(file_, ignored);
   credentials_.emplace(read_keys(file_, group_), self);
   credentials_->token = key.token;
+  token_read_ = fs::last_write_time(token_file_, ignored);
   wait();
 }
 
@@ -69,8 +79,20 @@ void KeyFile::wait() {
   timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
     if (error) return;
     reload_if_changed();
+    if (!token_file_.empty()) reload_token();
     wait();
   }));
+}
+
+void KeyFile::reload_token() {
+  std::error_code ignored;
+  const auto now = fs::last_write_time(token_file_, ignored);
+  const bool changed = std::exchange(token_read_, now) != now;
+  const std::optional<std::string> token = reread_token(token_file_);
+  if (!token && changed) log_("keeps its token, since " + token_file_.string() + " has no valid one");
+  if (!token || token == credentials_->token) return;
+  credentials_->token = *token;
+  log_("uses the token of " + token_file_.string() + " as it is now");
 }
 
 // While the file is wrong or missing, the node keeps the keys that it has.

@@ -1,4 +1,5 @@
-// The key with which a node shows that it belongs to its group. It may be changed while the node runs.
+// The key with which a node shows that it belongs to its group, and the token of its clients. Both may be changed while
+// the node runs.
 #pragma once
 
 #include <boost/asio/steady_timer.hpp>
@@ -20,6 +21,8 @@ std::filesystem::path key_file_of(const KeyOptions& key, const std::string& host
 net::GroupKeys read_keys(const std::filesystem::path& file, const std::string& group);  // throws BadInput
 
 std::string read_token(const std::filesystem::path& file);  // throws BadInput
+// Of a file that was read before. Nothing: it is wrong now, or it is a pipe.
+std::optional<std::string> reread_token(const std::filesystem::path& file);
 
 class KeyFile {
  public:
@@ -33,12 +36,13 @@ class KeyFile {
  private:
   void wait();
   void reload_if_changed();
+  void reload_token();
 
-  const std::filesystem::path file_;
+  const std::filesystem::path file_, token_file_;
   const std::string group_;
   const Log log_;
   std::optional<net::Credentials> credentials_;
-  std::filesystem::file_time_type read_{};  // its time when it was read
+  std::filesystem::file_time_type read_{}, token_read_{};  // their times when they were read
   boost::asio::steady_timer timer_;
   net::LifetimeToken lifetime_;
 };

@@ -28,6 +28,7 @@ struct KeyOptions {
   std::string file;       // "": that of this user's groups on this machine
   bool insecure = false;  // everybody is trusted
   std::string token{};    // of clients; "": none
+  std::string token_file{};
 };
 
 // What a node does with the events that it delivers.

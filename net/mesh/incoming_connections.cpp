@@ -93,6 +93,7 @@ void IncomingConnections::end_slow_ones() {
   for (const auto& one : all_) {
     const auto open = one.lock();
     if (open == nullptr) continue;
+    open->check_access();
     if (open->owes_rest() && now - open->last_heard() > kPatience) open->end("it did not complete a line in time");
     if (open->has_stopped_reading(now)) open->end("does not read its answers");
   }

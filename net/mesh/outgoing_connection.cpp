@@ -106,11 +106,14 @@ void OutgoingConnection::wait_for_close() {
   });
 }
 
+// The end of a connection with an outdated key says nothing about the peer: the next attempt does.
 void OutgoingConnection::on_disconnected() {
+  const bool changes_key = connected_ && stream_->has_other_key();
   connected_ = connecting_ = false;
   stream_->close();
   queue_.clear();
   busy_ = false;
+  if (changes_key) return connect();
   timer_.expires_after(pause_);
   pause_ = std::min(pause_ * 2, kMaxPause);
   timer_.async_wait([self = shared_from_this()](error_code error) {
@@ -124,6 +127,7 @@ void OutgoingConnection::send(std::string_view frame) {
 }
 
 void OutgoingConnection::flush() {
+  if (connected_ && stream_->is_revoked()) return on_disconnected();
   if (!connected_ || busy_ || queue_.empty()) return;
   writing_ = queue_.size();
   if (stream_->write(queue_)) return;

@@ -38,6 +38,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
   bool write(std::string& bytes);
   void write_rest(OnDone then);
   void close();
+  // See TlsSession.
+  [[nodiscard]] bool is_revoked() const { return tls_ && tls_->is_revoked(); }
+  [[nodiscard]] bool has_other_key() const { return tls_ && tls_->has_other_key(); }
 
  private:
   void shake_hands(OnDone then);

@@ -16,7 +16,7 @@ struct Credentials {
 
   GroupKeys keys;  // may be replaced at any time
   Sender self;
-  std::string token;  // that clients without the key must show; empty: none
+  std::string token;  // that clients without the key must show; empty: none. Another may replace it
   Tls tls{keys};
 };
 

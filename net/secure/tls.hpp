@@ -32,6 +32,7 @@ class Tls {
 
   // A session without a transport. REQUIRES: this outlives it.
   [[nodiscard]] Session begin(Side side) const;
+  [[nodiscard]] const GroupKeys& keys() const { return keys_; }
 
  private:
   const GroupKeys& keys_;

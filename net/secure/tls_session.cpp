@@ -22,9 +22,16 @@ ssize_t write_output(void* session, const void* bytes, std::size_t size) {
   return static_cast<ssize_t>(size);
 }
 
+std::string key_id_of_client(gnutls_session_t session) {
+  gnutls_datum_t id{};
+  if (gnutls_psk_server_get_username2(session, &id) < 0) return "unknown";
+  return {reinterpret_cast<const char*>(id.data), id.size};
+}
+
 }  // namespace
 
-TlsSession::TlsSession(const Tls& tls, Side side) : session_{tls.begin(side)} {
+TlsSession::TlsSession(const Tls& tls, Side side)
+    : session_{tls.begin(side)}, keys_{tls.keys()}, key_id_{side == Side::client ? keys_.used().id : ""} {
   gnutls_transport_set_ptr(session_.get(), this);
   gnutls_transport_set_pull_function(session_.get(), read_input);
   gnutls_transport_set_push_function(session_.get(), write_output);
@@ -43,6 +50,7 @@ bool TlsSession::shake_hands() {
   while (!failed_) {
     const std::size_t before = input.size();
     const int result = gnutls_handshake(session_.get());
+    if (result == GNUTLS_E_SUCCESS && key_id_.empty()) key_id_ = key_id_of_client(session_.get());
     if (result == GNUTLS_E_SUCCESS) return true;
     handshake_bytes_ += before - input.size();
     on_error(handshake_bytes_ > kMaxHandshake ? GNUTLS_E_HANDSHAKE_TOO_LARGE : result);

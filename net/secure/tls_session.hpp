@@ -30,11 +30,16 @@ class TlsSession {
   [[nodiscard]] bool needs_input() const;
   // The peer has no key, has ended the session, or its bytes were changed. Nothing more can be done.
   [[nodiscard]] bool failed() const { return failed_; }
+  // The key of the handshake was deleted since; or it is at least not the one that this process uses now.
+  [[nodiscard]] bool is_revoked() const { return !key_id_.empty() && keys_.find(key_id_) == nullptr; }
+  [[nodiscard]] bool has_other_key() const { return !key_id_.empty() && keys_.used().id != key_id_; }
 
  private:
   void on_error(std::ptrdiff_t error);
 
   Tls::Session session_;
+  const GroupKeys& keys_;
+  std::string key_id_;               // empty: not known yet
   std::size_t handshake_bytes_ = 0;  // taken from the input
   bool failed_ = false;
 };

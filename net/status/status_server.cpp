@@ -38,11 +38,13 @@ StatusServer::StatusServer(boost::asio::io_context& io, const boost::asio::ip::t
       stream_{static_cast<std::uint64_t>(started_.ns)},
       timer_{io},
       poller_{io, [this] { changed_ = true; }, credentials},
-      server_{io, at, site(page, name, credentials == nullptr ? "" : credentials->token)} {
+      server_{io, at, site(page, name, credentials)} {
   on_timer();
 }
 
-net::HttpSite StatusServer::site(std::string_view page, const std::string& name, const std::string& token) {
+net::HttpSite StatusServer::site(std::string_view page, const std::string& name, const net::Credentials* credentials) {
+  static const std::string no_token;
+  const std::string* const token = credentials == nullptr ? &no_token : &credentials->token;
   net::HttpSite site;
   site.name = name;
   site.pages["/"] = [page] { return HttpAnswer{200, "text/html; charset=utf-8", std::string(page)}; };
@@ -52,7 +54,7 @@ net::HttpSite StatusServer::site(std::string_view page, const std::string& name,
     return HttpAnswer{200, net::Metrics::kType,
                       metrics_of(node_.group(), runtime_, membership_, counts_, uptime() - core::Instant{})};
   };
-  site.feeds["/tail"] = [this, token](const net::FeedRequest& request) { return open_tail(node_, token, request); };
+  site.feeds["/tail"] = [this, token](const net::FeedRequest& request) { return open_tail(node_, *token, request); };
   site.stream = "/events";
   site.greeting = [this](std::string_view last) { return "retry: 500\n\n" + status_event() + stream_.after(last); };
   return site;

@@ -37,7 +37,7 @@ class StatusServer {
     core::Seq commit = 0, delivered = 0;
   };
 
-  [[nodiscard]] net::HttpSite site(std::string_view page, const std::string& name, const std::string& token);
+  [[nodiscard]] net::HttpSite site(std::string_view page, const std::string& name, const net::Credentials* credentials);
   [[nodiscard]] net::Json status() const;
   [[nodiscard]] net::Json members(const net::Json& self, core::Instant now) const;
   [[nodiscard]] net::Json rates() const;

@@ -24,10 +24,12 @@ std::optional<core::Seq> first_wanted(const net::FeedRequest& request) {
 struct TailFeed {
   const net::NodeApi& node;
   core::Seq next;
+  const std::string& token;
+  std::string shown = token;
   bool gone = false;
 
   std::optional<std::string> operator()() {
-    if (gone) return std::nullopt;
+    if (gone || shown != token) return std::nullopt;
     if (!node.unavailable_because().empty()) return "";
     const net::Json answer = node.events_from(next);
     gone = answer["type"] == "GONE";
@@ -49,7 +51,7 @@ std::variant<net::HttpFeed, net::HttpAnswer> open_tail(const net::NodeApi& node,
     return net::HttpAnswer{403, "text/plain", "403: send the token of clients, as `Authorization: Bearer TOKEN`.\n"};
   const auto first = first_wanted(request);
   if (!first) return net::HttpAnswer{400, "text/plain", "400: give a sequence number, as in /tail?from=1\n"};
-  return TailFeed{node, *first};
+  return TailFeed{node, *first, token};
 }
 
 }  // namespace tools

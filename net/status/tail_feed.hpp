@@ -7,7 +7,8 @@
 
 namespace tools {
 
-// `token`: that the request must have, as a bearer token; empty: none. REQUIRES: the node outlives the feed.
+// `token`: that the request must have, as a bearer token; empty: none. The feed ends when it changes.
+// REQUIRES: the node and the token outlive the feed.
 std::variant<net::HttpFeed, net::HttpAnswer> open_tail(const net::NodeApi& node, const std::string& token,
                                                        const net::FeedRequest& request);
 

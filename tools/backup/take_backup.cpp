@@ -45,7 +45,8 @@ bool copy_pieces(ServingNode& node, BackupCopy& copy, core::Duration patience) {
 }  // namespace
 
 ExitCode take_backup(const BackupOptions& options) {
-  prepare_outputs({{"-o", options.file}}, {"the key", {options.contact.key.file}});
+  prepare_outputs({{"-o", options.file}},
+                  {"the key or token", {options.contact.key.file, options.contact.key.token_file}});
   umask(077);  // it has all data of the group
   const bool is_stream = OutputFile::is_in_place(options.file);
   auto copy = std::make_unique<BackupCopy>(options.file);

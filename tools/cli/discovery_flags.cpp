@@ -60,6 +60,7 @@ void add_key_flags(CLI::App& command, KeyOptions& key) {
                   "The file with the group's key, from `keygen` (default: your local key on this machine)")
       ->type_name("FILE");
   add_token_flag(command, key.token);
+  command.get_option("--token")->each([&key](const std::string& file) { key.token_file = file; });
   command.add_flag("--insecure", key.insecure, "Use no key and trust every peer; all members must set this")
       ->excludes("--key", "--token");
 }

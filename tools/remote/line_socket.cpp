@@ -4,6 +4,7 @@
 
 #include <array>
 
+#include "net/member/key_file.hpp"
 #include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
 #include "tools/remote/find_nodes.hpp"
@@ -12,6 +13,7 @@ namespace tools {
 
 LineSocket::LineSocket(const ContactOptions& contact)
     : group_{contact.group},
+      key_{contact.key},
       credentials_{named_key_of(contact)},
       link_{io_,
             {.token = contact.key.token,
@@ -22,8 +24,21 @@ LineSocket::LineSocket(const ContactOptions& contact)
              .on_line = [this](const std::string& line) { on_line(line); },
              .on_close = [this](const std::string&) { state_ = State::closed; }}} {}
 
+// So a command that runs for long outlives a change of them.
+void LineSocket::reread_secrets() {
+  if (const auto token = reread_token(key_.token_file)) link_.set_token(*token);
+  std::error_code ignored;
+  if (credentials_ == nullptr || !std::filesystem::is_regular_file(key_.file, ignored)) return;
+  try {
+    credentials_->keys = net::GroupKeys::read(key_.file, group_);
+  } catch (const net::KeyError&) {
+    return;
+  }
+}
+
 bool LineSocket::connect(const boost::asio::ip::tcp::endpoint& to) {
   close();
+  reread_secrets();
   state_ = State::connecting;
   link_.connect(to);
   io_.restart();

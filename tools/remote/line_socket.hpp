@@ -40,10 +40,12 @@ class LineSocket {
  private:
   enum class State : std::uint8_t { closed, connecting, open };
 
+  void reread_secrets();
   void on_line(const std::string& line);
   bool run_ready_handlers();
 
   const std::string group_;
+  const KeyOptions key_;
   const std::unique_ptr<net::Credentials> credentials_;  // null: not encrypted
   boost::asio::io_context io_;
   net::LineLink link_;
