@@ -15,6 +15,7 @@
 #include "net/backup/restored_group.hpp"
 #include "net/member/changed_settings.hpp"
 #include "net/store/event_history.hpp"
+#include "net/store/private_path.hpp"
 #include "net/store/set_aside.hpp"
 #include "net/store/sync_path.hpp"
 
@@ -178,6 +179,7 @@ void DataDirectory::restore(RecoveredState& state, const core::Config& config, c
 
 RecoveredState DataDirectory::recover(const core::Config& config, core::Member self) {
   RecoveredState state;
+  net::make_private(path_ / "history");  // that of an older release
   if (awaits_restore()) {
     restore(state, config, self);
   } else if (config.storage == core::Storage::durable) {

@@ -30,7 +30,7 @@ int write_at_once(int file, std::size_t size) {
 
 // Creates a file of `size` bytes, reserves its room on the disk and maps it.
 char* mapped(const std::string& path, std::size_t size) {
-  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
+  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   if (file < 0) fail(errno);
   int error = ::posix_fallocate(file, 0, static_cast<off_t>(size));
   if (error == 0) error = write_at_once(file, size);

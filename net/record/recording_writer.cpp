@@ -12,6 +12,7 @@
 #include "core/message/binary.hpp"
 #include "net/record/format.hpp"
 #include "net/record/hash64.hpp"
+#include "net/store/private_path.hpp"
 
 namespace net {
 namespace {
@@ -64,11 +65,11 @@ void RecordingWriter::open(const std::filesystem::path& folder, const std::strin
     throw std::runtime_error(path_.string() + ": the recording cannot be started: " + why);
   };
   std::error_code ignored;
-  std::filesystem::create_directories(folder, ignored);
+  if (std::filesystem::create_directories(folder, ignored)) make_private(folder);
   int file = -1;
   for (int number = 1; file < 0; ++number) {
     path_ = folder / (name + "." + std::to_string(number) + ".rec");
-    file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+    file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (file < 0 && errno != EEXIST) fail(std::strerror(errno));
   }
   try {

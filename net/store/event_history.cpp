@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "core/order/snapshot.hpp"
+#include "net/store/private_path.hpp"
 #include "net/wire/hex.hpp"
 
 namespace net {
@@ -88,9 +89,13 @@ core::Seq EventHistory::first_missing(core::Seq from) const {
 void EventHistory::write(File file, const std::string& entries, Sync sync) {
   const std::string head = history_head(entries);
   std::error_code ignored;
-  if (fs::create_directory(folder_, ignored)) try_to_sync(folder_.parent_path());
+  if (fs::create_directory(folder_, ignored)) {
+    make_private(folder_);
+    try_to_sync(folder_.parent_path());
+  }
   const fs::path first_name = sync == Sync::now ? folder_ / "new" : path_of(file);
   std::ofstream(first_name, std::ios::binary) << head << entries;
+  make_private(first_name);
   if (sync == Sync::now) {
     try_to_sync(first_name);
     fs::rename(first_name, path_of(file), ignored);

@@ -4,6 +4,7 @@
 
 #include "core/base/check.hpp"
 #include "core/order/snapshot.hpp"
+#include "net/store/private_path.hpp"
 #include "net/store/sync_path.hpp"
 
 namespace net {
@@ -68,6 +69,7 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   const std::int64_t found = empty ? 0 : checked_version(database_, file_, marked);
   if (mark->number > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
   if (found >= kSealed && !marked) damaged("its marks, in " + file_ + "-marks, are missing");
+  for (const char* part : {"", "-wal", "-marks"}) make_private(file_ + part);
   if (empty) database_.run("PRAGMA auto_vacuum = INCREMENTAL");
   database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA journal_size_limit = 8388608");
   database_.run("PRAGMA secure_delete = OFF");  // Debian's SQLite would write each freed page once more, with zeros

@@ -122,7 +122,7 @@ void SyncMarks::create(const Mark& mark) {
   close();
   const std::filesystem::path name = std::exchange(file_, file_.string() + ".new");
   ::unlink(file_.c_str());  // what a killed process has left
-  if (const int made = ::open(file_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644); made < 0)
+  if (const int made = ::open(file_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600); made < 0)
     fail_on(file_, "made");
   else
     ::close(made);
