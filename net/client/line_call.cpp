@@ -30,8 +30,11 @@ void LineCall::begin(asio::io_context& io, const asio::ip::tcp::endpoint& to, st
 
 void LineCall::wait(asio::steady_timer::duration longest) {
   timeout_.expires_after(longest);
-  timeout_.async_wait([self = shared_from_this()](boost::system::error_code error) {
-    if (!error) self->end({"", "no answer within 2 s"});
+  timeout_.async_wait([self = shared_from_this(), before = link_.begun_line_bytes()](boost::system::error_code error) {
+    constexpr std::size_t kLeastProgress = 1 << 10;  // a large answer on a thin link gets its time
+    if (error) return;
+    if (self->link_.begun_line_bytes() > before + kLeastProgress) return self->wait(std::chrono::seconds(2));
+    self->end({"", "no answer within 2 s"});
   });
 }
 

@@ -50,6 +50,7 @@ class LineLink {
   void flush();
 
   [[nodiscard]] Denied denied() const { return denied_; }
+  [[nodiscard]] std::size_t begun_line_bytes() const { return received_.size(); }
   // For poll(2): the socket, or -1; and whether bytes wait for room in it.
   [[nodiscard]] int descriptor() const;
   [[nodiscard]] bool writing() const { return writing_; }
