@@ -2,6 +2,8 @@
 
 #include <sys/file.h>
 
+#include <iostream>
+
 #include "core/base/bad_input.hpp"
 #include "net/backup/backup_writer.hpp"
 #include "net/store/store.hpp"
@@ -57,6 +59,9 @@ void copy_surviving_folder(const fs::path& folder, const fs::path& scratch, Back
   core::PersistentState state = state_in(folder, file, scratch);
   fs::remove_all(scratch);
   if (state.log.size() == 0) throw net::BadBackup("has no events: its member was new, or had lost its state");
+  if (state.recovering)
+    std::cerr << "warning: " << file.self.name << " had lost its state, and has recovered only the events up to "
+              << state.log.size() << ". Any other member, or a backup, is likely to have more\n";
   const net::EventHistory history{folder / "history", UINT64_MAX};
   for (net::BackupWriter writer{net::backup_of(file, std::move(state)), history}; !writer.done();)
     copy.add(writer.next());
