@@ -65,6 +65,7 @@ RecordingReader::RecordingReader(std::string path) : path_{std::move(path)}, fil
   if (!file_.ok()) throw BadRecording(path_ + ": cannot be read");
   const std::string_view begin(magic.data(), file_.read(magic.data(), magic.size()));
   const std::string_view kind = kRecordingMagic.substr(0, kRecordingMagic.size() - 2);
+  if (begin.empty()) throw EmptyRecording(path_ + ": is not a recording of bellwether");
   using enum RecordingVersion;
   version_ = RecordingVersion{magic[kind.size()]};
   if (!begin.starts_with(kind) || magic.back() != '\n' ||
@@ -75,7 +76,9 @@ RecordingReader::RecordingReader(std::string path) : path_{std::move(path)}, fil
   position_ = begin.size();
   std::optional<InitialState> initial_state;
   if (read_block()) initial_state = decode_initial_state(block_, version_);
-  if (!initial_state) throw BadRecording(path_ + ": its beginning is damaged or missing");
+  const std::string problem = path_ + ": its beginning is damaged or missing";
+  if (position_ == begin.size() && ending_ != Ending::damaged) throw EmptyRecording(problem);
+  if (!initial_state) throw BadRecording(problem);
   initial_state_ = std::move(*initial_state);
 }
 

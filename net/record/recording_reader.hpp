@@ -18,6 +18,10 @@ namespace net {
 struct BadRecording : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
+// It ends before its first input, as when a node is killed during its start.
+struct EmptyRecording : BadRecording {
+  using BadRecording::BadRecording;
+};
 
 // An input of the node.
 struct RecordedInput {

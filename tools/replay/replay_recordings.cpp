@@ -39,11 +39,15 @@ std::vector<net::RecordingReader> open(const std::vector<std::string>& files) {
   for (const std::string& file : files) {
     try {
       opened.emplace_back(file);
+    } catch (const net::EmptyRecording& empty) {
+      if (files.size() == 1) throw;
+      std::cerr << empty.what() << "; it has no inputs, and is left out\n";
     } catch (const net::BadRecording& bad) {
       complaints += (complaints.empty() ? "" : "\n") + std::string(bad.what());
     }
   }
   if (!complaints.empty()) throw BadInput(complaints);
+  if (opened.empty()) throw BadInput("bellwether: none of the recordings has any inputs");
   return opened;
 }
 
