@@ -312,6 +312,11 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
     core::seal(out.group);
     return out;
   }
+  if (out.group.size() > 2 && calm >= Duration::s(12) && bulk && is_strained(seed)) {
+    draw_large_state(random, out);
+    core::seal(out.group);
+    return out;
+  }
   bulk ? draw_bulk(random, out, calm) : draw_loads(random, out, calm, scale.haste);
   draw_events(random, out, calm);
   const Duration begin = draw_silence(random, out, scale.haste);

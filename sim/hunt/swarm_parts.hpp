@@ -51,6 +51,9 @@ void draw_gray_failures(std::uint64_t seed, Scenario& scenario, Duration begin, 
 // disk takes its place. Returns that member, or kNobody. Uses a random stream of its own.
 Member draw_replacements(std::uint64_t seed, Scenario& scenario, Duration end);
 
+// A member returns to a state that takes longer on its thin links than the time between two snapshots. REQUIRES: three
+// nodes or more, and neither faults nor events.
+void draw_large_state(Random& random, Scenario& out);
 // Gives the scenario a load, one kind of trouble until `end` or for a minute, and a calm. REQUIRES: it has three nodes
 // or more, and neither faults nor events; end >= 10 s.
 void draw_strain(Random& random, Scenario& scenario, Duration end);

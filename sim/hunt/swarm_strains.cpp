@@ -1,5 +1,6 @@
 // Scenarios that test `progress` sharply. Where faults overlap and links lose messages, much of a run is exempt, and a
 // delay of a few seconds passes. Here the links lose nothing, a light load runs throughout, and one thing goes wrong.
+#include "core/apps/key_value/key_value_plan.hpp"
 #include "sim/hunt/swarm_parts.hpp"
 
 namespace sim {
@@ -137,6 +138,30 @@ void draw_strain(Random& random, Scenario& out, Duration end) {
   const Duration begin = out.group.timing.answer_timeout + random.ms(300, 2'000);
   (lasting ? random.pick(kLastingStrains) : random.pick(kStrains))({random, out, begin, end});
   out.faults.push_back({.trigger = At{end + Duration::ms(1)}, .action = Calm{all}, .lasts = {}});
+}
+
+void draw_large_state(Random& random, Scenario& out) {
+  const auto keys = static_cast<std::uint32_t>(random.between(16, 60));
+  const auto size = static_cast<std::uint32_t>(random.between(3'000, 9'000));
+  const Duration filled = Duration::s(5) + Duration::ms(200) * keys;
+  out.network.loss_ppm = 0;
+  out.network.bits_per_second = static_cast<std::uint64_t>(random.between(10, 30)) * 100'000;
+  out.links.clear();
+  out.group.snapshot_every = 2 + random.below(8);
+  out.group.apps.of<core::KeyValuePlan>().on = true;
+  out.duration = filled + out.expect.settle + out.group.timing.election_timeout + Duration::s(20);
+  const Strain strain{random, out, Duration::s(5), out.duration};
+  const Target all = Strain::word(Atom::Who::all);
+  out.workload = {{.interval = Duration::ms(200),
+                   .from = all,
+                   .start = strain.begin,
+                   .stop = filled,
+                   .size = size,
+                   .kv_keys = keys,
+                   .kv_fill = true},
+                  {.interval = random.ms(100, 300), .from = all, .start = filled, .stop = out.duration, .size = 20}};
+  strain.add(strain.begin, Crash{Strain::only(strain.any_member())}, filled - strain.begin);
+  out.faults.push_back({.trigger = At{filled + Duration::ms(1)}, .action = Calm{all}, .lasts = {}});
 }
 
 }  // namespace sim

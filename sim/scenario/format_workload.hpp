@@ -24,6 +24,8 @@ void submit_keys(auto&& load, auto&& key) {
       {"So many events in a row, each of which depends on the one before.", "3"});
   key("kv_keys", load.kv_keys, Whole{1, 1'000'000},
       {"The events are operations of the key-value store (put, get, compare-and-set), on so many keys.", "4"});
+  key("kv_fill", load.kv_fill, Truth{},
+      {"With `kv_keys`: each event puts `size` bytes into the next key, which makes a large state.", "true"});
 }
 
 // But for `after`, which names other events.

@@ -199,6 +199,7 @@ struct SubmitLoad {
   std::uint32_t size = 100;   // payload bytes
   std::uint32_t chain = 1;    // events that depend on one another
   std::uint32_t kv_keys = 0;  // > 0: they are operations of the key-value store, on so many keys
+  bool kv_fill = false;       // they put `size` bytes into these keys, in turn
 };
 
 // The clients of emergency dispatch: "car1", "ambulance1", "hospital1" and so on. Each is connected to one node, its
