@@ -87,6 +87,7 @@ void Participation::ask_for_change(const Context& c, Role role, const Route& to_
     const Seq needed = std::exchange(leader_had_, sync.wanted());
     if (sync.caught_up() || (needed != 0 && sync.matched() >= needed)) {
       joining_ = true;
+      sync.acknowledge(c, to_leader);  // the last one may be lost, and an idle leader does not ask for it
       c.send(to_leader.next_hop, Join{to_leader.epoch});
     }
   }

@@ -8,10 +8,9 @@ duration: 25s
 nodes: 5
 network:
   default: {latency: 5ms, loss: 0%}
-workload:
-  - {join: n2, at: 8s}
 faults:
   - {at: 3s, isolate: n1, for: 10s}
   - {at: 4s, remove: n2}
+  - {at: 8s, restart: n2}
 expect:
   at_most: {leave: 1}
