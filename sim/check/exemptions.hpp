@@ -64,8 +64,9 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "Links lose messages, `messages:` drops or delays one, or a member or its link to the leader was away.",
      "Lossy links: the repeats after which the chance of failure is below 1 in 10,000,000. Otherwise at most two "
      "repeats, or the detection time for a link that stays closed."},
-    {"lost_cause", "`progress`", "A member's oldest event waits for a cause that is not decided.",
-     "`hold_timeout` for each such event and leader."},
+    {"lost_cause", "`progress`, `liveness`", "A member's oldest event waits for a cause that is not decided.",
+     "`hold_timeout` for each such event and leader. For `liveness`, a delivery is never late within `hold_timeout` "
+     "and `election_timeout` of the start of a term."},
     {"transfer", "`progress`, `liveness`", "The event, and those ahead of it, occupy links and disks.",
      "Eight round trips and syncs, and their transfer time. For `liveness`, only if the event is delivered before the "
      "period ends: the transfer time of the entries of that period."},

@@ -50,9 +50,13 @@ void LivenessChecker::before_decision(Member node, Instant submitted, Instant at
   if (!settled(at) && !must_relay(at)) return;
   if (sources_.electorate.halted() || !findings_->judges(Invariant::liveness)) return;
   next_look_ = at + timing.heartbeat_interval;
-  for (const Component& component : sources_.connectivity.components())
-    if (component.majority && component.members.has(node))
-      check_deliveries(component, at, sources_.fitness.queueing_time(component.members));
+  const std::vector<Component>& components = sources_.connectivity.components();
+  for (std::size_t i = 0; i < components.size(); ++i) {
+    // Each new leader holds an event back anew if its cause is lost.
+    const bool may_hold = at < tenures_[i].since + timing.election_timeout + timing.hold_timeout;
+    if (components[i].majority && components[i].members.has(node) && !may_hold)
+      check_deliveries(components[i], at, sources_.fitness.queueing_time(components[i].members));
+  }
 }
 
 void LivenessChecker::begin_period(Instant at) {

@@ -233,3 +233,10 @@ TEST_CASE("liveness: a thin link excuses no stall of a small event") {
   log.start_all().lead(n3, 1).at_s(20).submit(b1).deliver({n2, n3}, 1, b1);
   CHECK(log.at_s(35).deliver(n1, 1, b1).at_s(60).broken() == Names{"liveness"});
 }
+
+TEST_CASE("liveness: a new leader has its own time for an old event, and no more") {
+  const auto [second, late] = GENERATE(table<int, bool>({{21, false}, {23, true}}));
+  HandMadeRun log{3};
+  log.start_all().at_s(1).submit(b1).at_s(12).lead(n3, 1).at_s(second).deliver({n1, n2, n3}, 1, b1);
+  CHECK(log.at_s(60).broken().contains("liveness") == late);
+}
