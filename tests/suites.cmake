@@ -74,6 +74,7 @@ suite(torture 35 REAL_TIME PORTS ${python} tests/tools/torture.py ${program} --s
 suite(attacks 90 REAL_TIME ${isolated} ${python} tests/tools/attacks.py ${program})
 suite(soak 40 REAL_TIME ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
 suite(operations 130 ${python} ${tests}/operations/run ${program})
+suite(campaign 30 ${python} ${tests}/operations/campaign ${program} --runs 3)
 
 # The simulator in the playground, and the pages in a real browser: in three parts that take about as long.
 set(pages ${tests}/pages/run ${program})

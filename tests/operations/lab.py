@@ -160,6 +160,12 @@ class Lab:
         answer = connection.getresponse()
         return answer.status, json.load(answer)
 
+    def is_healthy(self, i):
+        try:
+            return self.get(i, "/health")[0] == 200
+        except OSError:
+            return False
+
     def group_id(self):
         """Once all three have the same."""
         until(lambda: all("group_id" in self.status(i) for i in ALL))

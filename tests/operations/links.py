@@ -5,10 +5,10 @@ import time
 from lab import ALL, OriginalClient, begin_call, shell, text, until
 
 
-def found_on_machines(lab):
+def make_machines(lab, ids=ALL):
     """Each node gets a network of its own; that of this process routes between them."""
     shell("echo 1 >/proc/sys/net/ipv4/ip_forward")
-    for i in ALL:
+    for i in ids:
         pid = lab.spawn(["unshare", "--net", "sleep", "600"], os.devnull).pid
         until(lambda pid=pid: text(f"/proc/{pid}/comm") == "sleep\n")
         lab.hosts[i], lab.prefixes[i] = f"10.0.{i}.2", ["nsenter", "--net", "--target", str(pid)]
@@ -17,7 +17,16 @@ def found_on_machines(lab):
             shell(f"{' '.join(lab.prefixes[i])} ip {step}")
     lab.call("keygen -o key")
     lab.flags += ["--key", "key"]
+
+
+def found_on_machines(lab):
+    make_machines(lab)
     lab.found()
+
+
+def limit_bandwidth(i, mbit):
+    """Of all that reaches machine i."""
+    shell(f"tc qdisc replace dev to{i} root tbf rate {mbit}mbit burst 32kb latency 200ms")
 
 
 def firewall(verb, i, only=""):
