@@ -48,3 +48,19 @@ TEST_CASE("any keys and values come back from the event of their operation") {
       }
   CHECK(core::key_value_event(Operation{cas, "x", "2", "1"}).payload == "x 1 2");
 }
+
+TEST_CASE("keys are deleted only after the second opening, which snapshots keep") {
+  core::Config config;
+  config.members.resize(1);
+  config.apps.of<core::KeyValuePlan>().on_demand = true;
+  core::Applications apps = core::applications_of(config, 0), other = apps;
+  store_reply(apps, core::kStoreOpened, "");
+  store_reply(apps, "kv.put", "x 1");
+  CHECK(store_reply(apps, "kv.delete", "x") == "closed");
+  CHECK(apps.save() == "bellwether-kv 1\n\1\1x\0011");
+  store_reply(apps, core::kStoreOpened, "2");
+  store_reply(apps, core::kStoreOpened, "");
+  REQUIRE(other.restore(apps.save()));
+  CHECK(store_reply(other, "kv.delete", "x") == "ok");
+  CHECK(store_reply(other, "kv.delete", "x") == "missing");
+}

@@ -230,3 +230,32 @@ TEST_CASE("a promise whose name in the store is damaged is not silently forgotte
   net::Sqlite(file.string()).run(("UPDATE facts SET name = " + name + " WHERE name = CAST('promise' AS BLOB)").c_str());
   CHECK_THROWS_AS(net::Store(file, config, 0, "demo").load(), net::StoreDamaged);
 }
+
+TEST_CASE("a deferred snapshot is whole or absent, wherever the process ends") {
+  core::Rope state;
+  for (char c = 'a'; c < 'm'; ++c) state.append(std::string(100'000, c));
+  const core::SnapshotRef first = core::keep({{1, 2}, core::MemberSet{3}, {}, state});
+  state.append(std::string(1'500'000, 'z'));
+  const core::SnapshotRef second = core::keep({{1, 4}, core::MemberSet{3}, {}, state});
+  core::LogWritten log;
+  for (core::Seq seq = 1; seq <= 5; ++seq) log.entries.push_back({seq, 1, std::make_shared<const core::Event>()});
+  std::set<core::Seq> found;
+  for (int steps = 0; steps < 8; ++steps) {
+    const Home home;
+    {
+      Store store = home.open();
+      store.defer_snapshots();
+      store.write(std::vector<WriteAheadRecord>{log, core::SnapshotTaken{first, {}}});
+      store.maintain();
+      store.write(std::vector<WriteAheadRecord>{core::SnapshotTaken{second, {1, 2}}});
+      for (int i = 0; i < steps; ++i) store.maintain();
+    }
+    const core::PersistentState loaded = home.open().load();
+    found.insert(loaded.applied());
+    CHECK(loaded.log.size() == 5);
+    CHECK(loaded.log.base().seq == (loaded.applied() == 4 ? 2 : 0));
+    if (loaded.snapshot != nullptr) CHECK((loaded.snapshot->bytes == (loaded.applied() == 4 ? second : first)->bytes));
+    CHECK(fs::file_size(home.file()) < 3'000'000);  // the chunks of both are stored once
+  }
+  CHECK(found == std::set<core::Seq>{0, 2, 4});
+}

@@ -113,3 +113,18 @@ def case_client_keeps_to_its_group(lab):
     assert lab.call(car).returncode == 0
     assert lab.call(f"{car} --server {lab.at(1)} --discover-timeout 1s").returncode == 1
     assert [lab.status(i)["dispatch"]["open"] for i in (1, 2)] == [0, 6]
+
+
+def case_name_with_both_families(lab):
+    set_hosts("::1 box\n127.0.0.1 box")
+    start(lab, 1, "--expect 1 --host ::1 --tcp-port 7001")
+    for command in "kv put a b --to", "submit --to", "tail --count 1 --to", "status":
+        done = lab.call(f"{command} box:7001", "line\n")
+        assert done.returncode == 0, done
+    assert not done.stderr
+
+
+def case_own_name_of_debian(lab):
+    set_hosts("127.0.1.1 box")
+    start(lab, 1, "--expect 2 --host 0.0.0.0 --insecure --advertise box:8888 --seed 10.0.2.2:8888")
+    lab.ends(1, "means 127.0.1.1")

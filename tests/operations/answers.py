@@ -74,3 +74,28 @@ def case_dispatch_as_json(lab):
     assert data["dispatch.hospital_allocated"] == {"crash": crash, "step": "hospital_allocated", "ambulance": "a1",
                                                    "hospital": "h"}
     assert any(one.get("data", {}).get("beds") == 7 for one in events)
+
+
+def case_default_written_out(lab):
+    lab.found()
+    lab.stop(1)
+    lab.start(1, flags="--give-back 45s --record recordings")
+    assert lab.put(1, "accepted")
+    lab.stop(1)
+    shell("touch recordings/n1.2.rec")  # as after a kill during the start
+    assert lab.call("replay recordings --node-only").returncode == 0
+
+
+def case_commands_keep_to_their_group(lab):
+    lab.found()
+    assert lab.kv(1, "put owner old")[0] == 0
+    assert lab.call(f"backup --to {lab.at(1)} -o backup").returncode == 0
+    lab.stop(1, 2)
+    shell("rm -r n1")
+    assert lab.call("restore backup --data n1").returncode == 0
+    lab.start(1, seeds=[])
+    until(lambda: lab.is_healthy(1) and not lab.status(3)["leader"])
+    assert lab.kv(3, "get owner --timeout 2s") == (2, "")
+    for command in "backup -o second --timeout 2s --to", "submit --timeout 1s --to", "status":
+        assert lab.call(f"{command} {lab.at(3)}", "line\n").returncode == 1
+    assert not lab.events(1)

@@ -73,20 +73,20 @@ def case_stores_that_were_set_aside(lab):
     assert lab.log(1).count("goes on with its state") == 1
 
 
-def case_migration_killed_at_each_write(lab):
+def case_migration_killed_at_each_write(lab, release="b5195b8f"):
     def state():
         lab.prefixes = {}
         lab.start(1, flags="--config node.yaml --moved")
         until(lambda: "role" in lab.status(1))
-        found = [lab.status(1)[key] for key in ("log", "epoch", "role", "dispatch")], lab.events(1)
+        found = [lab.status(1)[key] for key in ("log", "epoch", "role", "dispatch", "store")], lab.events(1)
         lab.stop(1)
         shell("rm -r n1")
-        unpack("b5195b8f")
+        unpack(release)
         return found
 
-    unpack("b5195b8f")
+    unpack(release)
     whole = state()
-    (log, _, role, dispatch), events = whole
+    (log, _, role, dispatch, _), events = whole
     expected = json.loads(text("expected.json"))
     assert role != "recovering" and dispatch == expected["dispatch"]
     assert log["last"] >= max(map(int, expected["events"]))
@@ -102,6 +102,10 @@ def case_migration_killed_at_each_write(lab):
             if code is None:
                 break
         assert nth > 1, call
+
+
+def case_migration_of_54085717_killed_at_each_write(lab):
+    case_migration_killed_at_each_write(lab, "54085717")
 
 
 def case_recordings_and_shards(lab):
@@ -167,6 +171,14 @@ def case_rolling_upgrade_from_c8f2b2e2(lab):
 def case_rolling_upgrade_from_54085717(lab):
     def store_is_open(i):
         assert lab.kv(i, f"put key{i} value{i}")[0] == 0
+        assert lab.call(f"submit --type kv.put --to {lab.at(i)}", f"large{i} {'v' * 900_000}\n").returncode == 0
+        assert lab.kv(1, f"delete key{i} --timeout 1s")[0] == 2
 
     rolling_upgrade(lab, store_is_open)
     assert all(lab.kv(i, f"get key{j}") == (0, f"value{j}\n") for i in ALL for j in ALL)
+    assert all(lab.kv(i, f"get large{j}") == (0, "v" * 900_000 + "\n") for i in ALL for j in ALL)
+    assert lab.kv(1, "delete key1")[0] == 0
+    assert all(lab.kv(i, "get key1")[0] == 1 for i in ALL)
+    lab.start(4, program=lab.release)
+    until(lambda: "cannot delete keys" in lab.log(3))
+    assert len(lab.status(3)["voters"]) == 3

@@ -1,0 +1,116 @@
+"""Large values, large states and their limits."""
+import os
+import subprocess
+
+from lab import ALL, Load, until
+from links import limit_bandwidth, make_machines
+
+
+def results(lab, i, verb, lines):
+    done = lab.call(f"submit --type kv.{verb} --to {lab.at(i)}", "".join(line + "\n" for line in lines))
+    assert done.returncode == 0, done.stderr
+    return [line.split("  ")[2].strip('"') for line in done.stdout.splitlines()]
+
+
+def fill(lab, i, count, size):
+    values = {f"k{n}": str(n).ljust(size, "v") for n in range(count)}
+    results(lab, i, "put", map(" ".join, values.items()))
+    return values
+
+
+def holds(lab, i, values):
+    return results(lab, i, "get", values) == ["ok " + value for value in values.values()]
+
+
+def case_log_is_bounded_in_bytes(lab):
+    lab.found(1, "--history 0")
+    results(lab, 1, "put", ["config " + "v" * 500_000] * 140)
+    log = lab.status(1)["log"]
+    assert log["last"] - log["first"] < 90
+    lab.stop(1)
+    lab.start(1, 2)  # it still knows all members, or it would admit none
+    lab.voters_are(1, 2)
+
+
+def case_space_is_given_back(lab):
+    lab.configure("group: {snapshot_every: 20}")
+    lab.found(1, "--history 0")
+    values = fill(lab, 1, 100, 200_000)
+    until(lambda: os.path.getsize("n1/store.db") > 15e6)
+    assert set(results(lab, 1, "delete", values)) == {"ok"}
+    until(lambda: lab.put(1, "small") and os.path.getsize("n1/store.db") < 6e6)
+
+
+def case_quota(lab):
+    lab.found(1, "--quota 2")
+    done = lab.call(f"submit --type kv.put --to {lab.at(1)}", "".join(f"k{n} {'v' * 100_000}\n" for n in range(30)))
+    assert (done.returncode, done.stdout.count('"ok"'), done.stderr.count("its quota")) == (1, 20, 10), done.stderr
+    lab.stop(1)
+    lab.start(1, flags="--quota 1")
+    assert lab.kv(1, "get k19") == (0, "v" * 100_000 + "\n")
+    assert lab.status(1)["store"] == {"keys": 20, "bytes": 2_000_050, "quota_bytes": 1 << 20}
+    assert [lab.kv(1, words)[0] for words in ("put new x", "put k0 less", "delete k0", "delete k0")] == [2, 0, 0, 1]
+    results(lab, 1, "delete", [f"k{n}" for n in range(10)])
+    assert lab.kv(1, "put new x")[0] == 0
+
+
+def case_value_from_stdin(lab):
+    def kv(words, value=b""):
+        return subprocess.run([lab.program, "kv", "--to", lab.at(1), *words.split()], input=value, capture_output=True)
+
+    lab.found(1)
+    for value in b"", b"line\r\n", bytes(range(256)) * 4_000:
+        assert kv("put file --stdin", value).returncode == 0
+        assert kv("get file --raw").stdout == value
+    assert kv("put file --stdin", bytes(2 << 20)).returncode == 2
+
+
+def case_all_results_arrive(lab):
+    lab.found(1)
+    values = fill(lab, 1, 1, 100_000)
+    assert results(lab, 1, "get", ["k0"] * 500) == ["ok " + values["k0"]] * 500
+
+
+def case_each_node_is_asked_once(lab):
+    lab.configure("group: {snapshot_every: 100}")
+    lab.found(1, "--history 0")
+    command = f"submit --client import --to {lab.at(1)}"
+    assert lab.call(command, "line\n" * 50).returncode == 0
+    until(lambda: lab.submit(1, 100) or lab.status(1)["log"]["first"] > 60)
+    before = lab.status(1)["commit"]
+    assert lab.call(command, "line\n" * 50).returncode == 1
+    assert lab.status(1)["commit"] - before <= 50
+
+
+def case_newcomer_on_a_thin_link(lab):
+    """Its transfer outlasts many snapshots, and one event of the history takes three seconds."""
+    make_machines(lab)
+    lab.configure("group: {snapshot_every: 50}")
+    lab.found(1)
+    values = fill(lab, 1, 1, 800_000)
+    limit_bandwidth(2, 2)
+    with Load(lab, 1, rate=50):
+        until(lambda: lab.status(1)["log"]["first"] > 10)
+        lab.start(2)
+        until(lambda: lab.is_healthy(2))
+        assert "n2" in lab.status(1)["voter_names"]
+    assert holds(lab, 2, values)
+    until(lambda: lab.status(2)["history_complete"])
+
+
+def case_long_large_state(lab):
+    lab.found()
+    epoch = lab.status(3)["epoch"]
+    values = fill(lab, 3, 20_000, 10_000)
+    with Load(lab, 1, rate=1_000):
+        until(lambda: all(lab.status(i)["log"]["first"] > 50_000 for i in ALL), 120)
+        lab.start(4)
+        lab.voters_are(1, 2, 3, 4)
+        assert lab.call(f"backup --to {lab.at(1)} -o backup").returncode == 0
+    assert [lab.status(i)["epoch"] for i in ALL] == [epoch] * 3
+    lab.stop(1, 2, 3, 4)
+    lab.start(2, 3, 4)
+    assert holds(lab, 4, values) and holds(lab, 2, values)
+    assert lab.call("restore backup --data n7").returncode == 0
+    lab.start(7, seeds=[])
+    assert holds(lab, 7, values)
