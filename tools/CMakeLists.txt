@@ -30,7 +30,7 @@ if(ALL_COMMANDS)
   folder(replay USES sim/scenario/write net/record tools/report)
   folder(city USES tools/live)
   folder(bench LINKS benchmark::benchmark USES tools/base)
-  folder(bench/suites TUNE RECORDS LINKS benchmark::benchmark USES tools/live tools/bench tools/fuzz tools/grade tools/trace/read)
+  folder(bench/suites TUNE RECORDS LINKS benchmark::benchmark USES tools/live tools/remote tools/bench tools/fuzz tools/grade tools/trace/read)
   set_target_properties(bellwether_tools_bench_suites PROPERTIES UNITY_BUILD_BATCH_SIZE 9)  # suites use the same names
   set_source_files_properties(fuzz/coverage.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON  # it sees each record
     SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)

@@ -44,6 +44,7 @@ class ChildProcess {
   void resume() const;
   // Kills the process and waits until it is gone. Does nothing if it was not started.
   void kill();
+  [[nodiscard]] pid_t pid() const { return id_; }
   // The exit status of a process that has ended by itself (see waitpid(2)), once.
   std::optional<int> exit_status();
 

@@ -51,6 +51,15 @@ void from_client(benchmark::State& state, core::Storage storage) {
   });
 }
 
+void with_state(benchmark::State& state, std::size_t megabytes) {
+  attempt(state, [&] {
+    const StateCost cost = cost_of_state(megabytes);
+    state.counters[kBytesEach] = static_cast<double>(cost.peak_bytes);
+    report(state, cost.median_s,
+           "median small put; the longest " + std::to_string(static_cast<int>(cost.longest_s * 1e3)) + " ms");
+  });
+}
+
 // REQUIRES: they ascend.
 double seconds_at(const std::vector<std::int64_t>& latencies, std::size_t percent) {
   return 1e-9 * static_cast<double>(latencies[latencies.size() * percent / 100]);
@@ -149,6 +158,9 @@ const Feature kOneWithKey{&LiveLoad::key, median_latency_of,
 
 BENCHMARK_CAPTURE(from_client, volatile, Storage::memory)->Name("live/submit/volatile")->Iterations(1);
 BENCHMARK_CAPTURE(from_client, durable, Storage::durable)->Name("live/submit/durable")->Iterations(1);
+BENCHMARK_CAPTURE(with_state, mb2, 2)->Name("live/state/2MB")->Iterations(1);
+BENCHMARK_CAPTURE(with_state, mb20, 20)->Name("live/state/20MB")->Iterations(1);
+BENCHMARK_CAPTURE(with_state, mb200, 200)->Name("live/state/200MB")->Iterations(1);
 BENCHMARK_CAPTURE(saturated, volatile, kVolatile)->Name("live/volatile")->Iterations(1);
 BENCHMARK_CAPTURE(saturated, durable, kDurable)->Name("live/durable")->Iterations(1);
 BENCHMARK_CAPTURE(saturated, json, kJson)->Name("live/json")->Iterations(1);
