@@ -66,7 +66,7 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "repeats, or the detection time for a link that stays closed."},
     {"lost_cause", "`progress`, `liveness`", "A member's oldest event waits for a cause that is not decided.",
      "`hold_timeout` for each such event and leader. For `liveness`, a delivery is never late within `hold_timeout` "
-     "and `election_timeout` of the start of a term."},
+     "and `election_timeout` of the start of a term, or of the end of such a wait."},
     {"transfer", "`progress`, `liveness`", "The event, and those ahead of it, occupy links and disks.",
      "Eight round trips and syncs, and their transfer time. For `liveness`, only if the event is delivered before the "
      "period ends: the transfer time of the entries of that period."},

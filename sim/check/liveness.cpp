@@ -53,7 +53,8 @@ void LivenessChecker::before_decision(Member node, Instant submitted, Instant at
   const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i) {
     // Each new leader holds an event back anew if its cause is lost.
-    const bool may_hold = at < tenures_[i].since + timing.election_timeout + timing.hold_timeout;
+    const bool may_hold =
+        at < std::max(tenures_[i].since, hold_expired_) + timing.election_timeout + timing.hold_timeout;
     if (components[i].majority && components[i].members.has(node) && !may_hold)
       check_deliveries(components[i], at, sources_.fitness.queueing_time(components[i].members));
   }

@@ -46,6 +46,8 @@ class LivenessChecker {
   void book_time(core::Instant at);
   // The node is about to decide an event that was submitted then, which may be too late.
   void before_decision(core::Member node, core::Instant submitted, core::Instant at);
+  // The leader has stopped waiting for a cause. Events that waited behind a full window reach it only now.
+  void on_hold_expired(core::Instant at) { hold_expired_ = at; }
   void end(core::Instant at);
 
   // The instant `at`, which must be the present one, lies in a settled period.
@@ -100,6 +102,7 @@ class LivenessChecker {
   Duration longest_;
   JudgedTime liveness_times_{name_of(Invariant::liveness)}, bully_times_{name_of(Invariant::bully)};
   core::Instant next_look_;  // for late events: a node that catches up decides thousands at once
+  core::Instant hold_expired_;
   core::Instant booked_until_;
   std::optional<Exemption> exempt_;  // since then, whether the group has settled or not
 };
