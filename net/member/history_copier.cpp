@@ -29,10 +29,22 @@ void HistoryCopier::wait() {
   }));
 }
 
+// The log comes first: a thin link may not carry both.
+bool HistoryCopier::log_lags() {
+  const core::Node& node = runtime_.engine.node();
+  const core::Instant now = net::machine_time();
+  if (node.log().size() >= goal_ || node.parts().sync.wanted() < goal_) {
+    goal_ = node.parts().sync.wanted();
+    goal_set_ = now;
+  }
+  return now - goal_set_ > core::Duration::s(1) || node.role() == core::Role::learner ||
+         node.role() == core::Role::recovering;
+}
+
 void HistoryCopier::fetch_from(core::Seq seq) {
   pass_.wanted = runtime_.delivered.first_missing(seq);
   pass_.next_known = UINT64_MAX;
-  if (pass_.wanted != 0) return ask(0);
+  if (pass_.wanted != 0) return log_lags() ? wait() : ask(0);
   // Gaps are hidden while the node is ahead of its records.
   if (pass_.all_answered && runtime_.engine.node().log().base().seq <= runtime_.delivered.last())
     complete_to_ = pass_.base;

@@ -18,6 +18,7 @@ class HistoryCopier {
 
  private:
   void wait();
+  bool log_lags();
   void fetch_from(core::Seq seq);
   void ask(core::Member first);
   void on_answer(core::Member peer, const net::Json& answer);
@@ -34,6 +35,8 @@ class HistoryCopier {
     bool all_answered = true;
   } pass_;
   core::Seq complete_to_ = 0;
+  core::Seq goal_ = 0;  // the end of the leader's log at that time
+  core::Instant goal_set_;
   boost::asio::steady_timer timer_;
   net::LifetimeToken lifetime_;
 };
