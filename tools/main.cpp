@@ -19,8 +19,8 @@ namespace {
 using tools::ExitCode;
 
 // Opens /dev/null in place of a closed stream; otherwise the next file or socket would get its number.
-void fill_if_closed(int number) {
-  if (fcntl(number, F_GETFD) == -1 && errno == EBADF && open("/dev/null", O_RDWR) != number)
+void fill_if_closed(int number, int flags = 0) {
+  if (fcntl(number, F_GETFD) == -1 && errno == EBADF && open("/dev/null", O_RDWR | flags) != number)
     throw tools::BadInput("bellwether: /dev/null cannot be opened");
 }
 
@@ -55,7 +55,7 @@ int main(int argc, char** argv) {
   std::signal(SIGXFSZ, SIG_IGN);                               // and so is `ulimit -f`
   std::set_terminate([] { std::_Exit(report_exception()); });  // for other threads, and for destructors
   try {
-    fill_if_closed(STDIN_FILENO);
+    fill_if_closed(STDIN_FILENO, O_CLOEXEC);  // no inherited stream has this flag, so commands can tell
     // Otherwise the next file would get its number, and the results.
     if (lseek(STDOUT_FILENO, 0, SEEK_CUR) == -1 && errno == EBADF)
       throw tools::BadInput("bellwether: stdout is closed");

@@ -1,4 +1,7 @@
 // The flags of `kv`.
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <cstdio>
 #include <memory>
 
@@ -14,7 +17,8 @@ namespace {
 std::string value_from_stdin() {
   std::string value(net::kMaxPayload + 1, '\0');
   value.resize(std::fread(value.data(), 1, value.size(), stdin));
-  if (std::ferror(stdin) != 0) wrong_usage("kv: --stdin: the input cannot be read");
+  const bool was_closed = (fcntl(STDIN_FILENO, F_GETFD) & FD_CLOEXEC) != 0;  // see main()
+  if (was_closed || std::ferror(stdin) != 0) wrong_usage("kv: --stdin: the input cannot be read");
   if (value.size() > net::kMaxPayload) wrong_usage("kv: --stdin: a key and its value may have 1 MiB; split the value");
   return value;
 }
