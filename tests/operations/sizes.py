@@ -1,6 +1,7 @@
 """Large values, large states and their limits."""
 import os
 import subprocess
+import time
 
 from lab import ALL, Load, until
 from links import limit_bandwidth, make_machines
@@ -63,12 +64,25 @@ def case_value_from_stdin(lab):
         assert kv("put file --stdin", value).returncode == 0
         assert kv("get file --raw").stdout == value
     assert kv("put file --stdin", bytes(2 << 20)).returncode == 2
+    assert subprocess.run(f"'{lab.program}' kv put file --stdin --to {lab.at(1)} <&-", shell=True).returncode == 2
 
 
 def case_all_results_arrive(lab):
     lab.found(1)
     values = fill(lab, 1, 1, 100_000)
     assert results(lab, 1, "get", ["k0"] * 500) == ["ok " + values["k0"]] * 500
+
+
+def case_results_wait_for_a_slow_reader(lab):
+    lab.found(1)
+    fill(lab, 1, 1, 900_000)
+    words = [lab.program, "submit", "--type", "kv.get", "--timeout", "5s", "--to", lab.at(1)]
+    with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as client:
+        client.stdin.write(b"k0\n" * 40)
+        client.stdin.close()
+        time.sleep(8)
+        assert client.stdout.read().count(b"ok 0v") == 40
+    assert client.returncode == 0
 
 
 def case_each_node_is_asked_once(lab):

@@ -150,8 +150,10 @@ void Submitter::wait_for_input() {
 void Submitter::read_answers() {
   while (const auto answer = socket_.next_line())
     if (!on_plain_ack(*answer)) on_answer(*answer);
-  if (!output_.empty()) on_success();
-  flush_output();
+  if (!output_.empty()) {
+    flush_output();
+    on_success();  // afterwards: the time for which the output blocks is no silence of the node
+  }
   if (!socket_.open()) return disconnect("has closed the connection");
   if (session_.closing && pending_.empty()) socket_.close();
 }
