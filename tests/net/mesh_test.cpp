@@ -7,9 +7,11 @@
 #include <boost/asio/write.hpp>
 #include <catch2/catch.hpp>
 #include <functional>
+#include <future>
 
 #include "net/mesh/mesh.hpp"
 #include "net/mesh/sockets.hpp"
+#include "net/secure/credentials.hpp"
 #include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/until.hpp"
@@ -162,6 +164,34 @@ TEST_CASE("of too many clients, the one that was silent for longest makes room; 
   CHECK(group.complaints[0].find("it was silent for longest") != std::string::npos);
   CHECK(group.meshes[1]->is_connected(0));
   REQUIRE(setrlimit(RLIMIT_NOFILE, &before) == 0);
+}
+
+// Asio gives the new socket the state of the closed one, with the event that is still queued for that.
+TEST_CASE("a silent client in the place of one that was just closed does not block the event loop") {
+  const Group group(Form::binary);
+  asio::io_context io;
+  Kept kept;
+  net::Credentials key(net::GroupKeys({std::string(32, 'k')}, "demo"), {});
+  net::IncomingConnections incoming(io.get_executor(), {group.codec, kept, nullptr, &key});
+  tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), 0});
+  std::array clients{tcp::socket(io), tcp::socket(io), tcp::socket(io)};
+  for (tcp::socket& client : clients) client.connect(acceptor.local_endpoint());
+  std::array readable{acceptor.accept(), acceptor.accept()};
+  bool replaced = false;
+  for (const std::size_t i : {0U, 1U}) {
+    asio::write(clients[i], asio::buffer("x"));
+    readable[i].wait(tcp::socket::wait_read);
+    readable[i].async_wait(tcp::socket::wait_read, [&, i](boost::system::error_code) {
+      if (std::exchange(replaced, true)) return;
+      readable[1 - i].close();
+      incoming.add(acceptor.accept());
+    });
+  }
+  auto loop = std::async(std::launch::async, [&] { io.poll(); });
+  CHECK(loop.wait_for(std::chrono::seconds(20)) == std::future_status::ready);
+  clients[2].shutdown(tcp::socket::shutdown_both);
+  loop.wait();
+  CHECK(replaced);
 }
 
 TEST_CASE("a leader whose datagrams are lost still tells that it has stepped down, once") {
