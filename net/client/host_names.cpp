@@ -33,10 +33,10 @@ std::vector<ip::address> look_up(const std::string& host, Family preferred) {
   for (const addrinfo* next = first; next != nullptr; next = next->ai_next) {
     ip::tcp::endpoint at;
     std::memcpy(at.data(), next->ai_addr, std::min<std::size_t>(next->ai_addrlen, at.capacity()));
-    if (std::ranges::count(found, at.address()) == 0) found.push_back(at.address());
+    if (std::ranges::count(found, at.address()) > 0) continue;
+    found.insert(at.address().is_v4() ? std::ranges::find_if(found, &ip::address::is_v6) : found.end(), at.address());
   }
   freeaddrinfo(first);
-  std::ranges::stable_partition(found, &ip::address::is_v4);
   keep_family(found, preferred);
   found.resize(std::min(found.size(), kMostAddresses));
   return found;
