@@ -8,11 +8,11 @@
 #include <atomic>
 
 #include "core/base/rng.hpp"
-#include "sim/process/calls.hpp"
-#include "sim/process/launch.hpp"
-#include "sim/process/machine.hpp"
-#include "sim/process/open_files.hpp"
-#include "sim/process/scheduler.hpp"
+#include "sim/process/calls/calls.hpp"
+#include "sim/process/kernel/machine.hpp"
+#include "sim/process/scheduler/scheduler.hpp"
+#include "sim/process/tracee/launch.hpp"
+#include "sim/process/tracee/open_files.hpp"
 #include "sim/text/excerpt.hpp"
 
 namespace tools {

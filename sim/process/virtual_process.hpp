@@ -10,11 +10,12 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
-#include <stdexcept>
 #include <string>
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/process/kernel/log_line.hpp"
+#include "sim/process/tracee/program_error.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {
@@ -38,19 +39,11 @@ struct ProgramOptions {
   sim::ThreadSwitches threads{};  // its `node` is not looked at
 };
 
-// The program cannot be started. what() is a sentence that tells why and what to do.
-class ProgramError : public std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-
 // Belongs to the host thread that created it: all calls must come from there (a rule of ptrace). Any number of them
 // can share a thread, and threads do not disturb each other.
 class VirtualProcess {
  public:
-  struct LogLine {
-    core::Instant at;  // by the program's clock, up to 100 us late
-    std::string text;
-  };
+  using LogLine = program::LogLine;
   struct End {
     int code = 0;          // exit code, if `signal` is 0
     int signal = 0;        // that killed it

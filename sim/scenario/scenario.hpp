@@ -230,7 +230,7 @@ struct LightsLoad {
 
 class ProgramLauncher;  // sim/world/programs.hpp
 
-// Where the seed makes a program switch threads: see sim/process/thread_order.hpp.
+// Where the seed makes a program switch threads: see sim/process/kernel/thread_order.hpp.
 struct ThreadSwitches {
   std::uint32_t share_ppm = 20'000;  // of system calls and clock reads; 0: each thread runs until it waits
   Duration stall = Duration::ms(1);  // how long a thread is held back at most

@@ -10,7 +10,7 @@
 #include <csignal>
 
 #include "sim/history/wire.hpp"
-#include "sim/process/descriptor.hpp"
+#include "sim/process/tracee/descriptor.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/interrupt.hpp"

@@ -12,7 +12,7 @@
 
 #include "net/member/member_host.hpp"
 #include "net/member/node_server.hpp"
-#include "sim/process/open_files.hpp"
+#include "sim/process/tracee/open_files.hpp"
 #include "tools/base/heap.hpp"
 #include "tools/node/line_printer.hpp"
 #include "tools/node/node_extensions.hpp"

@@ -3,7 +3,7 @@
 #include <deque>
 
 #include "sim/process/computer/server_actor.hpp"
-#include "sim/process/open_files.hpp"
+#include "sim/process/tracee/open_files.hpp"
 #include "sim/record/recorder.hpp"
 #include "sim/scenario/command_words.hpp"
 

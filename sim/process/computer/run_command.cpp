@@ -10,8 +10,8 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/process/computer/computers.hpp"
-#include "sim/process/descriptor.hpp"
-#include "sim/process/launch.hpp"
+#include "sim/process/tracee/descriptor.hpp"
+#include "sim/process/tracee/launch.hpp"
 #include "sim/process/virtual_process.hpp"
 
 namespace tools {

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/launch.hpp"
-#include "sim/process/search_path.hpp"
+#include "sim/process/tracee/launch.hpp"
+#include "sim/process/tracee/search_path.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"

@@ -1,7 +1,7 @@
 // The system calls that change or sync the files in a node's directory: they fill its journal, and meet its faults.
 #pragma once
 
-#include "sim/process/calls.hpp"
+#include "sim/process/calls/calls.hpp"
 #include "sim/process/disk/node_directory.hpp"
 #include "sim/record/timeline.hpp"
 

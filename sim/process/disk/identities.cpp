@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 
 #include "core/base/digest.hpp"
-#include "sim/process/virtual_clock.hpp"
+#include "sim/process/tracee/virtual_clock.hpp"
 
 namespace tools::program {
 

@@ -13,8 +13,8 @@
 #include <string>
 
 #include "core/base/rng.hpp"
-#include "sim/process/descriptor.hpp"
 #include "sim/process/disk/identities.hpp"
+#include "sim/process/tracee/descriptor.hpp"
 
 namespace tools::program {
 

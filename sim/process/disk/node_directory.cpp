@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/virtual_clock.hpp"
+#include "sim/process/tracee/virtual_clock.hpp"
 
 namespace tools::program {
 

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "sim/process/calls.hpp"
+#include "sim/process/calls/calls.hpp"
 #include "sim/socket/stack.hpp"
 
 namespace tools::program {

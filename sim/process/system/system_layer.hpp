@@ -1,7 +1,7 @@
 // Who and where a server is: an ordinary user on a small machine with the node's name, whoever runs the simulation.
 #pragma once
 
-#include "sim/process/calls.hpp"
+#include "sim/process/calls/calls.hpp"
 
 namespace tools::program {
 

@@ -10,7 +10,7 @@
 #include <csignal>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/descriptor.hpp"
+#include "sim/process/tracee/descriptor.hpp"
 #include "sim/world/replay.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
 #include "tools/maelstrom/maelstrom_test.hpp"

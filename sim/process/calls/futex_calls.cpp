@@ -1,0 +1,135 @@
+// Futexes: what locks, condition variables and pthread_join() of all languages are made of.
+#include <linux/futex.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+#include <climits>
+#include <ctime>
+#include <string>
+
+#include "sim/process/calls/calls.hpp"
+
+namespace tools::program {
+namespace {
+
+constexpr std::uint32_t kAnyBit = ~0U;
+
+struct FutexCall {
+  explicit FutexCall(const Call& from)
+      : call(from),
+        operation(from.number(1) & FUTEX_CMD_MASK),
+        shared((from.number(1) & FUTEX_PRIVATE_FLAG) == 0),
+        value(static_cast<std::uint32_t>(from.argument(2))) {}
+
+  [[nodiscard]] std::uint32_t current() const { return read_value<std::uint32_t>(call.thread.id, call.argument(0)); }
+  // Shared memory is taken to lie at the same address everywhere, as it does after fork().
+  [[nodiscard]] bool matches(const FutexWait& wait, Address address) const {
+    return wait.address == address && wait.process == (shared ? nullptr : &call.process());
+  }
+
+  const Call& call;
+  int operation;
+  bool shared;
+  std::uint32_t value;
+};
+
+Outcome wait_for_wake(const FutexCall& futex, std::uint32_t bits) {
+  const Call& call = futex.call;
+  if (futex.current() != futex.value) return Answer{-EAGAIN};
+  const core::Duration timeout = read_duration(call.thread.id, call.argument(3));
+  const bool by_date = (call.number(1) & FUTEX_CLOCK_REALTIME) != 0;
+  const core::Instant until = futex.operation == FUTEX_WAIT
+                                  ? after(call.machine.clock.now(), timeout)
+                                  : call.machine.clock.when(by_date ? CLOCK_REALTIME : CLOCK_MONOTONIC, timeout);
+  if (until <= call.machine.clock.now()) return Answer{-ETIMEDOUT};
+  return Wait{.until = until,
+              .answer = -ETIMEDOUT,
+              .futex = FutexWait{futex.shared ? nullptr : &call.process(), call.argument(0), futex.value, bits}};
+}
+
+// Wakes up to `most` threads that wait there, in the order in which they came. Returns their number.
+long wake(const FutexCall& futex, Address address, std::int64_t most, std::uint32_t bits) {
+  long count = 0;
+  const std::vector<Thread*> waiting = futex.call.machine.threads.waiting();
+  for (Thread* const one : waiting) {
+    if (count >= most) break;
+    const std::optional<FutexWait>& wait = one->wait->futex;
+    if (!wait || !futex.matches(*wait, address) || (wait->bits & bits) == 0) continue;
+    futex.call.machine.threads.wake(*one, Resume::answer);
+    ++count;
+  }
+  return count;
+}
+
+// Wakes some, and lets others wait at a second futex.
+Outcome requeue(const FutexCall& futex) {
+  const Call& call = futex.call;
+  if (futex.operation == FUTEX_CMP_REQUEUE && futex.current() != static_cast<std::uint32_t>(call.argument(5)))
+    return Answer{-EAGAIN};
+  long count = wake(futex, call.argument(0), call.number(2), kAnyBit);
+  std::int64_t most = call.number(3);
+  for (Thread* const one : call.machine.threads.waiting()) {
+    std::optional<FutexWait>& wait = one->wait->futex;
+    if (!wait || !futex.matches(*wait, call.argument(0)) || most-- <= 0) continue;
+    wait->address = call.argument(4);
+    wait->value = read_value<std::uint32_t>(call.thread.id, wait->address);
+    ++count;
+  }
+  return Answer{count};
+}
+
+// Changes the second futex, wakes at the first, and at the second if its old value compares as asked.
+Outcome wake_and_change(const FutexCall& futex) {
+  const Call& call = futex.call;
+  const auto code = static_cast<std::uint32_t>(call.argument(5));
+  const auto signed_field = [&](int shift) { return static_cast<std::int32_t>(code << shift) >> 20; };
+  std::int32_t operand = signed_field(8);
+  if ((code >> 28 & FUTEX_OP_OPARG_SHIFT) != 0) operand = static_cast<std::int32_t>(1U << (operand & 31));
+  const std::int32_t compared = signed_field(20), old = read_value<std::int32_t>(call.thread.id, call.argument(4));
+  const std::array<std::int32_t, 5> changed = {operand, old + operand, old | operand, old & ~operand, old ^ operand};
+  const std::array<bool, 6> holds = {old == compared, old != compared,  (old < compared),
+                                     old <= compared, (old > compared), old >= compared};
+  const std::size_t change = code >> 28 & 7, comparison = code >> 24 & 15;
+  if (change >= changed.size() || comparison >= holds.size()) return Answer{-ENOSYS};
+  write_value(call.thread.id, call.argument(4), changed[change]);
+  long count = wake(futex, call.argument(0), call.number(2), kAnyBit);
+  if (holds[comparison]) count += wake(futex, call.argument(4), call.number(3), kAnyBit);
+  return Answer{count};
+}
+
+Outcome use_futex(const Call& call) {
+  const FutexCall futex(call);
+  const auto bits = static_cast<std::uint32_t>(call.argument(5));
+  switch (futex.operation) {
+    case FUTEX_WAIT:
+      return wait_for_wake(futex, kAnyBit);
+    case FUTEX_WAIT_BITSET:
+      return wait_for_wake(futex, bits);
+    case FUTEX_WAKE:
+      return Answer{wake(futex, call.argument(0), call.number(2), kAnyBit)};
+    case FUTEX_WAKE_BITSET:
+      return Answer{wake(futex, call.argument(0), call.number(2), bits)};
+    case FUTEX_REQUEUE:
+    case FUTEX_CMP_REQUEUE:
+      return requeue(futex);
+    case FUTEX_WAKE_OP:
+      return wake_and_change(futex);
+    default:
+      call.machine.warn("uses locks with priority inheritance (futex operation " + std::to_string(futex.operation) +
+                        "), which are not simulated: they fail with ENOSYS");
+      return Answer{-ENOSYS};
+  }
+}
+
+}  // namespace
+
+std::span<const CallHandler> futex_calls() {
+  constexpr long kWaitForSeveral = 449, kWake = 454, kWait = 455, kRequeue = 456;  // older headers lack them
+  // Without the newer calls, programs fall back to the first one.
+  static constexpr std::array kCalls = {CallHandler{SYS_futex, use_futex}, CallHandler{kWaitForSeveral, refuse},
+                                        CallHandler{kWake, refuse}, CallHandler{kWait, refuse},
+                                        CallHandler{kRequeue, refuse}};
+  return kCalls;
+}
+
+}  // namespace tools::program

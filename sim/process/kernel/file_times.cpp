@@ -1,0 +1,41 @@
+#include "sim/process/kernel/file_times.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <array>
+#include <ctime>
+
+namespace tools::program {
+
+FileTimes::FileTimes(const std::filesystem::path& folder) {
+  std::error_code error;  // the program will fail to start in it
+  folder_ = std::filesystem::weakly_canonical(std::filesystem::absolute(folder, error), error);
+}
+
+bool FileTimes::covers(const std::string& path) const {
+  return path.starts_with(folder_) && (path.size() == folder_.size() || path[folder_.size()] == '/');
+}
+
+void FileTimes::note(const std::string& path, core::Duration date) {
+  if (covers(path)) noted_[path] = date;
+}
+
+void FileTimes::apply() {
+  for (const auto& [path, date] : noted_) {
+    struct stat file {};
+    if (lstat(path.c_str(), &file) != 0 || !is_real(file.st_mtim.tv_sec)) continue;
+    const timespec time{date.ns / 1'000'000'000, date.ns % 1'000'000'000};
+    utimensat(AT_FDCWD, path.c_str(), std::array{time, time}.data(), AT_SYMLINK_NOFOLLOW);
+  }
+  noted_.clear();
+}
+
+// The dates of programs lie years before the present.
+bool FileTimes::is_real(std::int64_t seconds) {
+  constexpr std::int64_t kWeek = std::int64_t{7} * 86'400;
+  const std::int64_t now = std::time(nullptr);
+  return now - kWeek < seconds && seconds <= now + 1;
+}
+
+}  // namespace tools::program
