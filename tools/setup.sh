@@ -10,7 +10,7 @@ compiler=${CXX:-g++}
 # Programs and headers. Two names of a header with | between them: either is enough.
 needed_to_run=("$compiler" cmake ninja yaml-cpp/yaml.h nlohmann/json.hpp CLI/CLI.hpp zlib.h)
 needed_by_all=("${needed_to_run[@]}" sqlite3.h gnutls/gnutls.h boost/asio.hpp benchmark/benchmark.h pcre2.h archive.h
-  'catch2/catch.hpp|catch2/catch_all.hpp' openssl/ssl.h python3)
+  seccomp.h 'catch2/catch.hpp|catch2/catch_all.hpp' openssl/ssl.h python3)
 
 say() { printf '%s\n' "$*" >&2; }
 
@@ -30,6 +30,7 @@ package_of() {
     CLI/*) echo libcli11-dev ;;
     zlib.h) echo zlib1g-dev ;;
     archive.h) echo libarchive-dev ;;
+    seccomp.h) echo libseccomp-dev ;;
     pcre2.h) echo libpcre2-dev ;;
     sqlite3.h) echo libsqlite3-dev ;;
     gnutls/*) echo libgnutls28-dev ;;

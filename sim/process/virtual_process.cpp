@@ -8,9 +8,11 @@
 #include <atomic>
 
 #include "core/base/rng.hpp"
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/files/plain_files.hpp"
+#include "sim/process/kernel/calls.hpp"
 #include "sim/process/kernel/machine.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
+#include "sim/process/table/call_filter.hpp"
 #include "sim/process/tracee/launch.hpp"
 #include "sim/process/tracee/open_files.hpp"
 #include "sim/text/excerpt.hpp"
@@ -54,8 +56,7 @@ class FileBudget {
 class VirtualProcess::Host {
  public:
   explicit Host(const ProgramOptions& options, core::Rng random)
-      : calls{options.layers},
-        machine{.name = options.name,
+      : machine{.name = options.name,
                 .random = random,
                 .clock = program::VirtualClock(options.started),
                 .streams = {},
@@ -66,16 +67,18 @@ class VirtualProcess::Host {
                 .order = {options.threads, core::mix64(randomness_of(options).next())},
                 .warnings = {},
                 .layers = options.layers,
+                .lookup_filter = program::make_added_filter(),
                 .on_terminal = options.on_terminal},
-        scheduler(machine, calls,
+        scheduler(machine,
                   program::launch({.command = options.command,
                                    .folder = options.folder,
                                    .input = machine.streams.input(),
                                    .output = machine.streams.output(),
                                    .log = options.on_terminal ? machine.streams.output() : machine.streams.log(),
-                                   .stop_at = calls.numbers(),
-                                   .for_layers = !options.layers.empty(),
-                                   .environment = options.environment})) {}
+                                   .filter = program::make_call_filter(program::scope_of(options.layers)),
+                                   .environment = options.environment})) {
+    machine.files[program::key_of(machine.streams.output_status())] = std::make_shared<program::OutputFile>();
+  }
 
   // What it has done beyond a limit; "": nothing.
   [[nodiscard]] std::string excess() const {
@@ -88,7 +91,6 @@ class VirtualProcess::Host {
   }
 
   FileBudget files;
-  program::CallTable calls;
   program::Machine machine;
   program::Scheduler scheduler;
   std::string stopped_because;  // by the host; see End::reason

@@ -14,25 +14,22 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/process/kernel/layers.hpp"
 #include "sim/process/kernel/log_line.hpp"
 #include "sim/process/tracee/program_error.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {
 
-namespace program {
-class CallLayer;
-}
-
 struct ProgramOptions {
   // The program is found as a shell finds it. Relative paths count from the caller's folder: an argument that names an
   // existing file there is passed as an absolute path.
   std::vector<std::string> command;
-  std::string name;                           // of the node: "n1"
-  std::uint64_t seed = 0;                     // of all randomness that the program takes, together with the name
-  std::filesystem::path folder;               // its working folder, created if missing; survives restarts
-  core::Instant started{};                    // by its clock
-  std::vector<program::CallLayer*> layers{};  // they outlive the process
+  std::string name;              // of the node: "n1"
+  std::uint64_t seed = 0;        // of all randomness that the program takes, together with the name
+  std::filesystem::path folder;  // its working folder, created if missing; survives restarts
+  core::Instant started{};       // by its clock
+  program::Layers layers{};      // they outlive the process
   // All its variables, as NAME=VALUE. If there are any, neither the caller's variables nor its folder matter.
   std::vector<std::string> environment{};
   bool on_terminal = false;       // stderr is stdout, and no line there is a message

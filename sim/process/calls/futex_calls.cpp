@@ -7,7 +7,7 @@
 #include <ctime>
 #include <string>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/calls/handlers.hpp"
 
 namespace tools::program {
 namespace {
@@ -42,9 +42,9 @@ Outcome wait_for_wake(const FutexCall& futex, std::uint32_t bits) {
                                   ? after(call.machine.clock.now(), timeout)
                                   : call.machine.clock.when(by_date ? CLOCK_REALTIME : CLOCK_MONOTONIC, timeout);
   if (until <= call.machine.clock.now()) return Answer{-ETIMEDOUT};
-  return Wait{.until = until,
-              .answer = -ETIMEDOUT,
-              .futex = FutexWait{futex.shared ? nullptr : &call.process(), call.argument(0), futex.value, bits}};
+  return Wait{.what = FutexWait{futex.shared ? nullptr : &call.process(), call.argument(0), futex.value, bits},
+              .until = until,
+              .answer = -ETIMEDOUT};
 }
 
 // Wakes up to `most` threads that wait there, in the order in which they came. Returns their number.
@@ -53,7 +53,7 @@ long wake(const FutexCall& futex, Address address, std::int64_t most, std::uint3
   const std::vector<Thread*> waiting = futex.call.machine.threads.waiting();
   for (Thread* const one : waiting) {
     if (count >= most) break;
-    const std::optional<FutexWait>& wait = one->wait->futex;
+    const auto* const wait = one->awaits<FutexWait>();
     if (!wait || !futex.matches(*wait, address) || (wait->bits & bits) == 0) continue;
     futex.call.machine.threads.wake(*one, Resume::answer);
     ++count;
@@ -69,7 +69,7 @@ Outcome requeue(const FutexCall& futex) {
   long count = wake(futex, call.argument(0), call.number(2), kAnyBit);
   std::int64_t most = call.number(3);
   for (Thread* const one : call.machine.threads.waiting()) {
-    std::optional<FutexWait>& wait = one->wait->futex;
+    auto* const wait = one->awaits<FutexWait>();
     if (!wait || !futex.matches(*wait, call.argument(0)) || most-- <= 0) continue;
     wait->address = call.argument(4);
     wait->value = read_value<std::uint32_t>(call.thread.id, wait->address);
@@ -97,6 +97,8 @@ Outcome wake_and_change(const FutexCall& futex) {
   return Answer{count};
 }
 
+}  // namespace
+
 Outcome use_futex(const Call& call) {
   const FutexCall futex(call);
   const auto bits = static_cast<std::uint32_t>(call.argument(5));
@@ -119,17 +121,6 @@ Outcome use_futex(const Call& call) {
                         "), which are not simulated: they fail with ENOSYS");
       return Answer{-ENOSYS};
   }
-}
-
-}  // namespace
-
-std::span<const CallHandler> futex_calls() {
-  constexpr long kWaitForSeveral = 449, kWake = 454, kWait = 455, kRequeue = 456;  // older headers lack them
-  // Without the newer calls, programs fall back to the first one.
-  static constexpr std::array kCalls = {CallHandler{SYS_futex, use_futex}, CallHandler{kWaitForSeveral, refuse},
-                                        CallHandler{kWake, refuse}, CallHandler{kWait, refuse},
-                                        CallHandler{kRequeue, refuse}};
-  return kCalls;
 }
 
 }  // namespace tools::program

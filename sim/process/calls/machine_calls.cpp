@@ -8,10 +8,9 @@
 #include <filesystem>
 #include <string>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/calls/handlers.hpp"
 
 namespace tools::program {
-namespace {
 
 Outcome draw_random_bytes(const Call& call) {
   std::string bytes(std::min<std::size_t>(call.argument(1), 1 << 20), '\0');
@@ -54,21 +53,6 @@ Outcome load_code(const Call& call) {
   const auto begin = static_cast<std::int64_t>(read_registers(thread).rax);
   if (begin > 0) call.process().patches.replace(thread, static_cast<Address>(begin), size);
   return CallMade{};
-}
-
-}  // namespace
-
-std::span<const CallHandler> machine_calls() {
-  // io_uring would bypass all other calls; by rseq, the kernel would tell the number of the real processor.
-  static constexpr std::array kCalls = {CallHandler{SYS_getrandom, draw_random_bytes},
-                                        CallHandler{SYS_sched_getaffinity, usable_processors},
-                                        CallHandler{SYS_io_uring_setup, refuse},
-                                        CallHandler{SYS_rseq, refuse},
-                                        CallHandler{SYS_mmap, load_code},
-                                        CallHandler{SYS_connect, connect_socket},
-                                        CallHandler{SYS_signalfd, open_signal_file},
-                                        CallHandler{SYS_signalfd4, open_signal_file}};
-  return kCalls;
 }
 
 }  // namespace tools::program

@@ -10,11 +10,59 @@
 #include <functional>
 #include <utility>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/calls/handlers.hpp"
 #include "sim/process/kernel/signals.hpp"
 
 namespace tools::program {
 namespace {
+
+// `wanted`: a process that the program sees, or not positive: any.
+bool is_child(const Call& call, const Process& process, pid_t wanted) {
+  return process.parent == &call.process() && !process.collected && (wanted <= 0 || process.shown_id == wanted);
+}
+
+Process* ended_child(const Call& call, pid_t wanted) {
+  for (const auto& one : call.machine.threads.processes())
+    if (one->ended && is_child(call, *one, wanted)) return one.get();
+  return nullptr;
+}
+
+bool has_child(const Call& call, pid_t wanted) {
+  const auto& all = call.machine.threads.processes();
+  return std::any_of(all.begin(), all.end(), [&](const auto& one) { return is_child(call, *one, wanted); });
+}
+
+// There is none yet.
+Outcome wait_for_end(const Call& call, pid_t wanted, bool waits) {
+  Wait wait{.what = ChildWait{wanted}, .when_ready = Resume::handle_again};
+  if (!waits) return end_in_vain(call, std::move(wait));
+  return wait;
+}
+
+// Makes a call that waits for this child, and returns its result.
+long collect(const Call& call, Process& child) {
+  write_registers(call.thread.id, call.thread.call);
+  if (!run_to_call_end(call.thread.id)) return -ECHILD;
+  child.collected = true;
+  return static_cast<long>(read_registers(call.thread.id).rax);
+}
+
+constexpr int kWaitForPidfd = 3;  // P_PIDFD, which glibc 2.34 does not declare
+
+// waitid() with a pidfd.
+Outcome wait_for_descriptor(const Call& call) {
+  call.thread.file = file_at(call, call.number(1));
+  if ((call.argument(3) & WNOHANG) != 0 || has_come(call, FileWait{POLLIN})) return MakeCall{};
+  return Wait{.what = FileWait{POLLIN}, .keeps_file = true};
+}
+
+// Until a signal comes that is not in `blocked`; the kernel makes the call then.
+Outcome wait_for_signal(const Call& call, std::uint64_t blocked, core::Instant until) {
+  if (has_come(call, SignalWait{blocked})) return MakeCall{};
+  return Wait{.what = SignalWait{blocked}, .until = until, .answer = -EAGAIN};
+}
+
+}  // namespace
 
 Outcome own_id(const Call& call) {
   return Answer{call.process().shown_id};
@@ -25,9 +73,18 @@ Outcome parent_id(const Call& call) {
   return Answer{parent == nullptr ? 1 : parent->shown_id};
 }
 
+Outcome own_thread_id(const Call& call) {
+  return Answer{call.thread.shown_id};
+}
+
 // All processes of a program stay in one group, by which the host finds them.
 Outcome keep_group(const Call& call) {
   return Answer{call.thread.call.orig_rax == SYS_setsid ? call.process().shown_id : 0};
+}
+
+Outcome note_end_word(const Call& call) {
+  call.thread.end_word = call.argument(0);
+  return MakeCall{};
 }
 
 // The first thread stays stopped at its end until it is the last one: once it has ended, the host can no longer reach
@@ -49,45 +106,27 @@ Outcome end_thread(const Call& call) {
   return MakeCall{};
 }
 
-Outcome note_end_word(const Call& call) {
-  call.thread.end_word = call.argument(0);
-  return MakeCall{};
-}
-
 Outcome end_process(const Call& call) {
   call.process().ending = true;
   return MakeCall{};
 }
 
-Outcome own_thread_id(const Call& call) {
-  return Answer{call.thread.shown_id};
-}
-
 // The argument is a process or a thread. If it is none of the program's, it stays as it is.
-template <int argument = 0>
-Outcome translate_process(const Call& call) {
+void translate_process(const Call& call, int argument) {
   const ThreadTable& threads = call.machine.threads;
   if (const Process* const process = threads.find_process(call.number(argument)); process != nullptr)
     call.argument(argument) = static_cast<RegisterValue>(process->id);
   else if (const Thread* const thread = threads.find_shown(call.number(argument)); thread != nullptr)
     call.argument(argument) = static_cast<RegisterValue>(thread->id);
-  return MakeCall{};
 }
 
 Outcome queue_signal(const Call& call) {
   call.machine.signals_sent = true;
-  return translate_process(call);
+  return MakeCall{};
 }
 
 Outcome signal_thread(const Call& call) {
-  const bool with_process = call.thread.call.orig_rax == SYS_tgkill;
-  if (with_process) translate_process(call);
-  RegisterValue& target = call.argument(with_process ? 1 : 0);
-  // The C library has seen the real ids of its threads, so it can also be one of these.
-  if (const Thread* const thread = call.machine.threads.find_shown(static_cast<pid_t>(target)); thread != nullptr)
-    target = static_cast<RegisterValue>(thread->id);
-  call.machine.signals_sent = true;
-  return MakeCall{};
+  return queue_signal(call);
 }
 
 Outcome signal_process(const Call& call) {
@@ -113,39 +152,6 @@ Outcome signal_process(const Call& call) {
   return MakeCall{};
 }
 
-// `wanted`: a process that the program sees, or not positive: any.
-bool is_child(const Call& call, const Process& process, pid_t wanted) {
-  return process.parent == &call.process() && !process.collected && (wanted <= 0 || process.shown_id == wanted);
-}
-
-Process* ended_child(const Call& call, pid_t wanted) {
-  for (const auto& one : call.machine.threads.processes())
-    if (one->ended && is_child(call, *one, wanted)) return one.get();
-  return nullptr;
-}
-
-bool has_child(const Call& call, pid_t wanted) {
-  const auto& all = call.machine.threads.processes();
-  return std::any_of(all.begin(), all.end(), [&](const auto& one) { return is_child(call, *one, wanted); });
-}
-
-// There is none yet. `clear` writes that, for a call that must not wait.
-Outcome wait_for_end(const Call& call, pid_t wanted, bool waits, std::function<void()> clear = nullptr) {
-  Wait wait{.on_timeout = std::move(clear),
-            .ready = [call, wanted] { return ended_child(call, wanted) != nullptr; },
-            .when_ready = Resume::handle_again};
-  if (!waits) return end_in_vain(call, std::move(wait));
-  return wait;
-}
-
-// Makes a call that waits for this child, and returns its result.
-long collect(const Call& call, Process& child) {
-  write_registers(call.thread.id, call.thread.call);
-  if (!run_to_call_end(call.thread.id)) return -ECHILD;
-  child.collected = true;
-  return static_cast<long>(read_registers(call.thread.id).rax);
-}
-
 Outcome wait_for_process(const Call& call) {
   const pid_t wanted = call.number(0);
   Process* const child = ended_child(call, wanted);
@@ -161,19 +167,6 @@ Outcome wait_for_process(const Call& call) {
   return CallMade{};
 }
 
-constexpr int kWaitForPidfd = 3;  // P_PIDFD, which glibc 2.34 does not declare
-
-// waitid() with a pidfd.
-Outcome wait_for_descriptor(const Call& call) {
-  const auto has_ended = [&process = call.process(), number = call.number(1)] {
-    const Descriptor child = copy_file(process, number);
-    pollfd ended{child.get(), POLLIN, 0};
-    return !child || poll(&ended, 1, 0) != 0;
-  };
-  if ((call.argument(3) & WNOHANG) != 0 || has_ended()) return MakeCall{};
-  return Wait{.ready = has_ended};
-}
-
 // waitid()
 Outcome wait_by_kind(const Call& call) {
   if (call.number(0) == kWaitForPidfd) return wait_for_descriptor(call);
@@ -183,9 +176,8 @@ Outcome wait_by_kind(const Call& call) {
   const Address info = call.argument(2);
   if (child == nullptr) {
     if (!has_child(call, wanted)) return Answer{-ECHILD};
-    return wait_for_end(call, wanted, waits, [id = call.thread.id, info] {
-      if (info != 0) write_value(id, info, siginfo_t{});
-    });
+    if (info != 0) write_value(call.thread.id, info, siginfo_t{});
+    return wait_for_end(call, wanted, waits);
   }
   call.argument(0) = P_PID;
   call.argument(1) = static_cast<RegisterValue>(child->id);
@@ -193,13 +185,6 @@ Outcome wait_by_kind(const Call& call) {
   child->collected = collects;
   if (result == 0 && info != 0) write_value(call.thread.id, info + offsetof(siginfo_t, si_pid), child->shown_id);
   return CallMade{};
-}
-
-// Until a signal comes that is not in `blocked`; the kernel makes the call then.
-Outcome wait_for_signal(const Call& call, std::uint64_t blocked, core::Instant until) {
-  const auto has_come = [id = call.thread.id, blocked] { return (read_signals(id).pending & ~blocked) != 0; };
-  if (has_come()) return MakeCall{};
-  return Wait{.until = until, .answer = -EAGAIN, .ready = has_come};
 }
 
 Outcome pause_thread(const Call& call) {
@@ -215,45 +200,12 @@ Outcome take_signal(const Call& call) {
                          after(call.machine.clock.now(), read_duration(call.thread.id, call.argument(2))));
 }
 
-}  // namespace
+bool has_come(const Call& call, const ChildWait& wait) {
+  return ended_child(call, wait.id) != nullptr;
+}
 
-std::span<const CallHandler> process_calls() {
-  static constexpr std::array kCalls = {CallHandler{SYS_getpid, own_id},
-                                        CallHandler{SYS_getppid, parent_id},
-                                        CallHandler{SYS_gettid, own_thread_id},
-                                        CallHandler{SYS_pidfd_open, translate_process},
-                                        CallHandler{SYS_getpgid, translate_process},
-                                        CallHandler{SYS_getsid, translate_process},
-                                        timeless(SYS_getpriority, translate_process<1>),
-                                        timeless(SYS_setpriority, translate_process<1>),
-                                        timeless(SYS_ioprio_get, translate_process<1>),
-                                        timeless(SYS_ioprio_set, translate_process<1>),
-                                        timeless(SYS_prlimit64, translate_process),
-                                        timeless(SYS_sched_getparam, translate_process),
-                                        timeless(SYS_sched_setparam, translate_process),
-                                        timeless(SYS_sched_getscheduler, translate_process),
-                                        timeless(SYS_sched_setscheduler, translate_process),
-                                        timeless(SYS_sched_getattr, translate_process),
-                                        timeless(SYS_sched_setattr, translate_process),
-                                        timeless(SYS_sched_rr_get_interval, translate_process),
-                                        timeless(SYS_sched_setaffinity, translate_process),
-                                        timeless(SYS_process_vm_readv, translate_process),
-                                        timeless(SYS_process_vm_writev, translate_process),
-                                        CallHandler{SYS_rt_sigqueueinfo, queue_signal},
-                                        CallHandler{SYS_setsid, keep_group},
-                                        CallHandler{SYS_setpgid, keep_group},
-                                        CallHandler{SYS_set_tid_address, note_end_word},
-                                        CallHandler{SYS_exit, end_thread},
-                                        CallHandler{SYS_exit_group, end_process},
-                                        CallHandler{SYS_tkill, signal_thread},
-                                        CallHandler{SYS_tgkill, signal_thread},
-                                        CallHandler{SYS_kill, signal_process},
-                                        CallHandler{SYS_wait4, wait_for_process},
-                                        CallHandler{SYS_waitid, wait_by_kind},
-                                        CallHandler{SYS_pause, pause_thread},
-                                        CallHandler{SYS_rt_sigsuspend, suspend_thread},
-                                        CallHandler{SYS_rt_sigtimedwait, take_signal}};
-  return kCalls;
+bool has_come(const Call& call, const SignalWait& wait) {
+  return (read_signals(call.thread.id).pending & ~wait.blocked) != 0;
 }
 
 }  // namespace tools::program

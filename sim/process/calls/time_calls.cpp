@@ -6,7 +6,7 @@
 #include <cerrno>
 #include <ctime>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/calls/handlers.hpp"
 
 namespace tools::program {
 namespace {
@@ -16,6 +16,13 @@ core::Duration look_at(const Call& call, int clock) {
   call.machine.clock.spend(VirtualClock::kReadCost - VirtualClock::kStopCost);
   return call.machine.clock.now() - core::Instant{} + call.machine.clock.start_of(clock);
 }
+
+// `left`: where the rest of the time goes if a signal comes first, with which the program sleeps on; 0: nowhere.
+Wait wait_for_time(const Call& call, core::Duration time, Address left) {
+  return {.what = SleepWait{left}, .until = after(call.machine.clock.now(), time)};
+}
+
+}  // namespace
 
 Outcome read_clock(const Call& call) {
   write_duration(call.thread.id, call.argument(1), look_at(call, call.number(0)));
@@ -51,16 +58,6 @@ Outcome read_usage(const Call& call) {
   return Answer{};
 }
 
-// `left`: where the rest of the time goes if a signal comes first, with which the program sleeps on; 0: nowhere.
-Wait wait_for_time(const Call& call, core::Duration time, Address left) {
-  Wait wait{.until = after(call.machine.clock.now(), time)};
-  if (left != 0)
-    wait.on_signal = [&clock = call.machine.clock, id = call.thread.id, left, until = wait.until] {
-      write_duration(id, left, std::max(until - clock.now(), core::Duration{}));
-    };
-  return wait;
-}
-
 // Go's monitor thread sleeps 20 us at a time while any other works or is held back, and needs two looks to act. After
 // those its naps grow. The C library sleeps by another call.
 Outcome sleep_for(const Call& call) {
@@ -73,7 +70,8 @@ Outcome sleep_for(const Call& call) {
 
 Outcome sleep_by_clock(const Call& call) {
   const core::Duration time = read_duration(call.thread.id, call.argument(2));
-  if ((call.argument(1) & TIMER_ABSTIME) != 0) return Wait{.until = call.machine.clock.when(call.number(0), time)};
+  if ((call.argument(1) & TIMER_ABSTIME) != 0)
+    return Wait{.what = SleepWait{}, .until = call.machine.clock.when(call.number(0), time)};
   return wait_for_time(call, time, call.argument(3));
 }
 
@@ -81,20 +79,6 @@ Outcome sleep_by_clock(const Call& call) {
 Outcome yield_processor(const Call& call) {
   call.machine.clock.spend(core::Duration::us(1));
   return Wait{.until = call.machine.clock.now()};
-}
-
-}  // namespace
-
-std::span<const CallHandler> time_calls() {
-  static constexpr std::array kCalls = {CallHandler{SYS_clock_gettime, read_clock},
-                                        CallHandler{SYS_gettimeofday, read_time_of_day},
-                                        CallHandler{SYS_time, read_seconds},
-                                        CallHandler{SYS_times, read_processor_ticks},
-                                        CallHandler{SYS_getrusage, read_usage},
-                                        CallHandler{SYS_nanosleep, sleep_for},
-                                        CallHandler{SYS_clock_nanosleep, sleep_by_clock},
-                                        CallHandler{SYS_sched_yield, yield_processor}};
-  return kCalls;
 }
 
 }  // namespace tools::program

@@ -9,7 +9,7 @@
 #include <ctime>
 #include <utility>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/calls/handlers.hpp"
 
 namespace tools::program {
 namespace {
@@ -37,6 +37,28 @@ void set_timer(const Call& call, Timer& timer, Address from, bool absolute) {
   else
     timer.due = absolute ? call.machine.clock.when(timer.clock, time) : after(call.machine.clock.now(), time);
 }
+
+// `which`: ITIMER_REAL and so on. Processor time passes as the clock does, so the three differ only in their signals.
+Timer& interval_timer(const Call& call, int which) {
+  Timer* const known = call.machine.timers.find(call.process(), Kind::interval, which);
+  if (known != nullptr) return *known;
+  const int signal = which == ITIMER_REAL ? SIGALRM : which == ITIMER_VIRTUAL ? SIGVTALRM : SIGPROF;
+  return call.machine.timers.add(
+      {.process = &call.process(), .kind = Kind::interval, .number = which, .signal = signal});
+}
+
+core::Duration from_timeval(const std::int64_t* value) {
+  return core::Duration::us(value[0] * 1'000'000 + value[1]);
+}
+
+void write_interval_timer(const Call& call, const Timer& timer, Address to) {
+  const std::int64_t left = time_left(call, timer).ns / 1'000, interval = timer.interval.ns / 1'000;
+  const std::array<std::int64_t, 4> value = {interval / 1'000'000, interval % 1'000'000, left / 1'000'000,
+                                             left % 1'000'000};
+  if (to != 0) write_value(call.thread.id, to, value);
+}
+
+}  // namespace
 
 // The program gets an eventfd: both are read as the number of times that something happened.
 Outcome create_timer_file(const Call& call) {
@@ -87,8 +109,8 @@ Outcome set_posix_timer(const Call& call) {
   return Answer{};
 }
 
-template <Kind kind>
 Outcome read_timer(const Call& call) {
+  const Kind kind = call.which() == SYS_timer_gettime ? Kind::posix : Kind::descriptor;
   const Timer* const timer = call.machine.timers.find(call.process(), kind, call.number(0));
   if (timer == nullptr) return Answer{-EINVAL};
   write_timer(call, *timer, call.argument(1));
@@ -102,26 +124,6 @@ Outcome delete_timer(const Call& call) {
 
 Outcome count_overruns(const Call&) {
   return Answer{};
-}
-
-// `which`: ITIMER_REAL and so on. Processor time passes as the clock does, so the three differ only in their signals.
-Timer& interval_timer(const Call& call, int which) {
-  Timer* const known = call.machine.timers.find(call.process(), Kind::interval, which);
-  if (known != nullptr) return *known;
-  const int signal = which == ITIMER_REAL ? SIGALRM : which == ITIMER_VIRTUAL ? SIGVTALRM : SIGPROF;
-  return call.machine.timers.add(
-      {.process = &call.process(), .kind = Kind::interval, .number = which, .signal = signal});
-}
-
-core::Duration from_timeval(const std::int64_t* value) {
-  return core::Duration::us(value[0] * 1'000'000 + value[1]);
-}
-
-void write_interval_timer(const Call& call, const Timer& timer, Address to) {
-  const std::int64_t left = time_left(call, timer).ns / 1'000, interval = timer.interval.ns / 1'000;
-  const std::array<std::int64_t, 4> value = {interval / 1'000'000, interval % 1'000'000, left / 1'000'000,
-                                             left % 1'000'000};
-  if (to != 0) write_value(call.thread.id, to, value);
 }
 
 Outcome set_interval_timer(const Call& call) {
@@ -146,23 +148,6 @@ Outcome set_alarm(const Call& call) {
   timer.interval = {};
   timer.due = seconds == 0 ? core::Instant::never() : call.machine.clock.now() + core::Duration::s(seconds);
   return Answer{left};
-}
-
-}  // namespace
-
-std::span<const CallHandler> timer_calls() {
-  static constexpr std::array kCalls = {CallHandler{SYS_timerfd_create, create_timer_file},
-                                        CallHandler{SYS_timerfd_settime, set_timer_file},
-                                        CallHandler{SYS_timerfd_gettime, read_timer<Kind::descriptor>},
-                                        CallHandler{SYS_timer_create, create_timer},
-                                        CallHandler{SYS_timer_settime, set_posix_timer},
-                                        CallHandler{SYS_timer_gettime, read_timer<Kind::posix>},
-                                        CallHandler{SYS_timer_delete, delete_timer},
-                                        CallHandler{SYS_timer_getoverrun, count_overruns},
-                                        CallHandler{SYS_setitimer, set_interval_timer},
-                                        CallHandler{SYS_getitimer, read_interval_timer},
-                                        CallHandler{SYS_alarm, set_alarm}};
-  return kCalls;
 }
 
 }  // namespace tools::program

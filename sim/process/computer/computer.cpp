@@ -11,7 +11,6 @@ Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
       directory_{site.run.scenario, site.run.directory / name(), site.run.directory / ("." + name()), plan_.files,
                  core::Rng::stream(site.run.seed, core::Purpose::disk, {self, 1})},
       view_{directory_, site.lan.subnet(), self},
-      paths_{view_},
       status_{view_, directory_.identities(), disk},
       sockets_{site.lan.stack(self), view_, directory_.hidden()},
       disk_{directory_, disk, site.run.parts.timeline} {}
@@ -21,7 +20,7 @@ ProgramOptions Computer::options_for(const ServerPlan::Command& command, std::ui
           .name = name(),
           .seed = seed,
           .folder = directory_.path(),
-          .layers = {&paths_, &status_, &system_, &sockets_, &disk_},
+          .layers = {&disk_, &view_, &status_, &sockets_},
           .environment = plan_.environment,
           .threads = switches_of(site_.run.scenario, self_)};
 }

@@ -6,9 +6,8 @@
 #include "sim/process/computer/server_plan.hpp"
 #include "sim/process/disk/disk_layer.hpp"
 #include "sim/process/sockets/socket_layer.hpp"
-#include "sim/process/system/path_layer.hpp"
 #include "sim/process/system/status_layer.hpp"
-#include "sim/process/system/system_layer.hpp"
+#include "sim/process/virtual_process.hpp"
 #include "sim/socket/lan.hpp"
 
 namespace tools::program {
@@ -42,9 +41,7 @@ class Computer {
   ServerPlan plan_;
   NodeDirectory directory_;
   FileView view_;
-  PathLayer paths_;
   StatusLayer status_;
-  SystemLayer system_;
   SocketLayer sockets_;
   DiskLayer disk_;
   std::set<std::string> remarks_;

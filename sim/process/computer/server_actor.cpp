@@ -111,7 +111,7 @@ void ServerActor::run_process(VirtualProcess& process, core::Instant now, core::
 void ServerActor::after_run(const VirtualProcess& process) {
   computer_.sockets().bells().close_unused();
   computer_.settle();
-  if (!process.has_run() || !computer_.sockets().has_unix_names()) return;
+  if (!process.has_run() || !computer_.sockets().unix_names().any_bound()) return;
   for (VirtualProcess& other : servers_)
     if (&other != &process) other.wake();
   for (VirtualProcess& other : commands_)

@@ -1,7 +1,10 @@
 // What all processes of one program share, as if they had a machine to themselves.
 #pragma once
 
+#include <linux/filter.h>
+
 #include <algorithm>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -9,6 +12,7 @@
 #include "core/base/time.hpp"
 #include "sim/check/names.hpp"
 #include "sim/process/kernel/file_times.hpp"
+#include "sim/process/kernel/layers.hpp"
 #include "sim/process/kernel/shared_memory.hpp"
 #include "sim/process/kernel/streams.hpp"
 #include "sim/process/kernel/thread_order.hpp"
@@ -36,8 +40,6 @@ class IdleBackoff {
   int looks_ = 0;
 };
 
-class CallLayer;
-
 struct Machine {
   std::string name;
   core::Rng random;
@@ -52,9 +54,13 @@ struct Machine {
   std::vector<std::string> warnings{};  // sentences for the program's author
   bool signals_sent = false;            // a waiting thread may have to take one
   bool files_closed = false;            // since a layer has last looked
-  std::vector<CallLayer*> layers{};
-  bool on_terminal = false;  // see ProgramOptions
-  bool woken = false;        // by a layer: a waiting thread may be able to go on
+  Layers layers{};
+  std::map<FileKey, std::shared_ptr<File>> files{};  // those that the host has made
+  std::span<const sock_filter> lookup_filter{};      // see watch_lookups()
+  bool on_terminal = false;                          // see ProgramOptions
+  bool woken = false;                                // by a layer: a waiting thread may be able to go on
+
+  [[nodiscard]] bool is_server() const { return layers.view != nullptr; }
 
   // Until its first line a program starts its runtime, and has no requests that could race.
   [[nodiscard]] bool switches_threads() const {

@@ -49,12 +49,9 @@ class Streams {
   // At most one line is in the pipe: else a program could read a second one into its buffer, and then wait for input
   // that it has already. To be called before a thread looks for input. True if it has put in something.
   bool feed();
-  [[nodiscard]] bool has_input() const { return !lines_.empty(); }
 
   // What is written to stdout does not go through the pipe, which could be full.
-  [[nodiscard]] bool is_output(const struct stat& file) const {
-    return file.st_dev == output_status_.st_dev && file.st_ino == output_status_.st_ino;
-  }
+  [[nodiscard]] const struct stat& output_status() const { return output_status_; }
   void print(std::string_view text) {
     if (!has_endless_line() && !has_flood()) printed_.add(text);
     printed_anything_ = true;

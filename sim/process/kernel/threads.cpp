@@ -84,8 +84,8 @@ void ThreadTable::wake(Thread& thread, Resume how, long answer) {
 void ThreadTable::wake_joining() {
   const std::vector<Thread*> waiting = waiting_;
   for (Thread* const one : waiting)
-    if (const auto& futex = one->wait->futex;
-        futex && read_value<std::uint32_t>(one->id, futex->address) != futex->value)
+    if (const auto* const futex = one->awaits<FutexWait>();
+        futex != nullptr && read_value<std::uint32_t>(one->id, futex->address) != futex->value)
       wake(*one, Resume::answer);
 }
 

@@ -14,17 +14,13 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/process/kernel/call_row.hpp"
+#include "sim/process/kernel/file.hpp"
 #include "sim/process/tracee/descriptor.hpp"
 #include "sim/process/tracee/instruction_patches.hpp"
 #include "sim/process/tracee/tracee.hpp"
 
 namespace tools::program {
-
-struct OpenFile {
-  Descriptor file;  // empty: the program has no such descriptor
-  struct stat about {};
-};
-using SharedFile = std::shared_ptr<const OpenFile>;
 
 struct Process {
   pid_t id = 0;
@@ -42,41 +38,12 @@ struct Process {
   int status = 0;          // as waitpid() gives it, once ended
 };
 
-// How a stopped thread goes on.
-enum class Resume {
-  go_on,         // it is not at a system call
-  make_call,     // the kernel makes the system call, which returns at once
-  answer,        // the call is skipped; Thread::answer is its result
-  handle_again,  // the host looks at the call again
-  take_signal,   // the call is interrupted
-  restart,       // a signal comes first, then the program makes the call again
-};
-
-struct FutexWait {
-  const Process* process = nullptr;  // null: shared between processes
-  Address address = 0;
-  std::uint32_t value = 0;
-  std::uint32_t bits = ~0U;
-};
-
-struct Wait {
-  core::Instant until = core::Instant::never();
-  Resume at_end = Resume::answer;         // when the time is up
-  long answer = 0;                        // then
-  std::function<void()> on_timeout{};     // then, if set: writes what the call leaves behind
-  std::function<void()> on_signal{};      // if a signal comes first: writes the time that is left
-  std::function<bool()> ready{};          // if set: would the call return at once now? False when the wait begins
-  Resume when_ready = Resume::make_call;  // unless `ready` has set Thread::answer
-  std::optional<FutexWait> futex{};
-  bool interruptible = true;  // by a signal
-  bool keeps_file = false;    // Thread::file stays open, even if another thread closes its descriptor
-};
-
 struct Thread {
   pid_t id = 0;
   pid_t shown_id = 0;  // what the program sees; the same in each run
   Process* process = nullptr;
   const Process* new_child = nullptr;          // that it is about to return from vfork() with
+  const CallRow* row = nullptr;                // of its last system call
   Registers stopped{};                         // at the begin of its system call
   Registers call{};                            // the same, as changed by the host
   std::function<void(long result)> on_return;  // if set: completes what the present call leaves behind
@@ -91,6 +58,12 @@ struct Thread {
   int naps = 0;                // very short sleeps in a row
   int timeless_calls = 0;      // in a row
   int interruptions = 0;       // by the watchdog, since its last system call
+
+  // Null: it waits for something else, or not at all.
+  template <class What>
+  What* awaits() {
+    return wait ? std::get_if<What>(&wait->what) : nullptr;
+  }
 };
 
 class ThreadTable {

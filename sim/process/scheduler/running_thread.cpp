@@ -13,7 +13,9 @@
 #include <string>
 #include <utility>
 
+#include "sim/process/calls/handlers.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
+#include "sim/process/table/call_table.hpp"
 
 namespace tools::program {
 namespace {
@@ -54,14 +56,6 @@ void skip_call(Thread& thread, long result) {
 // What the kernel itself uses to say that a signal has interrupted a call. After the signal, it makes the call again or
 // returns EINTR; in the first case, as the program has asked for with SA_RESTART.
 constexpr long kRestartIfAsked = -512, kRestartAlways = -513, kRestartWithoutHandler = -514;
-
-long interrupted_result(std::uint64_t call) {
-  constexpr std::array<std::uint64_t, 13> kRestarted = {SYS_connect,  SYS_sendto,  SYS_sendmsg, SYS_read,    SYS_readv,
-                                                        SYS_recvfrom, SYS_recvmsg, SYS_accept,  SYS_accept4, SYS_write,
-                                                        SYS_writev,   SYS_wait4,   SYS_waitid};
-  const bool restarted = std::find(kRestarted.begin(), kRestarted.end(), call) != kRestarted.end();
-  return restarted || call == SYS_futex ? kRestartIfAsked : kRestartWithoutHandler;
-}
 
 bool controls_jobs(int signal) {
   return signal == SIGSTOP || signal == SIGTSTP || signal == SIGTTIN || signal == SIGTTOU;
@@ -108,7 +102,7 @@ bool Scheduler::resume(Thread& thread) {
     case Resume::handle_again:
       return on_call(thread);
     case Resume::take_signal:
-      interrupt(thread, interrupted_result(thread.stopped.orig_rax));
+      interrupt(thread, thread.row->has(kRestarts) ? kRestartIfAsked : kRestartWithoutHandler);
       break;
     case Resume::restart:
       interrupt(thread, kRestartAlways);
@@ -128,7 +122,7 @@ void Scheduler::return_child(Thread& parent) {
 
 void Scheduler::interrupt(Thread& thread, long result) {
   if (thread.transferred > 0) result = static_cast<long>(thread.transferred);
-  skip_call(thread, std::max(result, 0L));
+  skip_call(thread, result < 0 ? -EINTR : result);
   if (!run_to_call_end(thread.id)) return;
   Registers registers = thread.stopped;
   registers.rax = static_cast<std::uint64_t>(result);
@@ -137,15 +131,15 @@ void Scheduler::interrupt(Thread& thread, long result) {
 
 bool Scheduler::on_call(Thread& thread) {
   thread.interruptions = 0;
+  thread.row = &row_of(thread.stopped.orig_rax);
   thread.call = thread.stopped;
   if (thread.call.orig_rax != SYS_nanosleep && thread.call.orig_rax != SYS_clock_gettime) thread.naps = 0;
   if (must_watch_lookups({machine_, thread})) return apply(thread, watch_lookups({machine_, thread}));
-  const CallHandler* const handler = calls_.find(thread.call.orig_rax);
-  if (handler == nullptr || handler->takes_time) {
+  if (thread.row->has(kTimed)) {
     thread.timeless_calls = 0;
   } else if (thread.timeless_calls < kMaxTimeless) {
     ++thread.timeless_calls;
-    return apply(thread, calls_.handle({machine_, thread}));
+    return apply(thread, handle_call({machine_, thread}));
   }
   if (!machine_.clock.allows(VirtualClock::kStopCost)) {
     machine_.threads.pause(thread, Resume::handle_again);
@@ -159,7 +153,7 @@ bool Scheduler::on_call(Thread& thread) {
   if (switches_here()) return hold_back(thread, Resume::handle_again);
   machine_.clock.spend(VirtualClock::kStopCost);
   const std::size_t ready = machine_.threads.ready().size();
-  Outcome outcome = calls_.handle({machine_, thread});
+  Outcome outcome = handle_call({machine_, thread});
   const bool has_woken = machine_.threads.ready().size() > ready && std::holds_alternative<Answer>(outcome);
   return apply(thread, std::move(outcome)) && (!has_woken || hand_over(thread));
 }
@@ -211,9 +205,7 @@ bool Scheduler::on_new_thread(Thread& parent, int event) {
   parent.new_child = &child;
   if (event == PTRACE_EVENT_FORK) return return_child(parent), true;
   // After vfork() the child uses the stack of its parent, which has to wait.
-  return apply(parent, Wait{.ready = [&child] { return child.replaced || child.ended; },
-                            .when_ready = Resume::go_on,
-                            .interruptible = false});
+  return apply(parent, Wait{.what = VforkWait{&child}, .when_ready = Resume::go_on, .interruptible = false});
 }
 
 bool Scheduler::on_signal(Thread& thread, int signal) {

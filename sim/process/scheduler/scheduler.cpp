@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/process/kernel/signals.hpp"
+#include "sim/process/scheduler/waits.hpp"
 #include "sim/process/tracee/program_error.hpp"
 
 namespace tools::program {
@@ -41,10 +42,10 @@ thread_local std::optional<StayOnProcessor> host_stays;
 
 }  // namespace
 
-Scheduler::Scheduler(Machine& machine, const CallTable& calls, pid_t first)
-    : machine_(machine), calls_(calls), group_(first) {
+Scheduler::Scheduler(Machine& machine, pid_t first) : machine_(machine), group_(first) {
   Process& process = machine_.threads.add_process(first, nullptr);
   first_ = &process;
+  process.lookups_seen = machine_.layers.disk != nullptr;
   Thread& thread = machine_.threads.add_thread(first, process);
   std::string problem;
   if (!copy_file(process, STDIN_FILENO))
@@ -114,7 +115,7 @@ bool Scheduler::wake_signalled() {
     Resume& next = one->wait ? one->wait->at_end : one->next;
     if ((!waits && next != Resume::handle_again) || read_signals(one->id).deliverable() == 0) continue;
     if (waits) {
-      if (one->wait->on_signal) one->wait->on_signal();
+      on_wait_signal({machine_, *one});
       machine_.threads.wake(*one, Resume::take_signal);
       return true;
     }
@@ -127,7 +128,7 @@ bool Scheduler::wake_signalled() {
 bool Scheduler::wake_due() {
   Thread* const first = machine_.threads.first_due();
   if (first == nullptr || first->wait->until > machine_.clock.now()) return false;
-  if (first->wait->on_timeout) first->wait->on_timeout();
+  on_wait_timeout({machine_, *first});
   machine_.threads.wake(*first, first->wait->at_end, first->wait->answer);
   return true;
 }
@@ -135,7 +136,7 @@ bool Scheduler::wake_due() {
 bool Scheduler::wake_with_input() {
   if (machine_.streams.feed()) newest_wait_ = nullptr;
   for (Thread* const one : machine_.threads.waiting()) {
-    if (one == newest_wait_ || !one->wait->ready || !one->wait->ready()) continue;
+    if (one == newest_wait_ || !wait_is_over({machine_, *one})) continue;
     machine_.idle.reset();
     machine_.threads.wake(*one, one->answer != 0 ? Resume::answer : one->wait->when_ready, one->answer);
     return true;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/kernel/calls.hpp"
 #include "sim/process/kernel/machine.hpp"
 #include "sim/process/tracee/watchdog.hpp"
 
@@ -15,9 +15,8 @@ namespace tools::program {
 
 class Scheduler {
  public:
-  // `first`: a process that has just called exec and leads a group of its own. REQUIRES: `machine` and `calls` outlive
-  // this.
-  Scheduler(Machine& machine, const CallTable& calls, pid_t first);  // throws ProgramError
+  // `first`: a process that has just called exec and leads a group of its own. REQUIRES: `machine` outlives this.
+  Scheduler(Machine& machine, pid_t first);  // throws ProgramError
   ~Scheduler() { kill_all(); }
   Scheduler(const Scheduler&) = delete;
   Scheduler& operator=(const Scheduler&) = delete;
@@ -67,7 +66,6 @@ class Scheduler {
   void reap_ending();  // waits for the end of the threads of all processes that end as a whole
 
   Machine& machine_;
-  const CallTable& calls_;
   const pid_t group_;
   const Process* first_ = nullptr;
   std::vector<pid_t> early_stops_;                    // threads that have stopped before their creation was reported

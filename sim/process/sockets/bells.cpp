@@ -75,7 +75,7 @@ Bell* Bells::give(const Call& call, sim::sockets::Socket& socket, int flags) {
   Descriptor end{accept4(listener_.get(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK)};
   epoll_event only_hang_up{0, {.u64 = socket.id}};
   need_descriptor(end && epoll_ctl(hang_ups_.get(), EPOLL_CTL_ADD, end.get(), &only_hang_up) == 0);
-  Bell& bell = bells_.emplace(socket.id, Bell{socket, call.machine, about.st_ino, std::move(end)}).first->second;
+  Bell& bell = bells_.emplace(socket.id, Bell{socket, call.machine, key_of(about), std::move(end)}).first->second;
   raise_bell(bell, false);
   return by_inode_[about.st_ino] = &bell;
 }
@@ -99,7 +99,10 @@ void Bells::close_unused() {
   std::set<sim::sockets::SocketId> unused;  // in our order, not the kernel's
   for (int i = epoll_wait(hang_ups_.get(), events.data(), static_cast<int>(events.size()), 0); i-- > 0;)
     unused.insert(sim::sockets::SocketId{events[static_cast<std::size_t>(i)].data.u64});
-  for (const sim::sockets::SocketId id : unused) close(id);
+  for (const sim::sockets::SocketId id : unused) {
+    bells_.at(id).owner.files.erase(bells_.at(id).key);
+    close(id);
+  }
   ring();
 }
 
@@ -111,7 +114,7 @@ void Bells::close(sim::sockets::SocketId id) {
   const Bell& bell = bells_.at(id);
   epoll_ctl(hang_ups_.get(), EPOLL_CTL_DEL, bell.end.get(), nullptr);
   stack_.close(bell.socket);
-  by_inode_.erase(bell.inode);
+  by_inode_.erase(bell.key.second);
   bells_.erase(id);
 }
 

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/files/descriptors.hpp"
 #include "sim/socket/stack.hpp"
 
 namespace tools::program {
@@ -23,7 +23,7 @@ struct Bell {
 
   sim::sockets::Socket& socket;
   Machine& owner;
-  ino_t inode;
+  FileKey key;     // of the program's end
   Descriptor end;  // the host's
   bool netlink = false;
   std::size_t rings = 0;

@@ -2,6 +2,8 @@
 
 #include <sys/epoll.h>
 
+#include "sim/process/sockets/socket_layer.hpp"
+
 namespace tools::program {
 
 unsigned events_of(const sim::sockets::Socket& socket, unsigned wanted) {
@@ -13,17 +15,20 @@ unsigned events_of(const sim::sockets::Socket& socket, unsigned wanted) {
          when(ready.error, POLLERR) | when(ready.hung_up, POLLHUP);
 }
 
-void note_watch(const Call& call, Bells& bells) {
-  Bell* const bell = bells.find(file_at(call.process(), call.number(2))->about);
-  if (bell == nullptr) return;
+std::optional<Outcome> note_watch(const Call& call) {
+  Bells& bells = call.layers().sockets->bells();
+  Bell* const bell = bells.find(file_at(call, call.number(2))->about);
+  if (bell == nullptr) return std::nullopt;
   std::erase_if(bell->watches,
                 [&](const Bell::Watch& one) { return one.process == &call.process() && one.epoll == call.number(0); });
-  if (call.number(1) == EPOLL_CTL_DEL) return;
+  if (call.number(1) == EPOLL_CTL_DEL) return std::nullopt;
   const auto wanted = read_value<epoll_event>(call.thread.id, call.argument(3));
   bell->watches.push_back({&call.process(), call.number(0), wanted.events, wanted.data.u64});
+  return std::nullopt;
 }
 
-void complete_epoll(const Call& call, Bells& bells) {
+std::optional<Outcome> complete_epoll(const Call& call) {
+  Bells& bells = call.layers().sockets->bells();
   after_call(call, [call, &bells](long ready) {
     if (ready <= 0) return;
     std::map<std::uint64_t, unsigned> by_data;
@@ -36,6 +41,7 @@ void complete_epoll(const Call& call, Bells& bells) {
           found != by_data.end())
         write_value(call.thread.id, at, found->second);
   });
+  return std::nullopt;
 }
 
 }  // namespace tools::program

@@ -8,9 +8,7 @@ namespace tools::program {
 // Those of the `wanted` events that the socket has; poll and epoll use the same bits.
 unsigned events_of(const sim::sockets::Socket& socket, unsigned wanted);
 
-void note_watch(const Call& call, Bells& bells);  // epoll_ctl()
-
-// Takes effect when the call returns. REQUIRES: the bells outlive the call.
-void complete_epoll(const Call& call, Bells& bells);
+CallStep note_watch;      // epoll_ctl()
+CallStep complete_epoll;  // takes effect when the call returns
 
 }  // namespace tools::program

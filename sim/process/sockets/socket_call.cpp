@@ -59,12 +59,8 @@ Outcome SocketCall::wait(For what, int flags, int late) const {
   if (!waits && ++bell.looks_in_vain <= kFreeLooks) return Answer{-late};
 
   const auto done = static_cast<long>(call.thread.transferred);
-  Wait waiting{.answer = done > 0 ? done : -late,
-               .ready =
-                   [&own = socket, what] {
-                     const sim::sockets::Readiness ready = own.readiness();
-                     return ready.error || ready.hung_up || (what == For::input ? ready.in : ready.out);
-                   },
+  Wait waiting{.what = FileWait{what == For::input ? short{POLLIN} : short{POLLOUT}},
+               .answer = done > 0 ? done : -late,
                .when_ready = Resume::handle_again,
                .keeps_file = true};
   if (!waits) return end_in_vain(call, std::move(waiting));

@@ -50,12 +50,12 @@ struct SocketCall {
   void on_progress() const;
 };
 
-// socket_transfer.cpp: read, write and their relatives. No value: the call is none of them.
-std::optional<Outcome> transfer(const SocketCall& on);
+// socket_transfer.cpp: read, write and their relatives.
+Outcome transfer(const SocketCall& on);
 
 // socket_options.cpp
-Answer set_option(const SocketCall& on);
-Answer get_option(const SocketCall& on);
+Outcome set_option(const SocketCall& on);
+Outcome get_option(const SocketCall& on);
 
 // interfaces.cpp: each computer has lo and eth0.
 constexpr std::uint16_t kNetlinkPort = 1;

@@ -6,29 +6,37 @@
 
 namespace tools::program {
 
-class SocketLayer final : public CallLayer {
+class SocketLayer {
  public:
   // `directory`: a private one. REQUIRES: stack and view outlive this.
   SocketLayer(sim::sockets::Stack& stack, FileView& view, const std::filesystem::path& directory)
       : stack_{stack}, bells_{stack, directory}, unix_{view, directory} {}
 
-  [[nodiscard]] std::vector<long> numbers() const override;
-  [[nodiscard]] bool takes_time() const override { return true; }
-  std::optional<Outcome> on_call(const Call& call) override;
-  bool poll(pollfd& file, const struct stat& about) override;
-
+  [[nodiscard]] sim::sockets::Stack& stack() { return stack_; }
   [[nodiscard]] Bells& bells() { return bells_; }
-  [[nodiscard]] bool has_unix_names() const { return unix_.any_bound(); }
+  [[nodiscard]] UnixNames& unix_names() { return unix_; }
 
  private:
-  Outcome open(const Call& call);
-  std::optional<Outcome> on_descriptor(const Call& call);
-  std::optional<Outcome> on_socket(const SocketCall& on);
-  Outcome accept(const SocketCall& on, int flags);
-
   sim::sockets::Stack& stack_;
   Bells bells_;
   UnixNames unix_;
 };
+
+using SocketHandler = Outcome(const SocketCall& on);
+using UnixStep = std::optional<Outcome> (UnixNames::*)(const Call& call);
+
+// Passes the call to the handler for its kind of socket. Each may be null.
+std::optional<Outcome> by_socket(const Call& call, SocketHandler* network, UnixStep local);
+template <SocketHandler* Network, UnixStep Local = nullptr>
+std::optional<Outcome> on_socket(const Call& call) {
+  return by_socket(call, Network, Local);
+}
+template <UnixStep Local>
+std::optional<Outcome> on_unix(const Call& call) {
+  return by_socket(call, nullptr, Local);
+}
+
+CallStep open_socket, control_file;
+SocketHandler bind_socket, listen_at, connect_to, accept_from, shut_down, own_address, peer_address;
 
 }  // namespace tools::program

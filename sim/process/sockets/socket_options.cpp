@@ -135,12 +135,12 @@ std::optional<int> computed_option(const SocketCall& on, int name) {
 
 }  // namespace
 
-Answer set_option(const SocketCall& on) {
+Outcome set_option(const SocketCall& on) {
   const int level = on.call.number(1), name = on.call.number(2);
   Options& options = on.socket.options;
   std::string value(static_cast<std::size_t>(std::clamp(on.call.number(4), 0, 256)), '\0');
-  if (!read_memory(on.thread, on.call.argument(3), value.data(), value.size())) return {-EFAULT};
-  if (!has_level(on, level)) return {-ENOPROTOOPT};
+  if (!read_memory(on.thread, on.call.argument(3), value.data(), value.size())) return Answer{-EFAULT};
+  if (!has_level(on, level)) return Answer{-ENOPROTOOPT};
   if (level == IPPROTO_IP && (name == IP_ADD_MEMBERSHIP || name == IP_DROP_MEMBERSHIP))
     return change_groups(options, value_in<in_addr>(value), name == IP_ADD_MEMBERSHIP);
   if (level == IPPROTO_IP && (name == MCAST_JOIN_GROUP || name == MCAST_LEAVE_GROUP))
@@ -150,21 +150,21 @@ Answer set_option(const SocketCall& on) {
   const KnownOption* const known = known_option(level, name);
   if (known == nullptr) return warn_of_option(on, "has no effect"), Answer{};
   const int number = value_in<int>(value);
-  if (value.size() < known->size && level != IPPROTO_IP) return {-EINVAL};
+  if (value.size() < known->size && level != IPPROTO_IP) return Answer{-EINVAL};
   if (level == IPPROTO_TCP && known->apply != nullptr &&
       (name == TCP_USER_TIMEOUT ? number < 0 : number < 1 || number > INT16_MAX))
-    return {-EINVAL};
+    return Answer{-EINVAL};
   if (known->apply != nullptr) known->apply(options, number);
   if (level == SOL_SOCKET && name == SO_LINGER)
     options.resets_on_close = number != 0 && value_in<linger>(value).l_linger == 0;
   options.given[{level, name}] = std::move(value);
   on.stack.on_new_options(on.socket);
-  return {};
+  return Answer{};
 }
 
-Answer get_option(const SocketCall& on) {
+Outcome get_option(const SocketCall& on) {
   const int level = on.call.number(1), name = on.call.number(2);
-  if (!has_level(on, level)) return {-EOPNOTSUPP};
+  if (!has_level(on, level)) return Answer{-EOPNOTSUPP};
   std::string value{on.option(level, name)};
   if (const std::optional<int> computed = level == SOL_SOCKET ? computed_option(on, name) : std::nullopt) {
     value = bytes_of(*computed);
@@ -175,7 +175,7 @@ Answer get_option(const SocketCall& on) {
     return warn_of_option(on, "cannot be read"), Answer{-ENOPROTOOPT};
   }
   Buffer{on.call.argument(3), on.call.argument(4)}.fill(on.thread, value, false);
-  return {};
+  return Answer{};
 }
 
 }  // namespace tools::program

@@ -196,7 +196,7 @@ Outcome transfer_messages(const SocketCall& on, For what) {
 
 }  // namespace
 
-std::optional<Outcome> transfer(const SocketCall& on) {
+Outcome transfer(const SocketCall& on) {
   const Call& call = on.call;
   switch (call.which()) {
     case SYS_read:
@@ -220,7 +220,7 @@ std::optional<Outcome> transfer(const SocketCall& on) {
     case SYS_sendfile:
       return send_file(on);
     default:
-      return std::nullopt;
+      return Answer{-EINVAL};
   }
 }
 

@@ -17,25 +17,17 @@ UnixNames::UnixNames(FileView& view, const std::string& unique) : view_{view} {
   prefix_ = '\0' + hasher.digest().hex().substr(0, 12);
 }
 
-std::optional<Outcome> UnixNames::on_call(const Call& call) {
-  switch (call.which()) {
-    case SYS_bind:
-      any_bound_ = true;
-      [[fallthrough]];
-    case SYS_connect:
-      return translate(call, 1, call.argument(1), call.argument(2));
-    case SYS_sendto:
-      return translate(call, 4, call.argument(4), call.argument(5));
-    case SYS_sendmsg:
-      return translate_header(call);
-    case SYS_sendmmsg:
-      return refuse(call);
-    case SYS_getsockname:
-    case SYS_getpeername:
-      return tell_name(call);
-    default:
-      return std::nullopt;
-  }
+std::optional<Outcome> UnixNames::use_name(const Call& call) {
+  any_bound_ = any_bound_ || call.which() == SYS_bind;
+  return translate(call, 1, call.argument(1), call.argument(2));
+}
+
+std::optional<Outcome> UnixNames::send_to(const Call& call) {
+  return translate(call, 4, call.argument(4), call.argument(5));
+}
+
+std::optional<Outcome> UnixNames::send_many(const Call& call) {
+  return refuse(call);
 }
 
 std::optional<Outcome> UnixNames::translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size) {
@@ -74,7 +66,7 @@ std::optional<Outcome> UnixNames::translate_header(const Call& call) {
   return std::nullopt;
 }
 
-Outcome UnixNames::tell_name(const Call& call) const {
+std::optional<Outcome> UnixNames::tell_name(const Call& call) {
   sockaddr_storage address{};
   socklen_t size = sizeof address;
   if (syscall(call.which(), file_of(call).file.get(), &address, &size) != 0) return Answer{-errno};

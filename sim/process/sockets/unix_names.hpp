@@ -10,7 +10,7 @@ class UnixNames {
   // `unique`: a text that no other computer has. REQUIRES: the view outlives this.
   UnixNames(FileView& view, const std::string& unique);
 
-  std::optional<Outcome> on_call(const Call& call);  // on a real socket
+  CallStep use_name, send_to, translate_header, send_many, tell_name;
 
   // Some socket has a name, so the computer's programs may talk to each other unseen.
   [[nodiscard]] bool any_bound() const { return any_bound_; }
@@ -18,8 +18,6 @@ class UnixNames {
  private:
   // Replaces a sockaddr_un by one that lies in the room of this argument.
   std::optional<Outcome> translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size);
-  std::optional<Outcome> translate_header(const Call& call);
-  [[nodiscard]] Outcome tell_name(const Call& call) const;
 
   FileView& view_;
   std::string prefix_;  // of abstract names

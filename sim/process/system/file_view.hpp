@@ -8,6 +8,8 @@
 #include <variant>
 
 #include "sim/process/disk/node_directory.hpp"
+#include "sim/process/files/descriptors.hpp"
+#include "sim/process/files/paths.hpp"
 #include "sim/process/system/fixed_files.hpp"
 
 namespace tools::program {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/kernel/calls.hpp"
 #include "sim/socket/subnet.hpp"
 
 namespace tools::program {

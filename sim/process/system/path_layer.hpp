@@ -5,19 +5,6 @@
 
 namespace tools::program {
 
-class PathLayer final : public CallLayer {
- public:
-  explicit PathLayer(FileView& view) : view_{view} {}  // REQUIRES: it outlives this
-
-  [[nodiscard]] std::vector<long> numbers() const override;
-  std::optional<Outcome> on_call(const Call& call) override;
-
- private:
-  std::optional<Outcome> translate(const Call& call, Named named, bool changes);
-  [[nodiscard]] std::optional<Outcome> read_link(const Call& call, Named named) const;
-  [[nodiscard]] Outcome working_directory(const Call& call) const;
-
-  FileView& view_;
-};
+CallStep translate_paths, read_shown_link, working_directory;
 
 }  // namespace tools::program

@@ -2,7 +2,6 @@
 
 #include <dirent.h>
 #include <linux/magic.h>
-#include <sys/ioctl.h>
 #include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
@@ -57,17 +56,7 @@ void show(struct statx& file, const ShownStatus& shown) {
 }
 
 bool is_terminal(const Call& call) {
-  return call.machine.on_terminal && call.machine.streams.is_output(file_of(call).about);
-}
-
-std::optional<Outcome> control_terminal(const Call& call) {
-  constexpr std::size_t kSettings = 36;  // bytes of the kernel's termios
-  const int request = call.number(1);
-  if (request != TCGETS && request != TIOCGWINSZ && (request < TCSETS || request > TCSETSF)) return std::nullopt;
-  if (!is_terminal(call)) return std::nullopt;
-  if (request == TCGETS) write_value(call.thread.id, call.argument(2), std::array<char, kSettings>{});
-  if (request == TIOCGWINSZ) write_value(call.thread.id, call.argument(2), winsize{50, 200, 0, 0});
-  return Answer{};
+  return call.machine.on_terminal && key_of(call.machine.streams.output_status()) == key_of(file_of(call).about);
 }
 
 // As in ext4, it is a hash of the name: so it stays valid while a program removes what it has listed.
@@ -79,47 +68,18 @@ off_t place_of(std::string_view name) {
 
 }  // namespace
 
-std::vector<long> StatusLayer::numbers() const {
-  return {SYS_stat,   SYS_lstat,   SYS_fstat,      SYS_newfstatat, SYS_statx,
-          SYS_statfs, SYS_fstatfs, SYS_getdents64, SYS_ioctl};
-}
-
-std::optional<Outcome> StatusLayer::on_call(const Call& call) {
-  switch (call.which()) {
-    case SYS_stat:
-    case SYS_lstat:
-      return read_status<struct stat>(call, kByPath, 1);
-    case SYS_fstat:
-      return read_status<struct stat>(call, kByDescriptor, 1);
-    case SYS_newfstatat:
-      return read_status<struct stat>(call, kByBoth, 2);
-    case SYS_statx:
-      return read_status<struct statx>(call, kByBoth, 4);
-    case SYS_getdents64:
-      return list_directory(call);
-    case SYS_ioctl:
-      return control_terminal(call);
-    default:
-      return read_free_space(call);
-  }
-}
-
-template <class Status>
-std::optional<Outcome> StatusLayer::read_status(const Call& call, Named named, int result) {
-  const std::string path = resolve(call, named);
+std::optional<Outcome> StatusLayer::read_status(const Call& call) {
+  const std::string path = resolve(call, first_named(call));
   const bool terminal = path.starts_with("pipe:") && is_terminal(call), own = view_.is_in_directory(path);
   if (!terminal && !own && !view_.is_copy(path)) return MakeCall{};
-  after_call(call, [this, path, terminal, own, id = call.thread.id, at = call.argument(result)](long failed) {
-    if (failed != 0) return;
-    auto status = read_value<Status>(id, at);
+  change_status(call, [this, path, terminal, own](auto& status) {
     const auto [inode, mode] = inode_of(status);
     show(status, {identities_.of(terminal ? "" : path, own ? inode : 0, mode), terminal, !own});
-    write_value(id, at, status);
   });
   return std::nullopt;
 }
 
-Outcome StatusLayer::read_free_space(const Call& call) const {
+std::optional<Outcome> StatusLayer::read_free_space(const Call& call) {
   if (make_now(call) != 0) return CallMade{};
   struct statfs disk {};
   disk.f_type = EXT4_SUPER_MAGIC;

@@ -1,29 +1,28 @@
 // What a server learns about its files: inodes, owners, free space and the order in directories are the same in each
-// run. Its output looks like a terminal, so that libraries write it line by line.
+// run.
 #pragma once
 
 #include "sim/process/system/file_view.hpp"
 
 namespace tools::program {
 
-class StatusLayer final : public CallLayer {
+class StatusLayer {
  public:
   // REQUIRES: all outlive this.
   StatusLayer(const FileView& view, FileIdentities& identities, const sim::Disk& disk)
       : view_{view}, identities_{identities}, disk_{disk} {}
 
-  [[nodiscard]] std::vector<long> numbers() const override;
-  std::optional<Outcome> on_call(const Call& call) override;
+  CallStep read_status, read_free_space, list_directory;
 
  private:
-  template <class Status>
-  std::optional<Outcome> read_status(const Call& call, Named named, int result);
-  [[nodiscard]] Outcome read_free_space(const Call& call) const;
-  std::optional<Outcome> list_directory(const Call& call);
-
   const FileView& view_;
   FileIdentities& identities_;
   const sim::Disk& disk_;
 };
+
+template <auto Step>
+std::optional<Outcome> on_status(const Call& call) {
+  return (call.layers().status->*Step)(call);
+}
 
 }  // namespace tools::program

@@ -7,22 +7,21 @@
 #include <sys/utsname.h>
 
 #include <cerrno>
-#include <map>
 
 #include "sim/process/system/fixed_files.hpp"
 
 namespace tools::program {
-namespace {
 
-using SystemHandler = std::optional<Outcome> (*)(const Call&);
-
-template <long Result>
-std::optional<Outcome> always(const Call& /*call*/) {
-  return Answer{Result};
+std::optional<Outcome> forbid(const Call& /*call*/) {
+  return Answer{-EPERM};
 }
 
-Answer answer_with(const Call& call, int argument, const auto& value) {
-  return {write_value(call.thread.id, call.argument(argument), value) ? 0 : -EFAULT};
+std::optional<Outcome> succeed(const Call& /*call*/) {
+  return Answer{};
+}
+
+std::optional<Outcome> user_id(const Call& /*call*/) {
+  return Answer{kUserId};
 }
 
 std::optional<Outcome> name_machine(const Call& call) {
@@ -89,43 +88,6 @@ std::optional<Outcome> sleep_coarsely(const Call& call) {
 // Servers that spin for a while before they wait would yield a hundred times.
 std::optional<Outcome> yield_coarsely(const Call& call) {
   return Wait{.until = call.machine.clock.now() + core::Duration::us(50), .interruptible = false};
-}
-
-const std::map<long, SystemHandler>& system_handlers() {
-  static const auto kAll = [] {
-    std::map<long, SystemHandler> all{{SYS_uname, name_machine},
-                                      {SYS_sysinfo, describe_machine},
-                                      {SYS_kill, signal_own},
-                                      {SYS_nanosleep, sleep_coarsely},
-                                      {SYS_sched_yield, yield_coarsely}};
-    const auto add = [&](SystemHandler handler, std::initializer_list<long> calls) {
-      for (const long call : calls) all[call] = handler;
-    };
-    add(always<kUserId>, {SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid});
-    add(set_owner, {SYS_fcntl});
-    add(share_with_machine, {SYS_shmget, SYS_semget, SYS_msgget});
-    add(three_ids, {SYS_getresuid, SYS_getresgid});
-    add(process_group, {SYS_getpgrp, SYS_getpgid, SYS_getsid});
-    add(limit_files, {SYS_prlimit64, SYS_getrlimit, SYS_setrlimit});
-    add(always<0>, {SYS_getgroups, SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
-                    SYS_chown, SYS_lchown, SYS_fchown, SYS_fchownat});
-    add(always<-EPERM>, {SYS_setgroups, SYS_sethostname, SYS_settimeofday, SYS_clock_settime, SYS_adjtimex,
-                         SYS_clock_adjtime, SYS_mount, SYS_chroot, SYS_reboot});
-    return all;
-  }();
-  return kAll;
-}
-
-}  // namespace
-
-std::vector<long> SystemLayer::numbers() const {
-  std::vector<long> all;
-  for (const auto& [number, handler] : system_handlers()) all.push_back(number);
-  return all;
-}
-
-std::optional<Outcome> SystemLayer::on_call(const Call& call) {
-  return system_handlers().at(call.which())(call);
 }
 
 }  // namespace tools::program

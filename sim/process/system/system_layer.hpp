@@ -1,14 +1,13 @@
 // Who and where a server is: an ordinary user on a small machine with the node's name, whoever runs the simulation.
 #pragma once
 
-#include "sim/process/calls/calls.hpp"
+#include "sim/process/kernel/calls.hpp"
 
 namespace tools::program {
 
-class SystemLayer final : public CallLayer {
- public:
-  [[nodiscard]] std::vector<long> numbers() const override;
-  std::optional<Outcome> on_call(const Call& call) override;
-};
+CallStep forbid;   // it takes privileges
+CallStep succeed;  // and do nothing
+CallStep name_machine, describe_machine, user_id, three_ids, process_group, limit_files, signal_own, set_owner,
+    share_with_machine, sleep_coarsely, yield_coarsely;
 
 }  // namespace tools::program

@@ -24,7 +24,6 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/process/tracee/call_filter.hpp"
 #include "sim/process/tracee/open_files.hpp"
 #include "sim/process/tracee/program_error.hpp"
 #include "sim/process/tracee/search_path.hpp"
@@ -217,7 +216,7 @@ pid_t launch(const LaunchOptions& options) {
   fs::create_directories(options.folder, error);
   const fs::path folder = fs::absolute(options.folder);
   std::vector<std::string> environment = options.environment.empty() ? make_environment() : options.environment;
-  std::vector<sock_filter> filter = make_call_filter(options.stop_at, options.for_layers);
+  std::vector<sock_filter> filter(options.filter.begin(), options.filter.end());
   const std::vector<char*> arguments = pointers_to(command), variables = pointers_to(environment);
   const std::string files = "/proc/" + std::to_string(getpid()) + "/fd/";
   Child child{.folder = folder.c_str(),

@@ -1,9 +1,11 @@
 // Starts a program so that the host can stop it at system calls.
 #pragma once
 
+#include <linux/filter.h>
 #include <sys/types.h>
 
 #include <filesystem>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -15,9 +17,8 @@ constexpr const char* kErlangFlags = "+sbwt none +sbwtdcpu none +sbwtdio none";
 struct LaunchOptions {
   std::vector<std::string> command;
   std::filesystem::path folder;
-  int input = 0, output = 0, log = 0;      // descriptors of the host for stdin, stdout and stderr
-  std::vector<long> stop_at;               // numbers of system calls
-  bool for_layers = false;                 // see make_call_filter()
+  int input = 0, output = 0, log = 0;  // descriptors of the host for stdin, stdout and stderr
+  std::span<const sock_filter> filter;
   std::vector<std::string> environment{};  // see ProgramOptions
 };
 

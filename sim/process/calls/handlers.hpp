@@ -1,0 +1,48 @@
+// The calls that are simulated for all programs: they wait, tell the time, give randomness or reach other threads.
+// has_come() says whether a waiting call would return now.
+#pragma once
+
+#include "sim/process/files/descriptors.hpp"
+#include "sim/process/files/paths.hpp"
+
+namespace tools::program {
+
+// time_calls.cpp
+Handler read_clock, read_time_of_day, read_seconds, read_processor_ticks, read_usage, sleep_for, sleep_by_clock,
+    yield_processor;
+
+// timer_calls.cpp
+Handler create_timer_file, set_timer_file, create_timer, set_posix_timer, read_timer, delete_timer, count_overruns,
+    set_interval_timer, read_interval_timer, set_alarm;
+
+// file_calls.cpp
+Handler read_file, read_file_at, write_file, send_message, close_between;
+bool has_come(const Call& call, const FileWait& wait);
+
+// poll_calls.cpp
+Handler poll_files, select_files, wait_for_events;
+bool has_come(const Call& call, const PollWait& wait);
+bool has_come(const Call& call, const EpollWait& wait);
+
+// path_calls.cpp
+Handler change_names, look_up, read_link, open_file, read_status, sync_file;
+// A runtime looks up thousands of files as it starts. So the host sees such calls only from when they can matter: when
+// the process has learned its id or changes a file of its own, or the program has printed something.
+bool must_watch_lookups(const Call& call);
+// From now on the calls with kLookup stop the process. The present call is made again afterwards.
+Handler watch_lookups;
+
+// futex_calls.cpp
+Handler use_futex;
+
+// process_calls.cpp
+Handler own_id, parent_id, own_thread_id, keep_group, note_end_word, end_thread, end_process, queue_signal,
+    signal_thread, signal_process, wait_for_process, wait_by_kind, pause_thread, suspend_thread, take_signal;
+void translate_process(const Call& call, int argument);
+bool has_come(const Call& call, const ChildWait& wait);
+bool has_come(const Call& call, const SignalWait& wait);
+
+// machine_calls.cpp
+Handler draw_random_bytes, usable_processors, connect_socket, open_signal_file, load_code;
+
+}  // namespace tools::program

@@ -1,0 +1,50 @@
+// Which files a call names, on the real machine.
+#pragma once
+
+#include <sys/syscall.h>
+
+#include <string>
+
+#include "sim/process/kernel/calls.hpp"
+
+namespace tools::program {
+
+// Which arguments name a file: a descriptor, a path, or a path that counts from a descriptor.
+struct Named {
+  int descriptor = -1, path = -1;
+};
+constexpr Named kByDescriptor{0, -1}, kByPath{-1, 0};
+
+Named named_at(const Call& call, int path);
+// By the roles of the call's row; kByDescriptor if it has no path.
+Named first_named(const Call& call);
+Named last_named(const Call& call);
+int open_flags(const Call& call);  // 0 if it opens nothing
+
+// The whole path of the file, without "." and "..". `path`: the argument's text.
+std::string whole_path(const Call& call, Named named, std::string path);
+// The same. Also makes the argument one that the kernel understands.
+std::string resolve(const Call& call, Named named);
+// Only the latter: the program knows its processes and threads by other ids than the kernel does.
+void translate_ids(const Call& call, int argument, const std::string& given);
+std::string proc_link(const Call& call, const std::string& name);  // where /proc/self/NAME leads
+
+void note_file(const Call& call, const std::string& path);  // see FileTimes::note()
+// For a call that changes the file whose descriptor is its first argument.
+Outcome change_file(const Call& call);
+
+// When stat() or a relative has succeeded, `change` gets its result: a `struct stat` or a `struct statx`.
+void change_status(const Call& call, const auto& change) {
+  after_call(call, [call, change](long failed) {
+    const Address at = call.argument(call.roles().find(Role::status));
+    const auto rewrite = [&](auto status) {
+      change(status);
+      write_value(call.thread.id, at, status);
+    };
+    if (failed != 0) return;
+    if (call.which() == SYS_statx) return rewrite(read_value<struct statx>(call.thread.id, at));
+    rewrite(read_value<struct stat>(call.thread.id, at));
+  });
+}
+
+}  // namespace tools::program

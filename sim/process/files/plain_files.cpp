@@ -1,0 +1,65 @@
+#include "sim/process/files/plain_files.hpp"
+
+#include <sys/ioctl.h>
+
+#include <cerrno>
+
+#include "sim/process/files/descriptors.hpp"
+#include "sim/process/files/paths.hpp"
+
+namespace tools::program {
+namespace {
+
+constexpr std::size_t kMaxRandomBytes = 1 << 20;
+constexpr std::size_t kMaxWrittenBytes = 1 << 30;  // of one part
+constexpr std::size_t kMaxTakenBytes = 32 << 20;   // of one call
+
+// No value: the program has no such memory. It may pass any size, such as -1.
+std::optional<std::string> written_text(const Call& call) {
+  std::string text;
+  for (const MemoryPart& part : memory_of(call)) {
+    const std::size_t before = text.size();
+    if (part.size > kMaxWrittenBytes) return std::nullopt;
+    text.resize(std::min(before + part.size, kMaxTakenBytes));
+    if (!read_memory(call.thread.id, part.at, text.data() + before, text.size() - before)) return std::nullopt;
+  }
+  return text;
+}
+
+}  // namespace
+
+Outcome RegularFile::write(const Call& call) {
+  if (call.machine.streams.is_log(file_of(call).about)) call.machine.streams.bound_log();
+  return change_file(call);
+}
+
+Outcome OutputFile::write(const Call& call) {
+  const std::optional<std::string> text = written_text(call);
+  if (!text) return Answer{-EFAULT};
+  call.machine.streams.print(*text);
+  call.machine.idle.reset();
+  return Answer{static_cast<long>(text->size())};
+}
+
+Outcome OutputFile::control(const Call& call) {
+  constexpr std::size_t kSettings = 36;  // bytes of the kernel's termios
+  const int request = call.number(1);
+  if (!call.machine.on_terminal) return MakeCall{};
+  if (request == TCGETS) return answer_with(call, 2, std::array<char, kSettings>{});
+  if (request == TIOCGWINSZ) return answer_with(call, 2, winsize{50, 200, 0, 0});
+  if (request >= TCSETS && request <= TCSETSF) return Answer{};
+  return MakeCall{};
+}
+
+Outcome RandomFile::read(const Call& call) {
+  std::size_t count = 0;
+  for (const MemoryPart& part : memory_of(call)) {
+    std::string bytes(std::min(part.size, kMaxRandomBytes - count), '\0');
+    for (char& one : bytes) one = static_cast<char>(call.machine.random.next());
+    write_memory(call.thread.id, part.at, bytes.data(), bytes.size());
+    count += bytes.size();
+  }
+  return Answer{static_cast<long>(count)};
+}
+
+}  // namespace tools::program

@@ -1,0 +1,35 @@
+// The kinds of file at which no call waits.
+#pragma once
+
+#include "sim/process/kernel/calls.hpp"
+
+namespace tools::program {
+
+class ClosedFile final : public File {
+ public:
+  [[nodiscard]] std::string_view kind() const override { return "closed file"; }
+  short poll(const Call& /*call*/, const Descriptor& /*file*/, short /*events*/) override { return POLLNVAL; }
+};
+
+// Or a directory.
+class RegularFile final : public File {
+ public:
+  [[nodiscard]] std::string_view kind() const override { return "file"; }
+  Outcome write(const Call& call) override;
+};
+
+class RandomFile final : public File {
+ public:
+  [[nodiscard]] std::string_view kind() const override { return "random device"; }
+  Outcome read(const Call& call) override;
+};
+
+// The stdout of a program. That of a server looks like a terminal, so that libraries write it line by line.
+class OutputFile final : public File {
+ public:
+  [[nodiscard]] std::string_view kind() const override { return "stdout"; }
+  Outcome write(const Call& call) override;
+  Outcome control(const Call& call) override;
+};
+
+}  // namespace tools::program

@@ -1,0 +1,85 @@
+// What a stopped thread waits for, and what else can become of a system call.
+#pragma once
+
+#include <poll.h>
+#include <sys/types.h>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "sim/process/tracee/tracee.hpp"
+
+namespace tools::program {
+
+struct Process;
+
+// How a stopped thread goes on.
+enum class Resume {
+  go_on,         // it is not at a system call
+  make_call,     // the kernel makes the system call, which returns at once
+  answer,        // the call is skipped; Thread::answer is its result
+  handle_again,  // the host looks at the call again
+  take_signal,   // the call is interrupted
+  restart,       // a signal comes first, then the program makes the call again
+};
+
+struct TurnWait {};  // other threads go first
+struct SleepWait {
+  Address left = 0;  // gets the rest of the time if a signal comes first; 0: nothing does
+};
+struct FutexWait {
+  const Process* process = nullptr;  // null: shared between processes
+  Address address = 0;
+  std::uint32_t value = 0;
+  std::uint32_t bits = ~0U;
+};
+struct FileWait {  // for Thread::file
+  short events = 0;
+};
+struct PollWait {  // also of select()
+  std::vector<pollfd> files;
+};
+struct EpollWait {};
+struct ChildWait {
+  pid_t id = 0;  // not positive: any
+};
+struct VforkWait {
+  const Process* child = nullptr;
+};
+struct SignalWait {
+  std::uint64_t blocked = 0;
+};
+struct SyncWait {
+  enum class Of : std::uint8_t { files, names, all };
+
+  Of what = Of::files;
+  std::vector<ino_t> files{};
+  std::uint64_t until = UINT64_MAX;  // a mark of the journal
+};
+
+using Awaited = std::variant<TurnWait, SleepWait, FutexWait, FileWait, PollWait, EpollWait, ChildWait, VforkWait,
+                             SignalWait, SyncWait>;
+
+struct Wait {
+  Awaited what{};  // it has not come when the wait begins
+  core::Instant until = core::Instant::never();
+  Resume at_end = Resume::answer;         // when the time is up
+  long answer = 0;                        // then
+  Resume when_ready = Resume::make_call;  // unless has_come() has set Thread::answer
+  bool interruptible = true;              // by a signal
+  bool keeps_file = false;                // Thread::file stays open, even if another thread closes its descriptor
+};
+
+struct MakeCall {};  // the kernel makes it, with the arguments as they are now, and returns at once
+struct CallMade {};  // the kernel has made it already
+struct Answer {      // it is skipped
+  long value = 0;    // its result, or -errno
+};
+using Outcome = std::variant<MakeCall, CallMade, Answer, Wait>;
+
+}  // namespace tools::program

@@ -1,0 +1,16 @@
+// What follows from the Wait of a thread. REQUIRES: the thread of the call waits.
+#pragma once
+
+#include <string>
+
+#include "sim/process/kernel/calls.hpp"
+
+namespace tools::program {
+
+// The call would return now. This may set Thread::answer.
+bool wait_is_over(const Call& call);
+// These write what the call leaves behind.
+void on_wait_timeout(const Call& call);
+void on_wait_signal(const Call& call);
+
+}  // namespace tools::program

@@ -1,0 +1,96 @@
+#include "sim/process/table/call_filter.hpp"
+
+#include <fcntl.h>
+#include <seccomp.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+#include <memory>
+#include <mutex>
+
+#include "sim/process/tracee/program_error.hpp"
+
+namespace tools::program {
+namespace {
+
+constexpr std::uint32_t kStop = SCMP_ACT_TRACE(0);
+
+class FilterBuilder {
+ public:
+  explicit FilterBuilder(std::uint32_t otherwise) : context_{seccomp_init(otherwise), seccomp_release} {
+    require(seccomp_attr_set(context_.get(), SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_ERRNO(ENOSYS)) == 0);
+  }
+
+  void add(std::uint32_t action, int call, const std::vector<scmp_arg_cmp>& when = {}) {
+    require(seccomp_rule_add_array(context_.get(), action, call, static_cast<unsigned>(when.size()), when.data()) == 0);
+  }
+
+  [[nodiscard]] std::vector<sock_filter> program() const {
+    const Descriptor file{memfd_create("filter", MFD_CLOEXEC)};
+    require(seccomp_export_bpf(context_.get(), file.get()) == 0);
+    const auto size = static_cast<std::size_t>(lseek(file.get(), 0, SEEK_CUR));
+    std::vector<sock_filter> filter(size / sizeof(sock_filter));
+    require(pread(file.get(), filter.data(), size, 0) > 0);
+    return filter;
+  }
+
+ private:
+  static void require(bool worked) {
+    if (!worked) throw ProgramError("libseccomp cannot make the filter for system calls");
+  }
+
+  static inline std::mutex library;  // it has global state
+  std::scoped_lock<std::mutex> lock_{library};
+  std::unique_ptr<void, decltype(&seccomp_release)> context_;
+};
+
+scmp_arg_cmp has_none(int argument, scmp_datum_t flags) {
+  return {static_cast<unsigned>(argument), SCMP_CMP_MASKED_EQ, flags, 0};
+}
+
+void allow_for_programs(FilterBuilder& filter) {
+  for (const int call : {SYS_write, SYS_writev}) filter.add(SCMP_ACT_ALLOW, call, {{0, SCMP_CMP_EQ, STDERR_FILENO, 0}});
+  filter.add(SCMP_ACT_ALLOW, SYS_mmap, {has_none(2, PROT_EXEC)});
+  for (const CallRow& row : all_calls()) {
+    if (!row.has(kLookup)) continue;
+    if (const int flags = row.roles.find(Role::open_flags); flags >= 0)
+      filter.add(SCMP_ACT_ALLOW, row.number, {has_none(flags, O_ACCMODE | O_CREAT | O_NOFOLLOW)});
+    else
+      filter.add(SCMP_ACT_ALLOW, row.number);
+  }
+}
+
+template <Scope Within>
+std::span<const sock_filter> filter_of() {
+  static const std::vector<sock_filter> kFilter = [] {
+    FilterBuilder filter{kStop};
+    for (const CallRow& row : all_calls())
+      if (treatment_of(row, Within) == Treatment::native) filter.add(SCMP_ACT_ALLOW, row.number);
+    if (Within == Scope::program)
+      allow_for_programs(filter);
+    else
+      filter.add(SCMP_ACT_ALLOW, SYS_mmap, {has_none(2, PROT_EXEC), has_none(3, MAP_SHARED)});
+    return filter.program();
+  }();
+  return kFilter;
+}
+
+}  // namespace
+
+std::span<const sock_filter> make_call_filter(Scope scope) {
+  if (scope == Scope::program) return filter_of<Scope::program>();
+  return scope == Scope::disk ? filter_of<Scope::disk>() : filter_of<Scope::server>();
+}
+
+std::span<const sock_filter> make_added_filter() {
+  static const std::vector<sock_filter> kFilter = [] {
+    FilterBuilder filter{SCMP_ACT_ALLOW};
+    for (const CallRow& row : all_calls())
+      if (row.has(kLookup)) filter.add(kStop, row.number);
+    return filter.program();
+  }();
+  return kFilter;
+}
+
+}  // namespace tools::program

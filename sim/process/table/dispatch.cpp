@@ -1,0 +1,57 @@
+// See call_table.hpp.
+#include "sim/process/calls/handlers.hpp"
+#include "sim/process/disk/disk_layer.hpp"
+#include "sim/process/sockets/socket_layer.hpp"
+#include "sim/process/system/path_layer.hpp"
+#include "sim/process/system/system_layer.hpp"
+#include "sim/process/table/call_table.hpp"
+
+namespace tools::program {
+namespace {
+
+Outcome refuse_unknown(const Call& call) {
+  call.machine.warn("makes the unknown system call " + std::to_string(call.which()) + ", which fails with ENOSYS");
+  return Answer{-ENOSYS};
+}
+
+std::optional<Outcome> handle_for_server(const Call& call, const CallRow& row) {
+  if (row.has(kTimed) && std::exchange(call.machine.files_closed, false)) call.layers().sockets->bells().close_unused();
+  if (std::optional<Outcome> failed = translate_paths(call)) return failed;
+  return row.steps.server != nullptr ? row.steps.server(call) : std::nullopt;
+}
+
+}  // namespace
+
+const CallRow& row_of(std::uint64_t number) {
+  static constexpr CallRow kUnknown{-1, "unknown", "", {.all = refuse_unknown}};
+  const auto found = std::ranges::lower_bound(all_calls(), static_cast<int>(number), {}, &CallRow::number);
+  return found != all_calls().end() && found->number == static_cast<int>(number) ? *found : kUnknown;
+}
+
+Scope scope_of(const Layers& layers) {
+  if (layers.view != nullptr) return Scope::server;
+  return layers.disk != nullptr ? Scope::disk : Scope::program;
+}
+
+Treatment treatment_of(const CallRow& row, Scope scope) {
+  const auto server = scope == Scope::server ? row.steps.server : nullptr;
+  const auto disk = scope != Scope::program ? row.steps.disk : nullptr;
+  if (row.steps.all == refuse || server == forbid || disk == &DiskLayer::unsupported) return Treatment::refused;
+  const bool names_file = row.roles.any_path() || row.roles.find(Role::changed_descriptor) >= 0;
+  const bool translated = row.roles.find(Role::process) >= 0 || (scope == Scope::server && names_file);
+  const bool handled = server != nullptr || disk != nullptr || row.steps.all != nullptr;
+  return translated || handled ? Treatment::simulated : Treatment::native;
+}
+
+Outcome handle_call(const Call& call) {
+  const CallRow& row = *call.thread.row;
+  for (int argument = 0; argument < Roles::kArguments; ++argument)
+    if (row.roles[argument] == Role::process) translate_process(call, argument);
+  if (call.machine.is_server())
+    if (std::optional<Outcome> outcome = handle_for_server(call, row)) return std::move(*outcome);
+  if (DiskLayer* const disk = call.layers().disk; disk != nullptr && row.steps.disk != nullptr)
+    if (std::optional<Outcome> outcome = (disk->*row.steps.disk)(call)) return std::move(*outcome);
+  return row.steps.all != nullptr ? row.steps.all(call) : MakeCall{};
+}
+
+}  // namespace tools::program
