@@ -31,7 +31,9 @@ class ProgramActor final : public sim::Actor {
   void on_device(core::Instant now, std::string_view report, core::Effects& out) override;
   void set_wall_clock(core::Duration ahead) override;
 
-  [[nodiscard]] VirtualProcess& process() { return *process_; }  // REQUIRES: it has started
+  // REQUIRES: it has started.
+  [[nodiscard]] VirtualProcess& process() { return *process_; }
+  [[nodiscard]] bool has_work(core::Instant now) const { return own_due_ <= now || process_->has_run(); }
 
  private:
   void write_line(std::string line);

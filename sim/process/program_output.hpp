@@ -3,11 +3,13 @@
 
 #include <algorithm>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "sim/process/kernel/warnings.hpp"
 #include "sim/record/program_report.hpp"
 
 namespace tools {
@@ -23,7 +25,10 @@ struct ProgramOutput {
   std::vector<sim::PrintedLine> printed;     // every line on stdout
   std::function<void(core::Member)> on_end;  // of a process, if set
   std::function<void()> on_step;             // before a process runs, if set; may throw, which ends the run
-  bool stopped = false;                      // no program runs any more: one has printed far too much
+  std::shared_ptr<program::Warnings> of_machines = std::make_shared<program::Warnings>();  // come before `warnings`
+  std::string calls_of;  // the node whose system calls go to `print_call`
+  std::function<void(const std::string&)> print_call;
+  bool stopped = false;  // no program runs any more: one has printed far too much
 
   static constexpr std::ptrdiff_t kStorm = 100'000;  // lines of all programs in a second
   static constexpr std::size_t kStormBytes = 128 << 20, kMostLog = 64 << 20, kEachLogLine = 64;

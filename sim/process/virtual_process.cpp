@@ -57,78 +57,88 @@ class VirtualProcess::Host {
  public:
   explicit Host(const ProgramOptions& options, core::Rng random)
       : machine{.name = options.name,
-                .random = random,
                 .clock = program::VirtualClock(options.started),
-                .streams = {},
-                .threads = program::ThreadTable(draw_process_id(random)),
-                .timers = {},
-                .idle = {},
-                .file_times = program::FileTimes(options.folder),
+                .threads = program::ThreadTable(options.first_id != 0 ? options.first_id : draw_process_id(random)),
+                .file_times =
+                    options.file_times ? options.file_times : std::make_shared<program::FileTimes>(options.folder),
                 .order = {options.threads, core::mix64(randomness_of(options).next())},
-                .warnings = {},
+                .warnings = options.warnings ? options.warnings : std::make_shared<program::Warnings>(),
                 .layers = options.layers,
-                .lookup_filter = program::make_added_filter(),
-                .on_terminal = options.on_terminal},
-        scheduler(machine,
-                  program::launch({.command = options.command,
-                                   .folder = options.folder,
-                                   .input = machine.streams.input(),
-                                   .output = machine.streams.output(),
-                                   .log = options.on_terminal ? machine.streams.output() : machine.streams.log(),
-                                   .filter = program::make_call_filter(program::scope_of(options.layers)),
-                                   .environment = options.environment})) {
-    machine.files[program::key_of(machine.streams.output_status())] = std::make_shared<program::OutputFile>();
+                .lookup_filter = program::make_added_filter()},
+        date_ahead{options.date.value_or(program::VirtualClock::kRealtimeStart) -
+                   program::VirtualClock::kRealtimeStart},
+        keeps_warnings{!options.warnings} {
+    machine.clock.set_date(date_ahead);
+    if (options.print_call) scheduler.log_calls(program::CallLog{options.print_call});
   }
 
-  // What it has done beyond a limit; "": nothing.
-  [[nodiscard]] std::string excess() const {
-    if (scheduler.took_too_much_memory())
-      return "took more than " + std::to_string(program::Watchdog::most_memory >> 20) + " MB of memory";
-    if (scheduler.status()) return "";
-    if (machine.streams.has_endless_line())
-      return "had printed 16 MB without a line end (each message is a line: print \\n after it)";
-    return machine.streams.has_flood() ? "had printed 64 MB at once" : "";
+  program::Program& start(const ProgramOptions& options) {
+    files.emplace_back();
+    program::Program& started = machine.programs.emplace_back(randomness_of(options), options.on_terminal);
+    const program::Streams& streams = started.streams;
+    machine.files[program::key_of(streams.output_status())] = std::make_shared<program::OutputFile>(started);
+    scheduler.start(started, program::launch({.command = options.command,
+                                              .folder = options.folder,
+                                              .input = streams.input(),
+                                              .output = streams.output(),
+                                              .log = options.on_terminal ? streams.output() : streams.log(),
+                                              .filter = program::make_call_filter(program::scope_of(options.layers)),
+                                              .environment = options.environment}));
+    return started;
   }
 
-  FileBudget files;
+  std::deque<FileBudget> files;
   program::Machine machine;
-  program::Scheduler scheduler;
-  std::string stopped_because;  // by the host; see End::reason
-  bool has_run = false;
+  program::Scheduler scheduler{machine};
+  core::Duration date_ahead;
+  bool keeps_warnings;
 };
 
 VirtualProcess::VirtualProcess(const ProgramOptions& options)
-    : host_(std::make_unique<Host>(options, randomness_of(options))) {}
+    : host_(options.beside != nullptr ? options.beside->host_
+                                      : std::make_shared<Host>(options, randomness_of(options))),
+      program_(&host_->start(options)) {}
 VirtualProcess::~VirtualProcess() = default;
 
 void VirtualProcess::set_wall_clock(core::Duration ahead) {
-  host_->machine.clock.set_date(ahead);
+  host_->machine.clock.set_date(host_->date_ahead + ahead);
 }
 
 void VirtualProcess::write_line(std::string line) {
-  host_->machine.streams.write_line(std::move(line));
+  program_->streams.write_line(std::move(line));
 }
 
 std::vector<std::string> VirtualProcess::run(core::Instant now) {
+  run_machine(now);
+  return take_printed();
+}
+
+void VirtualProcess::run_machine(core::Instant now) {
   program::Machine& machine = host_->machine;
   machine.clock.begin(now);
   machine.clock.set_points(machine.order.begin_step(now));
-  host_->has_run = !ended() && host_->scheduler.run();
-  machine.file_times.apply();
-  if (std::string excess = host_->excess(); !excess.empty()) {
-    host_->scheduler.kill_all();
-    host_->stopped_because = "was stopped, since it " + std::move(excess);
-  }
-  if (!machine.on_terminal) machine.streams.read_log(machine.clock.now(), ended().has_value());
-  return machine.streams.take_printed(ended().has_value());
+  host_->scheduler.run();
+  machine.file_times->apply();
+}
+
+std::vector<std::string> VirtualProcess::take_printed() {
+  if (!has_run()) return {};
+  program::Streams& streams = program_->streams;
+  if (!ended() && streams.has_flood()) program_->excess = "had printed 64 MB at once";
+  if (!ended() && streams.has_endless_line())
+    program_->excess = "had printed 16 MB without a line end (each message is a line: print \\n after it)";
+  if (!program_->excess.empty()) host_->scheduler.kill_program(*program_);
+  program_->has_run = false;
+  if (!program_->on_terminal) streams.read_log(host_->machine.clock.now(), ended().has_value());
+  return streams.take_printed(ended().has_value());
 }
 
 bool VirtualProcess::has_run() const {
-  return host_->has_run;
+  return program_->has_run;
 }
 
-void VirtualProcess::wake() {
-  host_->machine.woken = true;
+int VirtualProcess::next_id() const {
+  return host_->machine.threads.next_id();
 }
 
 core::Instant VirtualProcess::next_wakeup() const {
@@ -136,23 +146,26 @@ core::Instant VirtualProcess::next_wakeup() const {
 }
 
 std::optional<VirtualProcess::End> VirtualProcess::ended() const {
-  const std::optional<int> status = host_->scheduler.status();
-  if (!status) return std::nullopt;
-  if (WIFSIGNALED(*status)) return End{.signal = WTERMSIG(*status), .reason = host_->stopped_because};
-  return End{.code = WEXITSTATUS(*status)};
+  if (!program_->first->ended) return std::nullopt;
+  const int status = program_->first->status;
+  End end{.code = WEXITSTATUS(status), .signal = WTERMSIG(status)};
+  if (end.signal != 0 && !program_->excess.empty()) end.reason = "was stopped, since it " + program_->excess;
+  end.refused.assign(program_->refused.begin(), program_->refused.end());
+  return end;
 }
 
 std::vector<VirtualProcess::LogLine> VirtualProcess::take_log() {
-  return host_->machine.streams.take_log();
+  return program_->streams.take_log();
 }
 
 std::vector<std::string> VirtualProcess::warnings() const {
   const program::Machine& machine = host_->machine;
-  std::vector<std::string> all = machine.warnings;
-  if (ended() || machine.on_terminal) return all;
-  if (machine.streams.is_silent())
+  std::vector<std::string> all;
+  if (host_->keeps_warnings) all = machine.warnings->texts();
+  if (ended() || program_->on_terminal) return all;
+  if (program_->streams.is_silent())
     all.push_back(machine.name + " has read its input and printed nothing: does it flush its stdout?");
-  if (const std::string& text = machine.streams.unfinished_line(); !text.empty())
+  if (const std::string& text = program_->streams.unfinished_line(); !text.empty())
     all.push_back(machine.name + " has printed text without a line end, so nobody gets it: " + cut(text, 80));
   return all;
 }

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,10 +17,17 @@
 #include "core/base/time.hpp"
 #include "sim/process/kernel/layers.hpp"
 #include "sim/process/kernel/log_line.hpp"
+#include "sim/process/kernel/warnings.hpp"
 #include "sim/process/tracee/program_error.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {
+
+class VirtualProcess;
+namespace program {
+class FileTimes;
+struct Program;
+}  // namespace program
 
 struct ProgramOptions {
   // The program is found as a shell finds it. Relative paths count from the caller's folder: an argument that names an
@@ -34,6 +42,13 @@ struct ProgramOptions {
   std::vector<std::string> environment{};
   bool on_terminal = false;       // stderr is stdout, and no line there is a message
   sim::ThreadSwitches threads{};  // its `node` is not looked at
+  // It runs on the same machine as this one. Then `threads` and all that follows here are not looked at.
+  const VirtualProcess* beside = nullptr;
+  int first_id = 0;                                      // of the machine's processes; 0: one that no real process has
+  std::optional<core::Duration> date{};                  // at Instant{0}, since 1970
+  std::shared_ptr<program::FileTimes> file_times{};      // of the folder; null: new ones
+  std::shared_ptr<program::Warnings> warnings{};         // null: warnings() has them
+  std::function<void(const std::string&)> print_call{};  // gets a line for each system call
 };
 
 // Belongs to the host thread that created it: all calls must come from there (a rule of ptrace). Any number of them
@@ -42,13 +57,14 @@ class VirtualProcess {
  public:
   using LogLine = program::LogLine;
   struct End {
-    int code = 0;          // exit code, if `signal` is 0
-    int signal = 0;        // that killed it
-    std::string reason{};  // if the host has stopped it: a clause for its author that follows its name
+    int code = 0;                        // exit code, if `signal` is 0
+    int signal = 0;                      // that killed it
+    std::string reason{};                // if the host has stopped it: a clause for its author that follows its name
+    std::vector<std::string> refused{};  // the system calls that it was refused
   };
 
   explicit VirtualProcess(const ProgramOptions& options);  // throws ProgramError
-  ~VirtualProcess();                                       // kills the program and its children
+  ~VirtualProcess();                                       // the last one of a machine kills all its processes
   VirtualProcess(const VirtualProcess&) = delete;
   VirtualProcess& operator=(const VirtualProcess&) = delete;
 
@@ -59,16 +75,18 @@ class VirtualProcess {
   // For its stdin, without line end. The program gets one line at a time, in the next run().
   void write_line(std::string line);
 
-  // Runs the program at this time of its clock, until each thread waits for input or for a later time. Its own clock
+  // Runs the machine at this time of its clock, until each thread waits for input or for a later time. Its own clock
   // moves on a little while it works, by up to 100 us in one call; what is left to do then waits until next_wakeup().
   // Returns the complete lines that it has printed, without line ends. A program that prints 16 MB without a line end,
   // or 64 MB in one call, is stopped.
   std::vector<std::string> run(core::Instant now);
 
-  // Some thread ran in the last run().
-  [[nodiscard]] bool has_run() const;
-  // Something that it may wait for has happened: next_wakeup() is at once.
-  void wake();
+  // The two halves of that. The other programs of the machine run too, and may have printed something.
+  void run_machine(core::Instant now);
+  std::vector<std::string> take_printed();
+  [[nodiscard]] bool has_run() const;  // since take_printed()
+
+  [[nodiscard]] int next_id() const;  // that a process of the machine would get
 
   // When to call run() again, if no input comes before; never(): only input can wake it.
   [[nodiscard]] core::Instant next_wakeup() const;
@@ -83,7 +101,8 @@ class VirtualProcess {
 
  private:
   class Host;
-  std::unique_ptr<Host> host_;
+  std::shared_ptr<Host> host_;
+  program::Program* program_ = nullptr;
 };
 
 // From now on, a program is stopped when one of its processes has more resident memory. 0: there is no limit.

@@ -2,13 +2,17 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iostream>
 #include <map>
 #include <memory>
+#include <mutex>
+#include <set>
 #include <utility>
 #include <variant>
 
 #include "sim/history/check.hpp"
 #include "sim/history/wire.hpp"
+#include "sim/process/computer/terminal_text.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/servers.hpp"
@@ -19,6 +23,7 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/base/run_folder.hpp"
 #include "tools/base/style.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/maelstrom/commands.hpp"
 #include "tools/maelstrom/judging_command.hpp"
 #include "tools/maelstrom/store_folder.hpp"
@@ -86,6 +91,15 @@ std::map<std::string, std::vector<std::size_t>> by_rule(const std::vector<Contra
   return first;
 }
 
+// Such a run may take very long, so the report would come too late. Once for all runs of a command.
+void warn_at_once(const program::Warning& warning) {
+  static std::mutex mutex;
+  static std::set<std::string> told;
+  const std::scoped_lock lock{mutex};
+  if (told.insert(sim::topic_of(warning.what)).second)
+    print_text(std::cerr, "warning: " + program::plain_text(warning.text()) + "\n");
+}
+
 class NoClients final : public sim::Outside {
  public:
   void on_start(core::Instant, core::Member, Output&) override {}
@@ -108,6 +122,9 @@ class TestPrograms final : public sim::Programs {
     output_.on_step = [] {
       if (interrupted()) throw CutShort{};
     };
+    output_.of_machines->on_grave = warn_at_once;
+    output_.calls_of = options.calls_of;
+    output_.print_call = [](const std::string& line) { std::cout << program::plain_text(line) << '\n'; };
     const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_};
     computers_ = make_computers(run);
     if (scenario.servers && !scenario.servers->command.empty()) command_.emplace(run);
@@ -141,13 +158,20 @@ class TestPrograms final : public sim::Programs {
             .service_messages = clients_ ? clients_->service_messages() : 0,
             .requests = requests_in(history),
             .contradictions = by_rule(contradictions_),
-            .warnings = std::move(output_.warnings),
+            .warnings = warnings(),
             .notes = std::move(notes_),
             .rules = std::move(rules_),
             .printed = std::move(output_.printed)};
   }
 
  private:
+  [[nodiscard]] std::vector<std::string> warnings() const {
+    std::vector<std::string> all = output_.of_machines->texts();
+    for (std::string& one : all) one = program::plain_text(one);
+    all.insert(all.end(), output_.warnings.begin(), output_.warnings.end());
+    return all;
+  }
+
   [[nodiscard]] sim::RuleAccount workload_account() const {
     const auto answered = std::ranges::count(clients_->history(), Operation::Result::ok, &Operation::result);
     return {plan_.workload, static_cast<std::uint64_t>(answered), !contradictions_.empty()};

@@ -22,6 +22,7 @@ struct TestOptions {
   bool each_type_succeeds = false;  // see TestPlan
   bool ends_with_reads = false;     // the run ends with the last final read, not with its duration
   bool fresh_clients = true;        // see TestPlan
+  std::string calls_of{};           // the node whose system calls are printed; "": none
 };
 
 // Gives each scenario with a test what starts its programs, for whoever replays it. `program`: a command line in place

@@ -6,7 +6,10 @@
 namespace tools::program {
 
 Outcome read_file(const Call& call) {
-  if (call.machine.streams.feed()) call.machine.idle.reset();
+  if (call.program().streams.feed()) {
+    call.program().idle.reset();
+    ++call.machine.changes;
+  }
   return file_of(call).object->read(call);
 }
 
@@ -32,6 +35,10 @@ Outcome close_between(const Call& call) {
 bool has_come(const Call& call, const FileWait& wait) {
   const SharedFile file = call.thread.file ? call.thread.file : file_at(call, call.number(0));
   return file->poll(call, wait.events) != 0;
+}
+
+Outcome control_file(const Call& call) {
+  return file_of(call).object->control(call);
 }
 
 }  // namespace tools::program

@@ -8,11 +8,20 @@
 #include <string>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/tracee/memory_map.hpp"
 
 namespace tools::program {
 namespace {
 
 constexpr std::uint32_t kAnyBit = ~0U;
+
+// The file and the offset; "" in private memory.
+std::string shared_place(pid_t thread, Address address) {
+  for (const Mapping& one : read_mappings(thread))
+    if (one.begin <= address && address < one.end && one.rights[3] == 's')
+      return one.device + " " + one.inode + " " + std::to_string(one.offset + address - one.begin);
+  return "";
+}
 
 struct FutexCall {
   explicit FutexCall(const Call& from)
@@ -22,9 +31,13 @@ struct FutexCall {
         value(static_cast<std::uint32_t>(from.argument(2))) {}
 
   [[nodiscard]] std::uint32_t current() const { return read_value<std::uint32_t>(call.thread.id, call.argument(0)); }
-  // Shared memory is taken to lie at the same address everywhere, as it does after fork().
-  [[nodiscard]] bool matches(const FutexWait& wait, Address address) const {
-    return wait.address == address && wait.process == (shared ? nullptr : &call.process());
+  [[nodiscard]] bool matches(const Thread& waiter, const FutexWait& wait, Address address) const {
+    constexpr Address kPage = 4096;
+    if (wait.shared != shared) return false;
+    if (wait.address == address && waiter.process == &call.process()) return true;
+    if (!shared || wait.address % kPage != address % kPage) return false;
+    const std::string place = shared_place(call.thread.id, address);
+    return !place.empty() && place == shared_place(waiter.id, wait.address);
   }
 
   const Call& call;
@@ -42,9 +55,10 @@ Outcome wait_for_wake(const FutexCall& futex, std::uint32_t bits) {
                                   ? after(call.machine.clock.now(), timeout)
                                   : call.machine.clock.when(by_date ? CLOCK_REALTIME : CLOCK_MONOTONIC, timeout);
   if (until <= call.machine.clock.now()) return Answer{-ETIMEDOUT};
-  return Wait{.what = FutexWait{futex.shared ? nullptr : &call.process(), call.argument(0), futex.value, bits},
+  return Wait{.what = FutexWait{futex.shared, call.argument(0), futex.value, bits},
               .until = until,
-              .answer = -ETIMEDOUT};
+              .answer = -ETIMEDOUT,
+              .when_ready = Resume::answer};
 }
 
 // Wakes up to `most` threads that wait there, in the order in which they came. Returns their number.
@@ -54,8 +68,8 @@ long wake(const FutexCall& futex, Address address, std::int64_t most, std::uint3
   for (Thread* const one : waiting) {
     if (count >= most) break;
     const auto* const wait = one->awaits<FutexWait>();
-    if (!wait || !futex.matches(*wait, address) || (wait->bits & bits) == 0) continue;
-    futex.call.machine.threads.wake(*one, Resume::answer);
+    if (!wait || !futex.matches(*one, *wait, address) || (wait->bits & bits) == 0) continue;
+    futex.call.machine.threads.wake(*one, one->wait->when_ready);
     ++count;
   }
   return count;
@@ -70,7 +84,7 @@ Outcome requeue(const FutexCall& futex) {
   std::int64_t most = call.number(3);
   for (Thread* const one : call.machine.threads.waiting()) {
     auto* const wait = one->awaits<FutexWait>();
-    if (!wait || !futex.matches(*wait, call.argument(0)) || most-- <= 0) continue;
+    if (!wait || !futex.matches(*one, *wait, call.argument(0)) || most-- <= 0) continue;
     wait->address = call.argument(4);
     wait->value = read_value<std::uint32_t>(call.thread.id, wait->address);
     ++count;
@@ -97,6 +111,27 @@ Outcome wake_and_change(const FutexCall& futex) {
   return Answer{count};
 }
 
+// Threads have no priorities to inherit here, so it is a plain lock that holds its owner's id.
+Outcome lock_with_priority(const FutexCall& futex) {
+  const Call& call = futex.call;
+  const std::uint32_t word = futex.current() | FUTEX_WAITERS, own = static_cast<std::uint32_t>(call.thread.shown_id);
+  if ((word & FUTEX_TID_MASK) == 0) return answer_with(call, 0, word | own);
+  if ((word & FUTEX_TID_MASK) == own) return Answer{-EDEADLK};
+  if (futex.operation == FUTEX_TRYLOCK_PI) return Answer{-EAGAIN};
+  answer_with(call, 0, word);
+  return Wait{.what = FutexWait{futex.shared, call.argument(0), word},
+              .until = call.machine.clock.when(CLOCK_REALTIME, read_duration(call.thread.id, call.argument(3))),
+              .answer = -ETIMEDOUT,
+              .when_ready = Resume::handle_again,
+              .interruptible = false};
+}
+
+Outcome unlock_with_priority(const FutexCall& futex) {
+  if (std::cmp_not_equal(futex.current() & FUTEX_TID_MASK, futex.call.thread.shown_id)) return Answer{-EPERM};
+  wake(futex, futex.call.argument(0), INT_MAX, kAnyBit);
+  return answer_with(futex.call, 0, std::uint32_t{0});
+}
+
 }  // namespace
 
 Outcome use_futex(const Call& call) {
@@ -116,9 +151,14 @@ Outcome use_futex(const Call& call) {
       return requeue(futex);
     case FUTEX_WAKE_OP:
       return wake_and_change(futex);
+    case FUTEX_LOCK_PI:
+    case FUTEX_TRYLOCK_PI:
+      return lock_with_priority(futex);
+    case FUTEX_UNLOCK_PI:
+      return unlock_with_priority(futex);
     default:
-      call.machine.warn("uses locks with priority inheritance (futex operation " + std::to_string(futex.operation) +
-                        "), which are not simulated: they fail with ENOSYS");
+      call.warn("uses futex operation " + std::to_string(futex.operation) +
+                ", which is not simulated and fails with ENOSYS");
       return Answer{-ENOSYS};
   }
 }

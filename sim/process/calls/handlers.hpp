@@ -9,14 +9,16 @@ namespace tools::program {
 
 // time_calls.cpp
 Handler read_clock, read_time_of_day, read_seconds, read_processor_ticks, read_usage, sleep_for, sleep_by_clock,
-    yield_processor;
+    yield_processor, clock_resolution;
+rusage usage_of(core::Duration used);
 
 // timer_calls.cpp
 Handler create_timer_file, set_timer_file, create_timer, set_posix_timer, read_timer, delete_timer, count_overruns,
     set_interval_timer, read_interval_timer, set_alarm;
+void fire_timers(Machine& machine);  // those that are due
 
 // file_calls.cpp
-Handler read_file, read_file_at, write_file, send_message, close_between;
+Handler read_file, read_file_at, write_file, send_message, control_file, close_between;
 bool has_come(const Call& call, const FileWait& wait);
 
 // poll_calls.cpp
@@ -25,7 +27,7 @@ bool has_come(const Call& call, const PollWait& wait);
 bool has_come(const Call& call, const EpollWait& wait);
 
 // path_calls.cpp
-Handler change_names, look_up, read_link, open_file, read_status, sync_file;
+Handler change_names, set_times, make_node, look_up, read_link, open_file, read_status, sync_file;
 // A runtime looks up thousands of files as it starts. So the host sees such calls only from when they can matter: when
 // the process has learned its id or changes a file of its own, or the program has printed something.
 bool must_watch_lookups(const Call& call);
@@ -35,14 +37,26 @@ Handler watch_lookups;
 // futex_calls.cpp
 Handler use_futex;
 
+// lock_calls.cpp
+Handler lock_file, control_descriptor;
+
 // process_calls.cpp
-Handler own_id, parent_id, own_thread_id, keep_group, note_end_word, end_thread, end_process, queue_signal,
-    signal_thread, signal_process, wait_for_process, wait_by_kind, pause_thread, suspend_thread, take_signal;
-void translate_process(const Call& call, int argument);
+Handler own_id, parent_id, own_thread_id, note_end_word, end_thread, end_process, control_process;
+// The argument is a process or a thread. False: it is none of this machine, and stays as it is.
+bool translate_process(const Call& call, int argument);
+
+// group_calls.cpp
+Handler process_group, set_group, new_session;
+
+// child_calls.cpp
+Handler wait_for_process, wait_by_kind;
 bool has_come(const Call& call, const ChildWait& wait);
+
+// signal_calls.cpp
+Handler signal_thread, signal_process, signal_by_descriptor, pause_thread, suspend_thread, take_signal;
 bool has_come(const Call& call, const SignalWait& wait);
 
 // machine_calls.cpp
-Handler draw_random_bytes, usable_processors, connect_socket, open_signal_file, load_code;
+Handler draw_random_bytes, usable_processors, connect_socket, load_code;
 
 }  // namespace tools::program

@@ -9,18 +9,20 @@
 #include <string>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/files/stream_file.hpp"
 
 namespace tools::program {
 
 Outcome draw_random_bytes(const Call& call) {
   std::string bytes(std::min<std::size_t>(call.argument(1), 1 << 20), '\0');
-  for (char& one : bytes) one = static_cast<char>(call.machine.random.next());
+  for (char& one : bytes) one = static_cast<char>(call.program().random.next());
   if (!write_memory(call.thread.id, call.argument(0), bytes.data(), bytes.size())) return Answer{-EFAULT};
   return Answer{static_cast<long>(bytes.size())};
 }
 
 // One processor, on any machine: only one thread runs at a time.
 Outcome usable_processors(const Call& call) {
+  if (call.number(0) < 0) return Answer{-ESRCH};
   if (call.argument(1) < sizeof(std::uint64_t)) return Answer{-EINVAL};
   write_value(call.thread.id, call.argument(2), std::uint64_t{1});
   return Answer{sizeof(std::uint64_t)};
@@ -28,16 +30,11 @@ Outcome usable_processors(const Call& call) {
 
 Outcome connect_socket(const Call& call) {
   const auto family = read_value<sa_family_t>(call.thread.id, call.argument(1));
+  if (family == AF_UNIX) return RealSocket::connect(call);
   if (family == AF_INET || family == AF_INET6)
-    call.machine.warn(
+    call.warn_gravely(
         "connects to the network, which is not simulated: answers come in real time, so this run "
         "is not repeatable");
-  return MakeCall{};
-}
-
-// The host cannot see when such a descriptor is ready.
-Outcome open_signal_file(const Call& call) {
-  call.machine.warn("takes signals by signalfd(), which is not simulated: none will come");
   return MakeCall{};
 }
 

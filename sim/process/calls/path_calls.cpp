@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/files/fifo.hpp"
 
 namespace tools::program {
 namespace {
@@ -19,25 +20,26 @@ void note_with_folder(const Call& call, const std::string& path) {
 }
 
 bool changes_unwatched(const Call& call) {
-  return !call.process().lookups_seen && call.machine.file_times.any_noted();
+  return !call.process().lookups_seen && call.machine.file_times->any_noted();
 }
 
 // The host cannot set all times of a file. Those that are still real read as the time of its last change.
-void hide_real_times(struct stat& file) {
+void hide_real_times(const FileTimes& times, struct stat& file) {
   for (timespec* time : {&file.st_atim, &file.st_ctim})
-    if (FileTimes::is_real(time->tv_sec)) *time = file.st_mtim;
+    if (times.is_real(time->tv_sec, time->tv_nsec)) *time = file.st_mtim;
 }
 
-void hide_real_times(struct statx& file) {
+void hide_real_times(const FileTimes& times, struct statx& file) {
   for (statx_timestamp* time : {&file.stx_atime, &file.stx_btime, &file.stx_ctime})
-    if (FileTimes::is_real(time->tv_sec)) *time = file.stx_mtime;
+    if (times.is_real(time->tv_sec, time->tv_nsec)) *time = file.stx_mtime;
 }
 
 }  // namespace
 
 bool must_watch_lookups(const Call& call) {
   if (call.process().lookups_seen) return false;
-  if (call.machine.streams.has_printed()) return true;
+  if (call.machine.has_fifo || !call.process().polled_files.empty() || call.program().streams.has_printed())
+    return true;
   if (call.thread.call.orig_rax != SYS_getpid) return false;
   // Every shell asks for its id, and version managers start dozens of them before the program.
   const std::filesystem::path program = std::filesystem::path{proc_link(call, "exe")}.filename();
@@ -45,7 +47,6 @@ bool must_watch_lookups(const Call& call) {
 }
 
 Outcome watch_lookups(const Call& call) {
-  constexpr Address kCallInstruction = 2;  // bytes
   const std::span<const sock_filter> filter = call.machine.lookup_filter;
   const std::size_t size = filter.size() * sizeof(sock_filter);
   Thread& thread = call.thread;
@@ -55,16 +56,12 @@ Outcome watch_lookups(const Call& call) {
   call.change_to(SYS_seccomp);
   call.argument(0) = SECCOMP_SET_MODE_FILTER, call.argument(1) = SECCOMP_FILTER_FLAG_TSYNC, call.argument(2) = at;
   call.process().lookups_seen = true;
-  thread.on_return = [&thread](long /*result*/) {
-    Registers again = thread.stopped;
-    again.rax = again.orig_rax, again.rip -= kCallInstruction;
-    write_registers(thread.id, again);
-  };
+  thread.on_return = [&thread](long /*result*/) { write_registers(thread.id, before_call(thread.stopped)); };
   return MakeCall{};
 }
 
 Outcome change_names(const Call& call) {
-  call.machine.file_times.apply();  // while the old names are there
+  call.machine.file_times->apply();  // while the old names are there
   for (int argument = 0; argument < Roles::kArguments; ++argument)
     if (call.roles().is_path(argument)) note_with_folder(call, resolve(call, named_at(call, argument)));
   return changes_unwatched(call) ? watch_lookups(call) : MakeCall{};
@@ -85,43 +82,55 @@ Outcome read_link(const Call& call) {
 }
 
 Outcome open_file(const Call& call) {
+  if (std::optional<Outcome> outcome = open_fifo(call)) return std::move(*outcome);
   const int flags = open_flags(call);
   if ((flags & (O_ACCMODE | O_CREAT | O_NOFOLLOW)) == 0) return look_up(call);
   const std::string path = resolve(call, first_named(call));
   // Here Java looks for the processes of others, and shows its own state. It does without if it cannot.
   if (path.starts_with("/tmp/hsperfdata_")) return Answer{-EACCES};
   Machine& machine = call.machine;
-  machine.file_times.apply();
+  machine.file_times->apply();
   note_with_folder(call, path);
   if (changes_unwatched(call)) return watch_lookups(call);
   // It may be stderr under another name, which is a file that has to behave as a pipe does.
-  if ((flags & O_TRUNC) != 0) machine.streams.read_log(machine.clock.now(), false);
+  if ((flags & O_TRUNC) != 0) call.program().streams.read_log(machine.clock.now(), false);
   const bool shares = path.starts_with(SharedMemory::kFolder) && access(path.c_str(), F_OK) != 0;
   after_call(call, [&machine, &process = call.process(), shares](long opened) {
     const Descriptor file = copy_file(process, static_cast<int>(opened));
     struct stat about {};
     if (!file || fstat(file.get(), &about) != 0) return;
     if (shares) machine.shared_memory.add(about);
-    if (machine.streams.is_log(about)) fcntl(file.get(), F_SETFL, O_APPEND);
+    if (process.program->streams.is_log(about)) fcntl(file.get(), F_SETFL, O_APPEND);
   });
   return MakeCall{};
 }
 
 Outcome read_status(const Call& call) {
-  FileTimes& times = call.machine.file_times;
+  FileTimes& times = *call.machine.file_times;
   const std::string path = resolve(call, first_named(call));
   if (!times.covers(path)) return MakeCall{};
   times.apply();
   note_file(call, path);  // it may have changed unseen, through shared memory
   times.apply();
-  change_status(call, [](auto& status) { hide_real_times(status); });
+  change_status(call, [&times](auto& status) { hide_real_times(times, status); });
   return MakeCall{};
 }
 
 // The folder does not outlive the run, so nothing has to reach the real disk.
 Outcome sync_file(const Call& call) {
-  if (call.machine.file_times.covers(resolve(call, kByDescriptor))) return Answer{};
+  if (call.machine.file_times->covers(resolve(call, kByDescriptor))) return Answer{};
   return MakeCall{};
+}
+
+Outcome set_times(const Call& call) {
+  for (const timespec& time : read_value<std::array<timespec, 2>>(call.thread.id, call.argument(2)))
+    call.machine.file_times->keep(time);
+  return change_names(call);
+}
+
+Outcome make_node(const Call& call) {
+  call.machine.has_fifo = true;
+  return change_names(call);
 }
 
 }  // namespace tools::program

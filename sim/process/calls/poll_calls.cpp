@@ -6,6 +6,7 @@
 #include <bitset>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/files/host_file.hpp"
 #include "sim/process/kernel/signals.hpp"
 
 namespace tools::program {
@@ -35,15 +36,15 @@ bool ends_poll(const Call& call, long found) {
   call.thread.answer = found;
   if (found != 0) return true;
   const Address mask = signal_mask(call);
-  return mask != 0 && read_signals(call.thread.id).deliverable(read_value<std::uint64_t>(call.thread.id, mask)) != 0;
+  return mask != 0 && has_deliverable_signal(call.thread.id, read_value<std::uint64_t>(call.thread.id, mask));
 }
 
 // The common part of poll(), select() and epoll_wait(). The caller has set the call's own timeout to 0, for when the
 // kernel makes it.
 Outcome wait_for_any(const Call& call, core::Duration timeout, auto what) {
-  call.machine.streams.feed();
+  if (call.program().streams.feed()) ++call.machine.changes;
   if (has_come(call, what)) {
-    call.machine.idle.reset();
+    call.program().idle.reset();
     return call.thread.answer != 0 ? Outcome{Answer{call.thread.answer}} : MakeCall{};
   }
   Wait wait{.what = std::move(what),
@@ -51,7 +52,7 @@ Outcome wait_for_any(const Call& call, core::Duration timeout, auto what) {
             .interruptible = signal_mask(call) == 0,
             .keeps_file = true};
   if (timeout.ns <= 0) return end_in_vain(call, std::move(wait));
-  if (call.machine.on_terminal) call.machine.idle.reset();  // it sleeps, so its earlier looks were no busy loop
+  if (call.program().on_terminal) call.program().idle.reset();  // it sleeps, so its earlier looks were no busy loop
   return wait;
 }
 
@@ -72,8 +73,14 @@ core::Duration from_milliseconds(int ms) {
   return ms < 0 ? core::Duration::forever() : core::Duration::ms(ms);
 }
 
+void refresh_polled_files(const Call& call) {
+  std::erase_if(call.process().polled_files, [](const auto& one) { return one.expired(); });
+  for (const auto& one : call.process().polled_files) one.lock()->refresh(call);
+}
+
 // As poll() without a timeout.
 long poll_in_host(const Call& call, std::vector<pollfd>& files) {
+  refresh_polled_files(call);  // one of the files may be an epoll instance
   for (pollfd& one : files) one.revents = one.fd < 0 ? short{} : file_at(call, one.fd)->poll(call, one.events);
   return std::ranges::count_if(files, [](const pollfd& one) { return one.revents != 0; });
 }
@@ -171,6 +178,7 @@ Outcome wait_for_events(const Call& call) {
 }
 
 bool has_come(const Call& call, const EpollWait& /*wait*/) {
+  refresh_polled_files(call);
   std::array<epoll_event, 1024> events;
   const int count =
       epoll_wait(file_of(call).file.get(), events.data(), std::min<int>(call.number(2), events.size()), 0);

@@ -1,5 +1,4 @@
 // Timers: see timers.hpp.
-#include <poll.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 
@@ -10,6 +9,8 @@
 #include <utility>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/files/timer_file.hpp"
+#include "sim/process/kernel/signal_sending.hpp"
 
 namespace tools::program {
 namespace {
@@ -38,9 +39,9 @@ void set_timer(const Call& call, Timer& timer, Address from, bool absolute) {
     timer.due = absolute ? call.machine.clock.when(timer.clock, time) : after(call.machine.clock.now(), time);
 }
 
-// `which`: ITIMER_REAL and so on. Processor time passes as the clock does, so the three differ only in their signals.
+// `which`: ITIMER_REAL and so on. All three follow the clock, and differ only in their signals.
 Timer& interval_timer(const Call& call, int which) {
-  Timer* const known = call.machine.timers.find(call.process(), Kind::interval, which);
+  Timer* const known = call.machine.timers.find(&call.process(), Kind::interval, which);
   if (known != nullptr) return *known;
   const int signal = which == ITIMER_REAL ? SIGALRM : which == ITIMER_VIRTUAL ? SIGVTALRM : SIGPROF;
   return call.machine.timers.add(
@@ -58,32 +59,41 @@ void write_interval_timer(const Call& call, const Timer& timer, Address to) {
   if (to != 0) write_value(call.thread.id, to, value);
 }
 
+// By the first argument.
+Timer* timer_of(const Call& call) {
+  if (call.roles()[0] != Role::descriptor)
+    return call.machine.timers.find(&call.process(), Kind::posix, call.number(0));
+  const auto* const file = file_as<TimerFile>(call);
+  return file != nullptr ? call.machine.timers.find(nullptr, Kind::descriptor, file->number()) : nullptr;
+}
+
+void expire(Machine& machine, Timer& timer, std::int64_t times) {
+  if (timer.kind == Kind::descriptor) {
+    if (const auto file = timer.file.lock(); file && !file->is_closed()) return file->expire(times);
+    timer.interval = {};
+    return;
+  }
+  siginfo_t info{};
+  info.si_signo = timer.signal;
+  info.si_code = timer.kind == Kind::posix ? SI_TIMER : SI_KERNEL;
+  info.si_timerid = timer.kind == Kind::posix ? timer.number : 0;
+  info.si_value.sival_ptr = reinterpret_cast<void*>(timer.value);
+  send_signal(machine, *timer.process, info, machine.threads.find_shown(timer.thread));
+}
+
 }  // namespace
 
-// The program gets an eventfd: both are read as the number of times that something happened.
 Outcome create_timer_file(const Call& call) {
-  const int clock = call.number(0);
-  call.change_to(SYS_eventfd2);
-  call.argument(0) = 0;
-  const int number = static_cast<int>(make_now(call));
-  if (number >= 0)
-    call.machine.timers.add({.process = &call.process(),
-                             .kind = Kind::descriptor,
-                             .number = number,
-                             .clock = clock,
-                             .file = copy_file(call.process(), number)});
-  return CallMade{};
+  const auto file = std::make_shared<TimerFile>(call.machine.timers.next_number());
+  call.machine.timers.add({.kind = Kind::descriptor, .number = file->number(), .clock = call.number(0), .file = file});
+  return HostFile::give(call, file);
 }
 
 Outcome set_timer_file(const Call& call) {
-  Timer* const timer = call.machine.timers.find(call.process(), Kind::descriptor, call.number(0));
-  if (timer == nullptr) return Answer{-EINVAL};
-  pollfd file{timer->file.get(), POLLIN, 0};
-  std::uint64_t expired = 0;  // what had expired before counts no more
-  if (poll(&file, 1, 0) > 0 && read(file.fd, &expired, sizeof expired) < 0) return Answer{-EINVAL};
-  write_timer(call, *timer, call.argument(3));
-  set_timer(call, *timer, call.argument(2), (call.argument(1) & TIMER_ABSTIME) != 0);
-  return Answer{};
+  auto* const file = file_as<TimerFile>(call);
+  if (file == nullptr) return wrong_file(call);
+  file->reset();
+  return set_posix_timer(call);
 }
 
 Outcome create_timer(const Call& call) {
@@ -102,7 +112,7 @@ Outcome create_timer(const Call& call) {
 }
 
 Outcome set_posix_timer(const Call& call) {
-  Timer* const timer = call.machine.timers.find(call.process(), Kind::posix, call.number(0));
+  Timer* const timer = timer_of(call);
   if (timer == nullptr) return Answer{-EINVAL};
   write_timer(call, *timer, call.argument(3));
   set_timer(call, *timer, call.argument(2), (call.argument(1) & TIMER_ABSTIME) != 0);
@@ -110,8 +120,7 @@ Outcome set_posix_timer(const Call& call) {
 }
 
 Outcome read_timer(const Call& call) {
-  const Kind kind = call.which() == SYS_timer_gettime ? Kind::posix : Kind::descriptor;
-  const Timer* const timer = call.machine.timers.find(call.process(), kind, call.number(0));
+  const Timer* const timer = timer_of(call);
   if (timer == nullptr) return Answer{-EINVAL};
   write_timer(call, *timer, call.argument(1));
   return Answer{};
@@ -127,9 +136,11 @@ Outcome count_overruns(const Call&) {
 }
 
 Outcome set_interval_timer(const Call& call) {
+  if (static_cast<unsigned>(call.number(0)) > ITIMER_PROF) return Answer{-EINVAL};
   Timer& timer = interval_timer(call, call.number(0));
   write_interval_timer(call, timer, call.argument(2));
   const auto value = read_value<std::array<std::int64_t, 4>>(call.thread.id, call.argument(1));
+  if (std::ranges::min(value) < 0) return Answer{-EINVAL};
   const core::Duration time = from_timeval(value.data() + 2);
   timer.interval = from_timeval(value.data());
   timer.due = time.ns == 0 ? core::Instant::never() : call.machine.clock.now() + time;
@@ -137,6 +148,7 @@ Outcome set_interval_timer(const Call& call) {
 }
 
 Outcome read_interval_timer(const Call& call) {
+  if (static_cast<unsigned>(call.number(0)) > ITIMER_PROF) return Answer{-EINVAL};
   write_interval_timer(call, interval_timer(call, call.number(0)), call.argument(1));
   return Answer{};
 }
@@ -148,6 +160,17 @@ Outcome set_alarm(const Call& call) {
   timer.interval = {};
   timer.due = seconds == 0 ? core::Instant::never() : call.machine.clock.now() + core::Duration::s(seconds);
   return Answer{left};
+}
+
+void fire_timers(Machine& machine) {
+  const core::Instant now = machine.clock.now();
+  for (Timer& one : machine.timers.all()) {
+    if (one.due > now) continue;
+    const std::int64_t times = one.interval.ns > 0 ? (now - one.due).ns / one.interval.ns + 1 : 1;
+    expire(machine, one, times);
+    ++machine.changes;
+    one.due = one.interval.ns > 0 ? after(one.due, one.interval * times) : core::Instant::never();
+  }
 }
 
 }  // namespace tools::program

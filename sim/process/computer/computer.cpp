@@ -1,8 +1,14 @@
 #include "sim/process/computer/computer.hpp"
 
-#include "sim/process/computer/terminal_text.hpp"
-
 namespace tools::program {
+namespace {
+
+// Some programs make their id a part of their seed or name, so it differs from node to node.
+int first_id_of(std::uint64_t seed, core::Member self) {
+  return 2'000 + (100 * self) + static_cast<int>(core::mix64(seed) % 3'000);
+}
+
+}  // namespace
 
 Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
     : site_{site},
@@ -13,23 +19,35 @@ Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
       view_{directory_, site.lan.subnet(), self},
       status_{view_, directory_.identities(), disk},
       sockets_{site.lan.stack(self), view_, directory_.hidden()},
-      disk_{directory_, disk, site.run.parts.timeline} {}
+      disk_{directory_, disk, site.run.parts.timeline},
+      next_id_{first_id_of(site.run.seed, self)} {}
+
+ProgramOptions node_options(const ComputerRun& run, core::Member self, const NodeDirectory& directory) {
+  const std::string& name = run.scenario.group.members[self].name;
+  return {.command = {},
+          .name = name,
+          .folder = directory.path(),
+          .threads = switches_of(run.scenario, self),
+          .file_times = directory.times(),
+          .warnings = run.output.of_machines,
+          .print_call = run.output.calls_of == name ? run.output.print_call : nullptr};
+}
 
 ProgramOptions Computer::options_for(const ServerPlan::Command& command, std::uint64_t seed) {
-  return {.command = command,
-          .name = name(),
-          .seed = seed,
-          .folder = directory_.path(),
-          .layers = {&disk_, &view_, &status_, &sockets_},
-          .environment = plan_.environment,
-          .threads = switches_of(site_.run.scenario, self_)};
+  ProgramOptions options = node_options(site_.run, self_, directory_);
+  options.command = command;
+  options.seed = seed;
+  options.layers = {&disk_, &view_, &status_, &sockets_};
+  options.environment = plan_.environment;
+  options.first_id = next_id_;
+  return options;
 }
 
 void Computer::settle() {
   constexpr std::size_t kMostRemarks = 5;  // a program may try all addresses
   for (const std::string& remark : site_.lan.stack(self_).take_remarks())
     if (remarks_.size() < kMostRemarks && remarks_.insert(remark).second)
-      site_.run.output.warn(name() + " " + plain_text(remark));
+      site_.run.output.of_machines->add({.what = remark, .nodes = {name()}, .first = site_.run.parts.timeline.now()});
   sockets_.bells().ring();
   site_.lan.flush(self_);
 }

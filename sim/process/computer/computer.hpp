@@ -20,6 +20,9 @@ struct Site {
   std::map<core::Member, core::Instant> removals{};  // when the newest of each node has begun
 };
 
+// What all programs of a node have in common, servers or not.
+ProgramOptions node_options(const ComputerRun& run, core::Member self, const NodeDirectory& directory);
+
 class Computer {
  public:
   // REQUIRES: site and disk outlive this.
@@ -27,6 +30,8 @@ class Computer {
 
   // For the next program on it.
   [[nodiscard]] ProgramOptions options_for(const ServerPlan::Command& command, std::uint64_t seed);
+  // After a restart ids go on from here, so that a stale pid file names no process.
+  void set_next_id(int id) { next_id_ = id; }
   // After its programs or its stack have done something: passes on what follows from that.
   void settle();
 
@@ -45,6 +50,7 @@ class Computer {
   SocketLayer sockets_;
   DiskLayer disk_;
   std::set<std::string> remarks_;
+  int next_id_;
 };
 
 }  // namespace tools::program

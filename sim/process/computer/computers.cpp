@@ -28,12 +28,9 @@ class Directories final : public Computers {
   std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
     program::NodeDirectory& directory = directories_[start.member];
     directory.on_start(start.forgot, run_.parts.timeline.now());
-    ProgramOptions options{
-        .command = sim::parse_command(program::program_of(run_.scenario, start.member)).value.value(),
-        .name = run_.scenario.group.members[start.member].name,
-        .seed = random_for(run_, start).next(),
-        .folder = directory.path(),
-        .threads = program::switches_of(run_.scenario, start.member)};
+    ProgramOptions options = program::node_options(run_, start.member, directory);
+    options.command = sim::parse_command(program::program_of(run_.scenario, start.member)).value.value();
+    options.seed = random_for(run_, start).next();
     if (simulates_files(run_.scenario))
       options.layers = {&disks_.try_emplace(start.member, directory, start.disk, run_.parts.timeline).first->second};
     return std::make_unique<ProgramActor>(run_.scenario.group, start.member, std::move(options), run_.output);

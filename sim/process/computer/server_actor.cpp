@@ -7,14 +7,13 @@
 namespace tools::program {
 
 ServerActor::~ServerActor() {
-  for (const VirtualProcess& server : servers_)
-    for (const std::string& warning : server.warnings()) site_.run.output.warn(plain_text(warning));
+  if (first_ != nullptr) computer_.set_next_id(first_->next_id());
 }
 
-void ServerActor::run_adapter(const auto& step) {
+void ServerActor::run_adapter(core::Instant now, core::Effects& out, const auto& step) {
   computer_.settle();
   step(*adapter_);
-  after_run(adapter_->process());
+  after_run(now, out);
 }
 
 void ServerActor::start(core::Instant now, core::Effects& out) {
@@ -23,7 +22,8 @@ void ServerActor::start(core::Instant now, core::Effects& out) {
   adapter_.emplace(site_.run.scenario.group, self_, computer_.options_for(computer_.plan().adapter, random_.next()),
                    site_.run.output);
   adapter_->set_wall_clock(wall_clock_ahead_);
-  run_adapter([&](ProgramActor& adapter) { adapter.start(now, out); });
+  run_adapter(now, out, [&](ProgramActor& adapter) { adapter.start(now, out); });
+  first_ = &adapter_->process();
 }
 
 // Programs that start in the same instant have the same timers, and often the same seed.
@@ -37,9 +37,10 @@ void ServerActor::start_in(std::deque<VirtualProcess>& list, const ServerPlan::C
   ProgramOptions options = computer_.options_for(command, random_.next());
   options.started = now;
   options.on_terminal = true;
+  options.beside = first_;
   VirtualProcess& process = list.emplace_back(options);
   process.set_wall_clock(wall_clock_ahead_);
-  process.wake();
+  if (first_ == nullptr) first_ = &process;
 } catch (const ProgramError& error) {
   throw BadInput("bellwether: " + computer_.name() + ": " + error.what());
 }
@@ -53,11 +54,11 @@ void ServerActor::remove(core::Instant now, core::Member member, core::Effects& 
 }
 
 void ServerActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
-  run_adapter([&](ProgramActor& adapter) { adapter.on_message(now, message, out); });
+  run_adapter(now, out, [&](ProgramActor& adapter) { adapter.on_message(now, message, out); });
 }
 
 void ServerActor::on_device(core::Instant now, std::string_view report, core::Effects& out) {
-  run_adapter([&](ProgramActor& adapter) { adapter.on_device(now, report, out); });
+  run_adapter(now, out, [&](ProgramActor& adapter) { adapter.on_device(now, report, out); });
 }
 
 void ServerActor::on_timers(core::Instant now, core::Effects& out) {
@@ -67,36 +68,27 @@ void ServerActor::on_timers(core::Instant now, core::Effects& out) {
     return report_flood(
         computer_.name() + " had sent 100000 packets within a second; does it send in a loop, or answer answers?", out);
   if (next_start_ <= now) start_in(servers_, computer_.plan().servers[servers_.size()], now), plan_next_start(now);
-  for (VirtualProcess& command : commands_)
-    if (command.next_wakeup() <= now) run_process(command, now, out);
-  for (std::size_t i = 0; i < servers_.size(); ++i)
-    if (servers_[i].next_wakeup() <= now) run_server(i, now, out);
-  if (adapter_ && adapter_->next_timer() <= now)
-    run_adapter([&](ProgramActor& adapter) { adapter.on_timers(now, out); });
+  if (first_ == nullptr) return;
+  computer_.settle();
+  first_->run_machine(now);
+  after_run(now, out);
+  if (adapter_ && adapter_->has_work(now))
+    run_adapter(now, out, [&](ProgramActor& adapter) { adapter.on_timers(now, out); });
 }
 
 core::Instant ServerActor::next_timer() const {
-  core::Instant next = adapter_ ? std::min(next_start_, adapter_->next_timer()) : next_start_;
-  for (const VirtualProcess& server : servers_) next = std::min(next, server.next_wakeup());
-  for (const VirtualProcess& command : commands_) next = std::min(next, command.next_wakeup());
-  return next;
+  if (first_ == nullptr) return next_start_;
+  return std::min(next_start_, adapter_ ? adapter_->next_timer() : first_->next_wakeup());
 }
 
 void ServerActor::set_wall_clock(core::Duration ahead) {
   wall_clock_ahead_ = ahead;
-  for (VirtualProcess& server : servers_) server.set_wall_clock(ahead);
-  if (adapter_) adapter_->set_wall_clock(ahead);
+  if (first_ != nullptr) first_->set_wall_clock(ahead);
 }
 
-void ServerActor::run_server(std::size_t index, core::Instant now, core::Effects& out) {
-  run_process(servers_[index], now, out);
-  if (servers_[index].ended() && !site_.run.output.stopped) report_end(index, out);
-}
-
-void ServerActor::run_process(VirtualProcess& process, core::Instant now, core::Effects& out) {
+void ServerActor::take_output(VirtualProcess& process, core::Instant now, core::Effects& out) {
   constexpr std::size_t kEachLine = 100;  // bytes that it takes to keep one
-  computer_.settle();
-  for (const std::string& printed : process.run(now)) {
+  for (const std::string& printed : process.take_printed()) {
     site_.printed += printed.size() + kEachLine;
     if (site_.printed > kMostOutput)
       return report_flood(computer_.name() + " and the others had printed 64 MB; lower their log level", out);
@@ -105,18 +97,17 @@ void ServerActor::run_process(VirtualProcess& process, core::Instant now, core::
     site_.observer.on_line(site_.run.parts.timeline.now(), self_, line, out);
     site_.run.output.log.push_back({self_, now, std::move(line)});
   }
-  after_run(process);
 }
 
-void ServerActor::after_run(const VirtualProcess& process) {
+void ServerActor::after_run(core::Instant now, core::Effects& out) {
+  for (VirtualProcess& command : commands_) take_output(command, now, out);
+  for (std::size_t i = 0; i < servers_.size(); ++i) {
+    if (!servers_[i].has_run()) continue;
+    take_output(servers_[i], now, out);
+    if (servers_[i].ended() && !site_.run.output.stopped) report_end(i, out);
+  }
   computer_.sockets().bells().close_unused();
   computer_.settle();
-  if (!process.has_run() || !computer_.sockets().unix_names().any_bound()) return;
-  for (VirtualProcess& other : servers_)
-    if (&other != &process) other.wake();
-  for (VirtualProcess& other : commands_)
-    if (&other != &process) other.wake();
-  if (adapter_ && &adapter_->process() != &process) adapter_->process().wake();
 }
 
 void ServerActor::report_end(std::size_t index, core::Effects& out) const {
@@ -125,6 +116,8 @@ void ServerActor::report_end(std::size_t index, core::Effects& out) const {
   std::string detail = program + " on " + computer_.name() + " " + way_of(end) + " at " +
                        sim::in_seconds(site_.run.parts.timeline.now());
   if (end.signal == 0 && end.code == 0) detail += " (a server must stay in the foreground)";
+  for (const std::string& call : end.refused)
+    detail += (&call == end.refused.data() ? "; the simulator had refused it " : ", ") + call + "()";
   const std::vector<std::string> lines = site_.run.output.last_words(self_);
   detail += lines.empty() ? "; it printed nothing" : "; the end of the node's output:";
   for (const std::string& line : lines) detail += "\n  " + cut(line, 300);

@@ -31,10 +31,9 @@ class ServerActor final : public sim::Actor {
  private:
   void plan_next_start(core::Instant now);
   void start_in(std::deque<VirtualProcess>& list, const ServerPlan::Command& command, core::Instant now);
-  void run_server(std::size_t index, core::Instant now, core::Effects& out);
-  void run_process(VirtualProcess& process, core::Instant now, core::Effects& out);
-  void run_adapter(const auto& step);
-  void after_run(const VirtualProcess& process);
+  void run_adapter(core::Instant now, core::Effects& out, const auto& step);
+  void after_run(core::Instant now, core::Effects& out);
+  void take_output(VirtualProcess& process, core::Instant now, core::Effects& out);
   void report_end(std::size_t index, core::Effects& out) const;
   void report_flood(const std::string& what, core::Effects& out);
 
@@ -47,6 +46,7 @@ class ServerActor final : public sim::Actor {
   std::deque<VirtualProcess> commands_;  // of operators, which may end
   core::Instant next_start_ = core::Instant::never();
   std::optional<ProgramActor> adapter_;
+  VirtualProcess* first_ = nullptr;  // of these; all share its machine
 };
 
 }  // namespace tools::program

@@ -10,10 +10,6 @@
 namespace tools::program {
 namespace {
 
-std::string path_in_host(const Descriptor& file) {
-  return "/proc/self/fd/" + std::to_string(file.get());
-}
-
 // Which bytes of its file a call writes.
 std::pair<off_t, off_t> written_range(const Call& call, int flags) {
   const auto& [file, about, object] = file_of(call);
@@ -82,8 +78,8 @@ std::optional<Outcome> DiskLayer::check_mapping(const Call& call) {
     return std::nullopt;
   const std::string path = resolve(call, {4, -1});
   if (has(path) && !path.ends_with("-shm"))  // SQLite rebuilds that one
-    call.machine.warn("writes " + path.substr(directory_.path().size() + 1) +
-                      " through mmap; such writes are never lost here, so turn that off if you test durability");
+    call.warn("writes " + path.substr(directory_.path().size() + 1) +
+              " through mmap; such writes are never lost here, so turn that off if you test durability");
   return std::nullopt;
 }
 
@@ -106,8 +102,7 @@ std::optional<Outcome> DiskLayer::create(const Call& call) {
   change_name(call, path);
   if (call.which() != SYS_link && call.which() != SYS_linkat)
     after_call(call, [this, path, &clock = call.machine.clock](long result) {
-      if (result >= 0)
-        directory_.identities().on_created(path, clock.now() - core::Instant{} + clock.start_of(CLOCK_REALTIME));
+      if (result >= 0) directory_.identities().on_created(path, clock.date());
     });
   return std::nullopt;
 }

@@ -6,6 +6,7 @@
 
 #include "sim/machine/disk.hpp"
 #include "sim/process/disk/journal.hpp"
+#include "sim/process/kernel/file_times.hpp"
 #include "sim/scenario/servers.hpp"
 
 namespace tools::program {
@@ -30,6 +31,7 @@ class NodeDirectory {
   [[nodiscard]] const std::string& path() const { return path_.native(); }
   [[nodiscard]] const std::filesystem::path& hidden() const { return hidden_; }
   [[nodiscard]] FileIdentities& identities() { return identities_; }
+  [[nodiscard]] const std::shared_ptr<FileTimes>& times() const { return times_; }
   [[nodiscard]] Journal* journal() { return journal_ ? &*journal_ : nullptr; }  // null: no write can be lost
 
  private:
@@ -41,6 +43,7 @@ class NodeDirectory {
   core::Rng random_;
   bool rolls_back_, up_ = false;
   FileIdentities identities_;
+  std::shared_ptr<FileTimes> times_ = std::make_shared<FileTimes>(path_);
   std::optional<Journal> journal_;
 };
 

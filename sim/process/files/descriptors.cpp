@@ -24,7 +24,9 @@ std::shared_ptr<File> object_for(Machine& machine, const struct stat& about) {
   if (const auto own = machine.files.find(key_of(about)); own != machine.files.end()) return own->second;
   if (S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)) return std::make_shared<RegularFile>();
   if (is_random(about)) return std::make_shared<RandomFile>();
-  return std::make_shared<StreamFile>();
+  if (S_ISFIFO(about.st_mode)) return std::make_shared<Pipe>();
+  if (S_ISSOCK(about.st_mode)) return std::make_shared<RealSocket>();
+  return std::make_shared<EventFile>();
 }
 
 }  // namespace
@@ -58,6 +60,14 @@ Outcome close_files(const Call& call, unsigned first, unsigned last) {
   });
   call.machine.files_closed = true;
   return MakeCall{};
+}
+
+Process* process_of(const Call& call, const OpenFile& file) {
+  constexpr std::string_view kField = "\nPid:";
+  const std::string about = read_proc(getpid(), "fdinfo/" + std::to_string(file.file.get()));
+  const std::size_t at = about.find(kField);
+  return at == std::string::npos ? nullptr
+                                 : call.machine.threads.find_real_process(std::stoi(about.substr(at + kField.size())));
 }
 
 }  // namespace tools::program

@@ -16,4 +16,7 @@ Outcome close_files(const Call& call, unsigned first, unsigned last);
 // By O_NONBLOCK or MSG_DONTWAIT.
 bool must_not_wait(const Call& call);
 
+// Of a pidfd. Null: it is none, or its process is gone.
+Process* process_of(const Call& call, const OpenFile& file);
+
 }  // namespace tools::program

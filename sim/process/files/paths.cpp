@@ -63,8 +63,7 @@ std::string resolve(const Call& call, Named named) {
 }
 
 void note_file(const Call& call, const std::string& path) {
-  const VirtualClock& clock = call.machine.clock;
-  call.machine.file_times.note(path, clock.now() - core::Instant{} + clock.start_of(CLOCK_REALTIME));
+  call.machine.file_times->note(path, call.machine.clock.date());
 }
 
 Outcome change_file(const Call& call) {

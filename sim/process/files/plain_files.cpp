@@ -29,22 +29,23 @@ std::optional<std::string> written_text(const Call& call) {
 }  // namespace
 
 Outcome RegularFile::write(const Call& call) {
-  if (call.machine.streams.is_log(file_of(call).about)) call.machine.streams.bound_log();
+  if (call.program().streams.is_log(file_of(call).about)) call.program().streams.bound_log();
   return change_file(call);
 }
 
 Outcome OutputFile::write(const Call& call) {
   const std::optional<std::string> text = written_text(call);
   if (!text) return Answer{-EFAULT};
-  call.machine.streams.print(*text);
-  call.machine.idle.reset();
+  program_.streams.print(*text);
+  program_.has_run = true;
+  call.program().idle.reset();
   return Answer{static_cast<long>(text->size())};
 }
 
 Outcome OutputFile::control(const Call& call) {
   constexpr std::size_t kSettings = 36;  // bytes of the kernel's termios
   const int request = call.number(1);
-  if (!call.machine.on_terminal) return MakeCall{};
+  if (!program_.on_terminal) return MakeCall{};
   if (request == TCGETS) return answer_with(call, 2, std::array<char, kSettings>{});
   if (request == TIOCGWINSZ) return answer_with(call, 2, winsize{50, 200, 0, 0});
   if (request >= TCSETS && request <= TCSETSF) return Answer{};
@@ -55,7 +56,7 @@ Outcome RandomFile::read(const Call& call) {
   std::size_t count = 0;
   for (const MemoryPart& part : memory_of(call)) {
     std::string bytes(std::min(part.size, kMaxRandomBytes - count), '\0');
-    for (char& one : bytes) one = static_cast<char>(call.machine.random.next());
+    for (char& one : bytes) one = static_cast<char>(call.program().random.next());
     write_memory(call.thread.id, part.at, bytes.data(), bytes.size());
     count += bytes.size();
   }

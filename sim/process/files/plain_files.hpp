@@ -27,9 +27,14 @@ class RandomFile final : public File {
 // The stdout of a program. That of a server looks like a terminal, so that libraries write it line by line.
 class OutputFile final : public File {
  public:
-  [[nodiscard]] std::string_view kind() const override { return "stdout"; }
+  explicit OutputFile(Program& program) : program_{program} {}
+
+  [[nodiscard]] std::string_view kind() const override { return program_.on_terminal ? "terminal" : "stdout"; }
   Outcome write(const Call& call) override;
   Outcome control(const Call& call) override;
+
+ private:
+  Program& program_;
 };
 
 }  // namespace tools::program

@@ -1,26 +1,125 @@
 #include "sim/process/files/stream_file.hpp"
 
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+
+#include <climits>
+
 #include "sim/process/files/descriptors.hpp"
 
 namespace tools::program {
 namespace {
 
+template <class T>
+T socket_option(const Call& call, int name) {
+  T value{};
+  socklen_t size = sizeof value;
+  if (S_ISSOCK(file_of(call).about.st_mode)) getsockopt(file_of(call).file.get(), SOL_SOCKET, name, &value, &size);
+  return value;
+}
+
+// With the timeout of a socket.
+Wait timed(const Call& call, Wait wait, short events) {
+  const auto limit = socket_option<timeval>(call, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO);
+  if (limit.tv_sec > 0 || limit.tv_usec > 0)
+    wait.until = call.thread.began + core::Duration::s(std::min<std::int64_t>(limit.tv_sec, 1 << 30)) +
+                 core::Duration::us(limit.tv_usec);
+  wait.answer = call.thread.transferred > 0 ? static_cast<long>(call.thread.transferred) : -EAGAIN;
+  return wait;
+}
+
 // Until the file is ready; the call is made then. One that must not wait is made soon, and fails.
 Outcome wait_for_file(const Call& call, short events) {
   if (file_of(call).poll(call, events) != 0) return MakeCall{};
-  Wait wait{.what = FileWait{events}, .at_end = Resume::make_call};
-  if (must_not_wait(call)) return end_in_vain(call, std::move(wait));
-  return wait;
+  if (must_not_wait(call)) return end_in_vain(call, {.what = FileWait{events}, .at_end = Resume::make_call});
+  const int wrong_end = events == POLLIN ? O_WRONLY : O_RDONLY;
+  if ((fcntl(file_of(call).file.get(), F_GETFL) & O_ACCMODE) == wrong_end) return MakeCall{};
+  if (call.which() == SYS_read && call.argument(2) == 0) return MakeCall{};
+  return timed(call, {.what = FileWait{events}}, events);
+}
+
+// The call becomes one for the next piece, without the address and the ancillary data of the first.
+void skip_transferred(const Call& call, const std::vector<MemoryPart>& parts, short events) {
+  std::size_t skip = call.thread.transferred;
+  auto part = parts.begin();
+  for (; skip >= part->size; ++part) skip -= part->size;
+  const long on_socket = events == POLLIN ? SYS_recvfrom : SYS_sendto;
+  call.change_to(S_ISSOCK(file_of(call).about.st_mode) ? on_socket : SYS_write,
+                 {call.argument(0), part->at + skip, part->size - skip, MSG_NOSIGNAL});
+}
+
+// For a call that waits until it has transferred all its bytes.
+Outcome transfer_in_pieces(const Call& call, short events) {
+  const std::vector<MemoryPart> parts = memory_of(call);
+  std::size_t& done = call.thread.transferred;
+  do {
+    if (done > 0) skip_transferred(call, parts, events);
+    const long result = attempt_without_waiting(call);
+    if (result == -EAGAIN) {
+      Wait wait = retry({"room at the receiver"});  // of a datagram: poll() does not know where it goes
+      if (file_of(call).poll(call, events) == 0) wait.what = FileWait{events};
+      return timed(call, std::move(wait), events);
+    }
+    if (result <= 0) return Answer{done > 0 ? static_cast<long>(done) : result};
+    done += static_cast<std::size_t>(result);
+    ++call.machine.changes;
+  } while (done < size_of(parts));
+  return Answer{static_cast<long>(done)};
+}
+
+// `fits`: so many bytes are taken at once if the file is ready.
+Outcome write_stream(const Call& call, std::size_t fits) {
+  if (call.thread.transferred > 0) return transfer_in_pieces(call, POLLOUT);
+  if (size_of(memory_of(call)) <= fits && file_of(call).poll(call, POLLOUT) != 0) return MakeCall{};
+  return must_not_wait(call) ? wait_for_file(call, POLLOUT) : transfer_in_pieces(call, POLLOUT);
 }
 
 }  // namespace
 
-Outcome StreamFile::read(const Call& call) {
+long attempt_without_waiting(const Call& call) {
+  const int file = file_of(call).file.get(), flags = fcntl(file, F_GETFL);
+  fcntl(file, F_SETFL, flags | O_NONBLOCK);
+  const long result = attempt(call);
+  fcntl(file, F_SETFL, flags);
+  return result;
+}
+
+Outcome EventFile::read(const Call& call) {
   return wait_for_file(call, POLLIN);
 }
 
-Outcome StreamFile::write(const Call& call) {
+Outcome EventFile::write(const Call& call) {
   return wait_for_file(call, POLLOUT);
+}
+
+Outcome Pipe::read(const Call& call) {
+  return wait_for_file(call, POLLIN);
+}
+
+Outcome Pipe::write(const Call& call) {
+  return write_stream(call, PIPE_BUF);
+}
+
+Outcome RealSocket::read(const Call& call) {
+  const bool wants_all =
+      (call.number(Role::flags) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && call.which() != SYS_recvmmsg;
+  if (wants_all && !must_not_wait(call) && socket_option<int>(call, SO_TYPE) == SOCK_STREAM)
+    return transfer_in_pieces(call, POLLIN);
+  if (call.which() == SYS_recvmmsg) call.argument(3) |= MSG_WAITFORONE;
+  return wait_for_file(call, POLLIN);
+}
+
+Outcome RealSocket::write(const Call& call) {
+  constexpr std::size_t kLeastPiece = 2048;  // under half of the least send buffer
+  const bool may_have_address = call.which() == SYS_sendmsg || (call.which() == SYS_sendto && call.argument(4) != 0);
+  return write_stream(call, may_have_address ? 0 : kLeastPiece);
+}
+
+Outcome RealSocket::connect(const Call& call) {
+  if (must_not_wait(call)) return MakeCall{};
+  if (const long result = attempt_without_waiting(call); result != -EAGAIN) return Answer{result};
+  return timed(call, retry({"room in a backlog"}), POLLOUT);
 }
 
 }  // namespace tools::program

@@ -78,6 +78,7 @@ using CallStep = std::optional<Outcome>(const Call& call);
 constexpr unsigned kTimed = 1;
 constexpr unsigned kRestarts = 2;  // after a signal handler with SA_RESTART
 constexpr unsigned kLookup = 4;    // see must_watch_lookups()
+constexpr unsigned kQuiet = 8;     // it is none of Machine::changes
 
 struct CallRow {
   // They run in this order, after paths and ids are translated. The real kernel makes a call that none of them ends.

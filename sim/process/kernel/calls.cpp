@@ -1,10 +1,14 @@
 #include "sim/process/kernel/calls.hpp"
 
+#include <sys/ptrace.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 
 #include <algorithm>
 #include <cerrno>
+
+#include "sim/process/kernel/signals.hpp"
 
 namespace tools::program {
 namespace {
@@ -12,15 +16,43 @@ namespace {
 constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr std::int64_t kCentury = 100LL * 365 * 86'400;  // seconds
 
+using Parts = std::vector<MemoryPart>;
+
+// Calls `move(address, place in the range, size)` for each piece of a range of the parts. False: one has failed.
+bool for_range(const Parts& parts, std::size_t skip, std::size_t count, const auto& move) {
+  std::size_t done = 0;
+  for (const MemoryPart& part : parts) {
+    const std::size_t skipped = std::min(skip, part.size), size = std::min(part.size - skipped, count - done);
+    if (!move(part.at + skipped, done, size)) return false;
+    skip -= skipped, done += size;
+  }
+  return true;
+}
+
 }  // namespace
 
-Outcome refuse(const Call&) {
+void Call::change_to(long call, const std::array<RegisterValue, Roles::kArguments>& arguments) const {
+  change_to(call);
+  for (std::size_t i = 0; i < arguments.size(); ++i) argument(static_cast<int>(i)) = arguments[i];
+}
+
+void Call::warn(const std::string& what, bool grave) const {
+  machine.warnings->add({what, grave, {machine.name}, thread.name(), machine.clock.now()});
+}
+
+Outcome refuse(const Call& call) {
+  if (call.which() != SYS_rseq)
+    call.program().refused.insert(call.thread.row->name);  // the C library always tries that
   return Answer{-ENOSYS};
+}
+
+Outcome for_stranger(const Call& call) {
+  return call.machine.is_server() ? Outcome{Answer{-ESRCH}} : MakeCall{};
 }
 
 Outcome end_in_vain(const Call& call, Wait wait) {
   VirtualClock& clock = call.machine.clock;
-  const core::Duration time = call.machine.idle.after_poll();
+  const core::Duration time = call.program().idle.after_poll();
   wait.until = clock.now() + time;
   if (!clock.allows(time)) return wait;
   clock.spend(time);
@@ -58,7 +90,23 @@ long make_now(const Call& call) {
   return run_to_call_end(call.thread.id) ? static_cast<long>(read_registers(call.thread.id).rax) : -ESRCH;
 }
 
+long attempt(const Call& call) {
+  const long result = make_now(call);
+  const pid_t id = call.thread.id;
+  const std::uint64_t blocked = blocked_signals(id);
+  block_signals(id, UINT64_MAX);
+  write_registers(id, before_call(call.thread.stopped));
+  for (int status = 0; status >> 16 != PTRACE_EVENT_SECCOMP;)
+    if (ptrace(PTRACE_CONT, id, nullptr, nullptr) != 0 || !wait_for_stop(id, &status)) return -ESRCH;
+  block_signals(id, blocked);
+  return result;
+}
+
 std::vector<MemoryPart> memory_of(const Call& call) {
+  if (call.which() == SYS_sendmsg || call.which() == SYS_recvmsg) {
+    const auto header = read_value<msghdr>(call.thread.id, call.argument(1));
+    return read_parts(call.thread.id, reinterpret_cast<Address>(header.msg_iov), header.msg_iovlen);
+  }
   constexpr std::array<long, 6> kInParts = {SYS_readv, SYS_writev, SYS_preadv, SYS_preadv2, SYS_pwritev, SYS_pwritev2};
   if (std::ranges::find(kInParts, call.which()) == kInParts.end()) return {{call.argument(1), call.argument(2)}};
   return read_parts(call.thread.id, call.argument(1), call.argument(2));
@@ -75,6 +123,18 @@ std::size_t size_of(const std::vector<MemoryPart>& parts) {
   std::size_t size = 0;
   for (const MemoryPart& part : parts) size += std::min<std::size_t>(part.size, INT32_MAX);
   return size;
+}
+
+bool scatter(const Call& call, const Parts& parts, std::string_view bytes) {
+  return for_range(parts, call.thread.transferred, bytes.size(), [&](Address to, std::size_t at, std::size_t size) {
+    return write_memory(call.thread.id, to, bytes.data() + at, size);
+  });
+}
+
+bool gather(const Call& call, const Parts& parts, std::string& bytes) {
+  return for_range(parts, call.thread.transferred, bytes.size(), [&](Address from, std::size_t at, std::size_t size) {
+    return read_memory(call.thread.id, from, bytes.data() + at, size);
+  });
 }
 
 }  // namespace tools::program

@@ -2,6 +2,7 @@
 // close. The host knows a file by its inode.
 #pragma once
 
+#include <fcntl.h>
 #include <sys/stat.h>
 
 #include <memory>
@@ -46,6 +47,15 @@ using SharedFile = std::shared_ptr<const OpenFile>;
 using FileKey = std::pair<dev_t, ino_t>;
 inline FileKey key_of(const struct stat& file) {
   return {file.st_dev, file.st_ino};
+}
+
+inline std::string path_in_host(const Descriptor& file) {
+  return "/proc/self/fd/" + std::to_string(file.get());
+}
+
+// With a position and a mode of its own. It does not wait for the other end of a pipe.
+inline Descriptor reopen(const Descriptor& file, int mode) {
+  return Descriptor{open(path_in_host(file).c_str(), mode | O_NONBLOCK | O_CLOEXEC)};
 }
 
 }  // namespace tools::program

@@ -7,6 +7,11 @@
 #include <ctime>
 
 namespace tools::program {
+namespace {
+
+constexpr std::int64_t kWeek = std::int64_t{7} * 86'400;
+
+}  // namespace
 
 FileTimes::FileTimes(const std::filesystem::path& folder) {
   std::error_code error;  // the program will fail to start in it
@@ -22,20 +27,28 @@ void FileTimes::note(const std::string& path, core::Duration date) {
 }
 
 void FileTimes::apply() {
+  if (noted_.empty()) return;
+  std::erase_if(watchers_, [](const auto& one) { return one.expired(); });
+  for (const auto& one : watchers_) one.lock()->collect();
   for (const auto& [path, date] : noted_) {
     struct stat file {};
-    if (lstat(path.c_str(), &file) != 0 || !is_real(file.st_mtim.tv_sec)) continue;
+    if (lstat(path.c_str(), &file) != 0 || !is_real(file.st_mtim.tv_sec, file.st_mtim.tv_nsec)) continue;
     const timespec time{date.ns / 1'000'000'000, date.ns % 1'000'000'000};
+    keep(time);
     utimensat(AT_FDCWD, path.c_str(), std::array{time, time}.data(), AT_SYMLINK_NOFOLLOW);
   }
   noted_.clear();
+  for (const auto& one : watchers_) one.lock()->skip();
 }
 
-// The dates of programs lie years before the present.
-bool FileTimes::is_real(std::int64_t seconds) {
-  constexpr std::int64_t kWeek = std::int64_t{7} * 86'400;
+bool FileTimes::is_real(std::int64_t seconds, std::int64_t nanoseconds) const {
   const std::int64_t now = std::time(nullptr);
-  return now - kWeek < seconds && seconds <= now + 1;
+  return now - kWeek < seconds && seconds <= now + 1 && !kept_.contains({seconds, nanoseconds});
+}
+
+void FileTimes::keep(const timespec& time) {
+  const std::int64_t now = std::time(nullptr);
+  if (now - kWeek < time.tv_sec && time.tv_sec < now + kWeek) kept_.emplace(time.tv_sec, time.tv_nsec);
 }
 
 }  // namespace tools::program

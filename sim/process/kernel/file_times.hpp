@@ -4,9 +4,13 @@
 
 #include <filesystem>
 #include <map>
+#include <memory>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/process/kernel/inotify_queue.hpp"
 
 namespace tools::program {
 
@@ -23,11 +27,16 @@ class FileTimes {
   void apply();
 
   // The kernel has set this time, not the host or the program.
-  [[nodiscard]] static bool is_real(std::int64_t seconds);
+  [[nodiscard]] bool is_real(std::int64_t seconds, std::int64_t nanoseconds) const;
+  void keep(const timespec& time);  // the program sets this one
+
+  void hide_from(const std::shared_ptr<InotifyQueue>& watcher) { watchers_.emplace_back(watcher); }
 
  private:
   std::string folder_;
-  std::map<std::string, core::Duration> noted_;  // by path
+  std::map<std::string, core::Duration> noted_;           // by path
+  std::set<std::pair<std::int64_t, std::int64_t>> kept_;  // virtual times that lie near the real date
+  std::vector<std::weak_ptr<InotifyQueue>> watchers_;
 };
 
 }  // namespace tools::program

@@ -9,16 +9,16 @@
 
 namespace tools::program {
 
-struct SignalState {
-  std::uint64_t pending = 0;  // bit n - 1: signal n has been sent to the thread or its process
-  std::uint64_t blocked = 0;
-  std::uint64_t ignored = 0;  // a traced thread gets them all the same, but they interrupt nothing
+// Sets of signals have bit n - 1 for signal n. REQUIRES: the thread is stopped.
+std::uint64_t pending_signals(pid_t thread);  // for it or its process
+std::uint64_t blocked_signals(pid_t thread);
+void block_signals(pid_t thread, std::uint64_t blocked);
+// One would interrupt a call; by default, one with the thread's own mask. A traced thread also gets the signals that it
+// ignores, but they do not count.
+bool has_deliverable_signal(pid_t thread, std::optional<std::uint64_t> blocked = std::nullopt);
 
-  [[nodiscard]] std::uint64_t deliverable() const { return deliverable(blocked); }
-  // While a call waits that blocks these instead.
-  [[nodiscard]] std::uint64_t deliverable(std::uint64_t by_call) const { return pending & ~(by_call | ignored); }
-};
-SignalState read_signals(pid_t thread);
+enum class Disposition : std::uint8_t { ignores, catches, stops, ends };
+Disposition disposition_of(pid_t thread, int signal);
 
 // The kernel gives a signal for a process to its first thread, unless that blocks it. But it passes over threads that
 // a tracer has stopped, so the host has to name the thread. 0: leave it to the kernel.

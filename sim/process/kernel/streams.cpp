@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include <array>
+#include <climits>
 #include <utility>
 
 namespace tools::program {
@@ -56,13 +57,14 @@ Streams::Streams() : log_(memfd_create("stderr", MFD_CLOEXEC)) {
   if (!log_ || fcntl(log_.get(), F_SETFL, O_APPEND) != 0 || fstat(output_.get(), &output_status_) != 0 ||
       fstat(log_.get(), &log_status_) != 0)
     throw ProgramError("there is no memory for the program's log");
-  fcntl(input_writer_.get(), F_SETPIPE_SZ, kPipeSize);
   set_nonblocking(input_writer_);
   set_nonblocking(output_reader_);
 }
 
 void Streams::write_line(std::string line) {
   line += '\n';
+  if (line.size() > PIPE_BUF)
+    fcntl(input_writer_.get(), F_SETPIPE_SZ, kPipeSize);  // a user's pipes have a limit together
   lines_.push_back(std::move(line));
 }
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/process/kernel/program.hpp"
+
 namespace tools::program {
 namespace {
 
@@ -17,26 +19,59 @@ Thread* take_first(std::deque<Thread*>& queue) {
 
 }  // namespace
 
-Process& ThreadTable::add_process(pid_t id, Process* parent) {
-  auto process = std::make_unique<Process>();
-  process->id = id;
-  process->shown_id = next_shown_id_++;
-  process->handle = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)));
-  process->parent = parent;
-  if (parent != nullptr) process->patches = parent->patches, process->lookups_seen = parent->lookups_seen;
-  return *processes_.emplace_back(std::move(process));
+std::string Thread::name() const {
+  return process->name + "[" + std::to_string(process->shown_id) +
+         (shown_id == process->shown_id ? "" : "/" + std::to_string(shown_id)) + "]";
+}
+
+pid_t ThreadTable::new_id() {
+  constexpr pid_t kEnd = 32'768, kAfterEnd = 300;  // as by default in Linux
+  for (;;) {
+    if (next_shown_id_ == kEnd) next_shown_id_ = kAfterEnd;
+    const pid_t id = next_shown_id_++;
+    const auto uses_it = [id](const Process* one) {
+      return one->shown_id == id || one->group == id || one->session == id;
+    };
+    if (find_shown(id) == nullptr && std::ranges::none_of(processes_, uses_it)) return id;
+  }
+}
+
+Process& ThreadTable::add_process(pid_t id, Program& program, Process* parent) {
+  Process& process = ever_.emplace_back();
+  process.id = id;
+  process.shown_id = new_id();
+  process.group = process.shown_id;
+  process.program = &program;
+  process.handle = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)));
+  process.parent = parent;
+  if (parent != nullptr) static_cast<Inherited&>(process) = *parent;
+  processes_.push_back(&process);
+  by_real_id_[id] = &process;
+  return process;
+}
+
+Process* ThreadTable::find_real_process(pid_t id) const {
+  const auto found = by_real_id_.find(id);
+  return found == by_real_id_.end() ? nullptr : found->second;
+}
+
+pid_t ThreadTable::shown_id_of(pid_t real) const {
+  const Process* const process = find_real_process(real);
+  return process != nullptr ? process->shown_id : real;
 }
 
 Thread& ThreadTable::add_thread(pid_t id, Process& process) {
   Thread& thread = *threads_.emplace_back(std::make_unique<Thread>());
   thread.id = id;
-  thread.shown_id = id == process.id ? process.shown_id : next_shown_id_++;
+  thread.shown_id = id == process.id ? process.shown_id : new_id();
+  ++process.program->threads;
   thread.process = &process;
   ready_.push_back(&thread);
   return thread;
 }
 
 void ThreadTable::remove(Thread& thread) {
+  --thread.process->program->threads;
   std::erase(waiting_, &thread);
   std::erase(ready_, &thread);
   std::erase(paused_, &thread);
@@ -56,7 +91,7 @@ Thread* ThreadTable::find_shown(pid_t shown_id) const {
 
 Process* ThreadTable::find_process(pid_t shown_id) const {
   for (const auto& one : processes_)
-    if (one->shown_id == shown_id) return one.get();
+    if (one->shown_id == shown_id) return one;
   return nullptr;
 }
 
@@ -85,8 +120,8 @@ void ThreadTable::wake_joining() {
   const std::vector<Thread*> waiting = waiting_;
   for (Thread* const one : waiting)
     if (const auto* const futex = one->awaits<FutexWait>();
-        futex != nullptr && read_value<std::uint32_t>(one->id, futex->address) != futex->value)
-      wake(*one, Resume::answer);
+        futex != nullptr && !one->process->ending && read_value<std::uint32_t>(one->id, futex->address) != futex->value)
+      wake(*one, one->wait->when_ready);
 }
 
 void ThreadTable::pause(Thread& thread, Resume how) {
@@ -109,6 +144,11 @@ Thread* ThreadTable::first_due() const {
   for (Thread* const one : waiting_)
     if (one->wait->until < (first == nullptr ? core::Instant::never() : first->wait->until)) first = one;
   return first;
+}
+
+bool ThreadTable::is_orphaned(pid_t group) const {
+  return std::ranges::none_of(processes_,
+                              [&](const Process* one) { return one->group == group && !one->ended && one->is_job(); });
 }
 
 }  // namespace tools::program

@@ -1,7 +1,8 @@
-// The processes and threads of a program: who can run, who waits, and for what. No thread ever waits in the kernel: one
+// The processes and threads of a machine: who can run, who waits, and for what. No thread ever waits in the kernel: one
 // that has to wait stays stopped at its system call, and only this table knows.
 #pragma once
 
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/types.h>
 
@@ -22,27 +23,50 @@
 
 namespace tools::program {
 
-struct Process {
-  pid_t id = 0;
-  pid_t shown_id = 0;         // what the program sees; the same in each run
-  Descriptor handle;          // a pidfd
-  Process* parent = nullptr;  // null: not of this program
+class HostFile;
+struct Program;
+
+// What a child gets from its parent.
+struct Inherited {
+  Program* program = nullptr;
+  std::string name;  // of its executable
+  pid_t group = 0, session = 1;
   InstructionPatches patches;
+  std::vector<std::weak_ptr<HostFile>> polled_files;  // to be refreshed before epoll looks at them
+  bool lookups_seen = false;                          // see watch_lookups()
+};
+
+struct Process : Inherited {
+  pid_t id = 0;
+  pid_t shown_id = 0;               // what the program sees; the same in each run
+  Descriptor handle;                // a pidfd
+  Process* parent = nullptr;        // null: process 1
   std::map<int, SharedFile> files;  // see file_at()
-  bool lookups_seen = false;        // see watch_lookups()
-  bool replaced = false;            // it has called exec, and so left the memory of its parent
-  bool ending = false;              // as a whole: none of its threads will run again
-  bool leader_left = false;         // its first thread has ended for the program, but others go on
+  core::Instant started;
+  core::Duration used, used_by_children;  // processor time
+  std::uint64_t calls = 0;                // with kTimed
+  int parent_death_signal = 0;
+  bool adopts_orphans = false;
+  bool stopped = false;      // by a signal
+  int news = 0;              // that it has stopped or continued, as waitpid() gives it; 0: its parent knows
+  bool replaced = false;     // it has called exec, and so left the memory of its parent
+  bool ending = false;       // as a whole: none of its threads will run again
+  bool leader_left = false;  // its first thread has ended for the program, but others go on
   bool ended = false;
-  bool collected = false;  // its parent has waited for it
-  int status = 0;          // as waitpid() gives it, once ended
+  int status = 0;  // as waitpid() gives it, once ended
+
+  [[nodiscard]] bool is_job() const {
+    return parent != nullptr && parent->group != group && parent->session == session;
+  }
+  // Its id, or the negative one of its group.
+  [[nodiscard]] bool is_meant_by(pid_t target) const { return target == shown_id || target == -group; }
 };
 
 struct Thread {
   pid_t id = 0;
   pid_t shown_id = 0;  // what the program sees; the same in each run
   Process* process = nullptr;
-  const Process* new_child = nullptr;          // that it is about to return from vfork() with
+  pid_t new_child = 0;                         // that it is about to return from vfork() with
   const CallRow* row = nullptr;                // of its last system call
   Registers stopped{};                         // at the begin of its system call
   Registers call{};                            // the same, as changed by the host
@@ -58,7 +82,19 @@ struct Thread {
   int naps = 0;                // very short sleeps in a row
   int timeless_calls = 0;      // in a row
   int interruptions = 0;       // by the watchdog, since its last system call
+  int patience_ms = 1'000;     // of the watchdog
+  core::Instant began;         // its present call
+  core::Duration used;         // processor time
+  core::Instant charged;       // until when its running is counted in that
+  std::uint64_t looked = 0;    // Machine::changes when its wait was last looked at
 
+  // It has run until now.
+  void charge(core::Instant now) {
+    const core::Duration time = now - std::exchange(charged, now);
+    used = used + time;
+    process->used = process->used + time;
+  }
+  [[nodiscard]] std::string name() const;  // "etcd[2210]", or "etcd[2210/2213]" if it is not the first thread
   // Null: it waits for something else, or not at all.
   template <class What>
   What* awaits() {
@@ -71,14 +107,20 @@ class ThreadTable {
   // `first_id`: what the first process sees as its own id; the others count up from there.
   explicit ThreadTable(pid_t first_id) : next_shown_id_(first_id) {}
 
-  Process& add_process(pid_t id, Process* parent);
-  Thread& add_thread(pid_t id, Process& process);  // it can run
+  Process& add_process(pid_t id, Program& program, Process* parent);
+  void forget(const Process& process) { std::erase(processes_, &process); }  // nobody will wait for it
+  Thread& add_thread(pid_t id, Process& process);                            // it can run
   void remove(Thread& thread);
 
   [[nodiscard]] Thread* find(pid_t id) const;
   [[nodiscard]] Thread* find_shown(pid_t shown_id) const;
-  [[nodiscard]] Process* find_process(pid_t shown_id) const;  // an ended one too
-  [[nodiscard]] const std::vector<std::unique_ptr<Process>>& processes() const { return processes_; }
+  [[nodiscard]] Process* find_process(pid_t shown_id) const;  // a zombie too
+  [[nodiscard]] Process* find_real_process(pid_t id) const;   // a forgotten one too
+  [[nodiscard]] pid_t shown_id_of(pid_t real) const;          // the same id, if it is of no such process
+  // No member has a parent in another group of its session, which could continue it.
+  [[nodiscard]] bool is_orphaned(pid_t group) const;
+  [[nodiscard]] pid_t next_id() const { return next_shown_id_; }
+  [[nodiscard]] const std::vector<Process*>& processes() const { return processes_; }
   [[nodiscard]] const std::vector<std::unique_ptr<Thread>>& all() const { return threads_; }  // oldest first
   [[nodiscard]] const std::vector<Thread*>& waiting() const { return waiting_; }              // who waits longest first
   [[nodiscard]] std::size_t count(const Process& process) const;
@@ -92,12 +134,16 @@ class ThreadTable {
   // It could run, but has run too far ahead of the simulation.
   void pause(Thread& thread, Resume how);
   [[nodiscard]] Thread* take_paused();  // null: none
-  [[nodiscard]] bool any_paused() const { return !paused_.empty(); }
+  [[nodiscard]] Thread* first_paused() const { return paused_.empty() ? nullptr : paused_.front(); }
   // The thread that waits for the earliest time; null if none waits for a time.
   [[nodiscard]] Thread* first_due() const;
 
  private:
-  std::vector<std::unique_ptr<Process>> processes_;
+  pid_t new_id();
+
+  std::deque<Process> ever_;  // waits and signals refer to forgotten ones
+  std::vector<Process*> processes_;
+  std::map<pid_t, Process*> by_real_id_;
   std::vector<std::unique_ptr<Thread>> threads_;
   std::vector<Thread*> waiting_;
   std::deque<Thread*> ready_, paused_;

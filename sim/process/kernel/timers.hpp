@@ -7,36 +7,36 @@
 
 #include "core/base/time.hpp"
 #include "sim/process/kernel/threads.hpp"
-#include "sim/process/tracee/descriptor.hpp"
 
 namespace tools::program {
+
+class TimerFile;
 
 struct Timer {
   enum class Kind : std::uint8_t { posix, interval, descriptor };
 
-  Process* process = nullptr;
+  Process* process = nullptr;  // null for a descriptor
   Kind kind = Kind::posix;
   int number = 0;           // the program's name for it
   int clock = 0;            // that absolute times refer to
   int signal = 0;           // 0: none
   pid_t thread = 0;         // that gets the signal; 0: any
   std::uint64_t value = 0;  // that comes with the signal
-  Descriptor file{};        // an eventfd, which the program takes for its timerfd
+  std::weak_ptr<TimerFile> file{};
   core::Instant due = core::Instant::never();
   core::Duration interval{};  // 0: once
 };
 
 class Timers {
  public:
-  // Replaces one of the same process, kind and number, which the program must have closed.
   Timer& add(Timer timer);
   void remove(const Process& process, Timer::Kind kind, int number);
-  [[nodiscard]] Timer* find(const Process& process, Timer::Kind kind, int number);
+  void remove_all(const Process& process, Timer::Kind kind);
+  [[nodiscard]] Timer* find(const Process* process, Timer::Kind kind, int number);
   [[nodiscard]] int next_number() { return next_number_++; }
 
   [[nodiscard]] core::Instant next_due() const;
-  // Lets all timers fire that are due. True if there were any. Sets `signals_sent` if one has sent a signal.
-  bool fire(core::Instant now, bool& signals_sent);
+  [[nodiscard]] std::vector<Timer>& all() { return timers_; }
 
  private:
   std::vector<Timer> timers_;

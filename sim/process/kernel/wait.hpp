@@ -33,7 +33,7 @@ struct SleepWait {
   Address left = 0;  // gets the rest of the time if a signal comes first; 0: nothing does
 };
 struct FutexWait {
-  const Process* process = nullptr;  // null: shared between processes
+  bool shared = false;  // between processes
   Address address = 0;
   std::uint32_t value = 0;
   std::uint32_t bits = ~0U;
@@ -46,13 +46,26 @@ struct PollWait {  // also of select()
 };
 struct EpollWait {};
 struct ChildWait {
-  pid_t id = 0;  // not positive: any
+  pid_t id = -1;  // as for wait4()
+  int options = 0;
 };
 struct VforkWait {
   const Process* child = nullptr;
 };
 struct SignalWait {
   std::uint64_t blocked = 0;
+};
+struct FifoWait {  // for its other end
+  std::pair<dev_t, ino_t> file;
+  int mode = 0;  // O_RDONLY or O_WRONLY
+};
+struct RetryWait {  // the call is tried again after each of Machine::changes
+  std::string_view what;
+  const Process* holder = nullptr;  // of a record lock
+};
+struct ContinueWait {};     // its process is stopped
+struct SpinWait {           // it has computed for long, and may spin until another thread does something
+  std::uint64_t calls = 0;  // see Process
 };
 struct SyncWait {
   enum class Of : std::uint8_t { files, names, all };
@@ -63,7 +76,7 @@ struct SyncWait {
 };
 
 using Awaited = std::variant<TurnWait, SleepWait, FutexWait, FileWait, PollWait, EpollWait, ChildWait, VforkWait,
-                             SignalWait, SyncWait>;
+                             SignalWait, FifoWait, RetryWait, ContinueWait, SpinWait, SyncWait>;
 
 struct Wait {
   Awaited what{};  // it has not come when the wait begins
@@ -75,10 +88,16 @@ struct Wait {
   bool keeps_file = false;                // Thread::file stays open, even if another thread closes its descriptor
 };
 
-struct MakeCall {};  // the kernel makes it, with the arguments as they are now, and returns at once
-struct CallMade {};  // the kernel has made it already
-struct Answer {      // it is skipped
-  long value = 0;    // its result, or -errno
+inline Wait retry(RetryWait what) {
+  return {.what = what, .when_ready = Resume::handle_again};
+}
+
+struct MakeCall {};              // the kernel makes it, with the arguments as they are now, and returns at once
+struct CallMade {                // the kernel has made it already
+  std::optional<long> result{};  // in place of the kernel's
+};
+struct Answer {    // it is skipped
+  long value = 0;  // its result, or -errno
 };
 using Outcome = std::variant<MakeCall, CallMade, Answer, Wait>;
 

@@ -24,10 +24,11 @@ Thread* Scheduler::best_ready() {
 
 // Most calls stop no thread, such as writes to the log. To reach them too, half of the switches are put off, and until
 // then every call stops.
-bool Scheduler::switches_here() {
+bool Scheduler::switches_here(const Thread& thread) {
   if (!machine_.clock.pass_point()) return false;
-  const bool switches = machine_.switches_threads();
-  machine_.clock.set_points(switches ? machine_.order.points_to_next_switch() : ThreadOrder::kNoSwitch);
+  const bool switches = machine_.order.is_random() && thread.process->program->can_race();
+  machine_.clock.set_points(machine_.switches_threads() ? machine_.order.points_to_next_switch()
+                                                        : ThreadOrder::kNoSwitch);
   switch_put_off_ = switches && machine_.order.one_in(2);
   return switches && !switch_put_off_;
 }

@@ -13,4 +13,6 @@ bool wait_is_over(const Call& call);
 void on_wait_timeout(const Call& call);
 void on_wait_signal(const Call& call);
 
+std::string wait_text(const Call& call);  // "waits for input from pipe 3"
+
 }  // namespace tools::program

@@ -124,6 +124,7 @@ void Bells::ring() {
     if (found == bells_.end()) continue;
     raise_bell(found->second, true);
     found->second.owner.woken = true;
+    ++found->second.owner.changes;
   }
 }
 

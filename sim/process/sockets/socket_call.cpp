@@ -31,8 +31,8 @@ long SocketCall::read_address(Address at, std::size_t size, sim::sockets::Endpoi
   if (IN6_IS_ADDR_UNSPECIFIED(&six) || IN6_IS_ADDR_LOOPBACK(&six)) return 0;
   if (IN6_IS_ADDR_V4MAPPED(&six)) return socket.options.v6_only ? -ENETUNREACH : 0;
   std::array<char, INET6_ADDRSTRLEN> text{};
-  call.machine.warn("uses the IPv6 address " + std::string{inet_ntop(AF_INET6, &six, text.data(), text.size())} +
-                    ", but only :: and ::1 are simulated; use a node's {name} or {address}");
+  call.warn("uses the IPv6 address " + std::string{inet_ntop(AF_INET6, &six, text.data(), text.size())} +
+            ", but only :: and ::1 are simulated; use a node's {name} or {address}");
   return -EADDRNOTAVAIL;
 }
 
@@ -73,7 +73,7 @@ Outcome SocketCall::wait(For what, int flags, int late) const {
 
 void SocketCall::on_progress() const {
   bell.looks_in_vain = 0;
-  call.machine.idle.reset();
+  call.program().idle.reset();
 }
 
 }  // namespace tools::program

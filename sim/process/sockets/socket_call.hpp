@@ -9,18 +9,6 @@
 
 namespace tools::program {
 
-template <class T>
-std::string bytes_of(const T& value) {
-  return {reinterpret_cast<const char*>(&value), sizeof value};
-}
-
-template <class T>
-T value_in(std::string_view bytes) {  // with zeros for what is missing
-  T value{};
-  bytes.copy(reinterpret_cast<char*>(&value), sizeof value);
-  return value;
-}
-
 // Room in the program for an address or an option; `size_at` holds its size.
 struct Buffer {
   Address at = 0, size_at = 0;

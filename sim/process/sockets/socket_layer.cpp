@@ -74,9 +74,8 @@ std::optional<Outcome> open_socket(const Call& call) {
   const bool udp = internet && type == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP);
   if (!tcp && !udp && !netlink) {
     if (protocol != kMultipath)
-      call.machine.warn("asks for a socket of family " + std::to_string(family) + ", type " + std::to_string(type) +
-                        " and protocol " + std::to_string(protocol) +
-                        ", which is not simulated; use TCP, UDP or Unix sockets");
+      call.warn("asks for a socket of family " + std::to_string(family) + ", type " + std::to_string(type) +
+                " and protocol " + std::to_string(protocol) + ", which is not simulated; use TCP, UDP or Unix sockets");
     return Answer{internet ? -EPROTONOSUPPORT : -EAFNOSUPPORT};
   }
   using sim::sockets::Protocol;
@@ -135,11 +134,11 @@ Outcome peer_address(const SocketCall& on) {
   return tell_address(on, on.socket.peer);
 }
 
-std::optional<Outcome> control_file(const Call& call) {
+std::optional<Outcome> ask_interfaces(const Call& call) {
   const bool of_interface = call.number(1) >= SIOCADDRT && call.number(1) <= (SIOCADDRT | 0xFF);
   if (of_interface && S_ISSOCK(file_of(call).about.st_mode))
     return ask_interface(call, call.layers().sockets->stack().address());
-  return file_of(call).object->control(call);
+  return std::nullopt;
 }
 
 std::optional<Outcome> by_socket(const Call& call, SocketHandler* network, UnixStep local) {

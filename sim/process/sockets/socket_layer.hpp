@@ -36,7 +36,7 @@ std::optional<Outcome> on_unix(const Call& call) {
   return by_socket(call, nullptr, Local);
 }
 
-CallStep open_socket, control_file;
+CallStep open_socket, ask_interfaces;
 SocketHandler bind_socket, listen_at, connect_to, accept_from, shut_down, own_address, peer_address;
 
 }  // namespace tools::program

@@ -98,9 +98,9 @@ void warn_of_option(const SocketCall& on, const std::string& result) {
                                                   {IPPROTO_IPV6, "IPPROTO_IPV6"}};
   const int level = on.call.number(1);
   if (!on.bell.netlink)
-    on.call.machine.warn("uses socket option " + std::to_string(on.call.number(2)) + " of level " +
-                         (kLevels.contains(level) ? kLevels.at(level) : std::to_string(level)) +
-                         ", which is not simulated and " + result + "; turn it off if the server depends on it");
+    on.call.warn("uses socket option " + std::to_string(on.call.number(2)) + " of level " +
+                 (kLevels.contains(level) ? kLevels.at(level) : std::to_string(level)) +
+                 ", which is not simulated and " + result + "; turn it off if the server depends on it");
 }
 
 Answer change_groups(Options& options, in_addr address, bool joins) {

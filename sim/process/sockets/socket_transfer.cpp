@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <csignal>
 
+#include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/sockets/socket_call.hpp"
 
 namespace tools::program {
@@ -13,30 +14,6 @@ namespace {
 
 using For = SocketCall::For;
 using Parts = std::vector<MemoryPart>;
-
-// Calls `move(address, place in the range, size)` for each piece of a range of the parts. False: one has failed.
-bool for_range(const Parts& parts, std::size_t skip, std::size_t count, const auto& move) {
-  std::size_t done = 0;
-  for (const MemoryPart& part : parts) {
-    const std::size_t skipped = std::min(skip, part.size), size = std::min(part.size - skipped, count - done);
-    if (!move(part.at + skipped, done, size)) return false;
-    skip -= skipped, done += size;
-  }
-  return true;
-}
-
-bool scatter(const SocketCall& on, const Parts& parts, std::string_view bytes) {
-  return for_range(parts, on.call.thread.transferred, bytes.size(), [&](Address to, std::size_t at, std::size_t size) {
-    return write_memory(on.thread, to, bytes.data() + at, size);
-  });
-}
-
-bool gather(const SocketCall& on, const Parts& parts, std::string& bytes) {
-  return for_range(parts, on.call.thread.transferred, bytes.size(),
-                   [&](Address from, std::size_t at, std::size_t size) {
-                     return read_memory(on.thread, from, bytes.data() + at, size);
-                   });
-}
 
 // What a call has transferred before it waited counts more than what happens now.
 Answer result_of(const SocketCall& on, long otherwise) {
@@ -54,7 +31,7 @@ Outcome receive_stream(const SocketCall& on, const Parts& parts, int flags) {
     if (there == -EAGAIN) return on.wait(For::input, flags, EAGAIN);
     if (there <= 0) return result_of(on, there);
     const std::string_view bytes = on.socket.connection->input().substr(0, room - done);
-    if ((flags & MSG_TRUNC) == 0 && !scatter(on, parts, bytes)) return result_of(on, -EFAULT);
+    if ((flags & MSG_TRUNC) == 0 && !scatter(on.call, parts, bytes)) return result_of(on, -EFAULT);
     done += bytes.size();
     if (!peeks) on.stack.consume(on.socket, bytes.size()), on.on_progress();
   }
@@ -103,7 +80,7 @@ Outcome receive(const SocketCall& on, const Parts& parts, int flags, Buffer send
   if (on.socket.datagrams.empty()) return on.wait(For::input, flags, EAGAIN);
   const sim::sockets::Packet& packet = on.socket.datagrams.front();
   const std::string_view bytes = std::string_view{packet.bytes}.substr(0, size_of(parts));
-  if (!scatter(on, parts, bytes)) return Answer{-EFAULT};
+  if (!scatter(on.call, parts, bytes)) return Answer{-EFAULT};
   sender.fill(on.thread, on.address_bytes(packet.from));
   complete_header(on, header, control_of(on, packet), bytes.size() < packet.bytes.size() ? MSG_TRUNC : 0);
   const Answer size{(flags & MSG_TRUNC) != 0 ? std::ssize(packet.bytes) : std::ssize(bytes)};
@@ -122,7 +99,8 @@ Outcome send_stream(const SocketCall& on, std::size_t size, int flags, const aut
     const long sent = on.stack.write(on.socket, bytes);
     if (sent == -EAGAIN && (done == 0 || on.may_wait(flags))) return on.wait(For::output, flags, EAGAIN);
     if (sent == -EPIPE && done == 0 && (flags & MSG_NOSIGNAL) == 0)
-      syscall(SYS_tgkill, on.call.process().id, on.thread, SIGPIPE);
+      send_signal(on.call.machine, on.call.process(), signal_from(on.call.machine, on.call.process(), SIGPIPE),
+                  &on.call.thread);
     if (sent < 0) return result_of(on, sent);
     done += static_cast<std::size_t>(sent);
     on.on_progress();
@@ -132,14 +110,13 @@ Outcome send_stream(const SocketCall& on, std::size_t size, int flags, const aut
 
 Outcome send(const SocketCall& on, const Parts& parts, int flags, MemoryPart receiver = {}) {
   if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0 || (!on.is_stream() && (flags & MSG_MORE) != 0)) {
-    on.call.machine.warn(
-        "sends with MSG_OOB, MSG_FASTOPEN or (for UDP) MSG_MORE, which are not simulated; send without them");
+    on.call.warn("sends with MSG_OOB, MSG_FASTOPEN or (for UDP) MSG_MORE, which are not simulated; send without them");
     return Answer{-EOPNOTSUPP};
   }
   if (on.is_stream())
-    return send_stream(on, size_of(parts), flags, [&](std::string& bytes) { return gather(on, parts, bytes); });
+    return send_stream(on, size_of(parts), flags, [&](std::string& bytes) { return gather(on.call, parts, bytes); });
   std::string bytes(std::min(size_of(parts), sim::sockets::Stack::kMostDatagram + 1), '\0');
-  if (!gather(on, parts, bytes)) return Answer{-EFAULT};
+  if (!gather(on.call, parts, bytes)) return Answer{-EFAULT};
   if (on.bell.netlink) return answer_netlink(on, bytes), Answer{std::ssize(bytes)};
   sim::sockets::Endpoint to = on.socket.peer;
   if (receiver.at != 0 && static_cast<socklen_t>(receiver.size) != 0) {
@@ -159,11 +136,10 @@ Outcome send_file(const SocketCall& on) {
   const Address offset = call.argument(2);
   const off_t from = offset != 0 ? read_value<off_t>(on.thread, offset) : lseek(file.get(), 0, SEEK_CUR);
   const auto left = static_cast<std::size_t>(std::max<off_t>(about.st_size - from, 0));
-  if (!call.thread.on_return)
-    after_call(call, [call, offset, from, number = call.number(1)](long sent) {
-      if (sent > 0 && offset != 0) write_value(call.thread.id, offset, from + sent);
-      if (sent > 0 && offset == 0) lseek(copy_file(call.process(), number).get(), from + sent, SEEK_SET);
-    });
+  after_call(call, [call, offset, from, number = call.number(1)](long sent) {
+    if (sent > 0 && offset != 0) write_value(call.thread.id, offset, from + sent);
+    if (sent > 0 && offset == 0) lseek(copy_file(call.process(), number).get(), from + sent, SEEK_SET);
+  });
   return send_stream(on, std::min<std::size_t>(call.argument(3), left), 0, [&](std::string& bytes) {
     return pread(file.get(), bytes.data(), bytes.size(), from + static_cast<off_t>(call.thread.transferred)) ==
            std::ssize(bytes);

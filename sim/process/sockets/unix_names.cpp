@@ -18,7 +18,6 @@ UnixNames::UnixNames(FileView& view, const std::string& unique) : view_{view} {
 }
 
 std::optional<Outcome> UnixNames::use_name(const Call& call) {
-  any_bound_ = any_bound_ || call.which() == SYS_bind;
   return translate(call, 1, call.argument(1), call.argument(2));
 }
 
@@ -46,8 +45,8 @@ std::optional<Outcome> UnixNames::translate(const Call& call, int argument, Regi
     if (!view_.is_in_directory(name) && !view_.is_copy(name)) return Answer{-ENOENT};
     if (name == path) return std::nullopt;
     if (name.size() >= sizeof(sockaddr_un::sun_path)) {
-      call.machine.warn("cannot use the socket " + path +
-                        ", whose real path is too long; use a relative path, or a shorter TMPDIR");
+      call.warn("cannot use the socket " + path +
+                ", whose real path is too long; use a relative path, or a shorter TMPDIR");
       return Answer{-ENAMETOOLONG};
     }
   }

@@ -12,16 +12,12 @@ class UnixNames {
 
   CallStep use_name, send_to, translate_header, send_many, tell_name;
 
-  // Some socket has a name, so the computer's programs may talk to each other unseen.
-  [[nodiscard]] bool any_bound() const { return any_bound_; }
-
  private:
   // Replaces a sockaddr_un by one that lies in the room of this argument.
   std::optional<Outcome> translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size);
 
   FileView& view_;
   std::string prefix_;  // of abstract names
-  bool any_bound_ = false;
 };
 
 }  // namespace tools::program

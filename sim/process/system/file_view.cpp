@@ -95,9 +95,8 @@ std::variant<std::string, Answer> FileView::make_copy(const Call& call, const st
   const bool is_directory = fs::is_directory(path, ignored);
   if (is_directory && (call.which() == SYS_mkdir || call.which() == SYS_mkdirat)) return Answer{-EEXIST};
   if (!is_within(path, "/dev/shm") && call.which() != SYS_bind)
-    call.machine.warn(
-        "writes to " + path +
-        ", outside its directory; it gets a private copy, which no disk fault touches. Use a relative path");
+    call.warn("writes to " + path +
+              ", outside its directory; it gets a private copy, which no disk fault touches. Use a relative path");
   if (is_directory) return Answer{-EROFS};
   if (!fs::is_directory(fs::path{path}.parent_path(), ignored)) return Answer{-ENOENT};
   const fs::path copy = copies_ + path;

@@ -70,7 +70,8 @@ std::optional<std::string> fixed_file(const std::string& path, const Call& call,
   if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return subnet.names[self] + "\n";
   if (path == "/etc/machine-id") return machine.hex() + "\n";
   if (path == "/proc/sys/kernel/random/boot_id") return uuid_of(machine);
-  if (path == "/proc/sys/kernel/random/uuid") return uuid_of({call.machine.random.next(), call.machine.random.next()});
+  if (path == "/proc/sys/kernel/random/uuid")
+    return uuid_of({call.program().random.next(), call.program().random.next()});
   if (path == "/proc/uptime") return std::to_string(uptime_of(call)) + ".00 0.00\n";
   if (path == "/proc/self/stat")
     return id +

@@ -11,7 +11,7 @@ namespace tools::program {
 
 // Each computer has these.
 constexpr std::string_view kNodeDirectory = "/node";
-constexpr unsigned kUserId = 1000, kOpenFiles = 16'384;
+constexpr unsigned kOpenFiles = 16'384;
 constexpr std::uint64_t kMemory = std::uint64_t{4} << 30, kFreeMemory = std::uint64_t{3} << 30;
 
 // The text of a file; those of processes are named by /proc/self. No value: it is not one of them.

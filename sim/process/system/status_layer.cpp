@@ -56,7 +56,7 @@ void show(struct statx& file, const ShownStatus& shown) {
 }
 
 bool is_terminal(const Call& call) {
-  return call.machine.on_terminal && key_of(call.machine.streams.output_status()) == key_of(file_of(call).about);
+  return call.program().on_terminal && key_of(call.program().streams.output_status()) == key_of(file_of(call).about);
 }
 
 // As in ext4, it is a hash of the name: so it stays valid while a program removes what it has listed.

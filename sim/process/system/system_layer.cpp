@@ -12,7 +12,8 @@
 
 namespace tools::program {
 
-std::optional<Outcome> forbid(const Call& /*call*/) {
+std::optional<Outcome> forbid(const Call& call) {
+  call.program().refused.insert(call.thread.row->name);
   return Answer{-EPERM};
 }
 
@@ -44,10 +45,6 @@ std::optional<Outcome> three_ids(const Call& call) {
   return Answer{};
 }
 
-std::optional<Outcome> process_group(const Call& call) {
-  return Answer{call.machine.threads.processes().front()->shown_id};
-}
-
 std::optional<Outcome> limit_files(const Call& call) {
   const bool both = call.which() == SYS_prlimit64;
   if (call.number(both ? 1 : 0) != RLIMIT_NOFILE) return std::nullopt;
@@ -55,25 +52,8 @@ std::optional<Outcome> limit_files(const Call& call) {
   return Answer{};
 }
 
-// An id from a stale file must not reach a process of the real machine.
-std::optional<Outcome> signal_own(const Call& call) {
-  const int target = call.number(0);
-  if (target == 0 || target == -1 || call.machine.threads.find_process(std::abs(target)) != nullptr)
-    return std::nullopt;
-  return Answer{-ESRCH};
-}
-
-std::optional<Outcome> set_owner(const Call& call) {
-  if (call.number(1) != F_SETOWN || call.number(2) == 0) return std::nullopt;
-  const Process* const owner = call.machine.threads.find_process(std::abs(call.number(2)));
-  if (owner == nullptr) return Answer{-ESRCH};
-  call.argument(2) = static_cast<RegisterValue>(owner->id);
-  return std::nullopt;
-}
-
 std::optional<Outcome> share_with_machine(const Call& call) {
-  call.machine.warn(
-      "uses System V IPC, which is that of the real machine and outlives a crash; configure it to use mmap");
+  call.warn("uses System V IPC, which is that of the real machine and outlives a crash; configure it to use mmap");
   return std::nullopt;
 }
 

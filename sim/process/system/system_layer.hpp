@@ -7,7 +7,7 @@ namespace tools::program {
 
 CallStep forbid;   // it takes privileges
 CallStep succeed;  // and do nothing
-CallStep name_machine, describe_machine, user_id, three_ids, process_group, limit_files, signal_own, set_owner,
-    share_with_machine, sleep_coarsely, yield_coarsely;
+CallStep name_machine, describe_machine, user_id, three_ids, limit_files, share_with_machine, sleep_coarsely,
+    yield_coarsely;
 
 }  // namespace tools::program

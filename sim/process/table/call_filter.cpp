@@ -67,6 +67,8 @@ std::span<const sock_filter> filter_of() {
     FilterBuilder filter{kStop};
     for (const CallRow& row : all_calls())
       if (treatment_of(row, Within) == Treatment::native) filter.add(SCMP_ACT_ALLOW, row.number);
+    for (const int command : {F_DUPFD, F_GETFD, F_SETFD, F_GETFL, F_DUPFD_CLOEXEC})
+      filter.add(SCMP_ACT_ALLOW, SYS_fcntl, {{1, SCMP_CMP_EQ, static_cast<scmp_datum_t>(command), 0}});
     if (Within == Scope::program)
       allow_for_programs(filter);
     else

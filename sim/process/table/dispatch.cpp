@@ -10,7 +10,7 @@ namespace tools::program {
 namespace {
 
 Outcome refuse_unknown(const Call& call) {
-  call.machine.warn("makes the unknown system call " + std::to_string(call.which()) + ", which fails with ENOSYS");
+  call.warn("makes the unknown system call " + std::to_string(call.which()) + ", which fails with ENOSYS");
   return Answer{-ENOSYS};
 }
 
@@ -46,7 +46,8 @@ Treatment treatment_of(const CallRow& row, Scope scope) {
 Outcome handle_call(const Call& call) {
   const CallRow& row = *call.thread.row;
   for (int argument = 0; argument < Roles::kArguments; ++argument)
-    if (row.roles[argument] == Role::process) translate_process(call, argument);
+    if (row.roles[argument] == Role::process && !translate_process(call, argument) && call.machine.is_server())
+      return Answer{-ESRCH};
   if (call.machine.is_server())
     if (std::optional<Outcome> outcome = handle_for_server(call, row)) return std::move(*outcome);
   if (DiskLayer* const disk = call.layers().disk; disk != nullptr && row.steps.disk != nullptr)

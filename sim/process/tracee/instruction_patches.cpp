@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <cstring>
-#include <fstream>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "sim/process/tracee/memory_map.hpp"
 
 namespace tools::program {
 namespace {
@@ -45,16 +45,9 @@ RegisterValue& register_of(Registers& registers, int number) {
 
 void InstructionPatches::replace_all(pid_t thread) {
   replaced_.clear();
-  std::ifstream maps("/proc/" + std::to_string(thread) + "/maps");
-  for (std::string line; std::getline(maps, line);) {
-    std::istringstream fields(line);
-    Address begin = 0, end = 0;
-    std::string rights, offset, device, inode, path;
-    fields >> std::hex >> begin;
-    fields.ignore(1) >> end >> rights >> offset >> device >> inode >> path;
-    if (rights.size() > 2 && rights[2] == 'x' && path.starts_with('/') && !path.starts_with("/memfd"))
-      replace(thread, begin, end - begin);
-  }
+  for (const Mapping& one : read_mappings(thread))
+    if (one.rights[2] == 'x' && one.path.starts_with('/') && one.rights[3] == 'p')
+      replace(thread, one.begin, one.end - one.begin);
 }
 
 void InstructionPatches::replace(pid_t thread, Address begin, std::size_t size) {

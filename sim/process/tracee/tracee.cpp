@@ -9,6 +9,7 @@
 #include <climits>
 #include <cstring>
 #include <fstream>
+#include <sstream>
 
 namespace tools::program {
 namespace {
@@ -113,6 +114,23 @@ Address push_text(pid_t thread, const Registers& registers, const std::string& t
   const Address at = (registers.rsp - kRedZone - text.size() - 1) & ~Address{15};
   write_memory(thread, at, text.c_str(), text.size() + 1);
   return at;
+}
+
+std::string hex_text(std::uint64_t value) {
+  std::ostringstream text;
+  text << std::showbase << std::hex << value;
+  return text.str();
+}
+
+std::string read_proc(pid_t thread, const std::string& file) {
+  std::ostringstream text;
+  text << std::ifstream{"/proc/" + std::to_string(thread) + "/" + file}.rdbuf();
+  return text.str();
+}
+
+std::string name_of_thread(pid_t thread) {
+  const std::string line = read_proc(thread, "comm");
+  return line.substr(0, line.find('\n'));
 }
 
 }  // namespace tools::program

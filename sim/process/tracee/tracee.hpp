@@ -16,6 +16,14 @@ using Address = std::uint64_t;  // in the program's memory
 using Registers = user_regs_struct;
 using RegisterValue = decltype(Registers::rax);
 
+constexpr Address kCallInstruction = 2;  // bytes
+// With these a thread makes the call again at which it had stopped.
+inline Registers before_call(Registers stopped) {
+  stopped.rax = stopped.orig_rax;
+  stopped.rip -= kCallInstruction;
+  return stopped;
+}
+
 Registers read_registers(pid_t thread);
 void write_registers(pid_t thread, const Registers& registers);
 
@@ -33,6 +41,23 @@ template <class T>
 bool write_value(pid_t thread, Address to, const T& value) {
   return write_memory(thread, to, &value, sizeof value);
 }
+
+template <class T>
+std::string bytes_of(const T& value) {
+  return {reinterpret_cast<const char*>(&value), sizeof value};
+}
+
+template <class T>
+T value_in(std::string_view bytes) {  // with zeros for what is missing
+  T value{};
+  bytes.copy(reinterpret_cast<char*>(&value), sizeof value);
+  return value;
+}
+
+std::string hex_text(std::uint64_t value);  // "0x1f"
+
+std::string read_proc(pid_t thread, const std::string& file);  // in /proc/THREAD
+std::string name_of_thread(pid_t thread);
 
 // Up to its 0, or as long as a path can be.
 std::string read_text(pid_t thread, Address from);

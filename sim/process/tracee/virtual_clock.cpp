@@ -1,9 +1,9 @@
 #include "sim/process/tracee/virtual_clock.hpp"
 
 #include <elf.h>
-#include <fcntl.h>
 #include <sys/auxv.h>
 #include <sys/mman.h>
+#include <sys/shm.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
@@ -41,6 +41,11 @@ split_seconds:                   # rax = seconds in rax, rdx = the nanoseconds t
   divq %rcx
   ret
 bellwether_clock_gettime:        # (edi: clock, rsi: timespec*)
+  cmpl $11, %edi                 # the host answers for unknown clocks, and those of processor time
+  ja 4f
+  movl $0x40c, %ecx
+  btl %edi, %ecx
+  jc 4f
   call bellwether_clock_code
   jb 4f
   movl $0x921, %ecx              # clocks 0, 5, 8 and 11 show the date
@@ -152,10 +157,9 @@ void replace_vdso(pid_t thread, Address vdso) {
 
 }  // namespace
 
-VirtualClock::VirtualClock(core::Instant now) : memory_(memfd_create("clock", MFD_CLOEXEC)) {
-  void* place = MAP_FAILED;
-  if (memory_ && ftruncate(memory_.get(), kAllPages) == 0)
-    place = mmap(nullptr, kAllPages, PROT_READ | PROT_WRITE, MAP_SHARED, memory_.get(), 0);
+VirtualClock::VirtualClock(core::Instant now) : memory_(shmget(IPC_PRIVATE, kAllPages, 0700)) {
+  void* const place = shmat(memory_, nullptr, 0);
+  shmctl(memory_, IPC_RMID, nullptr);  // it goes with its last user
   if (place == MAP_FAILED) throw ProgramError("there is no memory for the program's clock");
   page_ = static_cast<Page*>(place);
   *page_ = {now.ns, now.ns, kReadCost.ns, kRealtimeStart.ns, kMonotonicStart.ns, INT64_MAX};
@@ -164,7 +168,7 @@ VirtualClock::VirtualClock(core::Instant now) : memory_(memfd_create("clock", MF
 }
 
 VirtualClock::~VirtualClock() {
-  munmap(page_, kAllPages);
+  shmdt(page_);
 }
 
 void VirtualClock::begin(core::Instant now) {
@@ -190,27 +194,17 @@ Address VirtualClock::lend(int argument, std::string_view bytes) {
   return kPageAddress + offset;
 }
 
+Address VirtualClock::scratch() {
+  return kPageAddress + kPageSize / 4;
+}
+
 Address VirtualClock::zeros() {
   return kPageAddress + kPageSize / 2;
 }
 
 bool VirtualClock::install(pid_t thread) const {
-  {
-    InjectedCalls injected(thread);
-    // By its path, since a descriptor would be seen by the program, and closed by some.
-    const std::string path = "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(memory_.get());
-    const auto here = static_cast<Address>(AT_FDCWD);
-    const long file = injected.call(SYS_openat, {here, injected.push_text(path), O_RDWR | O_CLOEXEC, 0, 0, 0});
-    if (file < 0) return false;
-    const auto descriptor = static_cast<Address>(file);
-    constexpr Address kShared = MAP_SHARED | MAP_FIXED_NOREPLACE;
-    const long data =
-        injected.call(SYS_mmap, {kPageAddress, kPageSize, PROT_READ | PROT_WRITE, kShared, descriptor, 0});
-    const long code = injected.call(SYS_mmap, {kPageAddress + kPageSize, kAllPages - kPageSize, PROT_READ | PROT_EXEC,
-                                               kShared, descriptor, kPageSize});
-    injected.call(SYS_close, {descriptor, 0, 0, 0, 0, 0});
-    if (data < 0 || code < 0) return false;
-  }
+  if (InjectedCalls(thread).call(SYS_shmat, {static_cast<Address>(memory_), kPageAddress, SHM_EXEC, 0, 0, 0}) < 0)
+    return false;
   replace_vdso(thread, auxiliary_value(thread, AT_SYSINFO_EHDR));
   return true;
 }

@@ -8,7 +8,6 @@
 #include <string_view>
 
 #include "core/base/time.hpp"
-#include "sim/process/tracee/descriptor.hpp"
 
 namespace tools::program {
 
@@ -42,6 +41,7 @@ class VirtualClock {
   // Clocks that show the date are ahead by so much from now on.
   void set_date(core::Duration ahead) { page_->realtime_start = (kRealtimeStart + ahead).ns; }
 
+  [[nodiscard]] core::Duration date() const { return {page_->now + page_->realtime_start}; }  // since 1970
   // What a clock showed at Instant{0}, by its number in clock_gettime().
   [[nodiscard]] core::Duration start_of(int clock) const;
   // When a clock shows this.
@@ -50,7 +50,8 @@ class VirtualClock {
   // Memory in the program for an argument of a call that is made at once. Below a thread's stack there is no room: a
   // goroutine may have a neighbour there. The bytes get a final 0, and are cut at the length of the longest path.
   std::uint64_t lend(int argument, std::string_view bytes);
-  static std::uint64_t zeros();  // a timeout of 0
+  static std::uint64_t zeros();    // a timeout of 0
+  static std::uint64_t scratch();  // 1 KiB for what such a call writes
 
   // Into a fresh program image: maps the page and replaces the vDSO's functions. False if the program cannot have it.
   [[nodiscard]] bool install(pid_t thread) const;
@@ -60,7 +61,7 @@ class VirtualClock {
     std::int64_t now, limit, read_cost, realtime_start, monotonic_start, points;
   };
 
-  Descriptor memory_;
+  int memory_;  // a System V segment, which a process can attach without any file
   Page* page_;
 };
 

@@ -22,11 +22,12 @@ class Watchdog {
 
   Watchdog();
 
-  void watch(pid_t process, pid_t thread);  // it runs now
+  // It runs now, and may take so much processor time: the machine may be busy.
+  void watch(pid_t process, pid_t thread, std::chrono::milliseconds patience);
   void rest() { thread_.store(0, std::memory_order_relaxed); }
   // Why it has stopped the thread by SIGSTOP, if it has.
-  Reason take_reason() { return reason_.exchange(Reason::none); }
-  [[nodiscard]] bool has_killed() const { return killed_; }
+  Reason take_reason() { return stopped_run_ == run_ ? reason_.exchange(Reason::none) : Reason::none; }
+  [[nodiscard]] bool has_killed(pid_t process) const { return killed_ == process; }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -39,10 +40,11 @@ class Watchdog {
   void loop(const std::stop_token& stop);
   [[nodiscard]] Reason check(pid_t thread, Observation& last) const;
 
-  std::atomic<pid_t> process_ = 0, thread_ = 0;
-  std::atomic<std::uint64_t> run_ = 0;  // counts calls of watch()
+  std::atomic<pid_t> process_ = 0, thread_ = 0, killed_ = 0;
+  std::atomic<std::int64_t> patience_ms_ = 0;
+  std::atomic<std::uint64_t> run_ = 0, stopped_run_ = 0;  // counts calls of watch()
   std::atomic<Reason> reason_ = Reason::none;
-  std::atomic<bool> stopped_before_ = false, killed_ = false;
+  std::atomic<bool> stopped_before_ = false;
   std::mutex mutex_;
   std::condition_variable_any wake_;
   std::jthread loop_thread_;  // the last member: it uses the others

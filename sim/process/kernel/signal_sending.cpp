@@ -1,0 +1,80 @@
+#include "sim/process/kernel/signal_sending.hpp"
+
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include "sim/process/kernel/robust_futexes.hpp"
+#include "sim/process/kernel/signals.hpp"
+
+namespace tools::program {
+namespace {
+
+// The kernel takes few codes from a sender. So the wanted one travels in si_errno, added to this.
+constexpr int kFromHost = 1 << 20;
+constexpr int kContinued = 0xffff;  // a status
+
+void tell_parent(Machine& machine, Process& child, int status) {
+  child.news = status;
+  ++machine.changes;
+  if (child.parent != nullptr) send_signal(machine, *child.parent, child_signal(machine, child, status));
+}
+
+}  // namespace
+
+void stop_process(Machine& machine, Process& process, int signal) {
+  if (!std::exchange(process.stopped, true)) tell_parent(machine, process, W_STOPCODE(signal));
+}
+
+void send_signal(Machine& machine, Process& process, siginfo_t info, const Thread* thread) {
+  const int signal = info.si_signo;
+  if (signal == 0 || process.ended || process.ending) return;
+  machine.signals_sent = true;
+  ++machine.changes;
+  if (signal == SIGSTOP) return stop_process(machine, process, signal);
+  if (signal == SIGCONT && std::exchange(process.stopped, false)) tell_parent(machine, process, kContinued);
+  if (signal == SIGKILL) {
+    release_robust_futexes(machine.threads, process);
+    process.ending = true;
+  }
+  info.si_errno = kFromHost + std::exchange(info.si_code, SI_QUEUE);
+  if (const pid_t receiver = thread != nullptr ? thread->id : preferred_thread(process, signal); receiver != 0)
+    syscall(SYS_rt_tgsigqueueinfo, process.id, receiver, signal, &info);
+  else
+    syscall(SYS_rt_sigqueueinfo, process.id, signal, &info);
+}
+
+siginfo_t signal_from(const Machine& machine, const Process& sender, int signal, int code) {
+  siginfo_t info{};
+  info.si_signo = signal;
+  info.si_code = code;
+  info.si_pid = sender.shown_id;
+  info.si_uid = machine.user();
+  return info;
+}
+
+siginfo_t child_signal(const Machine& machine, const Process& child, int status) {
+  const auto with = [&](int code, int value) {
+    siginfo_t info = signal_from(machine, child, SIGCHLD, code);
+    info.si_status = value;
+    return info;
+  };
+  if (WIFCONTINUED(status)) return with(CLD_CONTINUED, SIGCONT);
+  if (WIFSTOPPED(status)) return with(CLD_STOPPED, WSTOPSIG(status));
+  return WIFEXITED(status) ? with(CLD_EXITED, WEXITSTATUS(status)) : with(CLD_KILLED, WTERMSIG(status));
+}
+
+siginfo_t shown_signal(const Machine& machine, siginfo_t real) {
+  if (real.si_errno > kFromHost / 2) {
+    real.si_code = std::exchange(real.si_errno, 0) - kFromHost;
+    return real;
+  }
+  if (real.si_signo != SIGCHLD && real.si_code != SI_USER && real.si_code != SI_MESGQ) return real;
+  const Process* const sender = machine.threads.find_real_process(real.si_pid);
+  if (sender == nullptr) return real;
+  if (real.si_signo == SIGCHLD) return child_signal(machine, *sender, sender->status);
+  real.si_pid = sender->shown_id;
+  real.si_uid = machine.user();
+  return real;
+}
+
+}  // namespace tools::program

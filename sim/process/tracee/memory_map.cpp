@@ -1,0 +1,19 @@
+#include "sim/process/tracee/memory_map.hpp"
+
+#include <sstream>
+
+namespace tools::program {
+
+std::vector<Mapping> read_mappings(pid_t thread) {
+  std::vector<Mapping> all;
+  std::istringstream text{read_proc(thread, "maps")};
+  for (Mapping one; text >> std::hex >> one.begin;) {
+    text.ignore(1) >> one.end >> one.rights >> one.offset >> one.device >> one.inode;
+    std::getline(text, one.path);
+    one.path.erase(0, one.path.find_first_not_of(' '));
+    all.push_back(one);
+  }
+  return all;
+}
+
+}  // namespace tools::program
