@@ -106,6 +106,7 @@ void ProgramActor::run(core::Instant now, core::Effects& out) {
     text.text(line);
     output_.printed.push_back({self_, now, text.digest()});
     output_.count_printed(now, line.size());
+    output_.advise_on(line);
     pass_on(line, now, out);
   }
   if (const auto end = process_->ended())

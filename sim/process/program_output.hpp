@@ -50,6 +50,10 @@ struct ProgramOutput {
     if (warnings.size() < kMost && std::find(warnings.begin(), warnings.end(), text) == warnings.end())
       warnings.push_back(text);
   }
+  void advise_on(std::string_view line) {
+    if (line.find("not yet valid") != std::string_view::npos)
+      warn("a certificate is newer than the simulated date; set a later one, as in `date: 2027-01-01`");
+  }
   // Its last few lines. If it said more in its last moment, also how that began: Python names an error in the last
   // line, Go and Node.js in the first ones.
   [[nodiscard]] std::vector<std::string> last_words(core::Member node) const {

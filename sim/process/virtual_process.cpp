@@ -83,7 +83,9 @@ class VirtualProcess::Host {
                                               .output = streams.output(),
                                               .log = options.on_terminal ? streams.output() : streams.log(),
                                               .filter = program::make_call_filter(program::scope_of(options.layers)),
-                                              .environment = options.environment}));
+                                              .environment = options.environment,
+                                              .executable = options.executable,
+                                              .writable = options.writable}));
     return started;
   }
 

@@ -40,8 +40,10 @@ struct ProgramOptions {
   program::Layers layers{};      // they outlive the process
   // All its variables, as NAME=VALUE. If there are any, neither the caller's variables nor its folder matter.
   std::vector<std::string> environment{};
-  bool on_terminal = false;       // stderr is stdout, and no line there is a message
-  sim::ThreadSwitches threads{};  // its `node` is not looked at
+  bool on_terminal = false;             // stderr is stdout, and no line there is a message
+  sim::ThreadSwitches threads{};        // its `node` is not looked at
+  std::string executable{};             // where the first word of the command really is; "": there
+  std::vector<std::string> writable{};  // the directories of a server: see confinement.hpp
   // It runs on the same machine as this one. Then `threads` and all that follows here are not looked at.
   const VirtualProcess* beside = nullptr;
   int first_id = 0;                                      // of the machine's processes; 0: one that no real process has

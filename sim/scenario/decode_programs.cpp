@@ -10,6 +10,7 @@
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/program_names.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/start_date.hpp"
 #include "sim/scenario/test_scenario.hpp"
 
 namespace sim {
@@ -145,6 +146,19 @@ void decode_test(Fields& fields, Context& context) {
   if (context.scenario.test)
     context.problems.add(fields.key("test"), "test: the workload has one already; write a file for each");
   context.scenario.test = std::move(load);
+}
+
+void decode_date(Fields& fields, Context& context) {
+  std::string date;
+  format::date_key(date, KeyReader{fields, context});
+  if (date.empty()) return;
+  if (!context.programs)
+    context.problems.add(fields.key("date"), "date: this is for programs and servers; the built-in nodes know no date");
+  else if (!parse_date(date))
+    context.problems.add(fields.value("date"),
+                         "date: " + sim::quoted(date) +
+                             " is no date from 1970 to 2200; write it as 2027-01-01 or 2027-01-01T12:00:00, in UTC");
+  if (context.scenario.test) context.scenario.test->date = date;
 }
 
 void decode_threads(const yaml::Node& node, Context& context) {

@@ -1,4 +1,4 @@
-// server, env, files, localhost, removal, observe and expect.command: the nodes are computers that run servers.
+// server, env, files, localhost, removal, here, observe and expect.command: the nodes are computers that run servers.
 #include <algorithm>
 #include <set>
 
@@ -99,7 +99,7 @@ void refuse_server_keys(const yaml::Node& root, Problems& problems) {
     if (given_in(map, key) != nullptr)
       problems.add(map.keys[map.index_of(key)], key + ": this is for servers; add `server`, or leave it out");
   };
-  for (const char* key : {"env", "files", "localhost", "removal", "observe"}) refuse_in(root, key);
+  for (const char* key : {"env", "files", "localhost", "removal", "here", "observe"}) refuse_in(root, key);
   if (const yaml::Node* expect = given_in(root, "expect")) refuse_in(*expect, "command");
   for (const yaml::Node& node : value_in(root, "nodes").items)
     for (const char* key : {"env", "files"}) refuse_in(node, key);

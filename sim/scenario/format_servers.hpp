@@ -15,6 +15,9 @@ void server_keys(auto&& servers, auto&& key) {
   key("removal", servers.removal, Text{},
       {"The command that the fault `remove` runs, at another node. Its placeholders describe the node to remove.",
        "./remove-member.sh"});
+  key("here", servers.here, Text{},
+      {"The directory that `{here}` means, if it is not the file's own. A saved failure has that of its scenario.",
+       ".."});
 }
 
 // But for `exclusive`.

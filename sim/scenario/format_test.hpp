@@ -57,6 +57,11 @@ void test_keys(auto&& load, auto&& key) {
   key("max_writes_per_key", load.max_writes_per_key, some, {"So many writes to a key; then a new one replaces it."});
 }
 
+void date_key(auto&& date, auto&& key) {
+  key("date", date, Text{},
+      {"For programs and servers: the date at 0 s, in UTC. It is 2023-11-14T22:13:20 if left out.", "2027-01-01"});
+}
+
 void thread_keys(auto&& threads, auto&& key) {
   key("switch", threads.share_ppm, kShare,
       {"The share of system calls and clock reads at which a thread is held back. With 0%, each runs until it waits.",

@@ -86,4 +86,10 @@ std::string misspelt_placeholder(std::string_view text) {
   return "";
 }
 
+std::string replaced(std::string text, std::string_view placeholder, std::string_view value) {
+  for (std::size_t at = 0; (at = text.find(placeholder, at)) != std::string::npos; at += value.size())
+    text.replace(at, placeholder.size(), value);
+  return text;
+}
+
 }  // namespace sim

@@ -22,4 +22,6 @@ std::string placeholder_problem(std::string_view text);
 // A remark on something like {nmae}; "": there is nothing of that kind.
 std::string misspelt_placeholder(std::string_view text);
 
+std::string replaced(std::string text, std::string_view placeholder, std::string_view value);
+
 }  // namespace sim

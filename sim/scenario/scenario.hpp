@@ -257,6 +257,7 @@ struct TestLoad {
   std::uint32_t max_writes_per_key = 16;                  // then a new key replaces it
   std::uint32_t burst = 1;                                // so many requests at most reach a node together
   ThreadSwitches threads{};
+  std::string date{};  // at the start: see start_date.hpp; "": the default
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were

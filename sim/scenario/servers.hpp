@@ -34,6 +34,7 @@ struct Servers {
   std::vector<ServerSetup> nodes;  // by member
   bool shared_localhost = false;   // 127.0.0.1 leads to the node that has the port
   std::string removal;             // the command for the fault `remove`; "": there is no such fault
+  std::string here;                // the directory that {here} means; "": that of the file
   Observe observe;
   std::string command;  // `expect.command`; "": none
 };

@@ -31,6 +31,11 @@ struct Endpoint {
   friend auto operator<=>(const Endpoint&, const Endpoint&) = default;
 };
 
+// They change nothing on the way, but a receiver can ask for them.
+struct IpFields {
+  std::uint8_t hop_limit = 64, traffic_class = 0;
+};
+
 struct Packet {
   // probe: asks for an ack. unreachable: nobody has the port of a datagram.
   enum class Type : std::uint8_t { syn, syn_ack, data, fin, reset, ack, probe, datagram, unreachable };
@@ -43,6 +48,7 @@ struct Packet {
   std::uint64_t seq = 0, ack = 0, limit = 0;
   bool repeated = false;
   std::string bytes{};
+  IpFields fields{};
 
   [[nodiscard]] Packet reply(Type with) const { return {with, receiver, sender, to, from, connection}; }
 };

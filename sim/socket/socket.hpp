@@ -21,6 +21,7 @@ struct Readiness {
 struct Socket {
   SocketId id = 0;
   Protocol protocol = Protocol::tcp;
+  std::uint32_t inode = 0;  // by which programs find its descriptor
   bool v6 = false;
   Options options;
   Endpoint bound;  // as the program asked for

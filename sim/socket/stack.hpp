@@ -46,12 +46,13 @@ class Stack {
   static long readable(Socket& socket);
   void consume(Socket& socket, std::size_t count);
 
-  long send_datagram(Socket& socket, Endpoint to, std::string bytes);
+  long send_datagram(Socket& socket, Endpoint to, std::string bytes, IpFields fields = {});
   void queue_datagram(Socket& socket, Packet packet);  // dropped if the buffer is full
   static void pop_datagram(Socket& socket);
 
   [[nodiscard]] Ip address() const;
   [[nodiscard]] std::size_t size() const { return sockets_.size(); }
+  [[nodiscard]] const std::map<SocketId, Socket>& sockets() const { return sockets_; }
   [[nodiscard]] bool has_packets() const { return !outgoing_.empty(); }
   std::vector<Packet> take_packets() { return std::exchange(outgoing_, {}); }
   // The sockets that have got input or become ready since the last call.

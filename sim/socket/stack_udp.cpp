@@ -15,7 +15,7 @@ std::size_t memory_of(const Packet& datagram) {
 
 }  // namespace
 
-long Stack::send_datagram(Socket& socket, Endpoint to, std::string bytes) {
+long Stack::send_datagram(Socket& socket, Endpoint to, std::string bytes, IpFields fields) {
   if (bytes.size() > kMostDatagram) return -EMSGSIZE;
   if (to.port == 0) return -EINVAL;
   if (is_broadcast(to.ip) && !socket.options.broadcast) return -EACCES;
@@ -24,8 +24,11 @@ long Stack::send_datagram(Socket& socket, Endpoint to, std::string bytes) {
   if (socket.local.port == 0 && bind(socket, socket.bound) != 0) return -EAGAIN;
   if (to.ip == kAnyAddress) to.ip = kLoopback;
   const auto size = static_cast<long>(bytes.size());
-  Packet packet{
-      .sender = self_, .from = {source_for(socket, to.ip), socket.local.port}, .to = to, .bytes = std::move(bytes)};
+  Packet packet{.sender = self_,
+                .from = {source_for(socket, to.ip), socket.local.port},
+                .to = to,
+                .bytes = std::move(bytes),
+                .fields = fields};
   if (to == Endpoint{kNameServer, 53}) {
     const Subnet::NameAnswer answer = subnet_.look_up(packet.bytes);
     if (!answer.unknown.empty())

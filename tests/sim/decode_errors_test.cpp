@@ -51,9 +51,8 @@ TEST_CASE("a file is a map with a version and nodes") {
   wrong("duration: [1s]\n", "3:11: duration: expected a single value, not a list");
   wrong("zebra: 1\n",
         "3:1: unknown key 'zebra'; known: version, name, description, seed, duration, nodes, group, timing, program, "
-        "network, disk, expect, workload, messages, faults, steps, server, env, files, localhost, removal, observe, "
-        "threads, include, "
-        "matrix");
+        "network, disk, expect, workload, messages, faults, steps, server, env, files, localhost, removal, here, "
+        "observe, threads, date, include, matrix");
   wrong("seed: 1\nseed: 2\n", "4:1: key 'seed' is here twice, first in line 3; keep one");
   wrong("timing: {hold_timeout: 1s, <<: 7}\n",
         "3:28: <<: expected keys with values, or a list of such, as in '<<: *base'");

@@ -114,7 +114,7 @@ std::string problems_of(const Place& place, const std::string& map) {
   std::string text = place.scenario;
   const bool needs_test = place.pointer.ends_with("/workload/items") && map.find("\"request\"") != std::string::npos;
   text.replace(text.find('$'), 1, (needs_test ? R"({"test": "echo"}, )" : "") + map);
-  for (const char* of_servers : {"env", "files", "localhost", "removal", "command", "server"}) {
+  for (const char* of_servers : {"env", "files", "localhost", "removal", "here", "date", "command", "server"}) {
     if (map.find('"' + std::string{of_servers} + "\":") == std::string::npos) continue;
     Json file = Json::parse(text);
     file.emplace("server", "./server");

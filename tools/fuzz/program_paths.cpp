@@ -1,8 +1,10 @@
 #include "tools/fuzz/program_paths.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "sim/scenario/command_words.hpp"
+#include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/base/style.hpp"
 
@@ -14,8 +16,6 @@ namespace fs = std::filesystem;
 // Programs of the system, such as /usr/bin/python3, are the same from everywhere: a path that leads through the root
 // stays as it is.
 std::string path_from(const fs::path& folder, const std::string& word, bool program) {
-  std::error_code error;
-  if (!word.starts_with('/') || !fs::is_regular_file(word, error)) return word;
   const fs::path near = fs::path(word).lexically_relative(folder);
   fs::path up;
   for (fs::path at = folder; at.has_relative_path(); at = at.parent_path()) up /= "..";
@@ -23,25 +23,48 @@ std::string path_from(const fs::path& folder, const std::string& word, bool prog
   return program && !near.has_parent_path() ? "./" + near.string() : near.string();
 }
 
-}  // namespace
-
-std::string command_from(const fs::path& file, const std::string& command) {
+// `file_of`: the whole path that a word may name, or "".
+std::string words_from(const fs::path& file, const std::string& command, const auto& file_of) {
   const fs::path folder = fs::absolute(file).lexically_normal().parent_path();
   std::string line;
   const std::vector<std::string> words = sim::parse_command(command).value.value();
-  for (const std::string& word : words)
-    line += (line.empty() ? "" : " ") + shell_word(path_from(folder, word, &word == &words.front()));
+  for (const std::string& word : words) {
+    std::error_code any_text;
+    const std::string path = file_of(word);
+    const std::string near =
+        fs::is_regular_file(path, any_text) ? path_from(folder, path, &word == &words.front()) : path;
+    line += (line.empty() ? "" : " ") + shell_word(near == path ? word : near);
+  }
   return line;
+}
+
+// Whole paths stay, since a server would see a relative one under another name.
+std::string server_command_from(const fs::path& file, const std::string& command, const fs::path& here) {
+  return words_from(file, command, [&](const std::string& word) {
+    const fs::path path = fs::path{sim::replaced(word, sim::kHerePlaceholder, here.native())}.lexically_normal();
+    return word == (sim::kHerePlaceholder / path.lexically_relative(here)).native() ? path.native() : "";
+  });
+}
+
+}  // namespace
+
+std::string command_from(const fs::path& file, const std::string& command) {
+  return words_from(file, command, [](const std::string& word) { return word.starts_with('/') ? word : ""; });
 }
 
 void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
   if (!scenario.test) return;
-  for (std::string& command : scenario.test->program) command = command_from(file, command);
+  const auto rename = [&](std::string& command) {
+    command =
+        scenario.servers ? server_command_from(file, command, scenario.servers->here) : command_from(file, command);
+  };
+  std::ranges::for_each(scenario.test->program, rename);
   if (!scenario.servers) return;
   sim::Servers servers = *scenario.servers;
-  for (sim::ServerSetup& node : servers.nodes)
-    for (std::string& command : node.commands) command = command_from(file, command);
-  if (!servers.removal.empty()) servers.removal = command_from(file, servers.removal);
+  for (sim::ServerSetup& node : servers.nodes) std::ranges::for_each(node.commands, rename);
+  if (!servers.removal.empty()) rename(servers.removal);
+  servers.here = path_from(fs::absolute(file).lexically_normal().parent_path(), servers.here, false);
+  if (servers.here == ".") servers.here.clear();
   if (!servers.command.empty()) servers.command = command_from(file, servers.command);
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }

@@ -38,43 +38,59 @@ std::string with_whole_paths(const std::string& command, const fs::path& folder)
   return with_words(command, [&](const std::string& word, bool program) { return whole_path(word, program, folder); });
 }
 
-std::string replaced(std::string text, std::string_view placeholder, const std::string& value) {
-  for (std::size_t at = 0; (at = text.find(placeholder, at)) != std::string::npos; at += value.size())
-    text.replace(at, placeholder.size(), value);
-  return text;
-}
-
+// Files are named from {here}, which servers see under a fixed name (sim/process/system/here_alias.hpp).
 class ServerCommands {
  public:
   explicit ServerCommands(const sim::Scenario& scenario)
       : scenario_{scenario},
-        here_{fs::absolute(scenario.file.empty() ? "." : scenario.file).lexically_normal().parent_path()} {}
-
-  [[nodiscard]] std::string text(const std::string& given) const {
-    return replaced(given, sim::kHerePlaceholder, here_);
+        beside_{fs::absolute(scenario.file.empty() ? "." : scenario.file).lexically_normal().parent_path()},
+        here_{(beside_ / scenario.servers->here / "").lexically_normal().parent_path()} {
+    if (std::error_code any_text; !fs::is_directory(here_, any_text))
+      throw BadInput("here: there is no directory " + here_.native() + "; name the one that has the servers' files");
   }
+
+  [[nodiscard]] const fs::path& here() const { return here_; }
 
   // A word names one of the node's `files`, or else a file beside the scenario, or else it is any text.
   [[nodiscard]] std::string command(const std::string& given, core::Member member) const {
     const auto meaning = [&](const std::string& word) {
       return fs::path{sim::expand_placeholders(word, scenario_.group, member)}.lexically_normal();
     };
-    return with_words(given, [&](const std::string& written, bool program) -> std::string {
-      std::string word = text(written);
+    return with_words(given, [&](const std::string& word, bool program) {
       const auto is_it = [&](const auto& file) { return meaning(file.first) == meaning(word); };
-      if (word.starts_with('/') || (program && word.find('/') == std::string::npos) ||
+      if (word.starts_with('/') || word.starts_with(sim::kHerePlaceholder) ||
+          (program && word.find('/') == std::string::npos) ||
           std::ranges::any_of(scenario_.servers->nodes[member].files, is_it))
         return word;
       std::error_code any_text;
-      return program || fs::is_regular_file(here_ / meaning(word), any_text)
-                 ? (here_ / word).lexically_normal().native()
-                 : word;
+      return program || fs::is_regular_file(beside_ / meaning(word), any_text) ? from_here(beside_ / word) : word;
+    });
+  }
+
+  // The value of --program.
+  [[nodiscard]] std::string of_caller(const std::string& given) const {
+    return with_words(given, [&](const std::string& word, bool program) {
+      const std::string whole = whole_path(word, program, {});
+      return whole == word ? word : from_here(whole);
+    });
+  }
+
+  // For a command that runs outside the simulation.
+  [[nodiscard]] std::string with_real_paths(const std::string& given) const {
+    return with_words(command(given, 0), [&](const std::string& word, bool /*program*/) {
+      const fs::path real = sim::replaced(word, sim::kHerePlaceholder, here_.native());
+      return word.starts_with(sim::kHerePlaceholder) ? real.lexically_normal().native() : real.native();
     });
   }
 
  private:
+  [[nodiscard]] std::string from_here(const fs::path& file) const {
+    const fs::path whole = file.lexically_normal(), near = whole.lexically_relative(here_);
+    return near.native().starts_with("../../../../..") ? whole : sim::kHerePlaceholder / near;
+  }
+
   const sim::Scenario& scenario_;
-  fs::path here_;
+  fs::path beside_, here_;
 };
 
 // False: no command has the placeholder.
@@ -82,7 +98,7 @@ bool put_in(sim::Servers& servers, std::string_view placeholder, const std::stri
   bool found = false;
   const auto fill = [&](std::string& command) {
     found = found || command.find(placeholder) != std::string::npos;
-    command = replaced(command, placeholder, value);
+    command = sim::replaced(command, placeholder, value);
   };
   for (sim::ServerSetup& node : servers.nodes) std::ranges::for_each(node.commands, fill);
   fill(servers.removal);
@@ -104,18 +120,17 @@ void complete_servers(sim::Scenario& scenario, const std::string& program) {
   if (const std::string problem = sim::placeholder_problem(program); !problem.empty())
     throw BadInput("--program: " + problem);
   sim::Servers servers = *scenario.servers;
-  put_in_program(servers, program.empty() ? "" : with_whole_paths(program, {}));
   const ServerCommands complete{scenario};
+  servers.here = complete.here();
+  put_in_program(servers, program.empty() ? "" : complete.of_caller(program));
   for (core::Member member = 0; member < servers.nodes.size(); ++member) {
     sim::ServerSetup& node = servers.nodes[member];
     for (std::string& command : node.commands) command = complete.command(command, member);
-    for (sim::NamedTexts* texts : {&node.env, &node.files})
-      for (auto& [name, text] : *texts) text = complete.text(text);
     if (member < scenario.test->program.size())
       scenario.test->program[member] = complete.command(scenario.test->program[member], member);
   }
   if (!servers.removal.empty()) servers.removal = complete.command(servers.removal, 0);
-  if (!servers.command.empty()) servers.command = complete.command(servers.command, 0);
+  if (!servers.command.empty()) servers.command = complete.with_real_paths(servers.command);
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }
 

@@ -335,6 +335,7 @@ std::string scenario_schema() {
   keys.add("nodes", nodes(), true).add("program", program());
   add_server_setup(keys, "for each node");
   format::server_keys(sim::Servers{}, keys);
+  format::date_key(std::string{}, keys);
   keys.add("observe", observe())
       .add("threads", threads())
       .add("group", group())

@@ -2,6 +2,7 @@
 #include <sys/syscall.h>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/files/stream_file.hpp"
 
 namespace tools::program {
 
@@ -39,6 +40,23 @@ bool has_come(const Call& call, const FileWait& wait) {
 
 Outcome control_file(const Call& call) {
   return file_of(call).object->control(call);
+}
+
+// With a file whose bytes are the host's, programs fall back to plain calls.
+Outcome copy_between(const Call& call) {
+  const auto [from, to] = ends_of(call);
+  bool waits = (call.number(Role::flags) & SPLICE_F_NONBLOCK) == 0;
+  for (const SharedFile& end : {from, to}) {
+    if (!end->file) return Answer{-EBADF};
+    if (call.machine.files.contains(key_of(end->about)) || S_ISCHR(end->about.st_mode)) return Answer{-EINVAL};
+    waits = waits && (fcntl(end->file.get(), F_GETFL) & O_NONBLOCK) == 0;
+  }
+  note_file(call, real_path(*to));
+  if (call.which() == SYS_copy_file_range) return MakeCall{};
+  call.thread.file = to;
+  const long result = from->poll(call, POLLIN) != 0 ? attempt_without_waiting(call) : -EAGAIN;
+  if (result != -EAGAIN || !waits) return Answer{result};
+  return retry({"input and room for it"});
 }
 
 }  // namespace tools::program

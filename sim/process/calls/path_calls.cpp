@@ -68,6 +68,7 @@ Outcome change_names(const Call& call) {
 }
 
 Outcome look_up(const Call& call) {
+  if (call.machine.is_server()) return MakeCall{};
   const int path = first_named(call).path;
   translate_ids(call, path, read_text(call.thread.id, call.argument(path)));
   return MakeCall{};
@@ -92,6 +93,7 @@ Outcome open_file(const Call& call) {
   machine.file_times->apply();
   note_with_folder(call, path);
   if (changes_unwatched(call)) return watch_lookups(call);
+  if (machine.is_server() && !path.starts_with("/proc/")) return MakeCall{};
   // It may be stderr under another name, which is a file that has to behave as a pipe does.
   if ((flags & O_TRUNC) != 0) call.program().streams.read_log(machine.clock.now(), false);
   const bool shares = path.starts_with(SharedMemory::kFolder) && access(path.c_str(), F_OK) != 0;

@@ -1,5 +1,7 @@
 #include "sim/process/computer/computer.hpp"
 
+#include "sim/scenario/start_date.hpp"
+
 namespace tools::program {
 namespace {
 
@@ -13,10 +15,10 @@ int first_id_of(std::uint64_t seed, core::Member self) {
 Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
     : site_{site},
       self_{self},
-      plan_{server_plan(site.run.scenario, self, site.run.directory / name())},
+      plan_{server_plan(site.run.scenario, self)},
       directory_{site.run.scenario, site.run.directory / name(), site.run.directory / ("." + name()), plan_.files,
                  core::Rng::stream(site.run.seed, core::Purpose::disk, {self, 1})},
-      view_{directory_, site.lan.subnet(), self},
+      view_{directory_, site.run.scenario.servers->here, {site.lan.subnet(), site.lan.stack(self), self}},
       status_{view_, directory_.identities(), disk},
       sockets_{site.lan.stack(self), view_, directory_.hidden()},
       disk_{directory_, disk, site.run.parts.timeline},
@@ -28,6 +30,7 @@ ProgramOptions node_options(const ComputerRun& run, core::Member self, const Nod
           .name = name,
           .folder = directory.path(),
           .threads = switches_of(run.scenario, self),
+          .date = sim::start_date(run.scenario),
           .file_times = directory.times(),
           .warnings = run.output.of_machines,
           .print_call = run.output.calls_of == name ? run.output.print_call : nullptr};
@@ -37,7 +40,9 @@ ProgramOptions Computer::options_for(const ServerPlan::Command& command, std::ui
   ProgramOptions options = node_options(site_.run, self_, directory_);
   options.command = command;
   options.seed = seed;
-  options.layers = {&disk_, &view_, &status_, &sockets_};
+  options.layers = {&disk_, &view_, &status_, &sockets_, &ipc_};
+  options.executable = view_.executable(command.front());
+  options.writable = {directory_.path(), directory_.hidden()};
   options.environment = plan_.environment;
   options.first_id = next_id_;
   return options;

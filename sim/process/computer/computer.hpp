@@ -6,6 +6,7 @@
 #include "sim/process/computer/server_plan.hpp"
 #include "sim/process/disk/disk_layer.hpp"
 #include "sim/process/sockets/socket_layer.hpp"
+#include "sim/process/system/ipc_objects.hpp"
 #include "sim/process/system/status_layer.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/socket/lan.hpp"
@@ -39,6 +40,7 @@ class Computer {
   [[nodiscard]] const std::string& name() const { return site_.lan.subnet().names[self_]; }
   [[nodiscard]] NodeDirectory& directory() { return directory_; }
   [[nodiscard]] SocketLayer& sockets() { return sockets_; }
+  [[nodiscard]] IpcObjects& ipc() { return ipc_; }
 
  private:
   Site& site_;
@@ -49,6 +51,7 @@ class Computer {
   StatusLayer status_;
   SocketLayer sockets_;
   DiskLayer disk_;
+  IpcObjects ipc_;
   std::set<std::string> remarks_;
   int next_id_;
 };

@@ -74,6 +74,7 @@ class ServerComputers final : public Computers {
     site_.lan.stack(member);  // sets its time
     computer.sockets().bells().close_all();
     site_.lan.set_power(member, !power_off);
+    if (power_off) computer.ipc().clear();
     computer.settle();
     computer.directory().on_crash(writes, now());
     site_.observer.on_crash(now(), member);
@@ -120,7 +121,7 @@ std::unique_ptr<Computers> make_computers(const ComputerRun& run) {
 
 void check_servers(const sim::Scenario& scenario) {
   const sim::Observer patterns{scenario};
-  for (core::Member member = 0; member < scenario.group.size(); ++member) program::server_plan(scenario, member, "");
+  for (core::Member member = 0; member < scenario.group.size(); ++member) program::server_plan(scenario, member);
 }
 
 }  // namespace tools

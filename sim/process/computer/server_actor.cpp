@@ -50,7 +50,7 @@ void ServerActor::remove(core::Instant now, core::Member member, core::Effects& 
   if (member == self_) return;
   core::Instant& begun = site_.removals.try_emplace(member, core::Instant::never()).first->second;
   if (std::exchange(begun, site_.run.parts.timeline.now()) == site_.run.parts.timeline.now()) return;
-  start_in(commands_, server_plan(site_.run.scenario, member, computer_.directory().path()).removal, now);
+  start_in(commands_, server_plan(site_.run.scenario, member).removal, now);
 }
 
 void ServerActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
@@ -95,6 +95,7 @@ void ServerActor::take_output(VirtualProcess& process, core::Instant now, core::
     std::string line = plain_text(printed);
     out.fact({.kind = core::Kind::log, .node = self_}, core::Details{.text = line});
     site_.observer.on_line(site_.run.parts.timeline.now(), self_, line, out);
+    site_.run.output.advise_on(line);
     site_.run.output.log.push_back({self_, now, std::move(line)});
   }
 }

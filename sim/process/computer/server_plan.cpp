@@ -2,8 +2,11 @@
 
 #include <filesystem>
 #include <map>
+#include <sstream>
 
 #include "core/base/bad_input.hpp"
+#include "sim/process/system/fixed_files.hpp"
+#include "sim/process/system/here_alias.hpp"
 #include "sim/process/tracee/launch.hpp"
 #include "sim/process/tracee/search_path.hpp"
 #include "sim/process/virtual_process.hpp"
@@ -57,6 +60,23 @@ std::map<std::string, std::string> usual_variables(const std::filesystem::path& 
           {"DOTNET_EnableDiagnostics", "0"}};
 }
 
+// The name, the PATH and the result are as the server sees them.
+std::string find_shown_program(const HereAlias& here, const std::string& name, const std::string& path) {
+  const auto real = [&](const std::filesystem::path& shown) {
+    return here.real(HereAlias::covers(shown.native()) ? shown.lexically_normal() : shown);
+  };
+  if (name.starts_with('/')) {
+    find_program(real(name), nullptr);
+    return name;
+  }
+  std::istringstream directories{path};
+  for (std::string one; std::getline(directories, one, ':');) {
+    const std::filesystem::path file = std::filesystem::absolute(std::filesystem::path{one} / name);
+    if (access(real(file).c_str(), X_OK) == 0 && !std::filesystem::is_directory(real(file))) return file;
+  }
+  return find_program(name, path.c_str());  // says why not
+}
+
 }  // namespace
 
 sim::ThreadSwitches switches_of(const sim::Scenario& scenario, core::Member member) {
@@ -70,10 +90,14 @@ const std::string& program_of(const sim::Scenario& scenario, core::Member member
   return commands[commands.size() == 1 ? 0 : member];
 }
 
-ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const std::string& directory) {
+ServerPlan server_plan(const sim::Scenario& scenario, core::Member member) {
   const sim::ServerSetup& setup = scenario.servers->nodes[member];
   const std::string& name = scenario.group.members[member].name;
-  const auto expand = [&](const std::string& text) { return sim::expand_placeholders(text, scenario.group, member); };
+  const auto expand = [&](const std::string& text) {
+    return sim::replaced(sim::expand_placeholders(text, scenario.group, member), sim::kHerePlaceholder,
+                         HereAlias::kName);
+  };
+  const HereAlias here{scenario.servers->here};
   const std::filesystem::path own_program = std::filesystem::read_symlink("/proc/self/exe");
   std::map<std::string, std::string> variables = usual_variables(own_program);
   variables["HOSTNAME"] = name;
@@ -86,9 +110,9 @@ ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const
     std::string& program = words.front();
     if (program == "bellwether") program = own_program;
     if (!program.starts_with('/') && program.find('/') != std::string::npos)
-      return program.insert(0, directory + "/"), words;
+      return program.insert(0, std::string{kNodeDirectory} + "/"), words;
     try {
-      program = find_program(program, variables["PATH"].c_str());
+      program = find_shown_program(here, program, variables["PATH"]);
     } catch (const ProgramError& error) {
       throw BadInput(name + ": " + error.what() + how_to_install(program));
     }

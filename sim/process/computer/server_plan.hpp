@@ -18,8 +18,8 @@ struct ServerPlan {
   sim::NamedTexts files;
 };
 
-// `directory`: the node's, where its `files` will be. Throws BadInput.
-ServerPlan server_plan(const sim::Scenario& scenario, core::Member member, const std::string& directory);
+// Its paths are those that the server sees. Throws BadInput.
+ServerPlan server_plan(const sim::Scenario& scenario, core::Member member);
 
 sim::ThreadSwitches switches_of(const sim::Scenario& scenario, core::Member member);
 

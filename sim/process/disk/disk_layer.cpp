@@ -8,28 +8,19 @@
 #include <cerrno>
 
 namespace tools::program {
-namespace {
-
-// Which bytes of its file a call writes.
-std::pair<off_t, off_t> written_range(const Call& call, int flags) {
-  const auto& [file, about, object] = file_of(call);
-  const auto number = [&](int index) { return static_cast<off_t>(call.argument(index)); };
-  const bool placed =
-      (call.which() == SYS_pwrite64 || call.which() == SYS_pwritev || call.which() == SYS_pwritev2) && number(3) != -1;
-  off_t from = about.st_size;
-  if ((flags & O_APPEND) == 0) from = placed ? number(3) : lseek(file.get(), 0, SEEK_CUR);
-  return {from, from + static_cast<off_t>(size_of(memory_of(call)))};
-}
-
-}  // namespace
 
 // Programs fall back to plain calls.
 std::optional<Outcome> DiskLayer::unsupported(const Call& call) {
   return refuse(call);
 }
 
-std::optional<Outcome> DiskLayer::splice(const Call& /*call*/) {
-  return Answer{-EINVAL};
+std::optional<Outcome> DiskLayer::wait_while_hung(const Call& call) {
+  if (!disk_.hangs()) return std::nullopt;
+  return wait_for_disk(call, Resume::handle_again, {});
+}
+
+unsigned DiskLayer::hidden_links(ino_t inode) {
+  return directory_.journal() != nullptr ? directory_.journal()->hidden_links(inode) : 0;
 }
 
 Journal* DiskLayer::journal() {
@@ -40,34 +31,70 @@ Journal* DiskLayer::journal() {
 
 // --- Contents.
 
+bool DiskLayer::before_write(const OpenFile& open, off_t from, std::size_t size) {
+  Journal* const own = journal();
+  if ((own == nullptr && !disk_.full()) || !has(open)) return true;
+  if (disk_.full()) return false;
+  if (from == -1) from = lseek(open.file.get(), 0, SEEK_CUR);
+  if ((fcntl(open.file.get(), F_GETFL) & O_APPEND) != 0) from = open.about.st_size;
+  own->before_change(path_in_host(open.file), open.about, from, from + static_cast<off_t>(size), true);
+  return true;
+}
+
 std::optional<Outcome> DiskLayer::write(const Call& call) {
-  const auto& [file, about, object] = file_of(call);
-  if (!S_ISREG(about.st_mode) || !has(resolve(call, kByDescriptor))) return std::nullopt;
-  if (call.which() == SYS_ftruncate) return resize(call, path_in_host(file), static_cast<off_t>(call.argument(1)));
-  if (disk_.full()) return Answer{-ENOSPC};
-  if (call.which() == SYS_fallocate) {
-    if ((call.number(1) & ~FALLOC_FL_KEEP_SIZE) != 0) return Answer{-EOPNOTSUPP};
-    return resize(call, path_in_host(file), about.st_size);
-  }
-  const int flags = fcntl(file.get(), F_GETFL);
+  const OpenFile& open = file_of(call);
+  if (!S_ISREG(open.about.st_mode)) return std::nullopt;
   const bool syncs =
-      (flags & O_DSYNC) != 0 || (call.which() == SYS_pwritev2 && (call.number(5) & (RWF_DSYNC | RWF_SYNC)) != 0);
-  if (syncs) return wait_for_disk(call, Resume::make_call, {.files = {about.st_ino}});
-  if (Journal* const own = journal()) {
-    const auto [from, to] = written_range(call, flags);
-    own->before_change(path_in_host(file), about, from, to, true);
-  }
+      (fcntl(open.file.get(), F_GETFL) & O_DSYNC) != 0 || (call.number(Role::flags) & (RWF_DSYNC | RWF_SYNC)) != 0;
+  if (syncs && !disk_.full() && has(open))
+    return wait_for_disk(call, Resume::make_call, {.files = {open.about.st_ino}});
+  const off_t from = call.roles()[3] == Role::size ? static_cast<off_t>(call.argument(3)) : -1;
+  if (!before_write(open, from, size_of(memory_of(call)))) return Answer{-ENOSPC};
+  return std::nullopt;
+}
+
+std::optional<Outcome> DiskLayer::allocate(const Call& call) {
+  const OpenFile& open = file_of(call);
+  if (!has(open)) return std::nullopt;
+  const int mode = call.number(1) & ~FALLOC_FL_KEEP_SIZE;
+  if (mode == 0) return disk_.full() ? Answer{-ENOSPC} : resize(path_in_host(open.file), open.about.st_size);
+  if (mode != FALLOC_FL_PUNCH_HOLE) return Answer{-EOPNOTSUPP};
+  const auto from = static_cast<off_t>(call.argument(2)), to = static_cast<off_t>(call.argument(2) + call.argument(3));
+  if (Journal* const own = journal()) own->before_change(path_in_host(open.file), open.about, from, to, false);
+  return std::nullopt;
+}
+
+// Where it is refused, programs fall back to plain calls.
+std::optional<Outcome> DiskLayer::copy(const Call& call) {
+  constexpr std::size_t kLargestPipe = 1 << 20;
+  const auto [from, to] = ends_of(call);
+  if (!from->file || !to->file) return std::nullopt;
+  if (call.which() == SYS_copy_file_range && (!has(*from) || !has(*to))) return Answer{-EXDEV};
+  if ((fcntl(to->file.get(), F_GETFL) & O_DSYNC) != 0) return Answer{-EINVAL};
+  const Address offset = call.which() == SYS_sendfile ? 0 : call.argument(3);
+  const std::size_t most = S_ISREG(from->about.st_mode) ? static_cast<std::size_t>(from->about.st_size) : kLargestPipe;
+  const std::size_t size = std::min<std::size_t>(call.argument(call.roles().find(Role::size)), most);
+  if (!before_write(*to, offset != 0 ? read_value<off_t>(call.thread.id, offset) : -1, size)) return Answer{-ENOSPC};
+  return std::nullopt;
+}
+
+// Whether O_DIRECT works depends on the real file system, and it makes nothing durable.
+std::optional<Outcome> DiskLayer::set_flags(const Call& call) {
+  if (call.number(1) == F_SETFL) call.argument(2) &= ~RegisterValue{O_DIRECT};
   return std::nullopt;
 }
 
 std::optional<Outcome> DiskLayer::truncate(const Call& call) {
-  return resize(call, resolve(call, kByPath), static_cast<off_t>(call.argument(1)));
+  const std::string path = resolve(call, first_named(call));
+  if (!has(path)) return std::nullopt;
+  return resize(call.which() == SYS_ftruncate ? path_in_host(file_of(call).file) : path,
+                static_cast<off_t>(call.argument(1)));
 }
 
 // `path`: in the node's directory, or path_in_host() of a file there.
-std::optional<Outcome> DiskLayer::resize(const Call& call, const std::string& path, off_t size) {
+std::optional<Outcome> DiskLayer::resize(const std::string& path, off_t size) {
   struct stat about {};
-  Journal* const own = call.which() != SYS_truncate || has(path) ? journal() : nullptr;
+  Journal* const own = journal();
   if (own != nullptr && stat(path.c_str(), &about) == 0 && S_ISREG(about.st_mode))
     own->before_change(path, about, size, about.st_size, false);
   return std::nullopt;
@@ -88,9 +115,10 @@ std::optional<Outcome> DiskLayer::check_mapping(const Call& call) {
 std::optional<Outcome> DiskLayer::open(const Call& call) {
   const int flags = open_flags(call);
   if ((flags & O_TMPFILE) == O_TMPFILE) return Answer{-EOPNOTSUPP};
+  if ((flags & O_DIRECT) != 0) call.argument(call.roles().find(Role::open_flags)) &= ~RegisterValue{O_DIRECT};
   if ((flags & (O_CREAT | O_TRUNC)) == 0) return std::nullopt;
   const std::string path = resolve(call, first_named(call));
-  if ((flags & O_TRUNC) != 0 && has(path)) resize(call, path, 0);
+  if ((flags & O_TRUNC) != 0 && has(path)) resize(path, 0);
   return (flags & O_CREAT) != 0 ? create(call) : std::nullopt;
 }
 
@@ -115,8 +143,12 @@ std::optional<Outcome> DiskLayer::remove(const Call& call) {
 std::optional<Outcome> DiskLayer::rename(const Call& call) {
   const std::string old_path = resolve(call, first_named(call)), new_path = resolve(call, last_named(call));
   if (has(old_path) != has(new_path)) return Answer{-EXDEV};
-  if (call.which() == SYS_renameat2 && (call.argument(4) & RENAME_EXCHANGE) != 0) return Answer{-EINVAL};
-  change_name(call, new_path, old_path);
+  if ((call.number(Role::flags) & RENAME_EXCHANGE) == 0)
+    change_name(call, new_path, old_path);
+  else if (Journal* const own = journal(); own != nullptr && has(new_path))
+    after_call(call, [own, new_path, old_path](long result) {
+      own->finish({.path = new_path, .moved_from = old_path, .exchanged = true}, result == 0);
+    });
   return std::nullopt;
 }
 
@@ -132,13 +164,21 @@ std::optional<Outcome> DiskLayer::sync(const Call& call) {
   const struct stat about = file_of(call).about;
   if (!all && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) return std::nullopt;
   if (!all && !has(resolve(call, kByDescriptor))) return Answer{};
-  Journal* const own = journal();
-  SyncWait sync{.files = {about.st_ino}, .until = own != nullptr ? own->mark() : 0};
+  SyncWait sync{.files = {about.st_ino}};
   if (S_ISDIR(about.st_mode)) sync.what = SyncWait::Of::names;
   if (all) sync.what = SyncWait::Of::all;
-  if (!disk_.instant()) return wait_for_disk(call, Resume::answer, std::move(sync));
-  end_sync(sync);
-  return Answer{};
+  return begin_sync(call, std::move(sync), 0);
+}
+
+Outcome DiskLayer::begin_sync(const Call& call, SyncWait sync, long result) {
+  if (const Journal* const own = journal()) sync.until = own->mark();
+  if (disk_.instant()) {
+    end_sync(sync);
+    return Answer{result};
+  }
+  Wait wait = wait_for_disk(call, Resume::answer, std::move(sync));
+  wait.answer = result;
+  return wait;
 }
 
 void DiskLayer::end_sync(const SyncWait& sync) {

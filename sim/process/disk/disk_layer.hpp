@@ -14,14 +14,22 @@ class DiskLayer {
   DiskLayer(NodeDirectory& directory, sim::Disk& disk, const sim::Timeline& timeline)
       : directory_{directory}, disk_{disk}, timeline_{timeline} {}
 
-  CallStep write, truncate, check_mapping, open, create, remove, rename, sync, splice, unsupported;
+  CallStep write, allocate, truncate, check_mapping, open, create, remove, rename, sync, copy, set_flags,
+      wait_while_hung, unsupported;
+
+  // `from`: -1 for the file's position. False: the disk is full.
+  bool before_write(const OpenFile& open, off_t from, std::size_t size);
+  // The call returns `result` when the sync has ended.
+  Outcome begin_sync(const Call& call, SyncWait sync, long result);
   void end_sync(const SyncWait& sync);
+  [[nodiscard]] unsigned hidden_links(ino_t inode);  // see Journal
 
  private:
   [[nodiscard]] bool has(const std::string& path) const { return is_within(path, directory_.path()); }
+  [[nodiscard]] bool has(const OpenFile& open) const { return S_ISREG(open.about.st_mode) && has(real_path(open)); }
   Journal* journal();
 
-  std::optional<Outcome> resize(const Call& call, const std::string& path, off_t size);
+  std::optional<Outcome> resize(const std::string& path, off_t size);
   void change_name(const Call& call, const std::string& path, const std::string& moved_from = "");
   Wait wait_for_disk(const Call& call, Resume then, SyncWait sync);
 

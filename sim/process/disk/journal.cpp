@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "core/base/bad_input.hpp"
+#include "sim/process/kernel/file.hpp"
 
 namespace tools::program {
 namespace {
@@ -17,6 +18,17 @@ void need_real_disk(bool worked) {
   if (!worked)
     throw BadInput("bellwether: the files of a node cannot be kept or restored (" + std::string{std::strerror(errno)} +
                    "); set TMPDIR to a local file system with free space");
+}
+
+// Whatever the permissions of the file are.
+Descriptor open_as_owner(const std::string& path, int mode) {
+  Descriptor file{open(path.c_str(), mode | O_CLOEXEC)};
+  struct stat about {};
+  if (file || stat(path.c_str(), &about) != 0) return file;
+  chmod(path.c_str(), S_IRUSR | S_IWUSR);
+  file = Descriptor{open(path.c_str(), mode | O_CLOEXEC)};
+  chmod(path.c_str(), about.st_mode);
+  return file;
 }
 
 }  // namespace
@@ -37,7 +49,7 @@ void Journal::before_change(const std::string& path, const struct stat& file, of
   const auto size = static_cast<std::size_t>(std::max<off_t>(std::min(to, file.st_size) - from, 0));
   if (size > kMostBytes) return sync_file(file.st_ino, changes_);
   if (!files_.contains(file.st_ino)) {
-    Descriptor handle{open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+    Descriptor handle = open_as_owner(path, O_RDONLY);
     need_real_disk(static_cast<bool>(handle));
     files_[file.st_ino].handle = std::move(handle);
     by_age_[changes_ + 1] = file.st_ino;
@@ -57,14 +69,19 @@ Journal::NameChange Journal::prepare(const std::string& path, const std::string&
   // Only an empty directory can be removed or replaced.
   need_real_disk((S_ISDIR(old.st_mode) ? mkdir(kept.c_str(), old.st_mode) : link(path.c_str(), kept.c_str())) == 0);
   identities_.set(kept, identities_.of(path));
-  return {path, moved_from, kept};
+  return {path, moved_from, kept, S_ISDIR(old.st_mode) ? 0 : old.st_ino};
 }
 
 void Journal::finish(NameChange change, bool happened) {
   // To rename a file to one of its own names does nothing.
-  if (happened && access(change.moved_from.c_str(), F_OK) != 0)
+  if (happened && (change.exchanged || faccessat(AT_FDCWD, change.moved_from.c_str(), F_OK, AT_SYMLINK_NOFOLLOW) != 0))
     return names_.push_back({++changes_, now_, std::move(change)});
   std::remove(change.kept.c_str());
+}
+
+unsigned Journal::hidden_links(ino_t inode) const {
+  return static_cast<unsigned>(
+      std::ranges::count_if(names_, [&](const NameEntry& one) { return one.change.kept_file == inode; }));
 }
 
 void Journal::sync_file(ino_t inode, Mark until) {
@@ -91,11 +108,7 @@ void Journal::sync_all(Mark until) {
 }
 
 void Journal::take_back(File& file, core::Rng* tear) {
-  struct stat about {};
-  fstat(file.handle.get(), &about);
-  fchmod(file.handle.get(), S_IRUSR | S_IWUSR);
-  const Descriptor writer{open(("/proc/self/fd/" + std::to_string(file.handle.get())).c_str(), O_WRONLY | O_CLOEXEC)};
-  fchmod(file.handle.get(), about.st_mode);
+  const Descriptor writer = open_as_owner(path_in_host(file.handle), O_WRONLY);
   const std::size_t survivors = tear != nullptr ? tear->below(file.changes.size() + 1) : 0;
   for (std::size_t i = file.changes.size(); i-- > survivors;) {
     const Change& change = file.changes[i];
@@ -118,7 +131,9 @@ void Journal::lose(core::Rng* tear) {
   for (; names_.size() > survivors; names_.pop_back()) {
     const NameChange& change = names_.back().change;
     std::error_code ignored;  // a name may have been changed by way of a link that is gone
-    if (change.moved_from.empty())
+    if (change.exchanged)
+      renameat2(AT_FDCWD, change.path.c_str(), AT_FDCWD, change.moved_from.c_str(), RENAME_EXCHANGE);
+    else if (change.moved_from.empty())
       std::filesystem::remove_all(change.path, ignored);
     else
       std::filesystem::rename(change.path, change.moved_from, ignored);

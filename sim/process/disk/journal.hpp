@@ -38,10 +38,14 @@ class Journal {
   // A name that is about to be created, removed, or replaced by the file `moved_from`.
   struct NameChange {
     std::string path, moved_from;
-    std::string kept{};  // in the attic: what had that name; "": nothing had
+    std::string kept{};   // in the attic: what had that name; "": nothing had
+    ino_t kept_file = 0;  // unless that is a directory
+    bool exchanged = false;
   };
   NameChange prepare(const std::string& path, const std::string& moved_from = "");
   void finish(NameChange change, bool happened);
+  // How many of its links lie in the attic.
+  [[nodiscard]] unsigned hidden_links(ino_t inode) const;
 
   // A sync covers what was changed before it began.
   [[nodiscard]] Mark mark() const { return changes_; }

@@ -5,6 +5,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/process/tracee/virtual_clock.hpp"
+#include "sim/scenario/start_date.hpp"
 
 namespace tools::program {
 
@@ -16,6 +17,7 @@ NodeDirectory::NodeDirectory(const sim::Scenario& scenario, const fs::path& path
       hidden_{std::move(hidden)},
       files_{std::move(files)},
       random_{random},
+      date_{sim::start_date(scenario).value_or(VirtualClock::kRealtimeStart)},
       rolls_back_{has_disk_fault(scenario, sim::DiskFault::What::rollback)},
       identities_{path} {
   if (can_lose_writes(scenario)) journal_.emplace(hidden_ / "attic", identities_);
@@ -48,7 +50,7 @@ void NodeDirectory::make_new(core::Instant now) {
   all.insert(path_);
   for (const fs::path& one : all) {
     if (fs::is_directory(one)) fs::permissions(one, fs::perms{0755});
-    identities_.on_created(one, VirtualClock::kRealtimeStart + (now - core::Instant{}));
+    identities_.on_created(one, date_ + (now - core::Instant{}));
   }
 }
 

@@ -41,6 +41,7 @@ class NodeDirectory {
   std::filesystem::path path_, hidden_;
   sim::NamedTexts files_;
   core::Rng random_;
+  core::Duration date_;  // at the start of the run
   bool rolls_back_, up_ = false;
   FileIdentities identities_;
   std::shared_ptr<FileTimes> times_ = std::make_shared<FileTimes>(path_);

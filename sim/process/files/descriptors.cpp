@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/sysmacros.h>
 
 #include "sim/process/files/plain_files.hpp"
@@ -68,6 +69,11 @@ Process* process_of(const Call& call, const OpenFile& file) {
   const std::size_t at = about.find(kField);
   return at == std::string::npos ? nullptr
                                  : call.machine.threads.find_real_process(std::stoi(about.substr(at + kField.size())));
+}
+
+CopyEnds ends_of(const Call& call) {
+  if (call.which() == SYS_sendfile) return {file_at(call, call.number(1)), file_at(call, call.number(0))};
+  return {file_at(call, call.number(0)), file_at(call, call.number(call.which() == SYS_tee ? 1 : 2))};
 }
 
 }  // namespace tools::program

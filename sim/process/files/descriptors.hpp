@@ -19,4 +19,10 @@ bool must_not_wait(const Call& call);
 // Of a pidfd. Null: it is none, or its process is gone.
 Process* process_of(const Call& call, const OpenFile& file);
 
+// Of sendfile(), splice(), tee() and copy_file_range().
+struct CopyEnds {
+  SharedFile from, to;
+};
+CopyEnds ends_of(const Call& call);
+
 }  // namespace tools::program

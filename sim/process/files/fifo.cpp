@@ -43,9 +43,8 @@ std::optional<Outcome> open_fifo(const Call& call) {
   if (!call.machine.has_fifo || (flags & (O_PATH | O_EXCL | O_DIRECTORY)) != 0) return std::nullopt;
   const std::string path = resolve(call, first_named(call));
   struct stat about {};
-  if (path.starts_with("/proc/") || path.starts_with("/dev/") || stat(path.c_str(), &about) != 0 ||
-      !S_ISFIFO(about.st_mode))
-    return std::nullopt;
+  const bool of_descriptor = path.starts_with("/proc/") || path.starts_with("/dev/std") || path.starts_with("/dev/fd/");
+  if (of_descriptor || stat(path.c_str(), &about) != 0 || !S_ISFIFO(about.st_mode)) return std::nullopt;
 
   const FileKey fifo = key_of(about);
   if (call.thread.file || is_awaited(call.machine, fifo, mode)) {

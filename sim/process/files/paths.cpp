@@ -4,9 +4,20 @@
 #include <sys/syscall.h>
 
 #include <charconv>
+#include <climits>
 #include <filesystem>
 
 namespace tools::program {
+namespace {
+
+// "" if it is no link: the kernel will refuse the call.
+std::string link_text(const std::string& path) {
+  std::array<char, PATH_MAX> text;
+  return {text.data(),
+          static_cast<std::size_t>(std::max<ssize_t>(readlink(path.c_str(), text.data(), text.size()), 0))};
+}
+
+}  // namespace
 
 Named named_at(const Call& call, int path) {
   return {call.roles()[path - 1] == Role::directory ? path - 1 : -1, path};
@@ -42,24 +53,27 @@ void translate_ids(const Call& call, int argument, const std::string& given) {
 }
 
 std::string proc_link(const Call& call, const std::string& name) {
-  std::error_code error;  // the kernel will refuse the call
-  return std::filesystem::read_symlink("/proc/" + std::to_string(call.thread.id) + "/" + name, error);
+  return link_text("/proc/" + std::to_string(call.thread.id) + "/" + name);
 }
 
-std::string whole_path(const Call& call, Named named, std::string path) {
-  if (!path.starts_with('/')) {
-    const int from = named.descriptor < 0 ? AT_FDCWD : call.number(named.descriptor);
-    path = proc_link(call, from == AT_FDCWD ? "cwd" : "fd/" + std::to_string(from)) + "/" + path;
-  }
-  if (path.find("/.") != std::string::npos) path = std::filesystem::path{path}.lexically_normal();
-  while (path.size() > 1 && path.back() == '/') path.pop_back();
-  return path;
+std::string start_of(const Call& call, Named named) {
+  const int from = named.descriptor < 0 ? AT_FDCWD : call.number(named.descriptor);
+  return proc_link(call, from == AT_FDCWD ? "cwd" : "fd/" + std::to_string(from));
+}
+
+std::string real_path(const OpenFile& open) {
+  return link_text(path_in_host(open.file));
 }
 
 std::string resolve(const Call& call, Named named) {
-  const std::string path = named.path < 0 ? "" : read_text(call.thread.id, call.argument(named.path));
+  if (named.path < 0) return start_of(call, named);
+  if (const std::string& known = call.thread.paths[static_cast<std::size_t>(named.path)]; !known.empty()) return known;
+  std::string path = read_text(call.thread.id, call.argument(named.path));
   translate_ids(call, named.path, path);
-  return whole_path(call, named, path);
+  if (!path.starts_with('/')) path = start_of(call, named) + "/" + path;
+  if (path.find("/.") != std::string::npos) path = std::filesystem::path{path}.lexically_normal();
+  while (path.size() > 1 && path.back() == '/') path.pop_back();
+  return path;
 }
 
 void note_file(const Call& call, const std::string& path) {

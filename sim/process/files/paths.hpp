@@ -21,9 +21,9 @@ Named first_named(const Call& call);
 Named last_named(const Call& call);
 int open_flags(const Call& call);  // 0 if it opens nothing
 
-// The whole path of the file, without "." and "..". `path`: the argument's text.
-std::string whole_path(const Call& call, Named named, std::string path);
-// The same. Also makes the argument one that the kernel understands.
+std::string start_of(const Call& call, Named named);  // from where a relative path counts
+std::string real_path(const OpenFile& open);
+// The whole path of the file, without "." and "..". Also makes the argument one that the kernel understands.
 std::string resolve(const Call& call, Named named);
 // Only the latter: the program knows its processes and threads by other ids than the kernel does.
 void translate_ids(const Call& call, int argument, const std::string& given);

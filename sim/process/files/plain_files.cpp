@@ -63,4 +63,10 @@ Outcome RandomFile::read(const Call& call) {
   return Answer{static_cast<long>(count)};
 }
 
+// Requests to the file system, as to clone a file, would pass by a simulated disk.
+Outcome RegularFile::control(const Call& call) {
+  if (call.layers().disk == nullptr || _IOC_TYPE(call.argument(1)) == _IOC_TYPE(FIONREAD)) return MakeCall{};
+  return Answer{-ENOTTY};
+}
+
 }  // namespace tools::program

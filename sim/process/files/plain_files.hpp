@@ -15,6 +15,7 @@ class ClosedFile final : public File {
 class RegularFile final : public File {
  public:
   [[nodiscard]] std::string_view kind() const override { return "file"; }
+  Outcome control(const Call& call) override;
   Outcome write(const Call& call) override;
 };
 

@@ -5,6 +5,7 @@ namespace tools::program {
 
 class DiskLayer;
 class FileView;
+class IpcObjects;
 class SocketLayer;
 class StatusLayer;
 
@@ -14,6 +15,7 @@ struct Layers {
   FileView* view = nullptr;
   StatusLayer* status = nullptr;
   SocketLayer* sockets = nullptr;
+  IpcObjects* ipc = nullptr;
 };
 
 }  // namespace tools::program

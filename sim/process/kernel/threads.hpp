@@ -31,6 +31,8 @@ struct Inherited {
   Program* program = nullptr;
   std::string name;  // of its executable
   pid_t group = 0, session = 1;
+  std::map<int, rlimit> limits;  // those that it has changed
+  int nice = 0;
   InstructionPatches patches;
   std::vector<std::weak_ptr<HostFile>> polled_files;  // to be refreshed before epoll looks at them
   bool lookups_seen = false;                          // see watch_lookups()
@@ -38,10 +40,12 @@ struct Inherited {
 
 struct Process : Inherited {
   pid_t id = 0;
-  pid_t shown_id = 0;               // what the program sees; the same in each run
-  Descriptor handle;                // a pidfd
-  Process* parent = nullptr;        // null: process 1
-  std::map<int, SharedFile> files;  // see file_at()
+  pid_t shown_id = 0;                                         // what the program sees; the same in each run
+  Descriptor handle;                                          // a pidfd
+  Process* parent = nullptr;                                  // null: process 1
+  std::map<int, SharedFile> files;                            // see file_at()
+  std::map<Address, std::deque<std::string>> async_contexts;  // of kernel AIO, each with its completions
+  std::string image_name;                                     // see show_image_name()
   core::Instant started;
   core::Duration used, used_by_children;  // processor time
   std::uint64_t calls = 0;                // with kTimed
@@ -66,13 +70,14 @@ struct Thread {
   pid_t id = 0;
   pid_t shown_id = 0;  // what the program sees; the same in each run
   Process* process = nullptr;
-  pid_t new_child = 0;                         // that it is about to return from vfork() with
-  const CallRow* row = nullptr;                // of its last system call
-  Registers stopped{};                         // at the begin of its system call
-  Registers call{};                            // the same, as changed by the host
-  std::function<void(long result)> on_return;  // if set: completes what the present call leaves behind
-  SharedFile file;                             // see file_of()
-  std::size_t transferred = 0;                 // bytes, by a call that waits to transfer more
+  pid_t new_child = 0;                               // that it is about to return from vfork() with
+  const CallRow* row = nullptr;                      // of its last system call
+  Registers stopped{};                               // at the begin of its system call
+  Registers call{};                                  // the same, as changed by the host
+  std::function<void(long result)> on_return;        // if set: completes what the present call leaves behind
+  SharedFile file;                                   // see file_of()
+  std::array<std::string, Roles::kArguments> paths;  // of a server's call: where each really leads; "": unknown
+  std::size_t transferred = 0;                       // bytes, by a call that waits to transfer more
   Resume next = Resume::go_on;
   long answer = 0;
   std::optional<Wait> wait;    // empty: it runs or could run

@@ -11,6 +11,7 @@
 #include "sim/process/kernel/robust_futexes.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
+#include "sim/process/tracee/image_name.hpp"
 #include "sim/process/tracee/program_error.hpp"
 
 namespace tools::program {
@@ -103,6 +104,7 @@ void Scheduler::on_exec(Thread& thread) {
   machine_.timers.remove_all(process, Timer::Kind::posix);
   thread.shown_id = process.shown_id;
   thread.end_word = 0;
+  if (!process.image_name.empty()) show_image_name(thread.id, std::exchange(process.image_name, {}));
   if (!start_image(thread))
     Call{machine_, thread}.warn_gravely("has started a program that sees the real time: this run is not repeatable");
 }

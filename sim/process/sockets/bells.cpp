@@ -34,14 +34,24 @@ void drain(const Descriptor& end, std::size_t count) {
   recv(end.get(), ignored.data(), count, MSG_DONTWAIT);
 }
 
+// By a descriptor that epoll watches, if that is still open.
+void take_back_rings(Bell& bell) {
+  for (const Bell::Watch& watch : bell.watches) {
+    const Descriptor file = copy_file(*watch.process, watch.number);
+    struct stat about {};
+    if (fstat(file.get(), &about) == 0 && key_of(about) == bell.key) return drain(file, std::exchange(bell.rings, 0));
+  }
+}
+
 // Each arrival rings anew, for edge-triggered epoll.
 void raise_bell(Bell& bell, bool anew) {
   const sim::sockets::Readiness ready = bell.socket.readiness();
+  if (anew && bell.rings == kMostRings) take_back_rings(bell);
   if ((ready.in || ready.error) && !bell.hung_up && bell.rings < (anew ? kMostRings : 1))
     if (send(bell.end.get(), "", 1, MSG_NOSIGNAL) == 1) ++bell.rings;
   // That cannot be undone, and a socket that has failed to connect may try again.
   const bool final = !bell.socket.connection || bell.socket.connection->was_open();
-  if (ready.peer_hung_up && final && !std::exchange(bell.hung_up, true)) shutdown(bell.end.get(), SHUT_WR);
+  if (ready.peer_hung_up && final && (!std::exchange(bell.hung_up, true) || anew)) shutdown(bell.end.get(), SHUT_WR);
   if (ready.out && std::exchange(bell.ballast, false)) drain(bell.end, kBallast);
 }
 

@@ -16,7 +16,7 @@ namespace tools::program {
 struct Bell {
   struct Watch {  // by epoll
     const Process* process;
-    int epoll;
+    int epoll, number;
     unsigned events;
     std::uint64_t data;
   };

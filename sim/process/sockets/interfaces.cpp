@@ -1,5 +1,8 @@
-// The two ways to ask for a computer's interfaces: netlink, as getifaddrs() and Go do, and ioctl().
+// The two ways to ask for a computer's interfaces: netlink, as getifaddrs() and Go do, and ioctl(). By netlink, ss also
+// lists its sockets.
+#include <linux/inet_diag.h>
 #include <linux/rtnetlink.h>
+#include <linux/sock_diag.h>
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <netinet/in.h>
@@ -9,6 +12,7 @@
 #include <cerrno>
 
 #include "sim/process/sockets/socket_call.hpp"
+#include "sim/process/system/socket_table.hpp"
 
 namespace tools::program {
 namespace {
@@ -81,6 +85,22 @@ Answer list_interfaces(const Call& call, Ip own) {
   return {write_value(call.thread.id, call.argument(2), list) ? 0 : -EFAULT};
 }
 
+std::vector<std::string> socket_messages(const sim::sockets::Stack& stack, const inet_diag_req_v2& asked) {
+  using sim::sockets::Protocol;
+  std::vector<std::string> all;
+  if (asked.sdiag_protocol != IPPROTO_TCP && asked.sdiag_protocol != IPPROTO_UDP) return all;
+  for (const ListedSocket& one :
+       list_sockets(stack, asked.sdiag_protocol == IPPROTO_TCP ? Protocol::tcp : Protocol::udp,
+                    asked.sdiag_family == AF_INET6)) {
+    const auto id = value_in<inet_diag_sockid>(bytes_of(htons(one.local_port)) + bytes_of(htons(one.peer_port)) +
+                                               bytes_of(one.local) + bytes_of(one.peer));
+    if ((asked.idiag_states >> one.state & 1) != 0)
+      all.push_back(bytes_of(
+          inet_diag_msg{asked.sdiag_family, one.state, 0, 0, id, 0, one.unread, one.unsent, kUserId, one.inode}));
+  }
+  return all;
+}
+
 }  // namespace
 
 void answer_netlink(const SocketCall& on, std::string_view request) {
@@ -90,6 +110,9 @@ void answer_netlink(const SocketCall& on, std::string_view request) {
                         kNetlinkPort};
     on.stack.queue_datagram(on.socket, {.bytes = bytes_of(head) + body});
   };
+  if (asked.nlmsg_type == SOCK_DIAG_BY_FAMILY && request.size() >= sizeof asked + sizeof(inet_diag_req_v2))
+    for (const std::string& one : socket_messages(on.stack, value_in<inet_diag_req_v2>(request.substr(sizeof asked))))
+      reply(SOCK_DIAG_BY_FAMILY, one);
   for (const Interface& one : interfaces_of(on.stack.address())) {
     if (asked.nlmsg_type == RTM_GETLINK) reply(RTM_NEWLINK, link_message(one));
     if (asked.nlmsg_type == RTM_GETADDR) reply(RTM_NEWADDR, address_message(one));

@@ -23,7 +23,7 @@ std::optional<Outcome> note_watch(const Call& call) {
                 [&](const Bell::Watch& one) { return one.process == &call.process() && one.epoll == call.number(0); });
   if (call.number(1) == EPOLL_CTL_DEL) return std::nullopt;
   const auto wanted = read_value<epoll_event>(call.thread.id, call.argument(3));
-  bell->watches.push_back({&call.process(), call.number(0), wanted.events, wanted.data.u64});
+  bell->watches.push_back({&call.process(), call.number(0), call.number(2), wanted.events, wanted.data.u64});
   return std::nullopt;
 }
 

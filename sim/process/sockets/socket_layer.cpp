@@ -58,7 +58,9 @@ class NetworkSocket final : public File {
 
 Bell* give_socket(const Call& call, sim::sockets::Socket& socket, int flags) {
   Bell* const bell = call.layers().sockets->bells().give(call, socket, flags);
-  if (bell != nullptr) call.machine.files[bell->key] = std::make_shared<NetworkSocket>(*bell);
+  if (bell == nullptr) return nullptr;
+  socket.inode = call.layers().view->number_of(bell->key.second);
+  call.machine.files[bell->key] = std::make_shared<NetworkSocket>(*bell);
   return bell;
 }
 
@@ -69,7 +71,7 @@ std::optional<Outcome> open_socket(const Call& call) {
   const int family = call.number(0), type = call.number(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC), protocol = call.number(2);
   if (family == AF_UNIX) return MakeCall{};
   const bool internet = family == AF_INET || family == AF_INET6,
-             netlink = family == AF_NETLINK && protocol == NETLINK_ROUTE;
+             netlink = family == AF_NETLINK && (protocol == NETLINK_ROUTE || protocol == NETLINK_SOCK_DIAG);
   const bool tcp = internet && type == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP);
   const bool udp = internet && type == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP);
   if (!tcp && !udp && !netlink) {

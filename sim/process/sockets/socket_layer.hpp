@@ -10,7 +10,7 @@ class SocketLayer {
  public:
   // `directory`: a private one. REQUIRES: stack and view outlive this.
   SocketLayer(sim::sockets::Stack& stack, FileView& view, const std::filesystem::path& directory)
-      : stack_{stack}, bells_{stack, directory}, unix_{view, directory} {}
+      : stack_{stack}, bells_{stack, directory}, unix_{view} {}
 
   [[nodiscard]] sim::sockets::Stack& stack() { return stack_; }
   [[nodiscard]] Bells& bells() { return bells_; }

@@ -6,6 +6,7 @@
 #include <cerrno>
 
 #include "sim/process/sockets/socket_call.hpp"
+#include "sim/process/system/socket_table.hpp"
 
 namespace tools::program {
 namespace {
@@ -51,6 +52,10 @@ const KnownOption* known_option(int level, int name) {
       {SOL_SOCKET, SO_LINGER, 0, nullptr, sizeof(linger)},
       {SOL_SOCKET, SO_RCVTIMEO, 0, nullptr, sizeof(timeval)},
       {SOL_SOCKET, SO_SNDTIMEO, 0, nullptr, sizeof(timeval)},
+      {SOL_SOCKET, SO_SNDBUFFORCE, 0, set_buffer<&Options::send_buffer>},
+      {SOL_SOCKET, SO_RCVBUFFORCE, 0, set_buffer<&Options::receive_buffer>},
+      {SOL_SOCKET, SO_TIMESTAMP},
+      {SOL_SOCKET, SO_TIMESTAMPNS},
       {SOL_SOCKET, SO_PRIORITY},
       {SOL_SOCKET, SO_OOBINLINE},
       {SOL_SOCKET, SO_INCOMING_NAPI_ID},
@@ -72,6 +77,8 @@ const KnownOption* known_option(int level, int name) {
       {IPPROTO_IP, IP_MULTICAST_IF},
       {IPPROTO_IP, IP_PKTINFO},
       {IPPROTO_IP, IP_TOS},
+      {IPPROTO_IP, IP_RECVTOS},
+      {IPPROTO_IP, IP_RECVTTL},
       {IPPROTO_IP, IP_TTL, 64},
       {IPPROTO_IP, IP_MTU_DISCOVER, 1},
       {IPPROTO_IP, IP_RECVERR},
@@ -79,6 +86,8 @@ const KnownOption* known_option(int level, int name) {
       {IPPROTO_IPV6, IPV6_V6ONLY, 0, set_flag<&Options::v6_only>},
       {IPPROTO_IPV6, IPV6_RECVPKTINFO},
       {IPPROTO_IPV6, IPV6_TCLASS},
+      {IPPROTO_IPV6, IPV6_RECVTCLASS},
+      {IPPROTO_IPV6, IPV6_RECVHOPLIMIT},
       {IPPROTO_IPV6, IPV6_UNICAST_HOPS, 64},
       {IPPROTO_IPV6, IPV6_MULTICAST_HOPS, 1}};
   const auto found =
@@ -88,6 +97,30 @@ const KnownOption* known_option(int level, int name) {
 
 bool has_level(const SocketCall& on, int level) {
   return (level != IPPROTO_TCP || on.is_stream()) && (level != IPPROTO_IPV6 || on.socket.v6);
+}
+
+// Of the common ones that are not simulated: " (SO_MARK)".
+std::string name_of_option(int level, int name) {
+  static const std::map<std::pair<int, int>, std::string> kNames{
+      {{SOL_SOCKET, SO_BINDTODEVICE}, "SO_BINDTODEVICE"},
+      {{SOL_SOCKET, SO_MARK}, "SO_MARK"},
+      {{SOL_SOCKET, SO_RCVLOWAT}, "SO_RCVLOWAT"},
+      {{SOL_SOCKET, SO_PEERCRED}, "SO_PEERCRED"},
+      {{SOL_SOCKET, SO_ATTACH_FILTER}, "SO_ATTACH_FILTER"},
+      {{SOL_SOCKET, SO_TIMESTAMPING}, "SO_TIMESTAMPING"},
+      {{SOL_SOCKET, SO_ZEROCOPY}, "SO_ZEROCOPY"},
+      {{IPPROTO_IP, IP_FREEBIND}, "IP_FREEBIND"},
+      {{IPPROTO_IP, IP_OPTIONS}, "IP_OPTIONS"},
+      {{IPPROTO_IP, IP_MTU}, "IP_MTU"},
+      {{IPPROTO_IP, IP_TRANSPARENT}, "IP_TRANSPARENT"},
+      {{IPPROTO_TCP, TCP_CONGESTION}, "TCP_CONGESTION"},
+      {{IPPROTO_TCP, TCP_MD5SIG}, "TCP_MD5SIG"},
+      {{IPPROTO_TCP, TCP_ULP}, "TCP_ULP"},
+      {{IPPROTO_TCP, TCP_INQ}, "TCP_INQ"},
+      {{IPPROTO_IPV6, IPV6_JOIN_GROUP}, "IPV6_JOIN_GROUP"},
+      {{IPPROTO_IPV6, IPV6_RECVERR}, "IPV6_RECVERR"},
+      {{IPPROTO_IPV6, IPV6_MTU_DISCOVER}, "IPV6_MTU_DISCOVER"}};
+  return kNames.contains({level, name}) ? " (" + kNames.at({level, name}) + ")" : "";
 }
 
 void warn_of_option(const SocketCall& on, const std::string& result) {
@@ -100,7 +133,8 @@ void warn_of_option(const SocketCall& on, const std::string& result) {
   if (!on.bell.netlink)
     on.call.warn("uses socket option " + std::to_string(on.call.number(2)) + " of level " +
                  (kLevels.contains(level) ? kLevels.at(level) : std::to_string(level)) +
-                 ", which is not simulated and " + result + "; turn it off if the server depends on it");
+                 name_of_option(level, on.call.number(2)) + ", which is not simulated and " + result +
+                 "; turn it off if the server depends on it");
 }
 
 Answer change_groups(Options& options, in_addr address, bool joins) {
@@ -168,6 +202,9 @@ Outcome get_option(const SocketCall& on) {
   std::string value{on.option(level, name)};
   if (const std::optional<int> computed = level == SOL_SOCKET ? computed_option(on, name) : std::nullopt) {
     value = bytes_of(*computed);
+  } else if (level == IPPROTO_TCP && name == TCP_INFO) {
+    value = bytes_of(as_listed(on.socket).state);  // all counters are 0
+    value.resize(sizeof(tcp_info));
   } else if (const KnownOption* const known = known_option(level, name)) {
     if (value.empty()) value = bytes_of(known->standard);
     value.resize(known->size);

@@ -7,6 +7,7 @@
 #include <csignal>
 
 #include "sim/process/kernel/signal_sending.hpp"
+#include "sim/process/sockets/control_messages.hpp"
 #include "sim/process/sockets/socket_call.hpp"
 
 namespace tools::program {
@@ -25,11 +26,16 @@ Answer result_of(const SocketCall& on, long otherwise) {
 
 Outcome receive_stream(const SocketCall& on, const Parts& parts, int flags) {
   std::size_t& done = on.call.thread.transferred;
-  const bool peeks = (flags & MSG_PEEK) != 0, wants_all = (flags & MSG_WAITALL) != 0 && !peeks && on.may_wait(flags);
-  for (const std::size_t room = size_of(parts); done < room && (done == 0 || wants_all);) {
+  const bool peeks = (flags & MSG_PEEK) != 0, wants_all = (flags & MSG_WAITALL) != 0 && on.may_wait(flags);
+  for (const std::size_t room = size_of(parts); done < room && (done == 0 || (wants_all && !peeks));) {
     const long there = sim::sockets::Stack::readable(on.socket);
     if (there == -EAGAIN) return on.wait(For::input, flags, EAGAIN);
     if (there <= 0) return result_of(on, there);
+    if (peeks && wants_all && std::cmp_less(there, room) && !on.socket.readiness().peer_hung_up) {
+      Wait wait = std::get<Wait>(on.wait(For::input, flags, EAGAIN));
+      wait.what = RetryWait{"more input"};
+      return wait;
+    }
     const std::string_view bytes = on.socket.connection->input().substr(0, room - done);
     if ((flags & MSG_TRUNC) == 0 && !scatter(on.call, parts, bytes)) return result_of(on, -EFAULT);
     done += bytes.size();
@@ -38,31 +44,31 @@ Outcome receive_stream(const SocketCall& on, const Parts& parts, int flags) {
   return result_of(on, 0);
 }
 
-std::string control_message(int level, int type, const std::string& data) {
-  std::string bytes = bytes_of(CMSG_LEN(data.size())) + bytes_of(level) + bytes_of(type) + data;
-  bytes.resize(CMSG_SPACE(data.size()));
-  return bytes;
-}
-
-std::string control_of(const SocketCall& on, const sim::sockets::Packet& packet) {
+std::vector<ControlMessage> control_of(const SocketCall& on, const sim::sockets::Packet& packet) {
   const bool local = sim::sockets::is_loopback(packet.to.ip);
-  std::string bytes;
-  if (value_in<int>(on.option(IPPROTO_IP, IP_PKTINFO)) != 0)
-    bytes += control_message(
-        IPPROTO_IP, IP_PKTINFO,
-        bytes_of(in_pktinfo{local ? 1 : 2, {htonl(local ? packet.to.ip : on.stack.address())}, {htonl(packet.to.ip)}}));
-  if (value_in<int>(on.option(IPPROTO_IPV6, IPV6_RECVPKTINFO)) != 0)
-    bytes += control_message(
-        IPPROTO_IPV6, IPV6_PKTINFO,
-        bytes_of(in6_pktinfo{value_in<sockaddr_in6>(on.address_bytes(packet.to)).sin6_addr, local ? 1U : 2U}));
-  return bytes;
+  std::vector<ControlMessage> all;
+  const auto add = [&](int level, int option, int type, const auto& value) {
+    if (value_in<int>(on.option(level, option)) != 0) all.push_back({level, type, bytes_of(value)});
+  };
+  const std::int64_t date = on.call.machine.clock.date().ns;
+  add(SOL_SOCKET, SO_TIMESTAMP, SO_TIMESTAMP, timeval{date / 1'000'000'000, date % 1'000'000'000 / 1'000});
+  add(SOL_SOCKET, SO_TIMESTAMPNS, SO_TIMESTAMPNS, timespec{date / 1'000'000'000, date % 1'000'000'000});
+  add(IPPROTO_IP, IP_PKTINFO, IP_PKTINFO,
+      in_pktinfo{local ? 1 : 2, {htonl(local ? packet.to.ip : on.stack.address())}, {htonl(packet.to.ip)}});
+  add(IPPROTO_IP, IP_RECVTTL, IP_TTL, int{packet.fields.hop_limit});
+  add(IPPROTO_IP, IP_RECVTOS, IP_TOS, packet.fields.traffic_class);
+  add(IPPROTO_IPV6, IPV6_RECVPKTINFO, IPV6_PKTINFO,
+      in6_pktinfo{value_in<sockaddr_in6>(on.address_bytes(packet.to)).sin6_addr, local ? 1U : 2U});
+  add(IPPROTO_IPV6, IPV6_RECVHOPLIMIT, IPV6_HOPLIMIT, int{packet.fields.hop_limit});
+  add(IPPROTO_IPV6, IPV6_RECVTCLASS, IPV6_TCLASS, int{packet.fields.traffic_class});
+  return all;
 }
 
 // `header`: a msghdr, or 0.
-void complete_header(const SocketCall& on, Address header, std::string control, int flags) {
+void complete_header(const SocketCall& on, Address header, const std::vector<ControlMessage>& messages, int flags) {
   if (header == 0) return;
   const auto given = read_value<msghdr>(on.thread, header);
-  if (control.size() > given.msg_controllen) control.clear(), flags |= MSG_CTRUNC;
+  const std::string control = write_control(messages, given.msg_controllen, flags);
   write_memory(on.thread, reinterpret_cast<Address>(given.msg_control), control.data(), control.size());
   write_value(on.thread, header + offsetof(msghdr, msg_controllen), control.size());
   write_value(on.thread, header + offsetof(msghdr, msg_flags), flags);
@@ -73,7 +79,7 @@ Outcome receive(const SocketCall& on, const Parts& parts, int flags, Buffer send
   if ((flags & MSG_OOB) != 0) return Answer{-EINVAL};
   if (on.is_stream() || (on.socket.shut_read && on.socket.datagrams.empty())) {
     sender.fill(on.thread, "");
-    complete_header(on, header, "", 0);
+    complete_header(on, header, {}, 0);
     return on.is_stream() ? receive_stream(on, parts, flags) : Answer{on.may_wait(flags) ? 0 : -EAGAIN};
   }
   if (on.socket.error != 0) return Answer{-std::exchange(on.socket.error, 0)};
@@ -108,7 +114,22 @@ Outcome send_stream(const SocketCall& on, std::size_t size, int flags, const aut
   return result_of(on, 0);
 }
 
-Outcome send(const SocketCall& on, const Parts& parts, int flags, MemoryPart receiver = {}) {
+sim::sockets::IpFields fields_of(const SocketCall& on, std::string_view control) {
+  sim::sockets::IpFields fields;
+  const auto set = [&](std::uint8_t& field, int level, int option, int type) {
+    if (!on.option(level, option).empty()) field = value_in<std::uint8_t>(on.option(level, option));
+    for (const ControlMessage& one : read_control(control))
+      if (one.level == level && one.type == type) field = value_in<std::uint8_t>(one.data);
+  };
+  set(fields.hop_limit, IPPROTO_IP, IP_TTL, IP_TTL);
+  set(fields.hop_limit, IPPROTO_IPV6, IPV6_UNICAST_HOPS, IPV6_HOPLIMIT);
+  set(fields.traffic_class, IPPROTO_IP, IP_TOS, IP_TOS);
+  set(fields.traffic_class, IPPROTO_IPV6, IPV6_TCLASS, IPV6_TCLASS);
+  return fields;
+}
+
+Outcome send(const SocketCall& on, const Parts& parts, int flags, MemoryPart receiver = {},
+             std::string_view control = "") {
   if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0 || (!on.is_stream() && (flags & MSG_MORE) != 0)) {
     on.call.warn("sends with MSG_OOB, MSG_FASTOPEN or (for UDP) MSG_MORE, which are not simulated; send without them");
     return Answer{-EOPNOTSUPP};
@@ -125,7 +146,7 @@ Outcome send(const SocketCall& on, const Parts& parts, int flags, MemoryPart rec
     return Answer{-EDESTADDRREQ};
   }
   on.on_progress();
-  return Answer{on.stack.send_datagram(on.socket, to, std::move(bytes))};
+  return Answer{on.stack.send_datagram(on.socket, to, std::move(bytes), fields_of(on, control))};
 }
 
 Outcome send_file(const SocketCall& on) {
@@ -135,6 +156,7 @@ Outcome send_file(const SocketCall& on) {
   if (!on.is_stream() || fstat(file.get(), &about) != 0 || !S_ISREG(about.st_mode)) return Answer{-EINVAL};
   const Address offset = call.argument(2);
   const off_t from = offset != 0 ? read_value<off_t>(on.thread, offset) : lseek(file.get(), 0, SEEK_CUR);
+  if (from < 0) return Answer{-EINVAL};
   const auto left = static_cast<std::size_t>(std::max<off_t>(about.st_size - from, 0));
   after_call(call, [call, offset, from, number = call.number(1)](long sent) {
     if (sent > 0 && offset != 0) write_value(call.thread.id, offset, from + sent);
@@ -152,7 +174,7 @@ Outcome transfer_message(const SocketCall& on, For what, Address at, int flags) 
   const auto header = read_value<msghdr>(on.thread, at);
   const Parts parts = read_parts(on.thread, reinterpret_cast<Address>(header.msg_iov), header.msg_iovlen);
   const auto name = reinterpret_cast<Address>(header.msg_name);
-  if (what == For::output) return send(on, parts, flags, {name, header.msg_namelen});
+  if (what == For::output) return send(on, parts, flags, {name, header.msg_namelen}, control_bytes(on.thread, header));
   return receive(on, parts, flags, {name, at + offsetof(msghdr, msg_namelen)}, at);
 }
 

@@ -1,20 +1,72 @@
 #include "sim/process/sockets/unix_names.hpp"
 
-#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
 
 #include <cerrno>
 
 #include "core/base/digest.hpp"
-#include "sim/process/sockets/socket_call.hpp"
+#include "sim/process/sockets/control_messages.hpp"
+#include "sim/process/system/path_walk.hpp"
 
 namespace tools::program {
+namespace {
 
-UnixNames::UnixNames(FileView& view, const std::string& unique) : view_{view} {
+bool has_credentials(const ControlMessage& message) {
+  return message.level == SOL_SOCKET && message.type == SCM_CREDENTIALS && message.data.size() == sizeof(ucred);
+}
+
+ucred shown_credentials(const Call& call, ucred real) {
+  return real.pid == 0 ? real : ucred{call.machine.threads.shown_id_of(real.pid), kUserId, kUserId};
+}
+
+void show_credentials(const Call& call, const msghdr& header) {
+  for (const ControlMessage& one : read_control(control_bytes(call.thread.id, header)))
+    if (has_credentials(one))
+      write_value(call.thread.id, reinterpret_cast<Address>(header.msg_control) + one.offset,
+                  shown_credentials(call, value_in<ucred>(one.data)));
+}
+
+}  // namespace
+
+std::string UnixNames::real_abstract(const std::string& name) const {
   core::Hasher hasher;
-  hasher.text(unique);
-  prefix_ = '\0' + hasher.digest().hex().substr(0, 12);
+  hasher.word(view_.unique());
+  hasher.text(name);
+  return '\0' + hasher.digest().hex();
+}
+
+std::optional<Outcome> UnixNames::translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size) {
+  const auto given_size = static_cast<socklen_t>(size);
+  if (at == 0 || given_size < sizeof(sa_family_t) || given_size > sizeof(sockaddr_un)) return std::nullopt;
+  std::string name(given_size - sizeof(sa_family_t), '\0'), real;
+  const bool binds = call.which() == SYS_bind;
+  if (read_value<sa_family_t>(call.thread.id, at) != AF_UNIX || (name.empty() && !binds) ||
+      !read_memory(call.thread.id, at + sizeof(sa_family_t), name.data(), name.size()))
+    return std::nullopt;
+  if (name.empty()) name = '\0' + hex_text(0x10000 + bound_.size()).substr(2);  // the kernel would draw one
+  if (name[0] == '\0') {
+    real = real_abstract(name);
+  } else {
+    name.resize(std::min(name.find('\0'), name.size()));
+    const FoundPath found = walk_path(call, kByPath, name, {.follows = !binds, .changes = binds, .of_name = binds});
+    if (found.failed != 0) return Answer{found.failed};
+    if (!view_.is_own(found.entry.real)) return Answer{-ENOENT};
+    if (found.for_kernel.empty()) return std::nullopt;
+    real = std::filesystem::path{found.for_kernel}.lexically_relative(proc_link(call, "cwd"));
+    if (found.for_kernel.size() < sizeof(sockaddr_un::sun_path)) real = found.for_kernel;
+    if (real.size() >= sizeof(sockaddr_un::sun_path)) {
+      call.warn("cannot use the socket " + name +
+                ", whose real path is too long; use a relative path, or a shorter TMPDIR");
+      return Answer{-ENAMETOOLONG};
+    }
+    real += '\0';
+    name += '\0';
+  }
+  if (binds) bound_[real] = name;
+  at = call.machine.clock.lend(argument, bytes_of<sa_family_t>(AF_UNIX) + real);
+  size = sizeof(sa_family_t) + real.size();
+  return std::nullopt;
 }
 
 std::optional<Outcome> UnixNames::use_name(const Call& call) {
@@ -29,49 +81,67 @@ std::optional<Outcome> UnixNames::send_many(const Call& call) {
   return refuse(call);
 }
 
-std::optional<Outcome> UnixNames::translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size) {
-  std::string name(std::clamp<socklen_t>(static_cast<socklen_t>(size), sizeof(sa_family_t), sizeof(sockaddr_un)) -
-                       sizeof(sa_family_t),
-                   '\0');
-  if (name.empty() || !read_memory(call.thread.id, at + sizeof(sa_family_t), name.data(), name.size()))
-    return std::nullopt;
-  if (name[0] == '\0') {
-    name = name.starts_with(prefix_) ? name : (prefix_ + name).substr(0, sizeof(sockaddr_un::sun_path));
-  } else {
-    const std::string path = whole_path(call, kByPath, name.substr(0, name.find('\0')));
-    const std::variant<std::string, Answer> place = view_.locate(call, path, call.which() == SYS_bind);
-    if (const auto* failed = std::get_if<Answer>(&place)) return *failed;
-    name = std::get<std::string>(place);
-    if (!view_.is_in_directory(name) && !view_.is_copy(name)) return Answer{-ENOENT};
-    if (name == path) return std::nullopt;
-    if (name.size() >= sizeof(sockaddr_un::sun_path)) {
-      call.warn("cannot use the socket " + path +
-                ", whose real path is too long; use a relative path, or a shorter TMPDIR");
-      return Answer{-ENAMETOOLONG};
-    }
+std::optional<Outcome> UnixNames::translate_header(const Call& call) {
+  const auto given =
+      read_value<std::array<RegisterValue, sizeof(msghdr) / sizeof(RegisterValue)>>(call.thread.id, call.argument(1));
+  auto header = given;
+  [[maybe_unused]] auto& [name, name_size, parts, count, control, control_size, flags] = header;
+  if (auto failed = translate(call, 2, name, name_size)) return failed;
+  std::string bytes = control_bytes(call.thread.id, value_in<msghdr>(bytes_of(header)));
+  for (const ControlMessage& one : read_control(bytes)) {
+    if (!has_credentials(one)) continue;
+    if (one.data != bytes_of(ucred{call.process().shown_id, kUserId, kUserId})) return Answer{-EPERM};
+    bytes.replace(one.offset, sizeof(ucred), bytes_of(ucred{call.process().id, getuid(), getgid()}));
+    control = call.machine.clock.lend(3, bytes);
   }
-  at = call.machine.clock.lend(argument, bytes_of<sa_family_t>(AF_UNIX) + name);
-  size = sizeof(sa_family_t) + name.size();
+  if (header != given) call.lend(1, bytes_of(header));
   return std::nullopt;
 }
 
-std::optional<Outcome> UnixNames::translate_header(const Call& call) {
-  // It begins with the address of the name, and its size.
-  auto header =
-      read_value<std::array<RegisterValue, sizeof(msghdr) / sizeof(RegisterValue)>>(call.thread.id, call.argument(1));
-  if (header[0] == 0) return std::nullopt;
-  if (auto failed = translate(call, 2, header[0], header[1])) return failed;
-  call.argument(1) = call.machine.clock.lend(1, bytes_of(header));
-  return std::nullopt;
+std::string UnixNames::shown_address(const std::string& real) const {
+  const auto found = bound_.find(real.substr(std::min(real.size(), sizeof(sa_family_t))));
+  return found == bound_.end() ? real : bytes_of<sa_family_t>(AF_UNIX) + found->second;
 }
 
 std::optional<Outcome> UnixNames::tell_name(const Call& call) {
   sockaddr_storage address{};
   socklen_t size = sizeof address;
   if (syscall(call.which(), file_of(call).file.get(), &address, &size) != 0) return Answer{-errno};
-  const std::string real = bytes_of(address).substr(0, size).substr(sizeof(sa_family_t));
-  const std::string shown = real.starts_with(prefix_) ? real.substr(prefix_.size()) : view_.shown(real);
-  Buffer{call.argument(1), call.argument(2)}.fill(call.thread.id, bytes_of(address.ss_family) + shown);
+  Buffer{call.argument(1), call.argument(2)}.fill(call.thread.id, shown_address(bytes_of(address).substr(0, size)));
+  return Answer{};
+}
+
+// accept(), recvfrom() and recvmsg().
+std::optional<Outcome> UnixNames::tell_sender(const Call& call) {
+  const pid_t id = call.thread.id;
+  const int argument = call.which() == SYS_recvfrom ? 4 : 1;
+  Buffer sender{call.argument(argument), call.argument(argument + 1)};
+  if (call.which() == SYS_recvmsg) {
+    const auto header = read_value<msghdr>(id, call.argument(1));
+    sender = {reinterpret_cast<Address>(header.msg_name), call.argument(1) + offsetof(msghdr, msg_namelen)};
+    if (header.msg_controllen > 0)
+      after_call(call, [call](long result) {
+        if (result >= 0) show_credentials(call, read_value<msghdr>(call.thread.id, call.argument(1)));
+      });
+  }
+  if (sender.at == 0 || bound_.empty()) return std::nullopt;
+  after_call(call, [this, id, sender, room = read_value<socklen_t>(id, sender.size_at)](long result) {
+    std::string real(std::min<std::size_t>(read_value<socklen_t>(id, sender.size_at), sizeof(sockaddr_storage)), '\0');
+    if (result < 0 || real.size() > room || !read_memory(id, sender.at, real.data(), real.size())) return;
+    write_value(id, sender.size_at, room);
+    sender.fill(id, shown_address(real));
+  });
+  return std::nullopt;
+}
+
+std::optional<Outcome> UnixNames::tell_peer(const Call& call) {
+  if (call.number(1) != SOL_SOCKET || (call.number(2) != SO_PEERCRED && call.number(2) != SO_PEERGROUPS))
+    return std::nullopt;
+  ucred real{};
+  socklen_t size = sizeof real;
+  getsockopt(file_of(call).file.get(), SOL_SOCKET, SO_PEERCRED, &real, &size);
+  const std::string value = call.number(2) == SO_PEERCRED ? bytes_of(shown_credentials(call, real)) : bytes_of(kUserId);
+  Buffer{call.argument(3), call.argument(4)}.fill(call.thread.id, value, false);
   return Answer{};
 }
 

@@ -6,104 +6,181 @@
 #include <cerrno>
 #include <fstream>
 
+#include "core/base/digest.hpp"
+#include "sim/process/disk/disk_layer.hpp"
+#include "sim/process/system/process_files.hpp"
+
 namespace tools::program {
 namespace {
 
 namespace fs = std::filesystem;
 
-bool is_within_any(std::string_view path, std::initializer_list<std::string_view> places) {
-  return std::ranges::any_of(places, [&](std::string_view place) { return is_within(path, place); });
+constexpr std::array kDevices{"fd", "full", "null", "random", "shm", "stderr", "stdin", "stdout", "urandom", "zero"};
+
+bool is_of_kernel(std::string_view path) {
+  return is_within(path, "/proc") || is_within(path, "/sys");
 }
 
-// With "self" in place of the id of any process of the program.
-std::string as_own_process(const Call& call, const std::string& path) {
-  for (const auto& process : call.machine.threads.processes())
-    for (const pid_t id : {process->shown_id, process->id}) {
-      if (process->ended) break;
-      if (const std::string place = "/proc/" + std::to_string(id); is_within(path, place))
-        return "/proc/self" + path.substr(place.size());
-    }
-  return path;
+bool is_hidden_device(std::string_view path) {
+  constexpr std::string_view kDirectory = "/dev/";
+  return path.starts_with(kDirectory) && std::ranges::count(kDevices, path.substr(kDirectory.size())) == 0;
+}
+
+FileView::Entry entry_at(const std::string& real) {
+  struct stat about {};
+  if (lstat(real.c_str(), &about) != 0) return {real};
+  std::error_code removed;
+  return {real, about.st_mode, S_ISLNK(about.st_mode) ? fs::read_symlink(real, removed).native() : ""};
+}
+
+void add_names(const std::string& directory, std::set<std::string>& names) {
+  std::error_code missing;
+  for (const auto& entry : fs::directory_iterator{directory, missing}) names.insert(entry.path().filename());
 }
 
 }  // namespace
 
-FileView::FileView(const NodeDirectory& directory, const sim::sockets::Subnet& subnet, core::Member self)
+FileView::FileView(const NodeDirectory& directory, const std::string& here, const HostFacts& host)
     : directory_{directory.path()},
       run_{fs::path{directory_}.parent_path()},
       copies_{directory.hidden() / "root"},
-      subnet_{subnet},
-      self_{self} {
-  fs::create_directories(copies_ + "/proc");
+      generated_{directory.hidden() / "generated"},
+      here_{here},
+      host_{host} {
+  fs::permissions(copies_in("/dev/shm"), fs::perms::all);
 }
 
-std::string FileView::shown(const std::string& path) const {
-  if (is_in_directory(path)) return std::string{kNodeDirectory} + path.substr(directory_.size());
-  for (const std::string* root : {&copies_, &run_})  // the latter is /node/..
-    if (is_within(path, *root)) return path == *root ? "/" : path.substr(root->size());
-  return path;
-}
-
-std::variant<std::string, Answer> FileView::locate(const Call& call, const std::string& path, bool changes) {
-  const std::string name = shown(path);
-  if (is_within(name, kNodeDirectory)) return directory_ + name.substr(kNodeDirectory.size());
-  if (has_copy(name)) return copies_ + name;
-  if (is_within_any(name, {"/proc", "/sys", "/dev"}) && !is_within(name, "/dev/shm"))
-    return locate_in_kernel(call, name, changes);
-  if (name.starts_with("/tmp/hsperfdata_")) return Answer{-EACCES};  // where Java looks for the processes of others
-  const std::optional<std::string> fixed = name.starts_with("/etc/") ? write_fixed(call, name) : std::nullopt;
-  return changes ? make_copy(call, name) : fixed.value_or(name);
-}
-
-std::variant<std::string, Answer> FileView::locate_in_kernel(const Call& call, const std::string& path, bool changes) {
-  const std::string own = as_own_process(call, path);
-  if (own == "/dev" || own == "/proc/self" ||
-      is_within_any(
-          own, {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/stdin", "/dev/stdout",
-                "/dev/stderr", "/dev/fd", "/proc/self/auxv", "/proc/self/cmdline", "/proc/self/comm", "/proc/self/cwd",
-                "/proc/self/environ", "/proc/self/exe", "/proc/self/fd", "/proc/self/maps"}))
-    return path;
-  if (changes) return Answer{-EACCES};
-  if (own == "/proc") return copies_ + own;
-  if (std::optional<std::string> fixed = write_fixed(call, own)) return *fixed;
-  return Answer{-ENOENT};
-}
-
-std::optional<std::string> FileView::write_fixed(const Call& call, const std::string& path) {
-  const std::optional<std::string> text = fixed_file(path, call, subnet_, self_);
-  if (!text) return std::nullopt;
-  constexpr std::string_view kOwn = "/proc/self";
-  std::string real =
-      copies_ +
-      (is_within(path, kOwn) ? "/proc/" + std::to_string(call.process().shown_id) + path.substr(kOwn.size()) : path);
-  if (const auto [known, fresh] = written_.try_emplace(real); fresh || known->second != *text) {
-    fs::create_directories(fs::path{real}.parent_path());
-    std::ofstream{real} << (known->second = *text);
-    fs::permissions(real, fs::perms{0644});
+FileView::Entry FileView::find(const Call& call, const std::string& shown) {
+  if (is_within(shown, kNodeDirectory)) return entry_at(directory_ + shown.substr(kNodeDirectory.size()));
+  const std::string path = here_.real(shown);
+  // The scenario itself may lie in /dev/shm.
+  const bool is_scenario = HereAlias::covers(shown) && is_within(path, "/dev/shm");
+  if (has_copy(path))
+    if (Entry copy = entry_at(copies_ + path); copy.mode != 0 || !is_scenario) return copy;
+  if (is_of_kernel(path) || path.starts_with("/etc/")) {
+    if (auto file = generate(call, path))
+      return {generated_ + path, file->mode, std::move(file->text), std::move(file->nameless)};
+    if (is_of_kernel(path)) return {generated_ + path};
   }
-  return real;
+  if (is_own(path) || (is_hidden_device(path) && !is_scenario)) return {generated_ + path};
+  const auto [known, fresh] = shared_.try_emplace(path);
+  if (fresh) known->second = entry_at(path);
+  return known->second;
+}
+
+std::optional<GeneratedFile> FileView::generate(const Call& call, const std::string& shown) {
+  if (auto file = process_file(call, shown)) return file;
+  std::optional<GeneratedFile> file = fixed_file(shown, call, host_);
+  if (shown != "/proc") return file;
+  file->names.insert("self");
+  file->names.insert("1");
+  for (const Process* const one : call.machine.threads.processes()) file->names.insert(std::to_string(one->shown_id));
+  return file;
+}
+
+void FileView::use(const std::string& shown, const Entry& entry) {
+  here_.use(shown);
+  if (entry.mode == 0 || !is_within(entry.real, generated_)) return;
+  const auto [known, fresh] = written_.try_emplace(entry.real);
+  if (fresh || known->second != entry.text) write(entry);
+  known->second = entry.text;
+}
+
+void FileView::write(const Entry& entry) {
+  const std::string& real = entry.real;
+  std::error_code ignored;  // the call will fail
+  fs::create_directories(fs::path{real}.parent_path(), ignored);
+  if (S_ISDIR(entry.mode)) {
+    fs::create_directory(real, ignored);
+  } else if (S_ISLNK(entry.mode)) {
+    fs::remove(real, ignored);
+    return fs::create_symlink(entry.text, real, ignored);
+  } else {
+    fs::remove(real, ignored);
+    std::ofstream{real} << entry.text;
+  }
+  fs::permissions(real, static_cast<fs::perms>(entry.mode & ALLPERMS), ignored);
 }
 
 bool FileView::has_copy(std::string_view path) const {
-  for (; !copied_.empty() && path.starts_with('/'); path = path.substr(0, path.rfind('/')))
+  for (; path.starts_with('/'); path = path.substr(0, path.rfind('/')))
     if (copied_.contains(path)) return true;
   return false;
 }
 
-std::variant<std::string, Answer> FileView::make_copy(const Call& call, const std::string& path) {
-  std::error_code ignored;  // the call will fail
-  const bool is_directory = fs::is_directory(path, ignored);
-  if (is_directory && (call.which() == SYS_mkdir || call.which() == SYS_mkdirat)) return Answer{-EEXIST};
-  if (!is_within(path, "/dev/shm") && call.which() != SYS_bind)
-    call.warn("writes to " + path +
+long FileView::make_private(const Call& call, const std::string& shown, Entry& entry) {
+  const std::string path = here_.real(shown);
+  const bool opens = open_flags(call) != 0;
+  if (entry.mode != 0 && call.thread.row->steps.disk == &DiskLayer::create && call.roles().find(Role::changed_link) < 0)
+    return -EEXIST;
+  if (shown == kNodeDirectory && call.roles().find(Role::name) >= 0) return -EBUSY;
+  if (is_in_directory(entry.real) || is_within(entry.real, copies_)) return 0;
+  if (opens && (S_ISCHR(entry.mode) || S_ISDIR(entry.mode) || is_within(entry.real, "/proc"))) return 0;
+  if (is_of_kernel(path)) return opens && (entry.mode & S_IWUSR) != 0 ? 0 : -EACCES;
+  if (is_within(path, "/dev") || is_own(path)) return -EACCES;
+  if (call.which() != SYS_bind)
+    call.warn("writes to " + shown +
               ", outside its directory; it gets a private copy, which no disk fault touches. Use a relative path");
-  if (is_directory) return Answer{-EROFS};
-  if (!fs::is_directory(fs::path{path}.parent_path(), ignored)) return Answer{-ENOENT};
-  const fs::path copy = copies_ + path;
-  fs::create_directories(copy.parent_path(), ignored);
-  if (fs::is_regular_file(path, ignored)) fs::copy_file(path, copy, ignored);
+  if (S_ISDIR(entry.mode)) return -EROFS;
+  copies_in(fs::path{path}.parent_path());
+  std::error_code ignored;  // the call will fail
+  if (S_ISREG(entry.mode) || S_ISLNK(entry.mode))
+    fs::copy(entry.real, copies_ + path, fs::copy_options::copy_symlinks, ignored);
   copied_.insert(path);
-  return copy.native();
+  entry = entry_at(copies_ + path);
+  return 0;
+}
+
+std::string FileView::copies_in(const std::string& real) {
+  std::error_code ignored;  // the call will fail
+  fs::create_directories(copies_ + real, ignored);
+  return copies_ + real;
+}
+
+std::optional<std::set<std::string>> FileView::names_in(const Call& call, const std::string& real) {
+  if (is_within(real, generated_)) return generate(call, shown(real)).value_or(GeneratedFile{}).names;
+  if (real == "/dev") return std::set<std::string>{kDevices.begin(), kDevices.end()};
+  std::set<std::string> names;
+  if (real == "/") names.emplace(kNodeDirectory.substr(1));
+  if (!is_own(real)) {
+    if (shown(real) == real && access((copies_ + real).c_str(), F_OK) != 0) return std::nullopt;
+    add_names(copies_ + real, names);
+  }
+  add_names(real, names);
+  return names;
+}
+
+std::string FileView::shown(const std::string& real) {
+  if (is_in_directory(real)) return std::string{kNodeDirectory} + real.substr(directory_.size());
+  for (const std::string* root : {&copies_, &generated_})
+    if (is_within(real, *root)) return here_.shown(real.substr(root->size()));
+  for (const std::string_view kind : {"pipe:[", "socket:["})
+    if (real.starts_with(kind))
+      return std::string{kind} + std::to_string(number_of(std::strtoul(&real[kind.size()], nullptr, 10))) + "]";
+  return here_.shown(real);
+}
+
+std::string FileView::executable(const std::string& shown) {
+  if (is_within(shown, kNodeDirectory)) return directory_ + shown.substr(kNodeDirectory.size());
+  if (!HereAlias::covers(shown)) return shown;
+  const std::string normal = fs::path{shown}.lexically_normal();
+  here_.use(normal);
+  return here_.real(normal);
+}
+
+std::uint32_t FileView::number_of(ino_t real) {
+  constexpr std::uint32_t kFirst = 10'000;
+  return numbers_.try_emplace(real, kFirst + numbers_.size()).first->second;
+}
+
+bool FileView::is_shared(const std::string& real) const {
+  return real.starts_with('/') && !is_own(real) && !real.starts_with("/memfd:") && !is_within(real, "/proc");
+}
+
+std::uint64_t FileView::unique() const {
+  core::Hasher hasher;
+  hasher.text(directory_);
+  return hasher.digest().low;
 }
 
 }  // namespace tools::program

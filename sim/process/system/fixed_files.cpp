@@ -3,6 +3,7 @@
 #include <map>
 
 #include "core/base/digest.hpp"
+#include "sim/process/system/socket_table.hpp"
 #include "sim/scenario/servers.hpp"
 
 namespace tools::program {
@@ -11,11 +12,12 @@ namespace {
 const std::map<std::string_view, std::string_view>& constant_files() {
   static const std::map<std::string_view, std::string_view> kFiles{
       {"/etc/gai.conf", ""},
-      {"/etc/group", "root:x:0:\nnode:x:1000:\n"},
+      {"/etc/group", "root:x:0:\nnode:x:1000:\nnogroup:x:65534:\n"},
       {"/etc/host.conf", "multi on\n"},
-      {"/etc/mtab", "/dev/vda / ext4 rw 0 0\n"},
+      {"/etc/mtab", kMounts},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\nprotocols: files\nservices: files\n"},
-      {"/etc/passwd", "root:x:0:0::/root:/bin/sh\nnode:x:1000:1000::/node:/bin/sh\n"},
+      {"/etc/passwd",
+       "root:x:0:0::/root:/bin/sh\nnode:x:1000:1000::/node:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n"},
       {"/etc/resolv.conf", "nameserver 10.0.0.254\nsearch .\n"},
       {"/etc/timezone", "Etc/UTC\n"},
       {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: simulated\ncpu MHz\t\t: 2000.000\ncpu cores\t: 1\n\n"},
@@ -23,10 +25,21 @@ const std::map<std::string_view, std::string_view>& constant_files() {
       {"/proc/meminfo",
        "MemTotal: 4194304 kB\nMemFree: 3145728 kB\nMemAvailable: 3145728 kB\nBuffers: 0 kB\nCached: 0 kB\nSwapTotal: 0 "
        "kB\nSwapFree: 0 kB\n"},
-      {"/proc/mounts", "/dev/vda / ext4 rw 0 0\n"},
-      {"/proc/self/mounts", "/dev/vda / ext4 rw 0 0\n"},
-      {"/proc/self/statm", "65536 8192 1024 256 0 8192 0\n"},
-      {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 1699999000\n"},
+      {"/proc/mounts", kMounts},
+      {"/proc/net/dev",
+       "Inter-| Receive | Transmit\n face |bytes packets errs drop fifo frame compressed multicast|bytes packets errs "
+       "drop fifo colls carrier compressed\n    lo: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n  eth0: 0 0 0 0 0 0 0 0 0 0 0 0 0 "
+       "0 0 0\n"},
+      {"/proc/net/route",
+       "Iface\tDestination\tGateway "
+       "\tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\neth0\t0000000A\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t"
+       "0\t0\n"},
+      {"/proc/net/unix", "Num       RefCount Protocol Flags    Type St Inode Path\n"},
+      {"/proc/sys/fs/file-max", "1048576\n"},
+      {"/proc/sys/kernel/ngroups_max", "65536\n"},
+      {"/proc/sys/kernel/pid_max", "32768\n"},
+      {"/proc/sys/kernel/random/entropy_avail", "256\n"},
+      {"/proc/sys/vm/max_map_count", "1048576\n"},
       {"/proc/sys/kernel/osrelease", "6.1.0\n"},
       {"/proc/sys/net/core/somaxconn", "4096\n"},
       {"/proc/sys/net/ipv4/ip_local_port_range", "32768\t60999\n"},
@@ -54,34 +67,46 @@ std::string uuid_of(core::Digest bits) {
   return text + "\n";
 }
 
+std::optional<std::string> fixed_text(const std::string& path, const Call& call, const HostFacts& host) {
+  using sim::sockets::Protocol;
+  if (const auto found = constant_files().find(path); found != constant_files().end())
+    return std::string{found->second};
+  const core::Digest machine{core::mix64(host.self + 1U), host.self};
+  if (path == "/etc/hosts") return hosts_of(host.subnet, host.self);
+  if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return call.machine.name + "\n";
+  if (path == "/etc/machine-id") return machine.hex() + "\n";
+  if (path == "/proc/sys/kernel/random/boot_id") return uuid_of(machine);
+  if (path == "/proc/sys/kernel/random/uuid")
+    return uuid_of({call.program().random.next(), call.program().random.next()});
+  if (path == "/proc/uptime") return std::to_string(uptime_of(call)) + ".00 0.00\n";
+  if (path == "/proc/net/tcp" || path == "/proc/net/tcp6")
+    return socket_table(host.stack, Protocol::tcp, path.back() == '6');
+  if (path == "/proc/net/udp" || path == "/proc/net/udp6")
+    return socket_table(host.stack, Protocol::udp, path.back() == '6');
+  if (path != "/proc/stat") return std::nullopt;
+  const std::string ticks = "0 0 0 " + std::to_string(uptime_of(call) * 100) + " 0 0 0 0 0 0\n";
+  const core::Duration boot = call.machine.clock.start_of(CLOCK_REALTIME) - VirtualClock::kMonotonicStart;
+  return "cpu  " + ticks + "cpu0 " + ticks + "btime " + std::to_string(boot.ns / 1'000'000'000) + "\n";
+}
+
 }  // namespace
 
 std::int64_t uptime_of(const Call& call) {
   return (call.machine.clock.now() + VirtualClock::kMonotonicStart).ns / 1'000'000'000;
 }
 
-std::optional<std::string> fixed_file(const std::string& path, const Call& call, const sim::sockets::Subnet& subnet,
-                                      core::Member self) {
-  if (const auto found = constant_files().find(path); found != constant_files().end())
-    return std::string{found->second};
-  const std::string id = std::to_string(call.process().shown_id);
-  const core::Digest machine{core::mix64(self + 1U), self};
-  if (path == "/etc/hosts") return hosts_of(subnet, self);
-  if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return subnet.names[self] + "\n";
-  if (path == "/etc/machine-id") return machine.hex() + "\n";
-  if (path == "/proc/sys/kernel/random/boot_id") return uuid_of(machine);
-  if (path == "/proc/sys/kernel/random/uuid")
-    return uuid_of({call.program().random.next(), call.program().random.next()});
-  if (path == "/proc/uptime") return std::to_string(uptime_of(call)) + ".00 0.00\n";
-  if (path == "/proc/self/stat")
-    return id +
-           " (server) R 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 268435456 8192 0 0 0 0 0 0 0 0 0 0 0 0 0 17 0 0 0 "
-           "0 0 0 0 0 0 0 0 0 0 0\n";
-  if (path == "/proc/self/status")
-    return "Name:\tserver\nState:\tR (running)\nTgid:\t" + id + "\nPid:\t" + id +
-           "\nPPid:\t1\nTracerPid:\t0\nUid:\t1000\t1000\t1000\t1000\nGid:\t1000\t1000\t1000\t1000\nVmSize:\t262144 "
-           "kB\nVmHWM:\t32768 kB\nVmRSS:\t32768 kB\nThreads:\t1\n";
-  return std::nullopt;
+std::optional<GeneratedFile> fixed_file(const std::string& path, const Call& call, const HostFacts& host) {
+  if (std::optional<std::string> text = fixed_text(path, call, host)) {
+    GeneratedFile file = GeneratedFile::file(std::move(*text));
+    if (path.starts_with("/etc/")) file.mode |= S_IWUSR;
+    return file;
+  }
+  std::set<std::string> names;
+  const std::string within = path + "/";
+  for (const auto& [file, text] : constant_files())
+    if (file.starts_with(within)) names.emplace(file.substr(0, file.find('/', within.size())).substr(within.size()));
+  if (names.empty()) return std::nullopt;
+  return GeneratedFile::directory(std::move(names));
 }
 
 }  // namespace tools::program

@@ -1,57 +1,121 @@
 #include "sim/process/system/path_layer.hpp"
 
 #include <fcntl.h>
+#include <sys/file.h>
+#include <sys/inotify.h>
 #include <sys/syscall.h>
 
 #include <cerrno>
 
+#include "sim/process/system/path_walk.hpp"
+#include "sim/process/tracee/image_name.hpp"
+
 namespace tools::program {
 namespace {
 
-std::optional<Outcome> translate(const Call& call, Named named, bool changes) {
+PathUse use_of(const Call& call, Role role) {
+  const int opens = open_flags(call), at = call.number(Role::at_flags);
+  PathUse use{.follows = role == Role::path || role == Role::changed_path,
+              .changes = role >= Role::changed_path || (opens & (O_ACCMODE | O_CREAT | O_TRUNC)) != 0,
+              .of_name = role == Role::name,
+              .creates = (opens & O_CREAT) != 0};
+  if ((opens & O_NOFOLLOW) != 0 || (use.creates && (opens & O_EXCL) != 0) || (at & AT_SYMLINK_NOFOLLOW) != 0)
+    use.follows = false;
+  if (role == Role::changed_link && (at & AT_SYMLINK_FOLLOW) != 0) use.follows = true;
+  return use;
+}
+
+// Root would pass the real kernel's check.
+bool may_open(const Call& call, const FileView::Entry& entry) {
+  const int flags = open_flags(call), mode = flags & O_ACCMODE;
+  if (call.roles().find(Role::open_flags) < 0 || entry.mode == 0 || (flags & (O_PATH | O_EXCL)) != 0) return true;
+  const mode_t needed = (mode != O_WRONLY ? S_IRUSR : 0U) | (mode != O_RDONLY ? S_IWUSR : 0U);
+  return (entry.mode & needed) == needed || !call.layers().view->is_own(entry.real);
+}
+
+// It is open for reading, so it is too late for a private copy.
+long change_by_descriptor(const Call& call, Named named) {
+  return call.layers().view->is_shared(start_of(call, named)) ? -EPERM : 0;
+}
+
+long translate(const Call& call, Named named) {
+  const PathUse use = use_of(call, call.roles()[named.path]);
   const std::string given = read_text(call.thread.id, call.argument(named.path));
-  if (given.empty()) return std::nullopt;
-  const std::string path = whole_path(call, named, given);
-  const std::variant<std::string, Answer> place = call.layers().view->locate(call, path, changes);
-  if (const auto* failed = std::get_if<Answer>(&place)) return *failed;
-  if (const auto& real = std::get<std::string>(place); real != path || given.starts_with(kNodeDirectory))
-    call.argument(named.path) = call.machine.clock.lend(named.path, real);
-  return std::nullopt;
+  std::string& real = call.thread.paths[static_cast<std::size_t>(named.path)];
+  real.clear();
+  if (given.empty()) return use.changes && named.descriptor >= 0 ? change_by_descriptor(call, named) : 0;
+  const FoundPath found = walk_path(call, named, given, use);
+  if (found.failed != 0) return found.failed;
+  if (!may_open(call, found.entry)) return -EACCES;
+  real = found.entry.real;
+  if (S_ISFIFO(found.entry.mode)) call.machine.has_fifo = true;
+  if (found.for_kernel.empty()) return 0;
+  const bool executes = call.which() == SYS_execve || call.which() == SYS_execveat;
+  if (executes) call.process().image_name = given;
+  call.lend(named.path, executes ? padded_image_name(found.for_kernel, given) : found.for_kernel);
+  return 0;
 }
 
 }  // namespace
 
 std::optional<Outcome> translate_paths(const Call& call) {
-  const int flags = open_flags(call);
-  if ((flags & O_TMPFILE) == O_TMPFILE) return std::nullopt;  // the disk refuses that
-  for (int argument = 0; argument < Roles::kArguments; ++argument) {
-    if (!call.roles().is_path(argument)) continue;
-    const bool changes = call.roles()[argument] >= Role::changed_path || (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != 0;
-    if (auto failed = translate(call, named_at(call, argument), changes)) return failed;
-  }
-  const bool links = call.which() == SYS_symlink || call.which() == SYS_symlinkat;
-  return links && read_value<char>(call.thread.id, call.argument(0)) == '/' ? translate(call, kByPath, false)
-                                                                            : std::nullopt;
-}
-
-std::optional<Outcome> read_shown_link(const Call& call) {
-  const Named named = first_named(call);
-  constexpr std::string_view kOwn = "/proc/self/";
-  resolve(call, named);  // for the ids of processes
-  const std::string path = resolve(call, named);
-  std::error_code no_link;
-  const std::string real = path.starts_with(kOwn) ? proc_link(call, path.substr(kOwn.size()))
-                                                  : std::filesystem::read_symlink(path, no_link).native();
-  if (call.layers().view->shown(real) == real) return std::nullopt;
-  const std::string text = call.layers().view->shown(real).substr(0, call.argument(named.path + 2));
-  return Answer{write_memory(call.thread.id, call.argument(named.path + 1), text.data(), text.size()) ? std::ssize(text)
-                                                                                                      : -EFAULT};
+  if ((open_flags(call) & O_TMPFILE) == O_TMPFILE) return std::nullopt;  // the disk refuses that
+  long failed = call.roles()[0] == Role::changed_descriptor ? change_by_descriptor(call, kByDescriptor) : 0;
+  for (int argument = 0; argument < Roles::kArguments && failed == 0; ++argument)
+    if (call.roles().is_path(argument)) failed = translate(call, named_at(call, argument));
+  if (failed != 0) return Answer{failed};
+  return std::nullopt;
 }
 
 std::optional<Outcome> working_directory(const Call& call) {
-  const std::string path = call.layers().view->shown(proc_link(call, "cwd")) + '\0';
+  const std::string real = proc_link(call, "cwd"), path = call.layers().view->shown(real) + '\0';
+  if (real.ends_with(" (deleted)")) return Answer{-ENOENT};
   if (path.size() > call.argument(1)) return Answer{-ERANGE};
   return Answer{write_memory(call.thread.id, call.argument(0), path.data(), path.size()) ? std::ssize(path) : -EFAULT};
+}
+
+// Whoever runs the simulation, a server owns its files, and may write all others by a private copy.
+std::optional<Outcome> check_access(const Call& call) {
+  RegisterValue& wanted = call.argument(call.roles().find(Role::flags));
+  const std::string path = resolve(call, first_named(call));
+  struct stat about {};
+  if (!call.layers().view->is_own(path))
+    wanted &= ~RegisterValue{W_OK};
+  else if (lstat(path.c_str(), &about) == 0 && (wanted & S_IRWXO & ~(about.st_mode >> 6)) != 0)
+    return Answer{-EACCES};
+  return std::nullopt;
+}
+
+// What others do on the real machine must not show.
+std::optional<Outcome> watch_own(const Call& call) {
+  std::string& path = call.thread.paths[1];
+  if (!call.layers().view->is_shared(path)) return std::nullopt;
+  if (std::error_code ignored; std::filesystem::is_directory(path, ignored))
+    path = call.layers().view->copies_in(path);
+  else
+    call.argument(2) = IN_DELETE_SELF;
+  return std::nullopt;
+}
+
+// flock() on a file that all computers see. Each computer has two bytes far beyond its end. A read lock on the first
+// stands for a shared lock, and on both for an exclusive one. Like flock(), such locks end with the open file.
+std::optional<Outcome> lock_shared_file(const Call& call) {
+  const FileView& view = *call.layers().view;
+  if (!view.is_shared(resolve(call, kByDescriptor))) return std::nullopt;
+  const auto lock = [&](int command, short type, off_t from, off_t count) {
+    struct flock range {
+      type, SEEK_SET, static_cast<off_t>(view.unique() >> 3 << 1) + from, count, 0
+    };
+    fcntl(file_of(call).file.get(), command, &range);
+    return range.l_type;
+  };
+  const int how = call.number(1) & ~LOCK_NB;
+  lock(F_OFD_SETLK, F_UNLCK, 0, 2);
+  if (how == LOCK_UN) return Answer{};
+  if (lock(F_OFD_GETLK, F_WRLCK, how == LOCK_EX ? 0 : 1, 1) != F_UNLCK)
+    return how == call.number(1) ? Outcome{retry({"a lock"})} : Answer{-EWOULDBLOCK};
+  lock(F_OFD_SETLK, F_RDLCK, 0, how == LOCK_EX ? 2 : 1);
+  return Answer{};
 }
 
 }  // namespace tools::program

@@ -5,6 +5,7 @@
 
 namespace tools::program {
 
-CallStep translate_paths, read_shown_link, working_directory;
+CallStep translate_paths;  // of any call, by the roles in its row
+CallStep working_directory, check_access, watch_own, lock_shared_file;
 
 }  // namespace tools::program

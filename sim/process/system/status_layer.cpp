@@ -7,9 +7,12 @@
 #include <sys/sysmacros.h>
 
 #include <cerrno>
+#include <charconv>
 #include <cstring>
 
 #include "core/base/digest.hpp"
+#include "sim/process/disk/disk_layer.hpp"
+#include "sim/process/system/path_walk.hpp"
 
 namespace tools::program {
 namespace {
@@ -18,14 +21,20 @@ constexpr unsigned kBlock = 4096, kDiskMajor = 253, kTerminalMajor = 136;
 
 struct ShownStatus {
   FileIdentities::Identity identity;
-  bool terminal, timeless;
+  bool terminal, timeless, on_disk;
+  unsigned hidden_links;
 };
 
-std::pair<ino_t, mode_t> inode_of(const struct stat& file) {
-  return {file.st_ino, file.st_mode};
+struct RealStatus {
+  FileKey key;
+  mode_t mode;
+};
+
+RealStatus real_of(const struct stat& file) {
+  return {key_of(file), file.st_mode};
 }
-std::pair<ino_t, mode_t> inode_of(const struct statx& file) {
-  return {file.stx_ino, file.stx_mode};
+RealStatus real_of(const struct statx& file) {
+  return {{makedev(file.stx_dev_major, file.stx_dev_minor), file.stx_ino}, file.stx_mode};
 }
 
 void show(struct stat& file, const ShownStatus& shown) {
@@ -36,7 +45,9 @@ void show(struct stat& file, const ShownStatus& shown) {
   if (S_ISDIR(file.st_mode)) file.st_size = kBlock;
   file.st_blocks = (file.st_size + kBlock - 1) / kBlock * 8;
   if (shown.timeless) file.st_mtim = {shown.identity.born.ns / 1'000'000'000, 0};
-  file.st_atim = file.st_ctim = file.st_mtim;
+  file.st_nlink -= shown.hidden_links;
+  file.st_ctim = file.st_mtim;
+  if (!shown.on_disk) file.st_atim = file.st_mtim;
   if (shown.terminal) file.st_mode = S_IFCHR | 0620, file.st_rdev = makedev(kTerminalMajor, 0);
 }
 
@@ -51,30 +62,46 @@ void show(struct statx& file, const ShownStatus& shown) {
   file.stx_blocks = (file.stx_size + kBlock - 1) / kBlock * 8;
   file.stx_btime = {born / 1'000'000'000, static_cast<std::uint32_t>(born % 1'000'000'000), 0};
   if (shown.timeless) file.stx_mtime = file.stx_btime;
-  file.stx_atime = file.stx_ctime = file.stx_mtime;
+  file.stx_nlink -= shown.hidden_links;
+  file.stx_ctime = file.stx_mtime;
+  if (!shown.on_disk) file.stx_atime = file.stx_mtime;
   if (shown.terminal) file.stx_mode = S_IFCHR | 0620, file.stx_rdev_major = kTerminalMajor;
-}
-
-bool is_terminal(const Call& call) {
-  return call.program().on_terminal && key_of(call.program().streams.output_status()) == key_of(file_of(call).about);
 }
 
 // As in ext4, it is a hash of the name: so it stays valid while a program removes what it has listed.
 off_t place_of(std::string_view name) {
+  constexpr off_t kNumbers = 1 << 16;  // these come in order, as in /proc
+  off_t number = 0;
+  std::from_chars(name.begin(), name.end(), number);
+  if (number >= 0 && number < kNumbers && std::to_string(number) == name) return number + 3;
   core::Hasher hasher;
   hasher.text(name);
-  return static_cast<off_t>(hasher.digest().low >> 34) + 3;
+  return static_cast<off_t>(hasher.digest().low >> 34) + kNumbers + 3;
 }
 
 }  // namespace
 
+FileIdentities::Identity StatusLayer::identity_of(const std::string& real, ino_t inode, mode_t mode) {
+  if (view_.is_in_directory(real)) return identities_.of(real, inode, mode);
+  const bool named = view_.is_own(real) || view_.is_shared(real);
+  return {named ? static_cast<std::uint32_t>(place_of(view_.shown(real))) : view_.number_of(inode),
+          VirtualClock::kRealtimeStart};
+}
+
+// The files beside the scenario keep their times, by which Python knows that its compiled modules are current.
 std::optional<Outcome> StatusLayer::read_status(const Call& call) {
   const std::string path = resolve(call, first_named(call));
-  const bool terminal = path.starts_with("pipe:") && is_terminal(call), own = view_.is_in_directory(path);
-  if (!terminal && !own && !view_.is_copy(path)) return MakeCall{};
-  change_status(call, [this, path, terminal, own](auto& status) {
-    const auto [inode, mode] = inode_of(status);
-    show(status, {identities_.of(terminal ? "" : path, own ? inode : 0, mode), terminal, !own});
+  const bool shared = view_.is_shared(path);
+  if (shared && view_.shown(path) == path) return MakeCall{};
+  change_status(call, [this, call, path, shared](auto& status) {
+    const RealStatus real = real_of(status);
+    const auto object = call.machine.files.find(real.key);
+    const bool on_disk = view_.is_in_directory(path);
+    show(status, {.identity = identity_of(path, real.key.second, real.mode),
+                  .terminal = object != call.machine.files.end() && object->second->kind() == "terminal",
+                  .timeless = !on_disk && !shared,
+                  .on_disk = on_disk,
+                  .hidden_links = on_disk ? call.layers().disk->hidden_links(real.key.second) : 0});
   });
   return std::nullopt;
 }
@@ -82,7 +109,7 @@ std::optional<Outcome> StatusLayer::read_status(const Call& call) {
 std::optional<Outcome> StatusLayer::read_free_space(const Call& call) {
   if (make_now(call) != 0) return CallMade{};
   struct statfs disk {};
-  disk.f_type = EXT4_SUPER_MAGIC;
+  disk.f_type = is_within(view_.shown(resolve(call, first_named(call))), "/proc") ? PROC_SUPER_MAGIC : EXT4_SUPER_MAGIC;
   disk.f_bsize = disk.f_frsize = kBlock;
   disk.f_namelen = NAME_MAX;
   disk.f_blocks = disk.f_files = 1 << 24;
@@ -93,29 +120,28 @@ std::optional<Outcome> StatusLayer::read_free_space(const Call& call) {
 
 std::optional<Outcome> StatusLayer::list_directory(const Call& call) {
   const std::string path = resolve(call, kByDescriptor);
-  const bool own = view_.is_in_directory(path);
-  if ((!own && !view_.is_copy(path)) || !S_ISDIR(file_of(call).about.st_mode)) return std::nullopt;
+  const auto listed = S_ISDIR(file_of(call).about.st_mode) ? view_.names_in(call, path) : std::nullopt;
+  if (!listed) return std::nullopt;
   std::set<std::pair<off_t, std::string>> names{{1, "."}, {2, ".."}};
-  std::error_code removed;
-  for (const auto& entry : std::filesystem::directory_iterator{path, removed})
-    names.emplace(place_of(entry.path().filename().native()), entry.path().filename());
+  for (const std::string& name : *listed) names.emplace(place_of(name), name);
 
+  const std::string shown = view_.shown(path);
   const int file = file_of(call).file.get();
   off_t done = lseek(file, 0, SEEK_CUR);
   std::string bytes;
   for (auto next = names.lower_bound({done + 1, ""}); next != names.end(); ++next) {
-    const std::string whole = path + "/" + next->second;
-    struct stat about {};
-    lstat(whole.c_str(), &about);
+    const FileView::Entry found = view_.find(call, next->first > 2 ? joined(shown, next->second) : shown);
+    if (found.mode == 0) continue;
     const auto size = static_cast<unsigned short>((offsetof(dirent64, d_name) + next->second.size() + 8) / 8 * 8);
     if (bytes.size() + size > static_cast<unsigned>(call.number(2))) {
       if (bytes.empty()) return Answer{-EINVAL};
       break;
     }
-    dirent64 entry{identities_.of(whole, own ? about.st_ino : 0, about.st_mode).number,
+    dirent64 entry{view_.is_in_directory(found.real) ? identities_.of(found.real).number
+                                                     : static_cast<ino_t>(place_of(joined(shown, next->second))),
                    done = next->first,
                    size,
-                   static_cast<unsigned char>(IFTODT(about.st_mode)),
+                   static_cast<unsigned char>(IFTODT(found.mode)),
                    {}};
     next->second.copy(entry.d_name, NAME_MAX);
     bytes.append(reinterpret_cast<const char*>(&entry), size);

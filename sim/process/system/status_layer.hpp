@@ -9,13 +9,15 @@ namespace tools::program {
 class StatusLayer {
  public:
   // REQUIRES: all outlive this.
-  StatusLayer(const FileView& view, FileIdentities& identities, const sim::Disk& disk)
+  StatusLayer(FileView& view, FileIdentities& identities, const sim::Disk& disk)
       : view_{view}, identities_{identities}, disk_{disk} {}
 
   CallStep read_status, read_free_space, list_directory;
 
  private:
-  const FileView& view_;
+  FileIdentities::Identity identity_of(const std::string& real, ino_t inode, mode_t mode);
+
+  FileView& view_;
   FileIdentities& identities_;
   const sim::Disk& disk_;
 };

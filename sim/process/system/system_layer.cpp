@@ -1,9 +1,7 @@
 #include "sim/process/system/system_layer.hpp"
 
-#include <fcntl.h>
-#include <sys/resource.h>
-#include <sys/syscall.h>
 #include <sys/sysinfo.h>
+#include <sys/timex.h>
 #include <sys/utsname.h>
 
 #include <cerrno>
@@ -21,10 +19,6 @@ std::optional<Outcome> succeed(const Call& /*call*/) {
   return Answer{};
 }
 
-std::optional<Outcome> user_id(const Call& /*call*/) {
-  return Answer{kUserId};
-}
-
 std::optional<Outcome> name_machine(const Call& call) {
   utsname name{"Linux", "", "6.1.0", "#1", "x86_64", "(none)"};
   call.machine.name.copy(name.nodename, sizeof name.nodename - 1);
@@ -40,23 +34,6 @@ std::optional<Outcome> describe_machine(const Call& call) {
   return answer_with(call, 0, about);
 }
 
-std::optional<Outcome> three_ids(const Call& call) {
-  for (const int argument : {0, 1, 2}) answer_with(call, argument, kUserId);
-  return Answer{};
-}
-
-std::optional<Outcome> limit_files(const Call& call) {
-  const bool both = call.which() == SYS_prlimit64;
-  if (call.number(both ? 1 : 0) != RLIMIT_NOFILE) return std::nullopt;
-  if (call.which() != SYS_setrlimit) answer_with(call, both ? 3 : 1, rlimit{kOpenFiles, kOpenFiles});
-  return Answer{};
-}
-
-std::optional<Outcome> share_with_machine(const Call& call) {
-  call.warn("uses System V IPC, which is that of the real machine and outlives a crash; configure it to use mmap");
-  return std::nullopt;
-}
-
 // A sleep may always last longer. Go's monitor thread sleeps 20 us at a time, which would be half of all stops. The C
 // library sleeps by another call.
 std::optional<Outcome> sleep_coarsely(const Call& call) {
@@ -68,6 +45,19 @@ std::optional<Outcome> sleep_coarsely(const Call& call) {
 // Servers that spin for a while before they wait would yield a hundred times.
 std::optional<Outcome> yield_coarsely(const Call& call) {
   return Wait{.until = call.machine.clock.now() + core::Duration::us(50), .interruptible = false};
+}
+
+// adjtimex(): the clock counts as synchronised, and cannot be set.
+std::optional<Outcome> read_clock_state(const Call& call) {
+  const int argument = call.roles().find(Role::pointer);
+  const auto modes = read_value<unsigned>(call.thread.id, call.argument(argument));
+  if (modes != 0 && modes != ADJ_OFFSET_SS_READ) return forbid(call);
+  const std::int64_t us = call.machine.clock.date().ns / 1'000;
+  timex state{};
+  state.time = {us / 1'000'000, us % 1'000'000};
+  state.precision = 1;
+  state.tick = 10'000;
+  return answer_with(call, argument, state);
 }
 
 }  // namespace tools::program

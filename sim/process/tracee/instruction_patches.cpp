@@ -14,9 +14,31 @@ namespace {
 using namespace std::string_view_literals;
 
 constexpr std::size_t kChunk = 1 << 20;
-constexpr std::size_t kContext = 16;  // longer than any pattern
+constexpr std::size_t kContext = 48;  // longer than any pattern
 
 enum class Unrepeatable { none, tsc, tscp, random };
+
+// With its ModRM byte and what that asks for.
+std::size_t size_of_move(std::string_view code) {
+  const int mode = (code[1] >> 6) & 3, base = code[1] & 7;
+  const std::size_t size = mode != 3 && base == 4 ? 3 : 2;
+  if (mode == 1) return size + 1;
+  return mode == 2 || (mode == 0 && base == 5) ? size + 4 : size;
+}
+
+// At once, or after a few moves: by jc, setc, cmovc or their opposites.
+bool looks_at_carry(std::string_view code) {
+  for (int moves = 0; moves <= 4; ++moves) {
+    if ((code[0] & 0xf0) == 0x40) code.remove_prefix(1);  // REX
+    const int second = code[1] & 0xfe;
+    if ((code[0] & 0xfe) == 0x72 || (code[0] == 0x0f && (second == 0x42 || second == 0x82 || second == 0x92)))
+      return true;
+    const bool constant = (code[0] & 0xf8) == 0xb8;
+    if (!constant && (code[0] & 0xfd) != 0x89) break;
+    code.remove_prefix(constant ? 5 : size_of_move(code));
+  }
+  return false;
+}
 
 // What instruction stands at the begin of `code`. The bytes after it must be the usual ones: the same bytes can also
 // lie in the middle of another instruction, which must not be changed.
@@ -25,19 +47,16 @@ Unrepeatable recognise(std::string_view code) {
   constexpr std::string_view kJoinHalves = "\x48\xc1\xe2\x20"sv;  // shl rdx, 32
   if (code.starts_with("\x0f\x31"sv) && code.substr(2).starts_with(kJoinHalves)) return Unrepeatable::tsc;
   if (code.starts_with("\x0f\x01\xf9"sv) && code.substr(3).starts_with(kJoinHalves)) return Unrepeatable::tscp;
-  if (!code.starts_with("\x0f\xc7"sv) || code.size() < 8 || static_cast<unsigned char>(code[2]) < 0xf0)
+  if (!code.starts_with("\x0f\xc7"sv) || code.size() < kContext || static_cast<unsigned char>(code[2]) < 0xf0)
     return Unrepeatable::none;
-  // It is stored, to a register's address or to the stack, and the carry flag is looked at: as in libstdc++.
-  const std::string_view after = code.substr(3);
-  if (after[0] != '\x89') return Unrepeatable::none;
-  const std::string_view next = after.substr(after[2] == '\x24' ? 4 : 2);
-  const bool looks_at_carry = next.starts_with("\x0f\x42"sv) || next[0] == '\x72' || next[0] == '\x73';
-  return looks_at_carry ? Unrepeatable::random : Unrepeatable::none;
+  return looks_at_carry(code.substr(3)) ? Unrepeatable::random : Unrepeatable::none;
 }
 
 RegisterValue& register_of(Registers& registers, int number) {
   RegisterValue* const all[] = {&registers.rax, &registers.rcx, &registers.rdx, &registers.rbx,
-                                &registers.rsp, &registers.rbp, &registers.rsi, &registers.rdi};
+                                &registers.rsp, &registers.rbp, &registers.rsi, &registers.rdi,
+                                &registers.r8,  &registers.r9,  &registers.r10, &registers.r11,
+                                &registers.r12, &registers.r13, &registers.r14, &registers.r15};
   return *all[number];
 }
 
@@ -71,6 +90,8 @@ void InstructionPatches::replace(pid_t thread, Address begin, std::size_t size) 
 
 bool InstructionPatches::emulate(pid_t thread, VirtualClock& clock, core::Rng& random) const {
   Registers registers = read_registers(thread);
+  int prefix = 0;  // for the size and the register
+  if (replaced_.contains(registers.rip + 1)) prefix = read_value<unsigned char>(thread, registers.rip++);
   const auto found = replaced_.find(registers.rip);
   const Code code = found != replaced_.end() ? found->second : read_value<Code>(thread, registers.rip);
   const bool tsc = code[0] == 0x0f && code[1] == 0x31, tscp = code == Code{0x0f, 0x01, 0xf9};
@@ -80,7 +101,8 @@ bool InstructionPatches::emulate(pid_t thread, VirtualClock& clock, core::Rng& r
     registers.rax = ticks & 0xffffffff, registers.rdx = ticks >> 32;
     if (tscp) registers.rcx = 0;  // the processor's number
   } else if (found != replaced_.end()) {
-    register_of(registers, code[2] & 7) = random.next() & 0xffffffff;
+    register_of(registers, (prefix & 1) << 3 | (code[2] & 7)) =
+        random.next() & ((prefix & 8) != 0 ? UINT64_MAX : UINT32_MAX);
     registers.eflags |= 1;  // carry: there was a number
   } else {
     return false;

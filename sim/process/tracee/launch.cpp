@@ -24,6 +24,8 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/process/tracee/confinement.hpp"
+#include "sim/process/tracee/image_name.hpp"
 #include "sim/process/tracee/open_files.hpp"
 #include "sim/process/tracee/program_error.hpp"
 #include "sim/process/tracee/search_path.hpp"
@@ -111,8 +113,17 @@ struct Child {
   sock_fprog filter;
   char** command;
   char** environment;
-  bool own_mask = false;  // for new files, not that of the caller
+  const char* executable;
+  const std::vector<std::string>& writable;  // empty: it is no server
 };
+
+void become_server(const Child& child) {
+  umask(022);
+  for (int resource = 0; resource < RLIM_NLIMITS; ++resource)
+    enforce_limit(0, resource, usual_limit(resource).rlim_cur);
+  drop_capabilities();
+  restrict_writes(child.writable);
+}
 
 bool prepare(const Child& child, StartReport& report) {
   const auto fails = [&](Step step, long result) { return report.step = step, result < 0; };
@@ -125,20 +136,20 @@ bool prepare(const Child& child, StartReport& report) {
   for (int signal = 1; signal < NSIG; ++signal) std::signal(signal, SIG_DFL);
   sigset_t none{};
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  if (child.own_mask) umask(022);
   setrlimit(RLIMIT_NOFILE, &child.open_files);
   if (fails(Step::folder, chdir(child.folder))) return false;
   if (fails(Step::personality, personality(ADDR_NO_RANDOMIZE))) return false;
   if (fails(Step::ptrace, ptrace(PTRACE_TRACEME, 0, nullptr, nullptr))) return false;
   syscall(SYS_kill, getpid(), SIGSTOP);  // the host sets its options now
   if (fails(Step::filter, prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0))) return false;
+  if (!child.writable.empty()) become_server(child);
   return !fails(Step::filter, syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &child.filter));
 }
 
 [[noreturn]] void become_program(const Child& child, StartReport& report) {
   if (prepare(child, report)) {
     report.step = Step::exec;
-    execve(child.command[0], child.command, child.environment);
+    execve(child.executable, child.command, child.environment);
   }
   report.error = errno;
   _exit(127);
@@ -146,7 +157,7 @@ bool prepare(const Child& child, StartReport& report) {
 
 ProgramError refusal(const StartReport& report, const LaunchOptions& options) {
   const std::string reason = " (" + std::string(std::strerror(report.error)) + ")";
-  const std::string& program = options.command.front();
+  const std::string& program = options.executable.empty() ? options.command.front() : options.executable;
   const std::string advice = ". In a container, allow it with --cap-add=SYS_PTRACE --security-opt seccomp=unconfined";
   switch (report.step) {
     case Step::files:
@@ -211,7 +222,10 @@ pid_t launch(const LaunchOptions& options) {
   if (options.command.empty()) throw ProgramError("there is no program to start");
   std::vector<std::string> command =
       options.environment.empty() ? absolute_arguments(options.command) : options.command;
-  command[0] = find_program(options.command[0], programs_path().c_str());
+  const bool renamed = !options.executable.empty() && options.executable != command[0];
+  if (!renamed) command[0] = find_program(options.command[0], programs_path().c_str());
+  const std::string executable =
+      renamed ? padded_image_name(find_program(options.executable, nullptr), command[0]) : command[0];
   std::error_code error;  // the child will fail to enter it
   fs::create_directories(options.folder, error);
   const fs::path folder = fs::absolute(options.folder);
@@ -225,13 +239,15 @@ pid_t launch(const LaunchOptions& options) {
               .open_files = allow_many_files(),
               .filter = {static_cast<unsigned short>(filter.size()), filter.data()},
               .command = const_cast<char**>(arguments.data()),
-              .environment = const_cast<char**>(variables.data())};
-  if (!options.environment.empty()) child.open_files.rlim_cur = child.open_files.rlim_max, child.own_mask = true;
+              .environment = const_cast<char**>(variables.data()),
+              .executable = executable.c_str(),
+              .writable = options.writable};
   const SharedReport report;
   const pid_t id = fork_without_files();
   if (id == 0) become_program(child, report.get());
   if (id < 0) throw ProgramError("there are too many processes to start another");
   if (!follow_to_exec(id)) throw refusal(report.get(), options);
+  if (renamed) show_image_name(id, command[0]);
   return id;
 }
 

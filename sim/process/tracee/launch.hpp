@@ -20,6 +20,8 @@ struct LaunchOptions {
   int input = 0, output = 0, log = 0;  // descriptors of the host for stdin, stdout and stderr
   std::span<const sock_filter> filter;
   std::vector<std::string> environment{};  // see ProgramOptions
+  std::string executable{};                // likewise
+  std::vector<std::string> writable{};     // likewise
 };
 
 // Returns the process, which leads a group of its own. It has just called exec, and has run no instruction of the

@@ -119,6 +119,7 @@ Json scenario_json(const sim::Scenario& scenario) {
   json["nodes"] = nodes(scenario);
   if (scenario.test && scenario.test->program.size() == 1) json["program"] = scenario.test->program.front();
   if (scenario.test && scenario.test->program.size() > 1) json["program"] = scenario.test->program;
+  if (scenario.test && !scenario.test->date.empty()) json["date"] = scenario.test->date;
   if (scenario.test && scenario.test->threads != sim::ThreadSwitches{})
     json["threads"] =
         keys_json(scenario.group, [&](auto&& key) { sim::format::thread_keys(scenario.test->threads, key); });

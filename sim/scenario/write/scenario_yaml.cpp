@@ -177,7 +177,8 @@ void write_servers(YamlWriter& text, const Json& json) {
     text.list("server", server);
   else if (!server.is_null())
     text.line("server: " + (server.is_string() ? sentence_yaml(server) : "[]"));
-  for (const char* key : {"env", "files", "localhost", "removal", "observe"}) text.map(key, json.value(key, Json()));
+  for (const char* key : {"env", "files", "localhost", "removal", "here", "observe"})
+    text.map(key, json.value(key, Json()));
 }
 
 void write_network(YamlWriter& text, const Json& standard_link, Json links) {
@@ -216,6 +217,7 @@ std::string scenario_yaml(const sim::Scenario& scenario, const std::string& comm
   if (scenario.steps.empty() && json["duration"] != standard["duration"]) text.key("duration", json["duration"]);
   text.gap();
   write_nodes(text, nodes(json["nodes"], standard["nodes"], json["timing"]));
+  text.map("date", json.value("date", Json()));
   write_servers(text, json);
   if (scenario.test) write_program(text, scenario.test->program);
   text.map("threads", without(json.value("threads", Json::object()),

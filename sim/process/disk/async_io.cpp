@@ -1,0 +1,123 @@
+#include "sim/process/disk/async_io.hpp"
+
+#include <linux/aio_abi.h>
+#include <sys/eventfd.h>
+
+#include "sim/process/disk/disk_layer.hpp"
+
+namespace tools::program {
+namespace {
+
+std::deque<std::string>* completions_of(const Call& call) {
+  const auto found = call.process().async_contexts.find(call.argument(0));
+  return found == call.process().async_contexts.end() ? nullptr : &found->second;
+}
+
+bool is_write(const iocb& request) {
+  return request.aio_lio_opcode == IOCB_CMD_PWRITE || request.aio_lio_opcode == IOCB_CMD_PWRITEV;
+}
+
+bool is_sync(const iocb& request) {
+  return request.aio_lio_opcode == IOCB_CMD_FSYNC || request.aio_lio_opcode == IOCB_CMD_FDSYNC;
+}
+
+bool ends_with_sync(const iocb& request, const OpenFile& open) {
+  if (!is_write(request)) return is_sync(request);
+  return (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)) != 0 || (fcntl(open.file.get(), F_GETFL) & O_DSYNC) != 0;
+}
+
+long read_or_write(const Call& call, const iocb& request, const OpenFile& open) {
+  constexpr std::size_t kMostBytes = 1 << 30;
+  const std::vector<MemoryPart> parts = request.aio_lio_opcode >= IOCB_CMD_PREADV
+                                            ? read_parts(call.thread.id, request.aio_buf, request.aio_nbytes)
+                                            : std::vector<MemoryPart>{{request.aio_buf, request.aio_nbytes}};
+  std::string bytes(std::min(size_of(parts), kMostBytes), '\0');
+  const Descriptor buffered = reopen(open.file, fcntl(open.file.get(), F_GETFL) & (O_ACCMODE | O_APPEND));
+  if (!is_write(request)) {
+    const long count = pread(buffered.get(), bytes.data(), bytes.size(), request.aio_offset);
+    if (count < 0) return -errno;
+    return scatter(call, parts, {bytes.data(), static_cast<std::size_t>(count)}) ? count : -EFAULT;
+  }
+  if (!gather(call, parts, bytes)) return -EFAULT;
+  note_file(call, real_path(open));
+  if (DiskLayer* const disk = call.layers().disk;
+      disk != nullptr && !disk->before_write(open, request.aio_offset, bytes.size()))
+    return -ENOSPC;
+  return result_in_host(pwrite(buffered.get(), bytes.data(), bytes.size(), request.aio_offset)).value;
+}
+
+// Returns 0 or -errno.
+long submit(const Call& call, Address at, SyncWait& sync) {
+  const auto request = read_value<iocb>(call.thread.id, at);
+  const SharedFile open = file_at(call, static_cast<int>(request.aio_fildes));
+  if (!open->file) return -EBADF;
+  const bool reads = request.aio_lio_opcode == IOCB_CMD_PREAD || request.aio_lio_opcode == IOCB_CMD_PREADV;
+  if (!S_ISREG(open->about.st_mode) || !(reads || is_write(request) || is_sync(request))) {
+    call.program().refused.insert(call.thread.row->name);
+    return -EINVAL;
+  }
+  const io_event done{request.aio_data, at, is_sync(request) ? 0 : read_or_write(call, request, *open), 0};
+  if (ends_with_sync(request, *open)) sync.files.push_back(open->about.st_ino);
+  after_call(call, [call, request, done](long /*result*/) {
+    if (auto* const completions = completions_of(call)) completions->push_back(bytes_of(done));
+    if ((request.aio_flags & IOCB_FLAG_RESFD) == 0) return;
+    const SharedFile counter = file_at(call, static_cast<int>(request.aio_resfd));
+    if (real_path(*counter) == "anon_inode:[eventfd]") eventfd_write(counter->file.get(), 1);
+  });
+  return 0;
+}
+
+}  // namespace
+
+// Libraries look for a ring at the context's address. They find zeros, and make the system call.
+Outcome create_context(const Call& call) {
+  constexpr std::size_t kMost = 1024;
+  auto& contexts = call.process().async_contexts;
+  if (call.number(0) <= 0) return Answer{-EINVAL};
+  if (contexts.size() == kMost) return Answer{-EAGAIN};
+  Address context = VirtualClock::zeros();
+  while (!contexts.try_emplace(context).second) ++context;
+  return answer_with(call, 1, context);
+}
+
+Outcome destroy_context(const Call& call) {
+  return Answer{call.process().async_contexts.erase(call.argument(0)) == 1 ? 0 : -EINVAL};
+}
+
+Outcome submit_requests(const Call& call) {
+  if (completions_of(call) == nullptr) return Answer{-EINVAL};
+  SyncWait sync;
+  long count = 0;
+  for (Address at = call.argument(2); count < call.number(1); at += sizeof(Address)) {
+    const long failed = submit(call, read_value<Address>(call.thread.id, at), sync);
+    if (failed != 0 && count == 0) return Answer{failed};
+    if (failed != 0) break;
+    ++count;
+  }
+  if (call.layers().disk == nullptr || sync.files.empty()) return Answer{count};
+  return call.layers().disk->begin_sync(call, std::move(sync), count);
+}
+
+Outcome take_completions(const Call& call) {
+  auto* const completions = completions_of(call);
+  if (completions == nullptr || call.number(1) < 0 || call.number(2) < call.number(1)) return Answer{-EINVAL};
+  const core::Instant until = after(call.thread.began, read_duration(call.thread.id, call.argument(4)));
+  if (std::ssize(*completions) < call.number(1) && call.machine.clock.now() < until)
+    return Wait{.what = RetryWait{"completions"},
+                .until = until,
+                .at_end = Resume::handle_again,
+                .when_ready = Resume::handle_again};
+  const long count = std::min<long>(std::ssize(*completions), call.number(2));
+  std::string bytes;
+  for (long i = 0; i < count; ++i) {
+    bytes += completions->front();
+    completions->pop_front();
+  }
+  return Answer{write_memory(call.thread.id, call.argument(3), bytes.data(), bytes.size()) ? count : -EFAULT};
+}
+
+Outcome cancel_request(const Call& /*call*/) {
+  return Answer{-EINVAL};  // it is complete
+}
+
+}  // namespace tools::program
