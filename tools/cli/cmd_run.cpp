@@ -4,12 +4,25 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/group/names.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
+#include "tools/maelstrom/second_run.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 #include "tools/runner/run_scenarios.hpp"
 
 namespace tools {
+namespace {
+
+void check_calls_flag(const sim::Scenario& scenario, const std::string& node) {
+  if (node.empty()) return;
+  if (!scenario.test)
+    wrong_usage("--calls prints the system calls of programs, and this scenario tests none; use --trace");
+  if (!core::member_named(scenario.group, node))
+    wrong_usage("--calls: there is no node " + node + "; name one, such as " + scenario.group.members.front().name);
+}
+
+}  // namespace
 
 void add_scenario_flags(CLI::App& command, RunOptions& options) {
   command.add_option("FILE", options.files, "Scenario files (YAML); - is stdin")->required();
@@ -48,6 +61,12 @@ void add_run(CLI::App& command, Invocation& invocation) {
   add_threads(command, options->threads);
   add_program_flag(command, options->tested);
   add_store_flag(command, *options);
+  command.add_flag("--twice", options->twice,
+                   "Run each seed twice; fail, and show the first difference, if they differ");
+  command
+      .add_option("--calls", options->calls, "Print the system calls of this node's programs; needs exactly one run")
+      ->type_name("NODE")
+      ->excludes("--json");
   command.footer(
       "Examples:\n"
       "  bellwether run scenarios/leader-crash.yaml                     one run, with its timeline\n"
@@ -65,8 +84,9 @@ void add_run(CLI::App& command, Invocation& invocation) {
     if (!options->store.empty() &&
         std::ranges::none_of(scenarios, [](const auto& one) { return one.test.has_value(); }))
       wrong_usage("--store keeps the logs and histories of programs, and no scenario tests one; use --trace");
-    attach_programs(scenarios, options->tested, {.store = options->store});
-    invocation.exit_code = run_scenarios(scenarios, *options, run_job);
+    for (const sim::Scenario& scenario : scenarios) check_calls_flag(scenario, options->calls);
+    attach_programs(scenarios, options->tested, {.store = options->store, .calls_of = options->calls});
+    invocation.exit_code = run_scenarios(scenarios, *options, options->twice ? run_twice : confirming_failures());
   });
 }
 

@@ -4,6 +4,7 @@
 #include "sim/explore/replay_steps.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/maelstrom/second_run.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 // Each command calls this before it replays a scenario.
@@ -16,4 +17,12 @@ void tools::attach_programs(std::vector<sim::Scenario>& scenarios, const std::st
 
 sim::Outcome sim::replay_steps(const Scenario&, std::uint64_t, std::span<core::RecordSink* const>) {
   throw tools::NotBuilt("what replays `steps:`");
+}
+
+std::optional<tools::Result> tools::run_twice(const Job&, std::span<core::RecordSink* const>) {
+  throw NotBuilt("--twice");
+}
+
+tools::Runner tools::confirming_failures() {
+  return run_job;
 }

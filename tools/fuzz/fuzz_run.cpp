@@ -109,17 +109,18 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   run.seed = seed;
   run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn.scenario));
   const sim::Scenario& scenario = *run.scenario;
-  run.repeated = sim::node_traits(scenario).are_processes ? first : is_repeated(seed);
+  const bool of_processes = sim::node_traits(scenario).are_processes;
+  run.repeated = of_processes ? first : is_repeated(seed);
   Coverage coverage(scenario.group.size());
   ProgramCoverage of_programs(scenario.group.size());
   FaultCounter faults(scenario);
   InterruptSink interrupt;
-  interrupt.at_messages = sim::node_traits(scenario).are_processes || !scenario.file.empty();
+  interrupt.at_messages = of_processes || !scenario.file.empty();
   const bool have_roles = sim::node_traits(scenario).have_roles;
   core::RecordSink* const sinks[] = {have_roles ? static_cast<core::RecordSink*>(&coverage) : &of_programs, &faults,
                                      &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
-  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated}, drawn.ends_at_rest_from};
+  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from};
   sim::Outcome outcome;
   try {
     run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, shortcuts);
@@ -135,6 +136,8 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
       run.warnings.insert(kTooFewAnswers);
       run.notes[kTooFewAnswers] = 1;
       std::swap(run.failure, run.excused);
+    } else if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway) {
+      compare(scenario, shortcuts, outcome, run);
     }
   } catch (const CutShort&) {
     return std::nullopt;

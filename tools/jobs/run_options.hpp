@@ -26,6 +26,8 @@ struct RunOptions {
   std::string program;     // as it was called, for the command that repeats a run
   std::string tested;      // run: a command line in place of the scenarios' `program`; "": none
   std::string store;       // run: the folder for the logs and histories of programs; "": none
+  std::string calls;       // run: the node whose system calls are printed; "": none
+  bool twice = false;      // run: each job is repeated, and must be the same
   std::string front;       // maelstrom test: its arguments, without seeds and outputs; they repeat a run
   bool json_wire = false;  // live: members send each other JSON
   std::string keep;        // live: the folder for the data of the nodes; "": kept only after a failure

@@ -268,4 +268,9 @@ void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& p
   if (const std::string problem = virtual_time_problem(); !problem.empty()) throw BadInput("bellwether: " + problem);
 }
 
+sim::Scenario without_options(sim::Scenario scenario) {
+  if (scenario.test) scenario.test->launcher = std::make_shared<TestLauncher>(TestOptions{});
+  return scenario;
+}
+
 }  // namespace tools

@@ -31,4 +31,7 @@ struct TestOptions {
 void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program = "",
                      const TestOptions& options = {});
 
+// For a second run, which stores and prints nothing.
+sim::Scenario without_options(sim::Scenario scenario);
+
 }  // namespace tools

@@ -66,6 +66,7 @@ Json verdict_json(const Result& result) {
             {"judged", judged_json(judgement.judged)},
             {"notes", judgement.notes}};
   if (!scenario.overrides.empty()) json["set"] = scenario.overrides;
+  if (result.repeatable) json["repeatable"] = *result.repeatable;
   if (scenario.test) {
     json["stats"] = program_stats_json(outcome);
     json["warnings"] = outcome.programs.warnings;

@@ -155,6 +155,7 @@ ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOpt
       if (options.seeds && assignment.starts_with("seed="))
         wrong_usage("--seeds would undo " + assignment + "; keep one");
   need_one_run("--keep", options.keep, jobs);
+  need_one_run("--calls", options.calls, jobs);
   need_one_run("--trace", options.trace, jobs);
   prepare_outputs(
       {{"--trace", options.trace}, {"--report", options.report}, {"--junit", options.junit}, {"--csv", options.csv}},

@@ -1,0 +1,85 @@
+#include "tools/maelstrom/second_run.hpp"
+
+#include <map>
+#include <mutex>
+
+#include "sim/text/excerpt.hpp"
+#include "tools/base/output_file.hpp"
+#include "tools/base/run_folder.hpp"
+#include "tools/maelstrom/test_programs.hpp"
+#include "tools/maelstrom/test_result.hpp"
+#include "tools/trace/jsonl_trace.hpp"
+#include "tools/trace/trace_diff.hpp"
+
+namespace tools {
+namespace {
+
+std::optional<Result> run_traced(const Job& job, const std::string& path, std::vector<core::RecordSink*> sinks) {
+  OutputFile file{path};
+  JsonlTrace trace{file, *job.scenario, job.seed};
+  sinks.push_back(&trace);
+  std::optional<Result> result = run_job(job, sinks);
+  if (result) trace.end(result->outcome);
+  return result;
+}
+
+void add_difference(const TraceDiff& diff, sim::Outcome& outcome) {
+  const auto text = [](const Divergence& one) { return one.record ? cut(json_text(*one.record), 400) : "nothing"; };
+  std::string detail = "a second run with this seed differed";
+  if (!diff.equal())
+    detail += " in line " + std::to_string(diff.line) + " of the trace:\n  first:  " + text(diff.a) +
+              "\n  second: " + text(diff.b);
+  const core::Instant at{diff.a.record ? diff.a.record->value("at", outcome.end.ns) : outcome.end.ns};
+  outcome.judgement.violations.push_back({"not-repeatable", at, detail});
+  ++outcome.judgement.violation_count;
+  outcome.judgement.passed = false;
+}
+
+class FirstFailures {
+ public:
+  // No lower seed of this scenario has failed so far.
+  bool add(const Job& job) {
+    const std::scoped_lock lock{mutex_};
+    std::uint64_t& lowest = seeds_.try_emplace(job.scenario, job.seed).first->second;
+    lowest = std::min(lowest, job.seed);
+    return lowest == job.seed;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::map<const sim::Scenario*, std::uint64_t> seeds_;
+};
+
+}  // namespace
+
+std::optional<Result> run_twice(const Job& job, std::span<core::RecordSink* const> sinks) {
+  const RunFolder folder{"twice"};
+  const std::string first_path = folder.path() / "first.jsonl", second_path = folder.path() / "second.jsonl";
+  const sim::Scenario again = without_options(*job.scenario);
+  std::optional<Result> first = run_traced(job, first_path, {sinks.begin(), sinks.end()});
+  const std::optional<Result> second = first ? run_traced({&again, job.seed}, second_path, {}) : std::nullopt;
+  if (!second) return std::nullopt;
+  compare(*first, second->outcome);
+  first->outcome.judgement.rules.push_back({"repeatable", 1, !*first->repeatable});
+  if (*first->repeatable) return first;
+  TraceReader one{first_path}, other{second_path};
+  add_difference(compare(one, other), first->outcome);
+  return first;
+}
+
+Runner confirming_failures() {
+  return [failures = std::make_shared<FirstFailures>()](const Job& job, std::span<core::RecordSink* const> sinks) {
+    std::optional<Result> first = run_job(job, sinks);
+    if (!first || first->outcome.judgement.passed || !job.scenario->test || !failures->add(job)) return first;
+    const sim::Scenario again = without_options(*job.scenario);
+    if (const std::optional<Result> second = run_job({&again, job.seed})) compare(*first, second->outcome);
+    std::vector<std::string>& warnings = first->outcome.programs.warnings;
+    if (first->repeatable == false)
+      warnings.insert(warnings.begin(),
+                      "not repeatable: a second run differed, so this failure may not be reproducible; --twice shows "
+                      "the first difference");
+    return first;
+  };
+}
+
+}  // namespace tools
