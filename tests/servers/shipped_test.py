@@ -10,7 +10,7 @@ from lab import SHIPPED, Lab
 class Shipped(Lab):
     def test_each_passes_and_repeats_from_another_directory(self):
         copy = shutil.copytree(SHIPPED, self.directory / "a copy")
-        for name in ("bully", "etcd", "redis-sentinel", "nats", "bellwether", "bellwether-kv"):
+        for name in ("bully", "etcd", "redis-sentinel", "nats", "postgres", "bellwether", "bellwether-kv"):
             with self.subTest(name):
                 files = SHIPPED / f"{name}.yaml", copy / f"{name}.yaml"
                 first, second = json.loads(self.call("run", *files, "-j", 2, "--json"))["results"]
@@ -24,6 +24,9 @@ class Shipped(Lab):
     def test_etcd_with_serializable_reads_is_refuted(self):
         run = self.replay(SHIPPED / "etcd.yaml", "--set", "env.READS=serializable", code=1)
         self.assertEqual(run.violated, {"not-linearizable"})
+
+    def test_postgres_without_synchronous_commit_is_refuted(self):
+        self.assertIn("lost-add", self.call("run", SHIPPED / "postgres.yaml", "--set", "env.COMMIT=off", code=1))
 
     def test_fuzz_finds_the_lost_writes_of_sentinel(self):
         text = self.call("fuzz", SHIPPED / "redis-sentinel.yaml", "--first", "--no-shrink", "--out", "found", code=1)
