@@ -21,6 +21,7 @@ package_of() {
     npm) echo nodejs npm ;;
     locale-gen) echo locales ;;
     ip) echo iproute2 ;;
+    ps) echo procps ;;
     man) echo man-db ;;
     dpkg-shlibdeps) echo dpkg-dev ;;
     javac) echo default-jdk-headless ;;
