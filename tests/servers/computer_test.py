@@ -54,7 +54,7 @@ class Computer(Lab):
         """, nodes=2)
         self.assertEqual((run.lines("n2"), shared.read_text()), (["real n2"], "real"))
         self.assertFalse((self.directory / "new").exists())
-        self.assertIn(f"n2 writes to {shared}, outside its directory", run.warnings)
+        self.assertRegex(run.warnings, f"n1 writes to {shared}, outside its directory.*also on n2")
 
     def test_a_directory_can_be_emptied_while_it_is_listed(self):
         run = self.simulate("""

@@ -41,6 +41,10 @@ class Disk(Lab):
             "os.remove('a'); sync('.')": {},
             "os.renames('a', 'd/a'); sync('d'); os.rename('d', 'e'); os.system('rm -r e')": {"d/a": "old"},
             "os.system('cp a b; sync .; echo more >>a')": {"a": "old", "b": ""},
+            "import ctypes; assert ctypes.CDLL(None).fallocate(os.open('a', os.O_RDWR), 3, 0, 2) == 0": {"a": "old"},
+            "put('b', 'new'); os.sendfile(os.open('a', os.O_WRONLY), os.open('b', os.O_RDONLY), 0, 3)": {"a": "old"},
+            "put('b', 'new'); os.sync(); import ctypes; assert ctypes.CDLL(None).renameat2(-100, b'a', -100, b'b', 2) == 0":
+                {"a": "old", "b": "new"},
         }.items():
             with self.subTest(steps):
                 self.assertEqual(self.left(steps, POWER), files)

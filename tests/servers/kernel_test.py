@@ -1,0 +1,187 @@
+"""The processes of a node are those of one Linux computer. tests/kernel generates many more programs."""
+
+import os
+import subprocess
+import sys
+import textwrap
+
+from lab import PRELUDE, Lab
+
+TOOLS = """
+import ctypes, errno, fcntl, resource, select, signal, struct, subprocess, threading
+libc = ctypes.CDLL(None, use_errno=True)
+def sh(line): return subprocess.run(line, shell=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+def error_of(step, *arguments):
+    try: step(*arguments)
+    except OSError as problem: return errno.errorcode[problem.errno]
+def connection():
+    listener = socket.create_server(("127.0.0.1", 0))
+    return socket.create_connection(listener.getsockname()), listener.accept()[0]
+"""
+
+
+class Kernel(Lab):
+    def check(self, source, *lines):
+        """It prints these lines on Linux and as a server."""
+        source = TOOLS + textwrap.dedent(source)
+        native = subprocess.check_output([sys.executable, "-c", PRELUDE + source], cwd=self.directory, text=True)
+        self.assertEqual(native.splitlines(), list(lines))
+        run = self.simulate(source, faults=[{"at": "9s", "power_off": "n1"}])
+        self.assertEqual((run.lines(), run.warnings), (list(lines), ""))
+
+    def compile(self, source, *flags):
+        headers = "".join(f"#include <{name}.h>\n" for name in ("errno", "pthread", "stdio", "stdlib", "unistd"))
+        subprocess.run(["g++", "-pthread", *flags, "-xc++", "-", "-o", self.directory / "binary"], input=headers + source, text=True, check=True)
+        return "./binary"
+
+    def test_tools_of_the_shell(self):
+        self.check("""
+            print(sh("timeout 0.1 sleep 50; echo $?"))
+            print(sh("head -c 300000 /dev/zero >a; cat a | wc -c"))
+            print(sh("mkfifo f; echo hello >f & cat f"))
+            print(sh("fallocate -p -l 4096 a; echo $?"))
+        """, "124", "300000", "hello", "0")
+
+    def test_ps_and_ss(self):
+        run = self.simulate(TOOLS + textwrap.dedent("""
+            listener = socket.create_server(("127.0.0.1", 4444))
+            child = subprocess.Popen(["sleep", "77"])
+            print(child.pid < 32768, sh(f"ps -o user=,args= --ppid {os.getpid()}").split()[:3])
+            print(sh("ss -Hltnp").split()[3], f"pid={os.getpid()}," in sh("ss -ltnp"), "0100007F:115C" in sh("cat /proc/net/tcp"))
+        """))
+        self.assertEqual(run.lines(), ["True ['node', 'sleep', '77']", "127.0.0.1:4444 True True"])
+
+    def test_the_commands_of_a_node_meet(self):
+        run = self.simulate(files={"log": ""}, server=[
+            "sh -c 'trap \"echo reloaded >>log\" HUP; echo $$ >pid; while :; do sleep 1; done'",
+            "tail -F log", "sh -c 'sleep 1; kill -HUP $(cat pid); sleep 99'"])
+        self.assertEqual(run.lines(), ["reloaded"])
+
+    def test_a_stale_pid_file_names_no_process(self):
+        run = self.simulate(server="sh -c '[ ! -e pid ] || kill -0 $(cat pid); echo $$ >pid; sleep 99'",
+                            faults=[{"at": "1s", "crash": "n1", "for": "1s"}])
+        self.assertIn("No such process", run.lines()[0])
+
+    def test_a_cancelled_thread_ends_and_its_mutexes_say_so(self):
+        run = self.simulate(code=1, server=self.compile("""
+            pthread_mutex_t locks[2];
+            int main() {
+              pthread_mutexattr_t kind{};
+              pthread_mutexattr_setrobust(&kind, PTHREAD_MUTEX_ROBUST);
+              pthread_mutex_init(locks, &kind);
+              pthread_mutexattr_setprotocol(&kind, PTHREAD_PRIO_INHERIT);
+              pthread_mutex_init(locks + 1, &kind);
+              for (auto& lock : locks) {
+                pthread_t other;
+                pthread_create(&other, 0, [](void* it) -> void* { pthread_mutex_lock((pthread_mutex_t*)it); for (;;) pause(); }, &lock);
+                sleep(1);
+                pthread_cancel(other);
+                printf("%d\\n", pthread_mutex_lock(&lock) == EOWNERDEAD);
+                pthread_join(other, 0);
+              }
+              abort();
+            }"""))
+        self.assertEqual((run.lines(), run.violated), (["1", "1"], {"server-ended"}))
+
+    def test_rdrand_follows_the_seed(self):
+        server = self.compile("""
+            int main() {
+              unsigned long long number;
+              while (!__builtin_ia32_rdrand64_step(&number)) {}
+              printf("%llu\\n", number);
+              pause();
+            }""", "-O2", "-mrdrnd")
+        self.assertGreater(int(self.replay(self.write(server=server), "--twice").lines()[0]), 1 << 32)
+
+    def test_only_a_busy_process_uses_the_processor(self):
+        run = self.simulate("""
+            time.sleep(2)
+            print(time.process_time() < 0.1)
+            while time.thread_time() < 0.2: pass
+            print(round(os.times().user, 1))
+        """)
+        self.assertEqual(run.lines(), ["True", "0.2"])
+
+    def test_a_spinning_thread_does_not_delay_another(self):
+        file = self.write("""
+            import threading
+            threading.Thread(target=lambda: [print(time.sleep(0.5)) for _ in range(99)]).start()
+            while True: pass
+        """, duration="3s")
+        run = self.replay(file)
+        self.assertEqual(len(run.lines()), 5)
+        self.assertRegex(run.warnings, r"^n1 computes without ever waiting.* in python")
+
+    def test_limits(self):
+        self.check("""
+            resource.setrlimit(resource.RLIMIT_NOFILE, (20, 30))
+            print(sh("ulimit -n"), error_of(lambda: [os.dup(0) for _ in range(20)]))
+        """, "20 EMFILE")
+
+    def test_credentials_and_names_on_unix_sockets(self):
+        self.check(r"""
+            one, other = (socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) for _ in "12")
+            one.bind(os.path.abspath("one")), other.bind("\0" + "x" * 107)
+            one.setsockopt(socket.SOL_SOCKET, socket.SO_PASSCRED, 1)
+            own = [(socket.SOL_SOCKET, socket.SCM_CREDENTIALS, struct.pack("3i", os.getpid(), os.getuid(), os.getgid()))]
+            other.sendmsg([b"a"], own, 0, "one")
+            _, control, _, sender = one.recvmsg(1, 99)
+            one.sendto(b"b", sender)
+            print(control == own, len(sender), other.recvfrom(1)[1] == os.path.abspath("one"))
+        """, "True 108 True")
+
+    def test_edges_and_peeks_on_tcp(self):
+        self.check("""
+            (one, other), watch = connection(), select.epoll()
+            other.send(b"ab"), threading.Timer(0.1, other.send, [b"cd"]).start()
+            print(one.recv(4, socket.MSG_PEEK | socket.MSG_WAITALL))
+            other.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            watch.register(one, select.EPOLLIN | select.EPOLLET)
+            print(all(other.send(b"x") and watch.poll(5) for _ in range(100)))
+            other.close(), watch.poll(5), one.send(b"x")
+            while not watch.poll()[0][1] & select.EPOLLERR: pass
+            print("reset")
+        """, "b'abcd'", "True", "reset")
+
+    def test_kernel_aio_is_durable_only_with_a_sync(self):
+        run = self.simulate(TOOLS + textwrap.dedent("""
+            print(open("a").read(), open("b").read())
+            context, counter, data = ctypes.c_ulong(), os.eventfd(0), ctypes.create_string_buffer(b"new")
+            libc.syscall(206, 8, ctypes.byref(context))
+            for name, flags in ("a", 0), ("b", os.RWF_DSYNC):
+                request = struct.pack("QIIHHIQQQQII", 7, 0, flags, 1, 0, os.open(name, os.O_WRONLY), ctypes.addressof(data), 3, 0, 0, 1, counter)
+                libc.syscall(209, context, 1, ctypes.byref(ctypes.c_char_p(request)))
+            events = (ctypes.c_long * 8)()
+            print(os.eventfd_read(counter), libc.syscall(208, context, 2, 2, events, None), events[::2])
+        """), files={"a": "old", "b": "old"}, disk={"latency": "1ms"}, faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
+        self.assertEqual(run.lines()[:3], ["old old", "2 2 [7, 3, 7, 3]", "old new"])
+
+    def test_each_node_has_its_own_system_v_objects(self):
+        run = self.simulate(TOOLS + textwrap.dedent("""
+            new = 0o3600
+            made = memory, semaphore, queue = libc.shmget(7, 12345, new), libc.semget(7, 77, new), libc.msgget(7, new)
+            print(min(made) >= 0)
+            if memory >= 0:
+                if os.fork() == 0:
+                    libc.msgrcv(queue, message := ctypes.create_string_buffer(9), 1, 0, 0)
+                    os._exit(libc.semop(semaphore, struct.pack("3h", 0, message.raw[8], 0), 1))
+                time.sleep(0.1), libc.msgsnd(queue, struct.pack("qb", 1, 5), 1, 0)
+                print(libc.semop(semaphore, struct.pack("3h", 0, -2, 0), 1), libc.semctl(semaphore, 0, 12))
+        """), nodes=2, faults=[{"at": "2s", "crash": "n2", "for": "1s"}, {"at": "5s", "power_off": "n2", "for": "1s"}])
+        self.assertEqual((run.lines(), run.lines("n2")), (["True", "0 3"], ["True", "0 3", "False", "True", "0 3"]))
+        for kind, size in ("shm", "12345"), ("sem", "77"):
+            with open(os.path.join("/proc/sysvipc", kind)) as left:
+                self.assertNotIn(size, [line.split()[3] for line in left])
+
+    def test_refused_and_unknown_calls_are_named(self):
+        run = self.simulate(TOOLS + "libc.syscall(999), libc.syscall(425, 1, 0), os.chroot('.')", nodes=2, code=1)
+        self.assertIn("had refused it chroot(), io_uring_setup()", run.details)
+        self.assertRegex(run.warnings, r"^n1 makes the unknown system call 999[^\n]*; also on n2$")
+
+    def test_printing_the_calls_does_not_change_the_run(self):
+        file = self.write(TOOLS + "for _ in range(9): threading.Thread(target=lambda: print(sh('cat missing'), time.time())).start()")
+        text = self.call("run", file, "--calls", "n1")
+        self.assertRegex(text, r'\n0\.\d{6} cat\[\d+\] openat\(AT_FDCWD, "missing", 0, 0\) = ENOENT\n')
+        self.assertRegex(text, r"\[\d+/\d+\] read\(.*waits for input from pipe")
+        self.assertIn(self.replay(file).result["digest"], text)
+        self.assertIn("there is no node n7", self.call("run", file, "--calls", "n7", code=2))
