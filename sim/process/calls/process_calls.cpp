@@ -76,6 +76,8 @@ Outcome control_process(const Call& call) {
     case PR_SET_CHILD_SUBREAPER:
       call.process().adopts_orphans = call.argument(1) != 0;
       return MakeCall{};
+    case PR_CAPBSET_READ:  // under root, a server's real set is smaller
+      return call.machine.is_server() ? Outcome{CallMade{make_now(call) < 0 ? -EINVAL : 1}} : MakeCall{};
     case PR_SET_DUMPABLE:  // the host could no longer read its memory
     case PR_SET_PTRACER:
       return Answer{};

@@ -34,7 +34,8 @@ void send_signal(Machine& machine, Process& process, siginfo_t info, const Threa
   if (signal == SIGCONT && std::exchange(process.stopped, false)) tell_parent(machine, process, kContinued);
   if (signal == SIGKILL) {
     release_robust_futexes(machine.threads, process);
-    process.ending = true;
+    process.ending = true;  // the scheduler kills them one by one, so that they end in the same order in each run
+    return;
   }
   info.si_errno = kFromHost + std::exchange(info.si_code, SI_QUEUE);
   if (const pid_t receiver = thread != nullptr ? thread->id : preferred_thread(process, signal); receiver != 0)

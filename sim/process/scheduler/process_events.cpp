@@ -171,7 +171,8 @@ void Scheduler::reap_ending() {
 }
 
 void Scheduler::reap(Process& process) {
-  if (!process.ending) send_signal(machine_, process, signal_from(machine_, process, SIGKILL));
+  send_signal(machine_, process, signal_from(machine_, process, SIGKILL));
+  kill(process.id, SIGKILL);  // one that is exiting keeps its code
   while (!process.ended) {
     int status = 0;
     const pid_t id = waitpid(-process.program->first->id, &status, __WALL | __WNOTHREAD);
@@ -182,10 +183,8 @@ void Scheduler::reap(Process& process) {
 }
 
 void Scheduler::kill_program(Program& program) {
-  if (program.threads == 0) return;
   for (Process* const one : machine_.threads.processes())
     if (one->program == &program) send_signal(machine_, *one, signal_from(machine_, *one, SIGKILL));
-  kill(-program.first->id, SIGKILL);  // also those that were about to exit
   reap_ending();
 }
 
