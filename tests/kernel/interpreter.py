@@ -95,6 +95,8 @@ class Run:
         self.outcome.append([])
         if number not in self.pids or number in self.busy or self.state(number) in b"TZ":
             return
+        if name in ("set_group", "new_session") and any(one[1] in ("waitid", "waitpid") for one in self.busy.values()):
+            return  # Linux notices that a child has changed its group only when something else wakes the parent
         self.busy[number] = index, name, arguments
         os.write(self.channels[number][1], marshal.dumps((self.pids, name, arguments)))
         if name != "fork" and steps.STEPS[name].timed:

@@ -312,7 +312,7 @@ def handle(name, how):
 
 @step("signals pipes", weight=2)
 def signals_seen():
-    return sorted(caught), sorted(signal.sigpending())
+    return sorted(caught), sorted(map(int, signal.sigpending()))
 
 
 @step("signals", [*CAUGHT, "SIGCHLD"], BOOL)

@@ -23,6 +23,11 @@ Outcome write_file(const Call& call) {
   return file_of(call).object->write(call);
 }
 
+// recv(), accept() and their relatives.
+Outcome read_socket(const Call& call) {
+  return S_ISSOCK(file_of(call).about.st_mode) ? read_file(call) : MakeCall{};
+}
+
 Outcome send_message(const Call& call) {
   return S_ISSOCK(file_of(call).about.st_mode) ? write_file(call) : MakeCall{};
 }

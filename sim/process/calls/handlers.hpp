@@ -18,7 +18,7 @@ Handler create_timer_file, set_timer_file, create_timer, set_posix_timer, read_t
 void fire_timers(Machine& machine);  // those that are due
 
 // file_calls.cpp
-Handler read_file, read_file_at, write_file, send_message, control_file, copy_between, close_between;
+Handler read_file, read_file_at, write_file, read_socket, send_message, control_file, copy_between, close_between;
 bool has_come(const Call& call, const FileWait& wait);
 
 // poll_calls.cpp

@@ -20,20 +20,13 @@ bool has_open(const Process& process, FileKey fifo, mode_t permission) {
   return false;
 }
 
-// Until they run, the host holds their ends open for them.
-void meet_waiting(Machine& machine, const Descriptor& both_ends, FileKey fifo, int mode) {
+std::vector<Thread*> waiting_at_other_end(const Machine& machine, FileKey fifo, int mode) {
+  std::vector<Thread*> found;
   for (Thread* const one : machine.threads.waiting()) {
     const auto* const wait = one->awaits<FifoWait>();
-    if (wait == nullptr || wait->file != fifo || wait->mode == mode) continue;
-    one->file = std::make_shared<OpenFile>(OpenFile{reopen(both_ends, wait->mode)});
+    if (wait != nullptr && wait->file == fifo && wait->mode != mode && !one->process->stopped) found.push_back(one);
   }
-}
-
-bool is_awaited(Machine& machine, FileKey fifo, int mode) {
-  return std::ranges::any_of(machine.threads.waiting(), [&](Thread* one) {
-    const auto* const wait = one->awaits<FifoWait>();
-    return wait != nullptr && wait->file == fifo && wait->mode != mode;
-  });
+  return found;
 }
 
 }  // namespace
@@ -47,9 +40,12 @@ std::optional<Outcome> open_fifo(const Call& call) {
   if (of_descriptor || stat(path.c_str(), &about) != 0 || !S_ISFIFO(about.st_mode)) return std::nullopt;
 
   const FileKey fifo = key_of(about);
-  if (call.thread.file || is_awaited(call.machine, fifo, mode)) {
+  const std::vector<Thread*> others = waiting_at_other_end(call.machine, fifo, mode);
+  if (call.thread.file || !others.empty()) {
     const Descriptor both_ends{open(path.c_str(), O_RDWR | O_CLOEXEC)};
-    meet_waiting(call.machine, both_ends, fifo, mode);
+    // Until they run, the host holds their ends open for them.
+    for (Thread* const one : others)
+      one->file = std::make_shared<OpenFile>(OpenFile{reopen(both_ends, one->awaits<FifoWait>()->mode)});
     make_now(call);
     return CallMade{};
   }

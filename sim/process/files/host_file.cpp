@@ -27,7 +27,6 @@ Outcome HostFile::give(const Call& call, const std::shared_ptr<HostFile>& file) 
 }
 
 Outcome HostFile::read(const Call& call) {
-  if (call.which() != SYS_read && call.which() != SYS_readv) return Answer{-ENOTSOCK};
   const std::vector<MemoryPart> parts = memory_of(call);
   if (size_of(parts) < least_read_) return Answer{-EINVAL};
   refresh(call);

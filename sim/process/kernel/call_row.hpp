@@ -76,9 +76,10 @@ using CallStep = std::optional<Outcome>(const Call& call);
 
 // It moves the clock. Calls whose number depends on the machine, as when a runtime searches its libraries, must not.
 constexpr unsigned kTimed = 1;
-constexpr unsigned kRestarts = 2;  // after a signal handler with SA_RESTART
-constexpr unsigned kLookup = 4;    // see must_watch_lookups()
-constexpr unsigned kQuiet = 8;     // it is none of Machine::changes
+constexpr unsigned kRestarts = 2;        // after a signal handler with SA_RESTART
+constexpr unsigned kLookup = 4;          // see must_watch_lookups()
+constexpr unsigned kQuiet = 8;           // it is none of Machine::changes
+constexpr unsigned kNeverRestarts = 16;  // not even after a signal without a handler
 
 struct CallRow {
   // They run in this order, after paths and ids are translated. The real kernel makes a call that none of them ends.

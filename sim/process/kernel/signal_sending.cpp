@@ -3,6 +3,8 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
+#include <cerrno>
+
 #include "sim/process/kernel/robust_futexes.hpp"
 #include "sim/process/kernel/signals.hpp"
 
@@ -19,10 +21,23 @@ void tell_parent(Machine& machine, Process& child, int status) {
   if (child.parent != nullptr) send_signal(machine, *child.parent, child_signal(machine, child, status));
 }
 
+// Linux takes all threads of a stopped process out of their calls. Most are resumed unseen; these are not.
+void interrupt_for_stop(ThreadTable& threads, Thread& thread) {
+  if (thread.awaits<EpollWait>() != nullptr || (thread.wait->interruptible && thread.row->has(kNeverRestarts)))
+    threads.wake(thread, Resume::answer, -EINTR);
+  else if (thread.transferred > 0)
+    threads.wake(thread, Resume::answer, static_cast<long>(thread.transferred));
+  else if (auto* const fifo = thread.awaits<FifoWait>())
+    fifo->was_stopped = true;
+}
+
 }  // namespace
 
 void stop_process(Machine& machine, Process& process, int signal) {
-  if (!std::exchange(process.stopped, true)) tell_parent(machine, process, W_STOPCODE(signal));
+  if (std::exchange(process.stopped, true)) return;
+  for (Thread* const one : std::vector{machine.threads.waiting()})
+    if (one->process == &process) interrupt_for_stop(machine.threads, *one);
+  tell_parent(machine, process, W_STOPCODE(signal));
 }
 
 void send_signal(Machine& machine, Process& process, siginfo_t info, const Thread* thread) {

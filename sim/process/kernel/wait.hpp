@@ -57,7 +57,8 @@ struct SignalWait {
 };
 struct FifoWait {  // for its other end
   std::pair<dev_t, ino_t> file;
-  int mode = 0;  // O_RDONLY or O_WRONLY
+  int mode = 0;              // O_RDONLY or O_WRONLY
+  bool was_stopped = false;  // so it may have missed the other end
 };
 struct RetryWait {  // the call is tried again after each of Machine::changes
   std::string_view what;

@@ -59,6 +59,11 @@ void skip_call(Thread& thread, long result) {
 // returns EINTR; in the first case, as the program has asked for with SA_RESTART.
 constexpr long kRestartIfAsked = -512, kRestartAlways = -513, kRestartWithoutHandler = -514;
 
+long interrupted_result(const CallRow& row) {
+  if (row.has(kNeverRestarts)) return -EINTR;
+  return row.has(kRestarts) ? kRestartIfAsked : kRestartWithoutHandler;
+}
+
 }  // namespace
 
 void Scheduler::run(Thread& thread) {
@@ -115,7 +120,7 @@ bool Scheduler::resume(Thread& thread) {
     case Resume::handle_again:
       return on_call(thread);
     case Resume::take_signal:
-      interrupt(thread, thread.row->has(kRestarts) ? kRestartIfAsked : kRestartWithoutHandler);
+      interrupt(thread, interrupted_result(*thread.row));
       break;
     case Resume::restart:
       interrupt(thread, kRestartAlways);
@@ -130,7 +135,7 @@ void Scheduler::interrupt(Thread& thread, long result) {
   if (!run_to_call_end(thread.id)) return;
   Registers registers = thread.stopped;
   registers.rax = static_cast<std::uint64_t>(result);
-  write_registers(thread.id, registers);
+  write_registers(thread.id, result == kRestartAlways ? before_call(registers) : registers);  // also without a signal
 }
 
 bool Scheduler::on_call(Thread& thread) {

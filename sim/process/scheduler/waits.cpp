@@ -11,8 +11,8 @@ bool has_come(const Call& /*call*/, const VforkWait& wait) {
   return wait.child->replaced || wait.child->ended;
 }
 
-bool has_come(const Call& call, const FifoWait& /*wait*/) {
-  return call.thread.file != nullptr;
+bool has_come(const Call& call, const FifoWait& wait) {
+  return call.thread.file != nullptr || (wait.was_stopped && !has_deliverable_signal(call.thread.id));
 }
 
 bool has_come(const Call& /*call*/, const RetryWait& /*wait*/) {
