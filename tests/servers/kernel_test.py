@@ -51,6 +51,11 @@ class Kernel(Lab):
         """))
         self.assertEqual(run.lines(), ["True ['node', 'sleep', '77']", "127.0.0.1:4444 True True"])
 
+    def test_other_tools_of_an_operator(self):
+        look = "sleep 1; ipcmk -S 3; ipcs -s; ip route; stat -Lc %F /proc/$(cat pid)/fd/0; cat /etc/shadow; touch /tmp/a; echo /tmp/*"
+        run = self.simulate(server=["sh -c 'echo $$ >pid; exec sleep 99'", f"sh -c '{look}; sleep 99'"])
+        self.assertRegex(" ".join(run.lines()), r"node +600 +3 +10.0.0.0/24 dev eth0 .* fifo .*Permission denied /tmp/a$")
+
     def test_the_commands_of_a_node_meet(self):
         run = self.simulate(files={"log": ""}, server=[
             "sh -c 'trap \"echo reloaded >>log\" HUP; echo $$ >pid; while :; do sleep 1; done'",

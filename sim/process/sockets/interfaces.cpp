@@ -59,6 +59,20 @@ std::string address_message(const Interface& one) {
          attribute(IFA_LABEL, one.name + '\0');
 }
 
+std::string route_message(const Interface& one) {
+  const rtmsg head{AF_INET,
+                   static_cast<std::uint8_t>(std::popcount(one.mask)),
+                   0,
+                   0,
+                   RT_TABLE_MAIN,
+                   RTPROT_KERNEL,
+                   RT_SCOPE_LINK,
+                   RTN_UNICAST,
+                   0};
+  return bytes_of(head) + attribute(RTA_DST, bytes_of(htonl(one.ip & one.mask))) +
+         attribute(RTA_PREFSRC, bytes_of(htonl(one.ip))) + attribute(RTA_OIF, bytes_of(one.index));
+}
+
 // An ifreq; empty: the request is not known.
 std::string interface_answer(const Interface& one, int request) {
   const auto address = [](Ip ip) { return bytes_of(sockaddr_in{AF_INET, 0, {htonl(ip)}, {}}); };
@@ -116,6 +130,7 @@ void answer_netlink(const SocketCall& on, std::string_view request) {
   for (const Interface& one : interfaces_of(on.stack.address())) {
     if (asked.nlmsg_type == RTM_GETLINK) reply(RTM_NEWLINK, link_message(one));
     if (asked.nlmsg_type == RTM_GETADDR) reply(RTM_NEWADDR, address_message(one));
+    if (asked.nlmsg_type == RTM_GETROUTE && one.hardware == ARPHRD_ETHER) reply(RTM_NEWROUTE, route_message(one));
   }
   reply(NLMSG_DONE, bytes_of(0));
 }

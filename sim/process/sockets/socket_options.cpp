@@ -134,7 +134,7 @@ void warn_of_option(const SocketCall& on, const std::string& result) {
     on.call.warn("uses socket option " + std::to_string(on.call.number(2)) + " of level " +
                  (kLevels.contains(level) ? kLevels.at(level) : std::to_string(level)) +
                  name_of_option(level, on.call.number(2)) + ", which is not simulated and " + result +
-                 "; turn it off if the server depends on it");
+                 "; most servers do without");
 }
 
 Answer change_groups(Options& options, in_addr address, bool joins) {

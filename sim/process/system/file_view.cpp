@@ -47,6 +47,7 @@ FileView::FileView(const NodeDirectory& directory, const std::string& here, cons
       generated_{directory.hidden() / "generated"},
       here_{here},
       host_{host} {
+  copies_in("/tmp");
   fs::permissions(copies_in("/dev/shm"), fs::perms::all);
 }
 
@@ -78,8 +79,13 @@ std::optional<GeneratedFile> FileView::generate(const Call& call, const std::str
   return file;
 }
 
-void FileView::use(const std::string& shown, const Entry& entry) {
-  here_.use(shown);
+void FileView::use(const Call& call, const std::string& shown, const Entry& entry) {
+  last_used_ = shown;
+  const bool opens = call.roles().find(Role::open_flags) >= 0;
+  if (opens || call.which() == SYS_chdir || call.which() == SYS_execve) here_.use(shown);
+  if (opens && S_ISREG(entry.mode) && (entry.mode & S_IROTH) == 0 && entry.real == shown)
+    call.warn("opens files in " + fs::path{shown}.parent_path().native() +
+              " that not all users may read, so the run depends on who starts it");
   if (entry.mode == 0 || !is_within(entry.real, generated_)) return;
   const auto [known, fresh] = written_.try_emplace(entry.real);
   if (fresh || known->second != entry.text) write(entry);
@@ -118,9 +124,10 @@ long FileView::make_private(const Call& call, const std::string& shown, Entry& e
   if (opens && (S_ISCHR(entry.mode) || S_ISDIR(entry.mode) || is_within(entry.real, "/proc"))) return 0;
   if (is_of_kernel(path)) return opens && (entry.mode & S_IWUSR) != 0 ? 0 : -EACCES;
   if (is_within(path, "/dev") || is_own(path)) return -EACCES;
-  if (call.which() != SYS_bind)
+  if (entry.mode == 0 && call.thread.row->steps.disk == &DiskLayer::remove) return -ENOENT;
+  if (call.which() != SYS_bind && warned_of_.insert(fs::path{path}.parent_path()).second)
     call.warn("writes to " + shown +
-              ", outside its directory; it gets a private copy, which no disk fault touches. Use a relative path");
+              ", outside its directory; it gets a private copy, which no disk fault touches. Keep data in /node");
   if (S_ISDIR(entry.mode)) return -EROFS;
   copies_in(fs::path{path}.parent_path());
   std::error_code ignored;  // the call will fail
@@ -143,11 +150,21 @@ std::optional<std::set<std::string>> FileView::names_in(const Call& call, const 
   std::set<std::string> names;
   if (real == "/") names.emplace(kNodeDirectory.substr(1));
   if (!is_own(real)) {
-    if (shown(real) == real && access((copies_ + real).c_str(), F_OK) != 0) return std::nullopt;
     add_names(copies_ + real, names);
+    if (is_temporary(shown(real)) && !has_used_file_in(real)) return names;
+    if (shown(real) == real && names.empty() && !is_temporary(real)) return std::nullopt;
   }
   add_names(real, names);
+  if (real == fs::path{run_}.parent_path())  // where other runs come and go
+    std::erase_if(names, [](const std::string& name) { return name.starts_with("bellwether-"); });
   return names;
+}
+
+// Then its neighbours may matter too, as the modules beside a script do.
+bool FileView::has_used_file_in(const std::string& directory) const {
+  return std::ranges::any_of(shared_, [&](const auto& one) {
+    return S_ISREG(one.second.mode) && one.first.rfind('/') == directory.size() && one.first.starts_with(directory);
+  });
 }
 
 std::string FileView::shown(const std::string& real) {

@@ -30,7 +30,8 @@ class FileView {
 
   Entry find(const Call& call, const std::string& shown);
   // A call is about to use this file.
-  void use(const std::string& shown, const Entry& entry);
+  void use(const Call& call, const std::string& shown, const Entry& entry);
+  [[nodiscard]] const std::string& last_used() const { return last_used_; }
   // A call is about to change it. Returns 0 or -errno.
   long make_private(const Call& call, const std::string& shown, Entry& entry);
   // They may include names that find() does not have. No value: it is a directory of the real machine, as it is.
@@ -48,20 +49,27 @@ class FileView {
   [[nodiscard]] bool is_own(const std::string& real) const { return is_within(real, run_); }
   // It has a name, and all computers see it.
   [[nodiscard]] bool is_shared(const std::string& real) const;
+  // Its contents on the real machine change all the time.
+  [[nodiscard]] static bool is_temporary(std::string_view shown) {
+    return shown == "/tmp" || shown == "/var/tmp" || shown == "/run";
+  }
   [[nodiscard]] std::uint64_t unique() const;  // among all computers on the real machine
 
  private:
   std::optional<GeneratedFile> generate(const Call& call, const std::string& shown);
   static void write(const Entry& entry);
+  [[nodiscard]] bool has_used_file_in(const std::string& directory) const;
   [[nodiscard]] bool has_copy(std::string_view path) const;
 
   std::string directory_, run_, copies_, generated_;
   HereAlias here_;
   HostFacts host_;
-  std::set<std::string, std::less<>> copied_{"/dev/shm"};  // by their paths on the real machine
-  std::map<std::string, Entry> shared_;                    // likewise; they are taken not to change
-  std::map<std::string, std::string> written_;             // the texts of generated files, by their real paths
+  std::set<std::string, std::less<>> copied_{"/dev/shm", "/tmp/hsperfdata_node"};  // real paths; the second is Java's
+  std::map<std::string, Entry> shared_;         // likewise; they are taken not to change
+  std::map<std::string, std::string> written_;  // the texts of generated files, by their real paths
   std::map<ino_t, std::uint32_t> numbers_;
+  std::set<std::string> warned_of_;  // directories with copies
+  std::string last_used_;
 };
 
 }  // namespace tools::program

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "core/base/digest.hpp"
+#include "sim/process/system/ipc_objects.hpp"
 #include "sim/process/system/socket_table.hpp"
 #include "sim/scenario/servers.hpp"
 
@@ -20,7 +21,9 @@ const std::map<std::string_view, std::string_view>& constant_files() {
        "root:x:0:0::/root:/bin/sh\nnode:x:1000:1000::/node:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n"},
       {"/etc/resolv.conf", "nameserver 10.0.0.254\nsearch .\n"},
       {"/etc/timezone", "Etc/UTC\n"},
-      {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: simulated\ncpu MHz\t\t: 2000.000\ncpu cores\t: 1\n\n"},
+      {"/proc/cpuinfo",
+       "processor\t: 0\nmodel name\t: simulated\ncpu MHz\t\t: 2000.000\ncpu cores\t: 1\nvendor_id\t: none\nflags\t\t: "
+       "fpu tsc sse sse2 lm\n\n"},
       {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
       {"/proc/meminfo",
        "MemTotal: 4194304 kB\nMemFree: 3145728 kB\nMemAvailable: 3145728 kB\nBuffers: 0 kB\nCached: 0 kB\nSwapTotal: 0 "
@@ -45,6 +48,8 @@ const std::map<std::string_view, std::string_view>& constant_files() {
       {"/proc/sys/net/ipv4/ip_local_port_range", "32768\t60999\n"},
       {"/proc/sys/vm/overcommit_memory", "1\n"},
       {"/proc/version", "Linux version 6.1.0 #1\n"},
+      {"/proc/vmstat", "pgpgin 0\npgpgout 0\npswpin 0\npswpout 0\npgfault 0\npgmajfault 0\n"},
+      {"/sys/devices/system/cpu/present", "0\n"},
       {"/sys/devices/system/cpu/online", "0\n"},
       {"/sys/devices/system/cpu/possible", "0\n"}};
   return kFiles;
@@ -83,6 +88,7 @@ std::optional<std::string> fixed_text(const std::string& path, const Call& call,
     return socket_table(host.stack, Protocol::tcp, path.back() == '6');
   if (path == "/proc/net/udp" || path == "/proc/net/udp6")
     return socket_table(host.stack, Protocol::udp, path.back() == '6');
+  if (path.starts_with("/proc/sysvipc/")) return call.layers().ipc->listing(path.substr(path.rfind('/') + 1));
   if (path != "/proc/stat") return std::nullopt;
   const std::string ticks = "0 0 0 " + std::to_string(uptime_of(call) * 100) + " 0 0 0 0 0 0\n";
   const core::Duration boot = call.machine.clock.start_of(CLOCK_REALTIME) - VirtualClock::kMonotonicStart;
@@ -96,6 +102,8 @@ std::int64_t uptime_of(const Call& call) {
 }
 
 std::optional<GeneratedFile> fixed_file(const std::string& path, const Call& call, const HostFacts& host) {
+  if (path == "/etc/shadow" || path == "/etc/gshadow") return GeneratedFile{S_IFREG};  // not readable
+  if (path == "/proc/sysvipc") return GeneratedFile::directory({"msg", "sem", "shm"});
   if (std::optional<std::string> text = fixed_text(path, call, host)) {
     GeneratedFile file = GeneratedFile::file(std::move(*text));
     if (path.starts_with("/etc/")) file.mode |= S_IWUSR;

@@ -24,7 +24,10 @@ std::string HereAlias::real(const std::string& shown) const {
 }
 
 void HereAlias::use(const std::string& shown) {
-  if (covers(shown) && real(shown) != "/") used_.try_emplace(real(shown), shown);
+  if (!covers(shown))
+    used_.erase(shown);
+  else if (real(shown) != "/")
+    used_[real(shown)] = shown;
 }
 
 const std::string& HereAlias::shown(const std::string& real) const {

@@ -18,7 +18,7 @@ class HereAlias {
   [[nodiscard]] static bool covers(std::string_view shown);
   // Any other path stays as it is.
   [[nodiscard]] std::string real(const std::string& shown) const;
-  // A file has its fixed name once a program has used that.
+  // A file is shown by the name under which it was last opened.
   void use(const std::string& shown);
   [[nodiscard]] const std::string& shown(const std::string& real) const;
 

@@ -6,12 +6,13 @@
 #include <sys/shm.h>
 #include <sys/syscall.h>
 
+#include <sstream>
+
 #include "sim/process/system/file_view.hpp"
 
 namespace tools::program {
 
-IpcObjects::Kind IpcObjects::kind_of(const Call& call) {
-  const std::string_view name = call.thread.row->name;
+IpcObjects::Kind IpcObjects::kind_named(std::string_view name) {
   if (name.starts_with("shm")) return Kind::memory;
   return name.starts_with("sem") ? Kind::semaphores : Kind::messages;
 }
@@ -116,6 +117,21 @@ std::optional<Outcome> IpcObjects::name_queue(const Call& call) {
   queues_.insert(name);
   call.lend(0, name);
   return std::nullopt;
+}
+
+std::optional<std::string> IpcObjects::listing(std::string_view name) const {
+  const std::map<std::string_view, std::pair<const char*, const char*>> columns{
+      {"shm",
+       {"size cpid lpid nattch uid gid cuid cgid atime dtime ctime rss swap", "0 0 0 1000 1000 1000 1000 0 0 0 0 0"}},
+      {"sem", {"nsems uid gid cuid cgid otime ctime", "1000 1000 1000 1000 0 0"}},
+      {"msg", {"cbytes qnum lspid lrpid uid gid cuid cgid stime rtime ctime", "0 0 0 1000 1000 1000 1000 0 0 0"}}};
+  if (!columns.contains(name)) return std::nullopt;
+  std::ostringstream text;
+  text << "key id perms " << columns.at(name).first << '\n';
+  for (const auto& [id, one] : objects_)
+    if (one.kind == kind_named(name) && (one.kind == Kind::memory ? one.attached != nullptr : one.real >= 0))
+      text << one.key << ' ' << id << " 600 " << one.size << ' ' << columns.at(name).second << '\n';
+  return text.str();
 }
 
 }  // namespace tools::program

@@ -21,6 +21,8 @@ class IpcObjects {
 
   CallStep get, use, control;  // shmget(), shmat(), shmctl(), and their like for semaphores and messages
   CallStep name_queue;
+  // The text of this file in /proc/sysvipc. Times and counts of use are 0.
+  [[nodiscard]] std::optional<std::string> listing(std::string_view name) const;
 
  private:
   enum class Kind : std::uint8_t { memory, semaphores, messages };
@@ -34,7 +36,8 @@ class IpcObjects {
     void* attached = nullptr;
   };
 
-  static Kind kind_of(const Call& call);
+  static Kind kind_named(std::string_view name);
+  static Kind kind_of(const Call& call) { return kind_named(call.thread.row->name); }
   static long make_real(Object& object, int mode);
   static void remove_real(Object& object);
   static void show_status(const Call& call, const Object& object);

@@ -66,12 +66,11 @@ class PathWalk {
 
   long finish() {
     const bool exists = entry_.mode != 0;
-    if (shown_.starts_with("/tmp/hsperfdata_")) return -EACCES;  // where Java looks for the processes of others
     if (!use_.of_name && !use_.creates) {
       if (!exists) return -ENOENT;
       if (!ending_.empty() && !S_ISDIR(entry_.mode)) return -ENOTDIR;
     }
-    view_.use(shown_, entry_);
+    view_.use(call_, shown_, entry_);
     if (!use_.changes) return 0;
     const std::string before = entry_.real;
     if (const long failed = view_.make_private(call_, shown_, entry_); failed != 0) return failed;

@@ -15,7 +15,7 @@ class StatusLayer {
   CallStep read_status, read_free_space, list_directory;
 
  private:
-  FileIdentities::Identity identity_of(const std::string& real, ino_t inode, mode_t mode);
+  FileIdentities::Identity identity_of(const std::string& real, const std::string& shown, ino_t inode, mode_t mode);
 
   FileView& view_;
   FileIdentities& identities_;
