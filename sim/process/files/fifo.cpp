@@ -43,6 +43,7 @@ std::optional<Outcome> open_fifo(const Call& call) {
   const std::vector<Thread*> others = waiting_at_other_end(call.machine, fifo, mode);
   if (call.thread.file || !others.empty()) {
     const Descriptor both_ends{open(path.c_str(), O_RDWR | O_CLOEXEC)};
+    if (!both_ends) return MakeCall{};
     // Until they run, the host holds their ends open for them.
     for (Thread* const one : others)
       one->file = std::make_shared<OpenFile>(OpenFile{reopen(both_ends, one->awaits<FifoWait>()->mode)});

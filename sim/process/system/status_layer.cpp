@@ -162,6 +162,8 @@ std::optional<Outcome> StatusLayer::list_directory(const Call& call) {
                    {}};
     next->second.copy(entry.d_name, NAME_MAX);
     bytes.append(reinterpret_cast<const char*>(&entry), size);
+    const auto type = bytes.end() - size + offsetof(dirent64, d_type);
+    if (call.which() == SYS_getdents) std::rotate(type, type + 1, bytes.end());  // the older call has it last
   }
   lseek(file, done, SEEK_SET);
   return Answer{write_memory(call.thread.id, call.argument(1), bytes.data(), bytes.size()) ? std::ssize(bytes)

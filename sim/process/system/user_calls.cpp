@@ -63,7 +63,8 @@ std::optional<Outcome> change_limit(const Call& call) {
   if (call.argument(first) != 0) {
     const auto wanted = read_value<rlimit>(call.thread.id, call.argument(first));
     if (wanted.rlim_cur > wanted.rlim_max) return Answer{-EINVAL};
-    if (wanted.rlim_max > old.rlim_max) return forbid(call);
+    // That on files begins low, since programs size tables and loops by it.
+    if (wanted.rlim_max > old.rlim_max && resource != RLIMIT_NOFILE) return forbid(call);
     process.limits[resource] = wanted;
     enforce_limit(process.id, resource, wanted.rlim_cur);
   }

@@ -128,7 +128,7 @@ constexpr CallRow kCalls[] = {
     {75, "fdatasync", "fd", {.disk = &DiskLayer::sync, .all = sync_file}},
     {76, "truncate", "path! size", {.disk = &DiskLayer::truncate, .all = change_names}},
     {77, "ftruncate", "fd size", {.disk = &DiskLayer::truncate, .all = change_file}},
-    {78, "getdents", "fd ptr int", {.disk = &DiskLayer::unsupported}},
+    {78, "getdents", "fd ptr int", {.server = on_status<&StatusLayer::list_directory>}},
     {79, "getcwd", "ptr size", {.server = working_directory}},
     {80, "chdir", "path", {.all = look_up}, kLookup},
     {81, "fchdir", "fd"},

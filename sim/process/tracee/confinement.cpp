@@ -2,8 +2,8 @@
 
 #include <fcntl.h>
 #include <linux/capability.h>
-#include <sys/syscall.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 
 #include <algorithm>
 #include <array>
@@ -20,7 +20,7 @@ rlimit usual_limit(int resource) {
     case RLIMIT_CORE:
       return {0, RLIM_INFINITY};
     case RLIMIT_NOFILE:
-      return {16'384, 1 << 20};
+      return {16'384, 16'384};
     case RLIMIT_NICE:
     case RLIMIT_RTPRIO:
       return {0, 0};
