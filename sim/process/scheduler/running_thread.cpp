@@ -16,7 +16,9 @@
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/kernel/signals.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
+#include "sim/process/scheduler/spin_loop.hpp"
 #include "sim/process/table/call_table.hpp"
+#include "sim/process/tracee/memory_map.hpp"
 
 namespace tools::program {
 namespace {
@@ -227,10 +229,14 @@ bool Scheduler::on_watchdog(Thread& thread) {
   if (reason == Watchdog::Reason::none) return true;
   const Call call{machine_, thread};
   if (reason == Watchdog::Reason::computes) {
-    call.warn_gravely(
-        "computes without ever waiting: its threads share the processor by real time, so two runs can differ; the "
-        "thread is " +
-        name_of_thread(thread.id));
+    if (static_cast<long>(read_registers(thread.id).orig_rax) < 0) step_to_loop_head(thread.id);
+    const std::string place = thread.name() + ", thread " + name_of_thread(thread.id) + ", at " + code_place(thread.id);
+    machine_.warnings->add(
+        {"computes without ever waiting: its threads share the processor by real time, so two runs can differ",
+         true,
+         {machine_.name},
+         place,
+         machine_.clock.now()});
     thread.patience_ms = kSpinningMs;
   } else {
     call.warn_gravely("waits in " + std::string{row_of(read_registers(thread.id).orig_rax).name} +

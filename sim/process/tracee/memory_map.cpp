@@ -16,4 +16,12 @@ std::vector<Mapping> read_mappings(pid_t thread) {
   return all;
 }
 
+std::string code_place(pid_t thread) {
+  const Address at = read_registers(thread).rip;
+  for (const Mapping& one : read_mappings(thread))
+    if (one.begin <= at && at < one.end && one.path.starts_with('/'))
+      return one.path.substr(one.path.rfind('/') + 1) + "+" + hex_text(one.offset + at - one.begin);
+  return hex_text(at);
+}
+
 }  // namespace tools::program

@@ -15,4 +15,7 @@ struct Mapping {
 
 std::vector<Mapping> read_mappings(pid_t thread);
 
+// Where a stopped thread is: "libc.so.6+0x8a2f0".
+std::string code_place(pid_t thread);
+
 }  // namespace tools::program
