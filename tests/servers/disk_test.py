@@ -6,7 +6,8 @@ import sys
 from lab import SHIPPED, Lab
 
 TOOLS = """
-import pathlib
+import ctypes, pathlib
+libc = ctypes.CDLL(None)
 def sync(name): os.fsync(os.open(name, os.O_RDONLY))
 def put(name, text, flags=os.O_TRUNC): os.write(os.open(name, os.O_WRONLY | os.O_CREAT | flags), text.encode())
 if time.time() > 1_700_000_001:
@@ -41,9 +42,9 @@ class Disk(Lab):
             "os.remove('a'); sync('.')": {},
             "os.renames('a', 'd/a'); sync('d'); os.rename('d', 'e'); os.system('rm -r e')": {"d/a": "old"},
             "os.system('cp a b; sync .; echo more >>a')": {"a": "old", "b": ""},
-            "import ctypes; assert ctypes.CDLL(None).fallocate(os.open('a', os.O_RDWR), 3, 0, 2) == 0": {"a": "old"},
+            "assert libc.fallocate(os.open('a', os.O_RDWR), 3, 0, 2) == 0": {"a": "old"},
             "put('b', 'new'); os.sendfile(os.open('a', os.O_WRONLY), os.open('b', os.O_RDONLY), 0, 3)": {"a": "old"},
-            "put('b', 'new'); os.sync(); import ctypes; assert ctypes.CDLL(None).renameat2(-100, b'a', -100, b'b', 2) == 0":
+            "put('b', 'new'); os.sync(); assert libc.renameat2(-100, b'a', -100, b'b', 2) == 0":
                 {"a": "old", "b": "new"},
         }.items():
             with self.subTest(steps):

@@ -31,7 +31,8 @@ class Kernel(Lab):
 
     def compile(self, source, *flags):
         headers = "".join(f"#include <{name}.h>\n" for name in ("errno", "pthread", "stdio", "stdlib", "unistd"))
-        subprocess.run(["g++", "-pthread", *flags, "-xc++", "-", "-o", self.directory / "binary"], input=headers + source, text=True, check=True)
+        subprocess.run(["g++", "-pthread", *flags, "-xc++", "-", "-o", self.directory / "binary"],
+                       input=headers + source, text=True, check=True)
         return "./binary"
 
     def test_tools_of_the_shell(self):
@@ -47,14 +48,17 @@ class Kernel(Lab):
             listener = socket.create_server(("127.0.0.1", 4444))
             child = subprocess.Popen(["sleep", "77"])
             print(child.pid < 32768, sh(f"ps -o user=,args= --ppid {os.getpid()}").split()[:3])
-            print(sh("ss -Hltnp").split()[3], f"pid={os.getpid()}," in sh("ss -ltnp"), "0100007F:115C" in sh("cat /proc/net/tcp"))
+            print(sh("ss -Hltnp").split()[3], f"pid={os.getpid()}," in sh("ss -ltnp"),
+                  "0100007F:115C" in sh("cat /proc/net/tcp"))
         """))
         self.assertEqual(run.lines(), ["True ['node', 'sleep', '77']", "127.0.0.1:4444 True True"])
 
     def test_other_tools_of_an_operator(self):
-        look = "sleep 1; ipcmk -S 3; ipcs -s; ip route; stat -Lc %F /proc/$(cat pid)/fd/0; cat /etc/shadow; touch /tmp/a; echo /tmp/*"
+        look = "sleep 1; ipcmk -S 3; ipcs -s; ip route; stat -Lc %F /proc/$(cat pid)/fd/0; cat /etc/shadow"
+        look += "; touch /tmp/a; echo /tmp/*"
         run = self.simulate(server=["sh -c 'echo $$ >pid; exec sleep 99'", f"sh -c '{look}; sleep 99'"])
-        self.assertRegex(" ".join(run.lines()), r"node +600 +3 +10.0.0.0/24 dev eth0 .* fifo .*Permission denied /tmp/a$")
+        self.assertRegex(" ".join(run.lines()),
+                         r"node +600 +3 +10.0.0.0/24 dev eth0 .* fifo .*Permission denied /tmp/a$")
 
     def test_the_commands_of_a_node_meet(self):
         run = self.simulate(files={"log": ""}, server=[
@@ -78,7 +82,9 @@ class Kernel(Lab):
               pthread_mutex_init(locks + 1, &kind);
               for (auto& lock : locks) {
                 pthread_t other;
-                pthread_create(&other, 0, [](void* it) -> void* { pthread_mutex_lock((pthread_mutex_t*)it); for (;;) pause(); }, &lock);
+                pthread_create(&other, 0,
+                               [](void* it) -> void* { pthread_mutex_lock((pthread_mutex_t*)it); for (;;) pause(); },
+                               &lock);
                 sleep(1);
                 pthread_cancel(other);
                 printf("%d\\n", pthread_mutex_lock(&lock) == EOWNERDEAD);
@@ -128,7 +134,8 @@ class Kernel(Lab):
             one, other = (socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) for _ in "12")
             one.bind(os.path.abspath("one")), other.bind("\0" + "x" * 107)
             one.setsockopt(socket.SOL_SOCKET, socket.SO_PASSCRED, 1)
-            own = [(socket.SOL_SOCKET, socket.SCM_CREDENTIALS, struct.pack("3i", os.getpid(), os.getuid(), os.getgid()))]
+            own = [(socket.SOL_SOCKET, socket.SCM_CREDENTIALS,
+                    struct.pack("3i", os.getpid(), os.getuid(), os.getgid()))]
             other.sendmsg([b"a"], own, 0, "one")
             _, control, _, sender = one.recvmsg(1, 99)
             one.sendto(b"b", sender)
@@ -154,11 +161,13 @@ class Kernel(Lab):
             context, counter, data = ctypes.c_ulong(), os.eventfd(0), ctypes.create_string_buffer(b"new")
             libc.syscall(206, 8, ctypes.byref(context))
             for name, flags in ("a", 0), ("b", os.RWF_DSYNC):
-                request = struct.pack("QIIHHIQQQQII", 7, 0, flags, 1, 0, os.open(name, os.O_WRONLY), ctypes.addressof(data), 3, 0, 0, 1, counter)
+                request = struct.pack("QIIHHIQQQQII", 7, 0, flags, 1, 0, os.open(name, os.O_WRONLY),
+                                      ctypes.addressof(data), 3, 0, 0, 1, counter)
                 libc.syscall(209, context, 1, ctypes.byref(ctypes.c_char_p(request)))
             events = (ctypes.c_long * 8)()
             print(os.eventfd_read(counter), libc.syscall(208, context, 2, 2, events, None), events[::2])
-        """), files={"a": "old", "b": "old"}, disk={"latency": "1ms"}, faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
+        """), files={"a": "old", "b": "old"}, disk={"latency": "1ms"},
+            faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
         self.assertEqual(run.lines()[:3], ["old old", "2 2 [7, 3, 7, 3]", "old new"])
 
     def test_each_node_has_its_own_system_v_objects(self):
@@ -184,7 +193,8 @@ class Kernel(Lab):
         self.assertRegex(run.warnings, r"^n1 makes the unknown system call 999[^\n]*; also on n2$")
 
     def test_printing_the_calls_does_not_change_the_run(self):
-        file = self.write(TOOLS + "for _ in range(9): threading.Thread(target=lambda: print(sh('cat missing'), time.time())).start()")
+        source = "for _ in range(9): threading.Thread(target=lambda: print(sh('cat missing'), time.time())).start()"
+        file = self.write(TOOLS + source)
         text = self.call("run", file, "--calls", "n1")
         self.assertRegex(text, r'\n0\.\d{6} cat\[\d+\] openat\(AT_FDCWD, "missing", 0, 0\) = ENOENT\n')
         self.assertRegex(text, r"\[\d+/\d+\] read\(.*waits for input from pipe")

@@ -32,25 +32,28 @@ class Leaks(Lab):
         self.assertEqual([(one.name, one.stat().st_ctime_ns) for one in real.iterdir()], before)
 
     def test_a_lock_on_a_real_file_holds_within_the_node(self):
-        run = self.simulate(nodes=2, server="sh -c 'for i in 1 2; do (flock -n 9; echo $?; sleep 99) 9<{here}/server.py & done; wait'")
+        lock = "(flock -n 9; echo $?; sleep 99) 9<{here}/server.py"
+        run = self.simulate(nodes=2, server=f"sh -c '{lock} & {lock}'")
         self.assertEqual([sorted(run.lines(node)) for node in ("n1", "n2")], [["0", "1"]] * 2)
 
     def test_permissions_hold_also_for_root(self):
-        run = self.simulate(server="sh -c 'umask 577; echo x >a; cat a; test -r a; echo $?; sleep 99'", faults=[{"at": "1s", "power_off": "n1"}])
+        run = self.simulate(server="sh -c 'umask 577; echo x >a; cat a; test -r a; echo $?; sleep 99'",
+                            faults=[{"at": "1s", "power_off": "n1"}])
         self.assertEqual(run.lines(), ["cat: a: Permission denied", "1"])
 
     def test_directory_and_limits_of_the_caller_do_not_show(self):
         self.write("""
             import pathlib, resource, signal
             print((pathlib.Path(__file__).resolve().parent.parent / "above").read_text())
-            print(sys.argv, id(object()), open("/proc/self/maps").read(), [resource.getrlimit(i) for i in range(16)], os.nice(0))
+            print(sys.argv, id(object()), open("/proc/self/maps").read(),
+                  [resource.getrlimit(i) for i in range(16)], os.nice(0))
             signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGCHLD])
             print(os.wait4(os.posix_spawn("/node/script", ["script"], {}), 0), signal.sigwaitinfo([signal.SIGCHLD]))
             for file in socket.socket().detach(), os.pipe()[0], os.memfd_create("m"):
                 print(os.fstat(file), os.readlink(f"/proc/self/fd/{file}"))
         """, files={"script": "#!/bin/sh -e\necho I am $0 $(tr '\\0' + </proc/$$/cmdline)\n"})
         runs = []
-        for name, stack in ("a/b", 4 << 20), ("a much longer name/than that", resource.getrlimit(resource.RLIMIT_STACK)[1]):
+        for name, stack in ("a/b", 4 << 20), ("a much longer/name", resource.getrlimit(resource.RLIMIT_STACK)[1]):
             place = self.directory / name
             place.mkdir(parents=True)
             (place.parent / "above").write_text("found")
@@ -100,4 +103,4 @@ class Leaks(Lab):
         """
         run = self.replay(self.write(source), "--twice", code=1)
         self.assertEqual((run.violated, len(set(re.findall(r"seen \d+", run.details)))), ({"not-repeatable"}, 2))
-        self.assertIn("this failure may not be reproducible", self.simulate(source + "    sys.exit(1)", code=1).warnings)
+        self.assertIn("failure may not be reproducible", self.simulate(source + "    sys.exit(1)", code=1).warnings)
