@@ -97,6 +97,8 @@ class Run:
             return
         if name in ("set_group", "new_session") and any(one[1] in ("waitid", "waitpid") for one in self.busy.values()):
             return  # Linux notices that a child has changed its group only when something else wakes the parent
+        if name == "set_blocking" and self.busy:
+            return  # whether a call that waits already notices this depends on the kind of file
         self.busy[number] = index, name, arguments
         os.write(self.channels[number][1], marshal.dumps((self.pids, name, arguments)))
         if name != "fork" and steps.STEPS[name].timed:
@@ -123,8 +125,8 @@ def main():
     set_child_subreaper = 36
     steps.c("prctl", set_child_subreaper, 1)
     os.umask(0o22)
-    for ignored_by_caller in signal.SIGHUP, signal.SIGTSTP:
-        signal.signal(ignored_by_caller, signal.SIG_DFL)
+    signal.signal(signal.SIGTSTP, signal.SIG_DFL)
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)  # not every kernel sends it to all of an orphaned group, as POSIX asks
     gc.freeze()
     if not SIMULATED:  # a process that is woken waits until its waker does
         os.sched_setaffinity(0, {steps.c("sched_getcpu")})

@@ -19,7 +19,8 @@ STEPS = {}
 slots, pids, caught = {}, {}, set()
 
 SLOT, PROCESS, BOOL = range(3), range(4), [False, True]
-PATH = ["a", "a", "a", "b", "b", "d", "d", "d/a", "d/", "a/", "l", "l", "l/", "l/a", "d/../a", "~/a", "~/l", "~/d/", "~/l/a", "d/.", "~/d/."]
+PATH = ["a", "a", "a", "b", "b", "d", "d", "d/a", "d/", "a/", "l", "l", "l/", "l/a", "d/../a",
+        "~/a", "~/l", "~/d/", "~/l/a", "d/.", "~/d/."]
 TARGET = ["a", "d", "d", "l", "~/d", "~/a", "d/a", "missing", "d/"]
 SIZE = [0, 1, 1, 100, 4096, 5000, 65536, 70000, 300000]
 CAUGHT = ["SIGUSR1", "SIGUSR2", "SIGRTMIN"]
@@ -179,7 +180,8 @@ def set_blocking(slot, blocks):
     os.set_blocking(fd(slot), blocks)
 
 
-@step(STREAMS + " signals timers", [*SLOT, *SLOT, "signals", "timer"], ["IN", "OUT", "IN RDHUP"], [0, 0, -1], BOOL, weight=3)
+@step(STREAMS + " signals timers", [*SLOT, *SLOT, "signals", "timer"], ["IN", "OUT", "IN RDHUP"], [0, 0, -1],
+      BOOL, weight=3)
 def poll(slot, events, timeout, by_epoll):
     wanted = bits(select, "POLL", events)
     room = ctypes.create_string_buffer(struct.pack("ihh", fd(slot), wanted, 0), 12)
@@ -268,7 +270,8 @@ def flock(slot, how):
     c("flock", fd(slot), bits(fcntl, "LOCK_", how))
 
 
-@step("locks", SLOT, ["SETLK", "SETLKW", "SETLKW", "GETLK", "OFD_SETLKW"], ["RDLCK", "WRLCK", "WRLCK", "UNLCK"], range(2), weight=6)
+@step("locks", SLOT, ["SETLK", "SETLKW", "SETLKW", "GETLK", "OFD_SETLKW"], ["RDLCK", "WRLCK", "WRLCK", "UNLCK"],
+      range(2), weight=6)
 def lock_record(slot, command, kind, byte):
     lock = ctypes.create_string_buffer(struct.pack("hhqqi4x", bits(fcntl, "F_", kind), 0, byte, 1, 0))
     c("fcntl", fd(slot), bits(fcntl, "F_", command), lock)
@@ -381,7 +384,8 @@ def end(code):
     os._exit(code)
 
 
-@step("processes", PROCESS, ["PID", "PGID", "ALL"], ["EXITED", "EXITED NOHANG", "EXITED NOWAIT", "EXITED STOPPED CONTINUED", "STOPPED NOHANG"], weight=2)
+@step("processes", PROCESS, ["PID", "PGID", "ALL"],
+      ["EXITED", "EXITED NOHANG", "EXITED NOWAIT", "EXITED STOPPED CONTINUED", "STOPPED NOHANG"], weight=2)
 def waitid(process, kind, options):
     info = (ctypes.c_int * 32)()
     c("waitid", bits(os, "P_", kind), pids[process], info, bits(os, "W", options))
@@ -408,4 +412,5 @@ def new_session():
 def relations(process):
     with open(f"/proc/{pids[process]}/stat") as file:
         state, *ids = file.read().rpartition(")")[2].split()[:4]
-    return state if state in "TZ" else "", [who(int(one)) for one in (*ids, os.getppid(), os.getpgid(pids[process]), os.getsid(0))]
+    ids += [os.getppid(), os.getpgid(pids[process]), os.getsid(0)]
+    return state if state in "TZ" else "", [who(int(one)) for one in ids]
