@@ -1,6 +1,7 @@
 // flock(), and fcntl() with its record locks. The real kernel holds the locks, but no call waits there.
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/syscall.h>
 
 #include "sim/process/calls/handlers.hpp"
 
@@ -9,37 +10,55 @@ namespace {
 
 using RecordLock = struct flock;
 
-const Process* holder_of(const Call& call) {
-  auto lock = read_value<RecordLock>(call.thread.id, call.argument(2));
-  write_value(call.thread.id, VirtualClock::scratch(), lock);
-  call.argument(1) = F_GETLK;
+// The lock that keeps the call from getting its own.
+RecordLock blocker_of(const Call& call, bool of_process) {
+  write_value(call.thread.id, VirtualClock::scratch(), read_value<RecordLock>(call.thread.id, call.argument(2)));
+  call.argument(1) = of_process ? F_GETLK : F_OFD_GETLK;
   call.argument(2) = VirtualClock::scratch();
   attempt(call);
-  lock = read_value<RecordLock>(call.thread.id, VirtualClock::scratch());
-  return call.machine.threads.find_real_process(lock.l_pid);
+  return read_value<RecordLock>(call.thread.id, VirtualClock::scratch());
 }
 
-const Process* awaited_holder(const Machine& machine, const Process* waiter) {
+bool waits_for_open_file(const Thread& thread) {
+  return thread.stopped.orig_rax == SYS_fcntl && static_cast<int>(thread.stopped.rsi) == F_OFD_SETLKW;
+}
+
+const Process* awaited_holder(const Machine& machine, const auto& is_waiter) {
   for (Thread* const one : machine.threads.waiting())
-    if (const auto* const wait = one->awaits<RetryWait>(); wait != nullptr && one->process == waiter)
-      return wait->holder;
+    if (const auto* const wait = one->awaits<RetryWait>(); wait != nullptr && is_waiter(*one)) return wait->holder;
   return nullptr;
+}
+
+// A lock of an open file names no process. It stands for the one that this file is waiting for.
+const Process* holder_of(const Call& call, const RecordLock& lock) {
+  if (lock.l_pid > 0) return call.machine.threads.find_real_process(lock.l_pid);
+  return awaited_holder(call.machine, [&](Thread& thread) {
+    if (!waits_for_open_file(thread)) return false;
+    const SharedFile open = file_at(Call{call.machine, thread}, static_cast<int>(thread.stopped.rdi));
+    RecordLock test{F_WRLCK, SEEK_SET, lock.l_start, lock.l_len, 0};
+    return key_of(open->about) == key_of(file_of(call).about) && fcntl(open->file.get(), F_OFD_GETLK, &test) == 0 &&
+           test.l_type == F_UNLCK;  // so the lock is its own
+  });
 }
 
 bool closes_cycle(const Call& call, const Process* holder) {
   constexpr int kLongest = 10;  // as in Linux
+  const auto is_of_holder = [&](const Thread& one) { return one.process == holder && !waits_for_open_file(one); };
   for (int i = 0; i < kLongest && holder != nullptr && holder != &call.process(); ++i)
-    holder = awaited_holder(call.machine, holder);
+    holder = awaited_holder(call.machine, is_of_holder);
   return holder == &call.process();
 }
 
 Outcome wait_for_record(const Call& call) {
   const bool of_process = call.number(1) == F_SETLKW;
+  const bool is_new = call.thread.began + VirtualClock::kStopCost >= call.machine.clock.now();
   call.argument(1) = of_process ? F_SETLK : F_OFD_SETLK;
   if (const long result = attempt(call); result != -EAGAIN) return Answer{result};
-  const Process* const holder = of_process ? holder_of(call) : nullptr;
-  if (closes_cycle(call, holder)) return Answer{-EDEADLK};
-  return retry({"a lock", holder});
+  const RecordLock blocker = blocker_of(call, of_process);
+  // A cycle that an open file has closed later wakes nobody.
+  if (of_process && (is_new || blocker.l_pid > 0) && closes_cycle(call, holder_of(call, blocker)))
+    return Answer{-EDEADLK};
+  return retry({"a lock", call.machine.threads.find_real_process(blocker.l_pid)});
 }
 
 Outcome test_record(const Call& call) {
