@@ -137,6 +137,7 @@ void draw_races(Random& random, TestLoad& test) {
   if (test.threads != ThreadSwitches{}) return;
   test.threads.share_ppm = random.pick(std::array{20'000U, 50'000U, 200'000U});
   test.threads.stall = Duration::ms(random.pick(std::array{1, 10}));
+  test.threads.from = test.ready_by;  // else the setup would last into the faults
 }
 
 Scenario with_general_expectations(Scenario scenario) {

@@ -40,9 +40,10 @@ Duration default_stop(const Scenario& scenario) {
 Duration first_trouble(const Scenario& scenario) {
   Duration first = Duration::forever();
   for (const Fault& fault : scenario.faults) {
-    if (!can_end(fault.action) || std::holds_alternative<ClockFault>(fault.action) ||
-        std::holds_alternative<DiskFault>(fault.action))
-      continue;
+    if (!can_end(fault.action) || std::holds_alternative<ClockFault>(fault.action)) continue;
+    const auto* disk = std::get_if<DiskFault>(&fault.action);
+    if (disk != nullptr && disk->what != DiskFault::What::full && disk->what != DiskFault::What::io_error) continue;
+    if (const auto* when = std::get_if<When>(&fault.trigger)) first = std::min(first, when->after.value_or(first));
     if (const auto* at = std::get_if<At>(&fault.trigger)) first = std::min(first, at->at);
     if (const auto* every = std::get_if<Every>(&fault.trigger)) first = std::min(first, every->from);
   }

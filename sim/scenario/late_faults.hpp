@@ -12,7 +12,7 @@ bool in_force(const Scenario& scenario, const Fault& fault, Duration at);
 // last fault ends. But they leave a third of `settle`, so that right programs can answer and recover.
 Duration default_stop(const Scenario& scenario);
 
-// When the first fault with a time stops a node or changes a link; forever(): none does.
+// From when a fault with a time can stop a node, change a link or fail a write; forever(): none does.
 Duration first_trouble(const Scenario& scenario);
 
 // Shortens faults that would outlast the test.
