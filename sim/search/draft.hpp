@@ -53,6 +53,7 @@ struct Draft {
 // The styles; search.cpp says when each can be used.
 void draw_variation(Draft& draft);
 void draw_chain(Draft& draft);
+void draw_pauses(Draft& draft);
 void draw_operations(Draft& draft);
 void draw_chase(Draft& draft);
 void draw_stops_at_messages(Draft& draft);

@@ -38,10 +38,19 @@ std::string kinds_left_out(const Scenario& scenario, const FaultKinds& kinds) {
     if (possible && !kinds.contains(kind)) names.append(names.empty() ? "" : ", ").append(kFaultKindNames[i]);
   }
   if (names.empty()) return "";
-  return "left out: " + names + "; " +
-         (scenario.file.empty() ? "allow more with --crashes or --power-loss"
-                                : "allow a kind by one such fault in the file") +
-         ", or list all that you want with --faults";
+  return "left out: " + names + "; allow more with --crashes or --power-loss, or list all that you want with --faults";
+}
+
+std::vector<std::string> advice_on_kinds(const Scenario& scenario, const FaultKinds& kinds) {
+  using enum FaultKind;
+  const bool restarts = kinds.lower_bound(crash) != kinds.upper_bound(power_off);
+  const bool damages = kinds.lower_bound(flip_bit) != kinds.upper_bound(rollback);
+  std::vector<std::string> advice;
+  if (!restarts && (damages || kinds.contains(torn_write)))
+    advice.emplace_back("torn writes and damaged files show at a restart, and none is allowed; add --power-loss");
+  if (damages && scenario.group.size() == 1)
+    advice.emplace_back("damage strikes the only copy of the data, so a failure need not be a bug; use several nodes");
+  return advice;
 }
 
 }  // namespace sim

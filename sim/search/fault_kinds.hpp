@@ -38,5 +38,7 @@ FaultKinds kinds_allowed_by(const Scenario& scenario);
 
 // A sentence on those that are not drawn, though they could be; "": there are none.
 std::string kinds_left_out(const Scenario& scenario, const FaultKinds& kinds);
+// A sentence on each choice of kinds that tests less than it seems to.
+std::vector<std::string> advice_on_kinds(const Scenario& scenario, const FaultKinds& kinds);
 
 }  // namespace sim

@@ -17,7 +17,8 @@ namespace {
 // What a style needs of the search.
 using Need = unsigned;
 constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kDatagrams = 32, kElections = 64,
-               kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096;
+               kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096,
+               kPauses = 8192, kTimedFaults = 16384;
 
 struct Style {
   const char* name;
@@ -27,7 +28,7 @@ struct Style {
   bool three_nodes = false;       // if their number is free
 };
 
-constexpr std::array kStyles{Style{"chain", draw_chain, 0, 3, 3},
+constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 3, 3},
                              Style{"answers", draw_stops_at_answers, kStops | kAnswers, 1, 1},
                              Style{"calls", draw_stops_at_calls, kStops | kCalls, 1, 2},
                              Style{"variation", draw_variation, kFile, 2, 2},
@@ -37,7 +38,8 @@ constexpr std::array kStyles{Style{"chain", draw_chain, 0, 3, 3},
                              Style{"chase", draw_chase, kCuts | kElections, 2, 1},
                              Style{"pursuit", draw_pursuit, kCuts | kBadLinks | kDatagrams, 1, 0, true},
                              Style{"messages", draw_stops_at_messages, kStops | kDatagrams, 2, 0},
-                             Style{"lines", draw_faults_at_lines, kLines, 1, 2},
+                             Style{"lines", draw_faults_at_lines, kLines | kTimedFaults, 1, 2},
+                             Style{"pauses", draw_pauses, kPauses | kMessages | kAnswers, 1, 1},
                              Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 3, 3},
                              Style{"damage", draw_damage, kDamage, 3, 4},
                              Style{"operations", draw_operations, kOperator, 0, 4}};
@@ -57,6 +59,8 @@ unsigned needs_met(const ProgramSearch& search) {
                                    {kCuts, search.kinds.contains(FaultKind::partition)},
                                    {kBadLinks, search.kinds.contains(FaultKind::link)},
                                    {kStops, gentlest_stop(search.kinds).has_value()},
+                                   {kPauses, search.kinds.contains(FaultKind::pause)},
+                                   {kTimedFaults, allows(FaultKind::partition, FaultKind::power_off)},
                                    {kMessages, talk},
                                    {kDatagrams, std::ranges::any_of(probe.messages, is_datagram)},
                                    {kElections, talk && (!given.servers || observes_leaders(given))},
@@ -80,6 +84,7 @@ std::vector<const Style*> round_of(const ProgramSearch& search) {
     for (const Style& style : kStyles)
       if ((style.needs & ~met) == 0 && pass < (search.given.servers ? style.for_servers : style.for_programs))
         round.push_back(&style);
+  if (round.empty()) round.push_back(kStyles.data());
   return round;
 }
 

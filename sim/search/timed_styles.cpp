@@ -151,6 +151,23 @@ void draw_chain(Draft& draft) {
   if (of_servers && draft.random.one_in(2)) favour(draft, draft.any_node());
 }
 
+// A node sleeps until the others have gone on without it. It wakes to waiting requests, often before it hears of that.
+void draw_pauses(Draft& draft) {
+  draft.last_for(10);
+  TestLoad& test = *draft.out.test;
+  test.concurrency = std::max(test.concurrency, static_cast<std::uint32_t>(draft.nodes()) * 8);
+  const bool cuts = draft.allows(FaultKind::partition) && draft.random.one_in(2);
+  std::size_t node = draft.any_node();
+  for (Duration at = draft.begin + draft.timeout; at < draft.until; node = (node + 1) % draft.nodes()) {
+    const Target who =
+        observes_leaders(draft.out) ? Target{{.who = Atom::Who::leader}} : only(static_cast<Member>(node));
+    const Duration lasts = std::min(draft.random.span(draft.timeout * 2, draft.timeout * 4), kLongestPause);
+    if (cuts) draft.add(At{at}, Isolate{who}, lasts + draft.timeout / 2);
+    draft.add(At{at}, Pause{who}, lasts);
+    at = at + lasts + draft.timeout;
+  }
+}
+
 // The operator's commands keep their times. A fault lasts through several of them, or begins while one is under way.
 void draw_operations(Draft& draft) {
   draft.until = std::max(draft.search.given.test->stop, draft.begin + Duration::s(1));

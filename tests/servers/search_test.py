@@ -52,6 +52,42 @@ class Search(Lab):
         self.assertRegex(" ".join(report["warnings"]), "left out: .*power_off.* --faults")
         self.assertIn("did you mean 'crash'", self.call("fuzz", "test.yaml", "--faults", "crahs", code=2))
 
+    def test_flags_allow_more_kinds_than_the_file(self):
+        file = self.write("", server="sleep 999")
+        self.assertIn("crash", json.loads(self.call("fuzz", file, "--crashes", "--runs", 20, "--json"))["faults"])
+        self.assertIn("without --shuffle", self.call("fuzz", SHIPPED.parent / "chain.yaml", "--crashes", code=2))
+
+    def test_no_run_is_idle_with_only_disk_errors(self):
+        file = self.write("while True: os.system('date >file'), time.sleep(1)")
+        report = json.loads(self.call("fuzz", file, "--faults", "full", "--runs", 10, "--json"))
+        self.assertGreaterEqual(report["faults"]["disk full"], 6)
+
+    def test_damage_that_can_prove_nothing_is_pointed_out(self):
+        report = self.call("fuzz", self.write("", server="sleep 999"), "--faults", "flip_bit", "--runs", 1)
+        self.assertIn("show at a restart", report)
+        self.assertIn("the only copy", report)
+
+    def test_a_full_disk_in_the_setup_is_no_error_of_the_file(self):
+        run = self.simulate(server="sleep 999", setup=["sh -ec 'sleep 2; echo a >a'"], code=1,
+                            faults=[{"at": "1s", "disk": {"node": "n1", "fault": "full"}}])
+        self.assertIn("setup-failed", run.violated)
+
+    def test_more_time_excuses_a_slow_recovery_but_no_loss(self):
+        source = """
+            from adapter import serve
+            items, whole_at = [], time.time() + int(os.environ["LATE"])
+            def handle(request):
+                if request["type"] == "read":
+                    return {"value": items if time.time() > whole_at else []}
+                return items.append(request["element"]) or {}
+            serve(handle)
+            """
+        file = self.write(source, server="sleep 999", program="python3 -S server.py",
+                          env={"LATE": "21", "PYTHONPATH": str(SHIPPED)}, workload=[{"test": "g-set", "stop": "8s"}])
+        search = ["fuzz", file, "--faults", "pause", "--runs", 1, "--no-shrink"]
+        self.assertIn("slow recovery", self.call(*search))
+        self.assertIn("lost-add", self.call(*search, "--set", "env.LATE=999", code=1))
+
     def test_no_fault_of_the_file_is_moved_into_the_setup(self):
         setup = "sh -ec 'for i in 1 2 3 4 5 6 7 8 9; do sleep 1; echo $i >$i; done'"
         file = self.write("", server="sleep 999", setup=[setup], duration="30s",

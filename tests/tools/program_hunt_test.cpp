@@ -162,8 +162,8 @@ TEST_CASE("flags for programs that say nothing are refused", "[programs]") {
   folder.write("test.yaml", "version: 1\nnodes: 1\nprogram: python3 -V\nworkload: [{test: echo}]\n");
   CHECK(folder.call("fuzz -w echo --runs 1") == 2);
   CHECK(has(folder.read("err"), "-w: names a test of programs; say which one, with --program"));
-  CHECK(folder.call("fuzz test.yaml --crashes --runs 1") == 2);
-  CHECK(has(folder.read("err"), "--crashes: test.yaml says that itself; leave the flag out"));
+  CHECK(folder.call("fuzz test.yaml -w echo --runs 1") == 2);
+  CHECK(has(folder.read("err"), "-w: test.yaml says that itself; leave the flag out"));
 }
 
 TEST_CASE("a load in which nothing could succeed is no finding, but a program that refuses all is", "[programs]") {

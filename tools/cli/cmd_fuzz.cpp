@@ -43,9 +43,9 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
              "With --program: the number of nodes, named n0, n1, ... (default: 2 to 5)");
   add_consistency_models(command, options->models);
   command.add_flag("--crashes", options->crashes,
-                   "With --program: nodes also crash and restart; they lose their memory but keep their files");
+                   "Programs or servers also crash and restart; they lose their memory but keep their files");
   command.add_flag("--power-loss", options->power_loss,
-                   "With --program: as --crashes, and some crashes lose the writes that were not synced");
+                   "As --crashes, and some crashes lose the writes that were not synced");
   command
       .add_option("--faults", options->faults,
                   "For programs and servers: draw only these kinds of fault, as in crash,pause")

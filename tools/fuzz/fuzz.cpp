@@ -110,7 +110,9 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
       options.time ? std::chrono::steady_clock::now() + std::chrono::nanoseconds(options.time->ns)
                    : std::chrono::steady_clock::time_point::max();
   StatusLine line(std::chrono::seconds(10));
-  const auto tell = [&] { line.show(progress_text(stats, line.seconds())); };
+  const auto tell = [&] {
+    if (line.due()) line.show(progress_text(stats, line.seconds()));
+  };
   const auto save = [&](const FuzzRun& run) {
     try {
       save_drawn(plan, {options.out, options.program, options.threads}, run, stats);
@@ -128,6 +130,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   };
   TestRuns tests{draw};
   Work<FuzzRun> work;
+  work.meanwhile = tell;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
@@ -141,7 +144,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     enough = (plan.test || options.first) && stats.failed() >= plan.keep;
     if (run.failure) save(run);
     if (learner) learner->note(std::move(run));
-    if (line.due()) tell();
+    tell();
     return !enough;
   };
   const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? learner->round() : runs;
@@ -162,8 +165,8 @@ std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
     if (options.nodes != 0) flag = "--node-count";
     if (!options.models.empty()) flag = "--consistency-models";
     if (!options.workload.empty()) flag = "-w";
-    if (options.crashes) flag = "--crashes";
-    if (options.power_loss) flag = "--power-loss";
+    if (options.crashes && options.file.empty()) flag = "--crashes";
+    if (options.power_loss && options.file.empty()) flag = "--power-loss";
     if (flag.empty()) return {};
     throw BadInput(flag + (options.file.empty() ? ": names a test of programs; say which one, with --program"
                                                 : ": " + options.file + " says that itself; leave the flag out"));
@@ -173,6 +176,14 @@ std::vector<sim::Scenario> test_of(const FuzzOptions& options) {
   if (!options.models.empty()) load.consistency_model = options.models;
   load.program = {options.tested};
   return {sim::test_scenario(sim::numbered_from_zero(options.nodes > 0 ? options.nodes : 3), load)};
+}
+
+void refuse_kinds(const FuzzOptions& options) {
+  std::string flag;
+  if (options.crashes) flag = "--crashes";
+  if (options.power_loss) flag = "--power-loss";
+  if (!options.faults.empty()) flag = "--faults";
+  if (!flag.empty()) throw BadInput(flag + ": this is for programs and servers, without --shuffle; leave it out");
 }
 
 void check_shuffle(const FuzzOptions& options, const sim::Scenario* base) {
@@ -193,8 +204,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   if (base != nullptr && !base->steps.empty())
     throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
   if (options.shuffle) check_shuffle(options, base);
-  if (!options.faults.empty() && (base == nullptr || !base->test || options.shuffle))
-    throw BadInput("--faults: this is for programs and servers, without --shuffle; leave it out");
+  if (base == nullptr || !base->test || options.shuffle) refuse_kinds(options);
   ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
   if (options.time && choice.may_be_ignored) choice = {};
   const Plan plan = plan_of(options, base);

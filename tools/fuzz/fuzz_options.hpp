@@ -29,7 +29,7 @@ struct FuzzOptions {
   std::string workload;     // without a file: what its clients do; "": broadcast
   std::string models;       // without a file: what its transactions promise; "": the default
   std::size_t nodes = 0;    // without a file: how many; 0: drawn for each run
-  bool crashes = false;     // without a file: its nodes crash, too
+  bool crashes = false;     // programs or servers crash, too
   bool power_loss = false;  // likewise, and they lose what they have not synced
   bool shuffle = false;     // the faults of the file are operations: see sim::shuffle()
   std::vector<std::string> overrides{};  // of the file, by --set

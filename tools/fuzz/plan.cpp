@@ -10,11 +10,12 @@ namespace {
 constexpr std::uint64_t kRuns = 1'000, kProgramRuns = 100;  // when neither runs nor time are given
 
 std::string program_flags(const FuzzOptions& options) {
-  if (options.tested.empty()) return "";
-  return "--program " + shell_word(options.tested) + (options.workload.empty() ? "" : " -w " + options.workload) +
-         (options.crashes ? " --crashes" : "") + (options.power_loss ? " --power-loss" : "") +
-         (options.nodes == 0 ? "" : " --node-count " + std::to_string(options.nodes)) +
-         (options.models.empty() ? "" : " --consistency-models " + options.models);
+  const std::string flags = (options.tested.empty() ? "" : " --program " + shell_word(options.tested)) +
+                            (options.workload.empty() ? "" : " -w " + options.workload) +
+                            (options.crashes ? " --crashes" : "") + (options.power_loss ? " --power-loss" : "") +
+                            (options.nodes == 0 ? "" : " --node-count " + std::to_string(options.nodes)) +
+                            (options.models.empty() ? "" : " --consistency-models " + options.models);
+  return flags.empty() ? flags : flags.substr(1);
 }
 
 }  // namespace

@@ -42,6 +42,7 @@ sim::ProgramSearch plan_search(const sim::Scenario& given, const FuzzOptions& op
     warnings.insert(sim::untested("`prints` of `run`, since variations have other faults"));
   if (!given.test || options.shuffle) return search;
   if (const std::string note = kinds_left_out(given, search.kinds); !note.empty()) warnings.insert(note);
+  for (const std::string& advice : advice_on_kinds(given, search.kinds)) warnings.insert(advice);
   search.probe = probe_programs(given, search.kinds);
   search.given.test->ready_by = search.probe.ready_by;
   std::cerr << "faults are scaled to a timeout of " << sim::show(search.probe.timeout) << '\n'

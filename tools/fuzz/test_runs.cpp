@@ -107,9 +107,13 @@ std::optional<FuzzRun> TestRuns::run(const Drawn& drawn, std::uint64_t seed, boo
   if (brief && run && run->failure) run = run_within_limit(drawn, seed, first);
   if (run && !run->failure && run->recovery_needs > core::Duration{} && drawn.scenario.events.empty())
     run = run_within_limit(lengthened(drawn, run->recovery_needs + kTimeouts), seed, first);
-  if (run && run->failure && may_need_time(drawn.scenario, *run->failure))
+  if (run && run->failure && may_need_time(drawn.scenario, *run->failure)) {
+    const std::string rule = run->failure->signature;
     run = run_within_limit(
         lengthened(drawn, run->scenario->duration - drawn.scenario.duration + drawn.scenario.test->stop), seed, first);
+    if (run && !run->failure)
+      run->warnings.insert("slow recovery: some runs ended with " + rule + ", and passed with twice the time");
+  }
   if (run) return run;
   const std::scoped_lock lock{mutex_};
   unfinished_.emplace(seed, drawn.scenario);
