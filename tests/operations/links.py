@@ -102,5 +102,5 @@ def case_hanging_disk(lab):
                        "setpriv", "--pdeathsig", "KILL"]
     lab.found()
     follow(lab, 1)
+    until(lambda: lab.offer(2, "news") and "delivers nothing after event" in lab.log(1))
     serves_without(lab, 1)
-    until(lambda: "delivers nothing after event" in lab.log(1))
