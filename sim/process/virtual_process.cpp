@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 
 #include <atomic>
+#include <climits>
 
 #include "core/base/rng.hpp"
 #include "sim/process/files/plain_files.hpp"
@@ -13,18 +14,24 @@
 #include "sim/process/kernel/machine.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
+#include "sim/process/scheduler/zygote.hpp"
 #include "sim/process/table/call_filter.hpp"
 #include "sim/process/tracee/launch.hpp"
 #include "sim/process/tracee/open_files.hpp"
+#include "sim/process/zygotes.hpp"
 #include "sim/text/excerpt.hpp"
 
 namespace tools {
 namespace {
 
-core::Rng randomness_of(const ProgramOptions& options) {
-  std::uint64_t state = core::mix64(options.seed);
-  for (const char letter : options.name) state = core::mix64(state + static_cast<unsigned char>(letter));
+core::Rng randomness_of(const std::string& name, std::uint64_t seed) {
+  std::uint64_t state = core::mix64(seed);
+  for (const char letter : name) state = core::mix64(state + static_cast<unsigned char>(letter));
   return core::Rng(state);
+}
+
+core::Rng randomness_of(const ProgramOptions& options) {
+  return randomness_of(options.name, options.shared_seed.value_or(options.seed));
 }
 
 // Some programs make it a part of their seed, so it differs from node to node. It is higher than any id that the kernel
@@ -62,13 +69,15 @@ class VirtualProcess::Host {
                 .threads = program::ThreadTable(options.first_id != 0 ? options.first_id : draw_process_id(random)),
                 .file_times =
                     options.file_times ? options.file_times : std::make_shared<program::FileTimes>(options.folder),
-                .order = {options.threads, core::mix64(randomness_of(options).next())},
+                .order = {options.threads, core::mix64(randomness_of(options.name, options.seed).next())},
                 .warnings = options.warnings ? options.warnings : std::make_shared<program::Warnings>(),
                 .layers = options.layers,
                 .lookup_filter = program::make_added_filter()},
         date_ahead{options.date.value_or(program::VirtualClock::kRealtimeStart) -
                    program::VirtualClock::kRealtimeStart},
-        keeps_warnings{!options.warnings} {
+        keeps_warnings{!options.warnings},
+        shares_start{options.shared_seed.has_value()},
+        started_at{options.started} {
     machine.clock.set_date(date_ahead);
     if (options.boot != nullptr) {
       if (!options.boot->at) options.boot->at = options.started;
@@ -90,9 +99,16 @@ class VirtualProcess::Host {
   Host(const Host&) = delete;
   Host& operator=(const Host&) = delete;
 
+  // A shared start depends on nothing else in its run: it is one step, without points at which threads could switch.
+  void begin_step(core::Instant now) {
+    constexpr core::Duration kLongestStart = core::Duration::ms(5);
+    machine.clock.begin(now, shares_start && now == started_at ? kLongestStart : program::VirtualClock::kMaxAhead);
+    const std::int64_t points = machine.order.begin_step(now);
+    machine.clock.set_points(shares_start && !machine.had_second_thread ? program::ThreadOrder::kNoSwitch : points);
+  }
+
   void run(core::Instant now) {
-    machine.clock.begin(now);
-    machine.clock.set_points(machine.order.begin_step(now));
+    begin_step(now);
     scheduler.run();
     machine.file_times->apply();
   }
@@ -112,16 +128,46 @@ class VirtualProcess::Host {
     program::Program& started = machine.programs.emplace_back(randomness_of(options), options.on_terminal);
     const program::Streams& streams = started.streams;
     machine.files[program::key_of(streams.output_status())] = std::make_shared<program::OutputFile>(started);
-    scheduler.start(started, program::launch({.command = options.command,
-                                              .folder = options.folder,
-                                              .input = streams.input(),
-                                              .output = streams.output(),
-                                              .log = options.on_terminal ? streams.output() : streams.log(),
-                                              .filter = program::make_call_filter(program::scope_of(options.layers)),
-                                              .environment = options.environment,
-                                              .executable = options.executable,
-                                              .writable = options.writable}));
+    const program::LaunchOptions launch{.command = options.command,
+                                        .folder = options.folder,
+                                        .input = streams.input(),
+                                        .output = streams.output(),
+                                        .log = options.on_terminal ? streams.output() : streams.log(),
+                                        .filter = program::make_call_filter(program::scope_of(options.layers)),
+                                        .environment = options.environment,
+                                        .executable = options.executable,
+                                        .writable = options.writable};
+    const std::shared_ptr<program::Zygote> zygote = options.zygotes != nullptr ? zygote_for(options) : nullptr;
+    if (!zygote || !zygote->start(machine, scheduler, launch)) scheduler.start(started, program::launch(launch));
     return started;
+  }
+
+  int load_files(const ProgramOptions& options, int most) {
+    start(options);
+    begin_step({});
+    return scheduler.load_files(most);
+  }
+
+  // Null: it can have none.
+  static std::shared_ptr<program::Zygote> zygote_for(const ProgramOptions& options) {
+    constexpr int kLeastFiles = 16;  // with fewer, a fresh start is about as fast
+    const ProgramOptions own{.command = options.command,
+                             .name = options.name,
+                             .folder = options.folder,
+                             .layers = options.layers,
+                             .date = options.date,
+                             .shared_seed = options.shared_seed};
+    const int count = options.zygotes->files_of(own.command, [&] {
+      return Host{own, randomness_of(own)}.load_files(own, INT_MAX);
+    });
+    if (count < kLeastFiles) return nullptr;
+    std::string key = std::to_string(randomness_of(own).next()) + (own.layers.disk != nullptr ? " disk" : "");
+    for (const std::string& word : own.command) key += '\n' + word;
+    return options.zygotes->find(key, [&] {
+      Host host{own, randomness_of(own)};
+      const bool loaded = host.load_files(own, count) == count && host.machine.warnings->texts().empty();
+      return loaded ? std::make_shared<program::Zygote>(host.machine) : nullptr;
+    });
   }
 
   std::deque<FileBudget> files;
@@ -129,6 +175,8 @@ class VirtualProcess::Host {
   program::Scheduler scheduler{machine};
   core::Duration date_ahead;
   bool keeps_warnings;
+  bool shares_start;
+  core::Instant started_at;
 };
 
 VirtualProcess::VirtualProcess(const ProgramOptions& options)

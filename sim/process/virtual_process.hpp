@@ -28,6 +28,7 @@ class VirtualProcess;
 namespace program {
 class Debugger;
 class FileTimes;
+class Zygotes;
 struct Program;
 }  // namespace program
 
@@ -56,6 +57,9 @@ struct ProgramOptions {
   program::Boot* boot = nullptr;                         // null: the first
   program::LineTrigger* line_trigger = nullptr;
   program::Debugger* debugger = nullptr;
+  // In place of `seed`, which then only schedules its threads. So its start is the same in many runs.
+  std::optional<std::uint64_t> shared_seed{};
+  program::Zygotes* zygotes = nullptr;  // for a shared seed; null: it starts afresh
 };
 
 // Belongs to the host thread that created it: all calls must come from there (a rule of ptrace). Any number of them

@@ -62,6 +62,12 @@ void date_key(auto&& date, auto&& key) {
       {"For programs and servers: the date at 0 s, in UTC. It is 2023-11-14T22:13:20 if left out.", "2027-01-01"});
 }
 
+void program_seed_key(auto&& seed, auto&& key) {
+  key("program_seed", seed, Whole{},
+      {"For programs: the seed of the random numbers that they draw, in place of the run's. With 0 there is none.",
+       "7"});
+}
+
 void thread_keys(auto&& threads, auto&& key) {
   key("switch", threads.share_ppm, kShare,
       {"The share of system calls and clock reads at which a thread is held back. With 0%, each runs until it waits.",

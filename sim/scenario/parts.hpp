@@ -45,6 +45,7 @@ bool runs_programs(const yaml::Node& root);  // by the names of its keys
 bool runs_servers(const yaml::Node& root);
 void decode_servers(const yaml::Node& root, Fields& fields, Context& context);  // after the workload
 void decode_program(const yaml::Node& node, Context& context);
+void decode_program_seed(Fields& fields, Context& context);         // after the workload and the servers
 void decode_date(Fields& fields, Context& context);                 // after the workload and the servers
 void decode_threads(const yaml::Node& node, Context& context);      // after the workload and the servers
 void check_availability(const yaml::Node& root, Context& context);  // likewise

@@ -283,8 +283,9 @@ struct TestLoad {
   std::uint32_t max_writes_per_key = 16;                  // then a new key replaces it
   std::uint32_t burst = 1;                                // so many requests at most reach a node together
   ThreadSwitches threads{};
-  std::string date{};   // at the start: see start_date.hpp; "": the default
-  Duration ready_by{};  // searches strike no earlier; no file says it: see probe_programs()
+  std::uint64_t program_seed = 0;  // of the random numbers that the programs draw; 0: the seed of the run
+  std::string date{};              // at the start: see start_date.hpp; "": the default
+  Duration ready_by{};             // searches strike no earlier; no file says it: see probe_programs()
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were

@@ -148,6 +148,7 @@ std::string styles_of(const ProgramSearch& search) {
 
 Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   constexpr std::uint64_t kPrograms = 5;  // the stream's key
+  constexpr std::uint64_t kSeedsWithSameStarts = 16;
   const std::vector<const Style*> round = round_of(search);
   const auto place = round.begin() + static_cast<std::ptrdiff_t>((seed - 1) % round.size());
   const Style& style = **place;
@@ -164,6 +165,7 @@ Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   out.name = (out.file.empty() ? out.test->test : search.given.name) + "-" + std::to_string(seed);
   out.description = std::string{"Drawn in the style "} + style.name + ".";
   if (std::ranges::count(out.expect.tolerated, kMissedFault) == 0) out.expect.tolerated.emplace_back(kMissedFault);
+  if (!out.servers) out.test->program_seed = 1 + (seed / kSeedsWithSameStarts);
   if (!simulates_files(out)) out.disk_latency.reset();
   core::seal(out.group);
   return out;

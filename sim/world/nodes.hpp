@@ -28,6 +28,7 @@ struct RunParts {
   Timeline& timeline;
   Network& network;
   Recorder& recorder;
+  bool zygotes = false;  // see Shortcuts
 };
 
 class Nodes {

@@ -53,7 +53,7 @@ TEST_CASE("a file is a map with a version and nodes") {
         "3:1: unknown key 'zebra'; known: version, name, description, seed, duration, nodes, group, timing, program, "
         "network, disk, expect, workload, messages, faults, steps, server, env, files, copy, setup, after, "
         "restart_after, localhost, removal, tested, here, "
-        "observe, threads, date, include, matrix");
+        "observe, threads, date, program_seed, include, matrix");
   wrong("seed: 1\nseed: 2\n", "4:1: key 'seed' is here twice, first in line 3; keep one");
   wrong("timing: {hold_timeout: 1s, <<: 7}\n",
         "3:28: <<: expected keys with values, or a list of such, as in '<<: *base'");

@@ -119,8 +119,9 @@ std::string problems_of(const Place& place, const std::string& map) {
   std::string text = place.scenario;
   const bool needs_test = place.pointer.ends_with("/workload/items") && map.find("\"request\"") != std::string::npos;
   text.replace(text.find('$'), 1, (needs_test ? R"({"test": "echo"}, )" : "") + map);
-  for (const char* of_servers : {"env", "files", "localhost", "removal", "here", "date", "command", "server", "call",
-                                 "file", "offset", "log", "copy", "setup", "restart_after", "tested", "terminate"}) {
+  for (const char* of_servers :
+       {"env", "files", "localhost", "removal", "here", "date", "program_seed", "command", "server", "call", "file",
+        "offset", "log", "copy", "setup", "restart_after", "tested", "terminate"}) {
     if (map.find('"' + std::string{of_servers} + "\":") == std::string::npos ||
         place.pointer.ends_with("/messages/items"))
       continue;

@@ -50,6 +50,8 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       .add_option("--faults", options->faults,
                   "For programs and servers: draw only these kinds of fault, as in crash,pause")
       ->type_name("KINDS");
+  command.add_flag("--fresh-starts", options->fresh_starts,
+                   "Start programs anew in each run, not as copies of an earlier start");
   command.add_flag(
       "--shuffle", options->shuffle,
       "With a FILE of programs or servers: each run has a few of its faults, in any order and on any nodes");

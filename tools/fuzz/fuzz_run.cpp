@@ -138,7 +138,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   core::RecordSink* const sinks[] = {have_roles ? static_cast<core::RecordSink*>(&coverage) : &of_programs, &faults,
                                      &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
-  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from};
+  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from, drawn.zygotes};
   sim::Outcome outcome;
   try {
     run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, shortcuts);
@@ -154,7 +154,8 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
       run.warnings.insert(kTooFewAnswers);
       run.notes[kTooFewAnswers] = 1;
       std::swap(run.failure, run.excused);
-    } else if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway) {
+    } else if (run.failure && !run.repeated && of_processes && !drawn.zygotes &&
+               run.failure->signature != sim::kRunaway) {
       compare(scenario, shortcuts, outcome, run);
     }
     if (run.failure && outcome.count(core::Kind::loss) > 0)

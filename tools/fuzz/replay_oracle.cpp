@@ -56,6 +56,11 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
   needs_trouble_ = !timeless && !fails_without_trouble(scenario);
 }
 
+void ReplayOracle::use_zygotes(bool uses) {
+  zygotes_ = uses;
+  passing_.clear();
+}
+
 bool ReplayOracle::cancelled() const {
   return interrupt_asked() || (end_ && Clock::now() >= *end_);
 }
@@ -106,7 +111,7 @@ std::optional<sim::Failure> ReplayOracle::failure_in(const sim::Scenario& scenar
   EarlyExit early_exit(scenario.expect, [this] { return cancelled(); });
   core::RecordSink* const sinks[] = {&early_exit};
   try {
-    return sim::try_out(scenario, scenario.seed, nullptr, sinks);
+    return sim::try_out(scenario, scenario.seed, nullptr, sinks, {.zygotes = zygotes_});
   } catch (const sim::Failure& violated) {
     return violated;
   } catch (const Cancelled&) {

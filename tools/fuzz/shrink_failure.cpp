@@ -61,11 +61,19 @@ std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
   own.scenario = &scenario;
   ReplayOracle bench(*before, own);
   const Uninterrupted finishing;  // the oracle notices Ctrl-C, and tries its candidates in other threads
-  ShrinkResult result{*before, shrink_from_simplest(scenario, *before, bench), *before};
-  if (scenario.test) tolerate_as_before(scenario, *before, result.shrunk.scenario.expect);
-  const std::optional<sim::Failure> after = sim::try_out(result.shrunk.scenario, result.shrunk.scenario.seed);
-  core::check(after && is_same(*before, *after), "a shrunk scenario fails in the same way");
-  result.after = *after;
+  const auto attempt = [&](bool zygotes) -> std::optional<ShrinkResult> {
+    bench.use_zygotes(zygotes);
+    if (zygotes && !bench.first_failing({scenario})) return std::nullopt;
+    sim::Shrunk shrunk = shrink_from_simplest(scenario, *before, bench);
+    if (scenario.test) tolerate_as_before(scenario, *before, shrunk.scenario.expect);
+    const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed);
+    if (!after || !is_same(*before, *after)) return std::nullopt;
+    return ShrinkResult{*before, std::move(shrunk), *after};
+  };
+  std::optional<ShrinkResult> result;
+  if (scenario.test && scenario.test->program_seed != 0) result = attempt(true);
+  if (!result) result = attempt(false);
+  core::check(result.has_value(), "a shrunk scenario fails in the same way");
   return result;
 }
 

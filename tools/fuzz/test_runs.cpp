@@ -83,7 +83,7 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
   const auto of_sends = [](const auto& bound) { return bound.first == core::Kind::send; };
   if (std::ranges::any_of(drawn.scenario.expect.at_most, of_sends)) return run_drawn(drawn, seed, first);
   const auto within = [&](std::uint64_t most) {
-    return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from}, seed, first);
+    return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from, drawn.zygotes}, seed, first);
   };
   const std::uint64_t limit = limit_for(drawn.scenario, Siblings::if_measured);
   std::optional<FuzzRun> run = within(limit);
@@ -100,7 +100,7 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
   return std::nullopt;
 }
 
-std::optional<FuzzRun> TestRuns::run(const Drawn& drawn, std::uint64_t seed, bool first) {
+std::optional<FuzzRun> TestRuns::run_long_enough(const Drawn& drawn, std::uint64_t seed, bool first) {
   constexpr core::Duration kTimeouts = core::Duration::s(16);  // of the requests before and after the outage
   const std::optional<Drawn> brief = without_idle_end(drawn, seed);
   std::optional<FuzzRun> run = run_within_limit(brief.value_or(drawn), seed, first);
@@ -113,6 +113,16 @@ std::optional<FuzzRun> TestRuns::run(const Drawn& drawn, std::uint64_t seed, boo
         lengthened(drawn, run->scenario->duration - drawn.scenario.duration + drawn.scenario.test->stop), seed, first);
     if (run && !run->failure)
       run->warnings.insert("slow recovery: some runs ended with " + rule + ", and passed with twice the time");
+  }
+  return run;
+}
+
+std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool first) {
+  drawn.zygotes = drawn.zygotes && drawn.scenario.test->program_seed != 0 && !first;
+  std::optional<FuzzRun> run = run_long_enough(drawn, seed, first);
+  if (run && (run->failure || run->excused) && drawn.zygotes) {
+    drawn.zygotes = false;
+    run = run_long_enough(drawn, seed, first);
   }
   if (run) return run;
   const std::scoped_lock lock{mutex_};

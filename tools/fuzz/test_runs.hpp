@@ -15,8 +15,8 @@ class TestRuns {
   // `sibling`: draws a scenario of the search for a seed.
   explicit TestRuns(std::function<sim::Scenario(std::uint64_t)> sibling) : sibling_{std::move(sibling)} {}
 
-  // As run_drawn().
-  std::optional<FuzzRun> run(const Drawn& drawn, std::uint64_t seed, bool first);
+  // As run_drawn(). A run fails only if it does so with fresh starts.
+  std::optional<FuzzRun> run(Drawn drawn, std::uint64_t seed, bool first);
 
   // By seed: the runs that Ctrl-C has ended. REQUIRES: no run is in progress.
   [[nodiscard]] const std::map<std::uint64_t, sim::Scenario>& unfinished() const { return unfinished_; }
@@ -24,6 +24,7 @@ class TestRuns {
  private:
   enum class Siblings : bool { if_measured, measure };
 
+  std::optional<FuzzRun> run_long_enough(const Drawn& drawn, std::uint64_t seed, bool first);
   std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool first);
   std::uint64_t limit_for(const sim::Scenario& scenario, Siblings siblings);
 

@@ -114,7 +114,7 @@ class NoClients final : public sim::Outside {
 class TestPrograms final : public sim::Programs {
  public:
   TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options,
-               const sim::RunParts& parts)
+               const sim::RunParts& parts, program::Zygotes* zygotes)
       : plan_{plan},
         ends_with_reads_{options.ends_with_reads},
         check_{checker_for(scenario, plan.node_names, options.availability)} {
@@ -130,7 +130,7 @@ class TestPrograms final : public sim::Programs {
         store_->add_line(line.node, timeline.now(), line.text);
       };
     }
-    const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_};
+    const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes};
     computers_ = make_computers(run);
     if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
     if (scenario.servers && !scenario.servers->command.empty()) command_.emplace(run);
@@ -231,11 +231,12 @@ class TestLauncher final : public sim::ProgramLauncher {
     plan.each_type_succeeds = options_.each_type_succeeds;
     plan.fresh_clients = options_.fresh_clients;
     plan.keeps_answers = !options_.store.empty();
-    return std::make_unique<TestPrograms>(scenario, plan, seed, options_, run);
+    return std::make_unique<TestPrograms>(scenario, plan, seed, options_, run, run.zygotes ? &zygotes_ : nullptr);
   }
 
  private:
   TestOptions options_;
+  mutable program::Zygotes zygotes_;
 };
 
 void attach(sim::Scenario& scenario, const std::string& program) {

@@ -347,6 +347,7 @@ std::string scenario_schema() {
   add_server_setup(keys, "for each node");
   format::server_keys(sim::Servers{}, keys);
   format::date_key(std::string{}, keys);
+  format::program_seed_key(std::uint64_t{}, keys);
   keys.add("observe", observe())
       .add("threads", threads())
       .add("group", group())

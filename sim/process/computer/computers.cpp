@@ -11,8 +11,8 @@
 namespace tools {
 namespace {
 
-core::Rng random_for(const ComputerRun& run, const sim::NodeStart& start) {
-  return core::Rng::stream(run.seed, core::Purpose::node, {start.member, start.incarnation});
+core::Rng random_for(std::uint64_t seed, const sim::NodeStart& start) {
+  return core::Rng::stream(seed, core::Purpose::node, {start.member, start.incarnation});
 }
 
 // A note for each `io_error` that has had no effect. `disk_of`: gives that of one of the nodes.
@@ -47,7 +47,11 @@ class Directories final : public Computers {
     directory.on_start(start.forgot, run_.parts.timeline.now());
     ProgramOptions options = program::node_options(run_, start.member, directory);
     options.command = sim::parse_command(program::program_of(run_.scenario, start.member)).value.value();
-    options.seed = random_for(run_, start).next();
+    options.seed = random_for(run_.seed, start).next();
+    if (const std::uint64_t shared = run_.scenario.test->program_seed; shared != 0) {
+      options.shared_seed = random_for(shared, start).next();
+      options.zygotes = run_.zygotes;
+    }
     if (simulates_files(run_.scenario)) {
       const program::DiskRecords records{start.member, run_.parts.timeline, run_.parts.recorder,
                                          [&directory](const std::string& real) { return directory.relative(real); }};
@@ -98,7 +102,7 @@ class ServerComputers final : public Computers {
     program::Computer& computer = computers_.try_emplace(start.member, site_, start.member, start.disk).first->second;
     computer.directory().on_start(start.forgot, now());
     site_.lan.set_power(start.member, true);
-    return std::make_unique<program::ServerActor>(site_, computer, start.member, random_for(site_.run, start));
+    return std::make_unique<program::ServerActor>(site_, computer, start.member, random_for(site_.run.seed, start));
   }
 
   void on_crash(core::Member member, sim::Disk::OnCrash writes, bool power_off) override {

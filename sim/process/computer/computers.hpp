@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/process/program_output.hpp"
+#include "sim/process/zygotes.hpp"
 #include "sim/world/nodes.hpp"
 
 namespace tools {
@@ -33,6 +34,7 @@ struct ComputerRun {
   std::filesystem::path
       directory;  // empty at first, and without links in its path. Servers get one in it for each node's name
   ProgramOutput& output;
+  program::Zygotes* zygotes = nullptr;  // null: all starts are fresh
 };
 
 // Throws BadInput. REQUIRES: the scenario has a test; all that `run` refers to outlives the computers.

@@ -42,10 +42,11 @@ struct Machine {
   std::map<FileKey, std::shared_ptr<File>> files{};  // those that the host has made
   // Counts all that may have ended a wait for a file, a child or a signal. Until it grows, no wait is looked at again.
   std::uint64_t changes = 0;
-  bool signals_sent = false;  // a waiting thread may have to take one
-  bool files_closed = false;  // since a layer has last looked
-  bool has_fifo = false;      // a process has made one
-  bool woken = false;         // by a layer: a waiting thread may be able to go on
+  bool signals_sent = false;       // a waiting thread may have to take one
+  bool files_closed = false;       // since a layer has last looked
+  bool has_fifo = false;           // a process has made one
+  bool had_second_thread = false;  // or process
+  bool woken = false;              // by a layer: a waiting thread may be able to go on
 
   [[nodiscard]] bool is_server() const { return layers.view != nullptr; }
   [[nodiscard]] uid_t user() const { return is_server() ? kUserId : getuid(); }

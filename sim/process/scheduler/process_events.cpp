@@ -46,16 +46,20 @@ void hang_up_if_orphaned(Machine& machine, pid_t group) {
 
 }  // namespace
 
-void Scheduler::start(Program& program, pid_t first) {
+Thread& Scheduler::adopt(Program& program, pid_t first) {
   Process& process = machine_.threads.add_process(first, program, nullptr);
   program.first = &process;
   process.lookups_seen = machine_.layers.disk != nullptr;
   process.started = machine_.clock.now();
-  Thread& thread = machine_.threads.add_thread(first, process);
   processor_ = -1;
   machine_.woken = machine_.is_server();
+  return machine_.threads.add_thread(first, process);
+}
+
+void Scheduler::start(Program& program, pid_t first) {
+  Thread& thread = adopt(program, first);
   std::string problem;
-  if (!copy_file(process, STDIN_FILENO))
+  if (!copy_file(*thread.process, STDIN_FILENO))
     problem = "this machine does not permit to share files with a program (pidfd_getfd)";
   else if (!start_image(thread))
     problem = "the program cannot share memory with the host";
@@ -69,6 +73,7 @@ bool Scheduler::on_new_thread(Thread& parent, int event) {
   ptrace(PTRACE_GETEVENTMSG, parent.id, nullptr, &message);
   const auto id = static_cast<pid_t>(message);
   if (std::erase(early_stops_, id) == 0 && !wait_for_stop(id)) return true;
+  machine_.had_second_thread = true;
   const CloneCall clone = clone_call_of(parent.id);
   Process* process = parent.process;
   if ((clone.flags & CLONE_THREAD) == 0) {

@@ -87,7 +87,7 @@ bool Scheduler::run_to_stop(Thread& thread) {
   if (log_) log_->on_resume({machine_, thread});
   watchdog_.watch(thread.process->id, thread.id, std::chrono::milliseconds{thread.patience_ms});
   const bool completes = thread.on_return || has_changed_call(thread);
-  const auto how = completes || switch_put_off_ || log_ ? PTRACE_SYSCALL : PTRACE_CONT;
+  const auto how = completes || switch_put_off_ || log_ || loads_ ? PTRACE_SYSCALL : PTRACE_CONT;
   const long resumed = ptrace(how, thread.id, nullptr, static_cast<long>(std::exchange(signal_, 0)));
   if (resumed != 0 && syscall(SYS_tgkill, thread.process->id, thread.id, 0) != 0) {
     on_exit(thread.id, SIGKILL);  // by someone else, and its end has been reported already

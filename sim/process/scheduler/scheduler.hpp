@@ -24,6 +24,10 @@ class Scheduler {
 
   // `first`: a process that has just called exec and leads a group of its own. Throws ProgramError.
   void start(Program& program, pid_t first);
+  Thread& adopt(Program& program, pid_t first);  // likewise, but it has the virtual clock already
+  // In place of run(): until the only program has loaded so many files, or is about to do anything else. Returns how
+  // many it has loaded.
+  int load_files(int most);
   void kill_program(Program& program);
   void log_calls(CallLog log) { log_ = std::move(log); }
 
@@ -83,7 +87,8 @@ class Scheduler {
   int processor_ = -1;                                // where all threads run
   unsigned runs_ = 0;
   bool switch_put_off_ = false;
-  int signal_ = 0;  // for the running thread, when it goes on
+  bool loads_ = false;  // see load_files()
+  int signal_ = 0;      // for the running thread, when it goes on
   Watchdog watchdog_;
 };
 

@@ -183,11 +183,9 @@ ProgramError refusal(const StartReport& report, const LaunchOptions& options) {
 
 // From the child's first stop to its exec.
 bool follow_to_exec(pid_t child) {
-  constexpr long kOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
-                            PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACESYSGOOD;
   int status = 0;
   if (!wait_for_stop(child, &status)) return false;
-  ptrace(PTRACE_SETOPTIONS, child, nullptr, kOptions);
+  set_trace_options(child);
   do {
     ptrace(PTRACE_CONT, child, nullptr, nullptr);
     if (!wait_for_stop(child, &status)) return false;

@@ -26,13 +26,6 @@ struct LaunchOptions {
 
 // Returns the process, which leads a group of its own. It has just called exec, and has run no instruction of the
 // program. Throws ProgramError.
-//
-// Starts take half of the processor time of a test of 30 s with three nodes in Python or C++, half of a campaign of
-// `fuzz` with Python, and most of a test with Node.js: 80, 15 and 290 ms each. Nine tenths of that are the program's
-// own work. A copy of a process that waits for its first line would save it, but fork() copies one thread only (not
-// Node.js, Java, Go), and the copy has drawn its random numbers already: nodes and seeds would no longer differ in
-// them, such as in the order of Python's sets. It would also share the pipes and the offsets of open files with its
-// original.
 pid_t launch(const LaunchOptions& options);
 
 // As fork(), but the child has only the descriptors 0, 1 and 2. Other threads of the host hold files of their programs

@@ -98,16 +98,25 @@ InjectedCalls::~InjectedCalls() {
 }
 
 long InjectedCalls::call(long number, const std::array<std::uint64_t, 6>& arguments) {
-  Registers registers = saved_;
+  return inject_call(thread_, saved_, number, arguments);
+}
+
+long inject_call(pid_t thread, Registers registers, long number, const std::array<std::uint64_t, 6>& arguments) {
   registers.rax = static_cast<Address>(number), registers.orig_rax = ~0ULL;
   registers.rdi = arguments[0], registers.rsi = arguments[1], registers.rdx = arguments[2];
   registers.r10 = arguments[3], registers.r8 = arguments[4], registers.r9 = arguments[5];
-  write_registers(thread_, registers);
+  write_registers(thread, registers);
   int status = 0;
   do {  // the filter may stop the call first
-    if (ptrace(PTRACE_SINGLESTEP, thread_, nullptr, nullptr) != 0 || !wait_for_stop(thread_, &status)) return -ESRCH;
-  } while (status >> 16 != 0);
-  return static_cast<long>(read_registers(thread_).rax);
+    if (ptrace(PTRACE_SINGLESTEP, thread, nullptr, nullptr) != 0 || !wait_for_stop(thread, &status)) return -ESRCH;
+  } while (status >> 16 != 0 || WSTOPSIG(status) == SIGSTOP);
+  return static_cast<long>(read_registers(thread).rax);
+}
+
+void set_trace_options(pid_t thread) {
+  constexpr long kOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
+                            PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACESYSGOOD;
+  ptrace(PTRACE_SETOPTIONS, thread, nullptr, kOptions);
 }
 
 Address push_text(pid_t thread, const Registers& registers, const std::string& text) {

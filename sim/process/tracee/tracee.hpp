@@ -75,6 +75,11 @@ bool wait_for_stop(pid_t thread, int* status = nullptr);
 // From a stop at the begin of a system call, or of exec, to the stop at its end.
 bool run_to_call_end(pid_t thread);
 
+void set_trace_options(pid_t thread);
+
+// The result, or -errno. Nothing is restored. REQUIRES: the registers point to a `syscall` instruction.
+long inject_call(pid_t thread, Registers registers, long number, const std::array<std::uint64_t, 6>& arguments);
+
 // Lets a thread make system calls that are not its own. All is restored at the end.
 class InjectedCalls {
  public:

@@ -171,9 +171,9 @@ VirtualClock::~VirtualClock() {
   shmdt(page_);
 }
 
-void VirtualClock::begin(core::Instant now) {
+void VirtualClock::begin(core::Instant now, core::Duration ahead) {
   page_->now = std::max(page_->now, now.ns);
-  page_->limit = std::max(page_->now, (now + kMaxAhead).ns);
+  page_->limit = std::max(page_->now, (now + ahead).ns);
 }
 
 core::Duration VirtualClock::start_of(int clock) const {
@@ -196,6 +196,10 @@ Address VirtualClock::scratch() {
 
 Address VirtualClock::zeros() {
   return kPageAddress + kPageSize / 2;
+}
+
+bool VirtualClock::replace_other(pid_t thread) const {
+  return InjectedCalls(thread).call(SYS_shmat, {static_cast<Address>(memory_), kPageAddress, SHM_EXEC | SHM_REMAP}) > 0;
 }
 
 bool VirtualClock::install(pid_t thread) const {

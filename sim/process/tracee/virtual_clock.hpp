@@ -28,8 +28,8 @@ class VirtualClock {
   VirtualClock& operator=(const VirtualClock&) = delete;
 
   [[nodiscard]] core::Instant now() const { return {page_->now}; }
-  // From here on the program may run ahead of `now` by kMaxAhead.
-  void begin(core::Instant now);
+  // From here on the program may run ahead of `now` by so much.
+  void begin(core::Instant now, core::Duration ahead = kMaxAhead);
   void spend(core::Duration time) { page_->now += time.ns; }
   [[nodiscard]] bool allows(core::Duration time) const { return page_->now + time.ns <= page_->limit; }
 
@@ -56,6 +56,8 @@ class VirtualClock {
 
   // Into a fresh program image: maps the page and replaces the vDSO's functions. False if the program cannot have it.
   [[nodiscard]] bool install(pid_t thread) const;
+  // Into the copy of a process that has another clock.
+  [[nodiscard]] bool replace_other(pid_t thread) const;
 
  private:
   struct Page {  // its layout is known to the code in virtual_clock.cpp

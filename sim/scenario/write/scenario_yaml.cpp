@@ -217,6 +217,7 @@ std::string scenario_yaml(const sim::Scenario& scenario, const std::string& comm
   YamlWriter text;
   write_head(text, scenario, comment);
   if (json["seed"] != standard["seed"]) text.key("seed", json["seed"]);
+  if (json.contains("program_seed")) text.key("program_seed", json["program_seed"]);
   if (scenario.steps.empty() && json["duration"] != standard["duration"]) text.key("duration", json["duration"]);
   text.gap();
   write_nodes(text, nodes(json["nodes"], standard["nodes"], json["timing"]));

@@ -1,0 +1,67 @@
+"""`fuzz` and `shrink` start programs as copies, which changes no verdict and leaves nothing behind."""
+import json
+import pathlib
+import subprocess
+import time
+
+from lab import BELLWETHER, Lab
+
+IDS = """
+import sys, time
+LOADED = time.monotonic_ns()
+import json, random
+OWN = %s
+for count, line in enumerate(sys.stdin):
+    message = json.loads(line)
+    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"]}
+    if body["type"] == "generate_ok":
+        body["id"] = f"{message['dest']}-{OWN}-{count}"
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+"""
+
+
+class Zygotes(Lab):
+    def search(self, incarnation, *flags):
+        (self.directory / "ids.py").write_text(IDS % incarnation)
+        return ["fuzz", "--program", "python3 -S ids.py", "-w", "unique-ids", "--crashes", "--json", *flags]
+
+    def states(self):
+        """Of the processes that run the program."""
+        states = []
+        for process in pathlib.Path("/proc").glob("[0-9]*"):
+            try:
+                if bytes(self.directory) in (process / "cmdline").read_bytes():
+                    states.append((process / "stat").read_text().rpartition(")")[2].split()[0])
+            except OSError:
+                continue
+        return states
+
+    def wait_until(self, condition):
+        end = time.monotonic() + 60
+        while not condition():
+            self.assertLess(time.monotonic(), end, self.states())
+            time.sleep(0.02)
+
+    def test_reports_are_equal_for_all_ways_to_start(self):
+        search = self.search("random.random()", "--runs", 6)
+        self.assertEqual(len({self.call(*search, flag) for flag in ["-j1", "-j3", "--fresh-starts"]}), 1)
+
+    def test_a_clock_read_while_loading_refutes_no_right_program(self):
+        self.call(*self.search("LOADED", "--runs", 6))
+
+    def test_a_failure_is_shrunk_to_a_file_that_fails_alone(self):
+        failure, = json.loads(self.call(*self.search("0"), code=1))["failures"]
+        self.assertIn(failure["signature"], self.replay(failure["first"][0]["file"], code=1).violated)
+
+    def test_a_killed_search_leaves_no_process(self):
+        with subprocess.Popen([BELLWETHER, *self.search("random.random()", "--time", "100s")], cwd=self.directory,
+                              env={"PATH": "/usr/bin:/bin", "TMPDIR": self.directory},
+                              stderr=subprocess.DEVNULL) as search:
+            try:
+                self.wait_until(lambda: self.states().count("T") >= 3)  # stopped, and not traced
+            finally:
+                search.kill()
+        self.wait_until(lambda: not self.states())
+
+    def test_only_programs_have_a_seed_of_their_own(self):
+        self.assertIn("for programs without servers", self.call("run", self.write(program_seed=3), code=2))
