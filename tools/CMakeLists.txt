@@ -2,7 +2,7 @@
 folder(base LINKS Threads::Threads USES sim/scenario)
 target_compile_definitions(bellwether_tools_base PUBLIC
   BELLWETHER_VERSION="${PROJECT_VERSION}" BELLWETHER_COMPILER="${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
-folder(jobs USES sim/world tools/base)
+folder(jobs TUNE RECORDS USES sim/world tools/base)
 folder(trace TUNE RECORDS USES sim/scenario/json sim/world tools/base)
 folder(report USES tools/jobs tools/trace)
 folder(explain USES tools/report)
