@@ -157,13 +157,14 @@ class VirtualProcess::Host {
                              .layers = options.layers,
                              .date = options.date,
                              .shared_seed = options.shared_seed};
-    const int count = options.zygotes->files_of(own.command, [&] {
+    std::string key;
+    for (const std::string& word : own.command) key += word + '\0';
+    const int count = options.zygotes->loaded_files.find(key, [&] {
       return Host{own, randomness_of(own)}.load_files(own, INT_MAX);
     });
     if (count < kLeastFiles) return nullptr;
-    std::string key = std::to_string(randomness_of(own).next()) + (own.layers.disk != nullptr ? " disk" : "");
-    for (const std::string& word : own.command) key += '\n' + word;
-    return options.zygotes->find(key, [&] {
+    key += std::to_string(randomness_of(own).next()) + (own.layers.disk != nullptr ? " disk" : "");
+    return options.zygotes->processes.find(key, [&] {
       Host host{own, randomness_of(own)};
       const bool loaded = host.load_files(own, count) == count && host.machine.warnings->texts().empty();
       return loaded ? std::make_shared<program::Zygote>(host.machine) : nullptr;

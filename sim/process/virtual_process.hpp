@@ -28,7 +28,7 @@ class VirtualProcess;
 namespace program {
 class Debugger;
 class FileTimes;
-class Zygotes;
+struct Zygotes;
 struct Program;
 }  // namespace program
 

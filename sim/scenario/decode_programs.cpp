@@ -168,8 +168,8 @@ void decode_date(Fields& fields, Context& context) {
 void decode_program_seed(Fields& fields, Context& context) {
   std::uint64_t seed = 0;
   format::program_seed_key(seed, KeyReader{fields, context});
-  if (seed != 0 && (!context.programs || context.scenario.servers))
-    context.problems.add(fields.key("program_seed"), "program_seed: this is for programs without servers; use `seed`");
+  if (seed != 0 && !context.programs)
+    context.problems.add(fields.key("program_seed"), "program_seed: this is for programs and servers; use `seed`");
   if (context.scenario.test) context.scenario.test->program_seed = seed;
 }
 

@@ -64,7 +64,8 @@ void date_key(auto&& date, auto&& key) {
 
 void program_seed_key(auto&& seed, auto&& key) {
   key("program_seed", seed, Whole{},
-      {"For programs: the seed of the random numbers that they draw, in place of the run's. With 0 there is none.",
+      {"The seed of the random numbers that programs draw, or the `setup` of servers, in place of the run's. With 0 "
+       "there is none.",
        "7"});
 }
 

@@ -4,6 +4,10 @@
 
 namespace sim {
 
+bool has_setup(const Servers& servers) {
+  return std::ranges::any_of(servers.nodes, [](const ServerSetup& node) { return !node.setup.empty(); });
+}
+
 bool awaits_readiness(const Scenario& scenario) {
   const auto prepares = [](const ServerSetup& node) { return !node.setup.empty() || !node.after.empty(); };
   return scenario.servers &&

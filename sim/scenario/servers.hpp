@@ -69,6 +69,7 @@ void each_command(Scenario& scenario, Servers& servers, const auto& visit) {
       visit(run->command, run->who.front().who == Atom::Who::member ? run->who.front().member : Member{0});
 }
 
+bool has_setup(const Servers& servers);
 // Clients and drawn faults wait for `setup`, `after` or `observe.ready`.
 bool awaits_readiness(const Scenario& scenario);
 

@@ -205,6 +205,7 @@ std::optional<core::Member> Stack::route(Protocol protocol, Endpoint to) {
 }
 
 void Stack::send(Packet packet) {
+  has_sent_ = true;
   if (packet.receiver == self_) return arriving_.push_back(std::move(packet));
   outgoing_.push_back(std::move(packet));
 }

@@ -62,6 +62,7 @@ class Stack {
   // Ports that nobody had when they were called at 127.0.0.1, and those that were ever bound.
   [[nodiscard]] const std::set<std::uint16_t>& missed_at_localhost() const { return missed_; }
   [[nodiscard]] const std::set<std::uint16_t>& served_ports() const { return served_; }
+  [[nodiscard]] bool was_used() const { return has_sent_ || !served_.empty() || !missed_.empty(); }
 
  private:
   using ConnectionKey = std::tuple<std::uint16_t, Ip, Endpoint>;  // the local port and address, and the peer
@@ -101,6 +102,7 @@ class Stack {
   std::set<SocketId> changed_;
   std::vector<std::string> remarks_;
   std::set<std::uint16_t> missed_, served_;
+  bool has_sent_ = false;
 };
 
 }  // namespace sim::sockets

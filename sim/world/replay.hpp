@@ -18,7 +18,8 @@ struct Shortcuts {
   // From this time on, the run ends as soon as the group is at rest (Judge::at_rest) or has violated an invariant. Up
   // to its end it is the same run.
   Duration ends_at_rest_from = Duration::forever();
-  // Programs with a `program_seed` start as copies: see sim/process/zygotes.hpp. A failure has to be confirmed without.
+  // With a `program_seed`, programs start as copies (sim/process/zygotes.hpp), and the result of a `setup` is used
+  // again. A failure has to be confirmed without.
   bool zygotes = false;
 };
 

@@ -34,7 +34,9 @@ double message_rate_of(const sim::Scenario& scenario) {
   HalfOfLimit half;
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&half, &interrupt};
-  const core::Instant end = sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks).end;
+  const sim::Shortcuts exact{.zygotes = scenario.servers != nullptr};  // a shared setup changes no run
+  const core::Instant end =
+      sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks, nullptr, exact).end;
   constexpr double kStorm = 2'500;  // messages a second on each link
   if (half.sent > sim::kLeastSendLimit &&
       pair_seconds(scenario, end - half.reached) * kStorm * 2 < sim::kLeastSendLimit)

@@ -28,6 +28,8 @@
 #include "tools/base/terminal.hpp"
 #include "tools/maelstrom/commands.hpp"
 #include "tools/maelstrom/judging_command.hpp"
+#include "tools/maelstrom/no_clients.hpp"
+#include "tools/maelstrom/shared_setups.hpp"
 #include "tools/maelstrom/store_folder.hpp"
 
 namespace tools {
@@ -102,19 +104,10 @@ void warn_at_once(const program::Warning& warning) {
     print_text(std::cerr, "warning: " + program::plain_text(warning.text()) + "\n");
 }
 
-class NoClients final : public sim::Outside {
- public:
-  void on_start(core::Instant, core::Member, Output&) override {}
-  void on_line(core::Instant, core::Member, std::string_view, Output&) override {}
-  void on_timers(core::Instant, Output&) override {}
-  [[nodiscard]] core::Instant next_timer() const override { return core::Instant::never(); }
-  [[nodiscard]] std::vector<Problem> end(core::Instant) override { return {}; }
-};
-
 class TestPrograms final : public sim::Programs {
  public:
   TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options,
-               const sim::RunParts& parts, program::Zygotes* zygotes)
+               const sim::RunParts& parts, program::Zygotes* zygotes, SetupResults setups)
       : plan_{plan},
         ends_with_reads_{options.ends_with_reads},
         check_{checker_for(scenario, plan.node_names, options.availability)} {
@@ -130,7 +123,7 @@ class TestPrograms final : public sim::Programs {
         store_->add_line(line.node, timeline.now(), line.text);
       };
     }
-    const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes};
+    const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes, std::move(setups)};
     computers_ = make_computers(run);
     if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
     if (scenario.servers && !scenario.servers->command.empty()) command_.emplace(run);
@@ -231,12 +224,15 @@ class TestLauncher final : public sim::ProgramLauncher {
     plan.each_type_succeeds = options_.each_type_succeeds;
     plan.fresh_clients = options_.fresh_clients;
     plan.keeps_answers = !options_.store.empty();
-    return std::make_unique<TestPrograms>(scenario, plan, seed, options_, run, run.zygotes ? &zygotes_ : nullptr);
+    return std::make_unique<TestPrograms>(
+        scenario, plan, seed, options_, run, run.zygotes ? &zygotes_ : nullptr,
+        run.zygotes ? setups_.results_for(scenario) : SharedSetups{}.results_for(scenario));
   }
 
  private:
   TestOptions options_;
   mutable program::Zygotes zygotes_;
+  mutable SharedSetups setups_;
 };
 
 void attach(sim::Scenario& scenario, const std::string& program) {

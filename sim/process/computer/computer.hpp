@@ -35,6 +35,10 @@ struct Site {
 
   [[nodiscard]] core::Instant now() const { return run.parts.timeline.now(); }
   void schedule_observer();
+  // For a node that starts now. Null: it runs its setup itself, if it needs one.
+  [[nodiscard]] const SetupResult* setup_at_start(core::Member node) const {
+    return now() == core::Instant{} && run.setups.contains(node) ? run.setups.at(node).get() : nullptr;
+  }
 };
 
 // What all programs of a node have in common, servers or not.
@@ -49,6 +53,7 @@ class Computer {
   [[nodiscard]] ProgramOptions options_for(const ServerPlan::Command& command, std::uint64_t seed);
   // After a restart ids go on from here, so that a stale pid file names no process.
   void set_next_id(int id) { next_id_ = id; }
+  [[nodiscard]] int next_id() const { return next_id_; }
   // After its programs or its stack have done something: passes on what follows from that.
   void settle();
 

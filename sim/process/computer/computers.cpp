@@ -100,7 +100,9 @@ class ServerComputers final : public Computers {
 
   std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
     program::Computer& computer = computers_.try_emplace(start.member, site_, start.member, start.disk).first->second;
-    computer.directory().on_start(start.forgot, now());
+    const SetupResult* const setup = site_.setup_at_start(start.member);
+    computer.directory().on_start(start.forgot, now(), setup != nullptr ? setup->disk.get() : nullptr);
+    if (setup != nullptr) computer.set_next_id(setup->next_id);
     site_.lan.set_power(start.member, true);
     return std::make_unique<program::ServerActor>(site_, computer, start.member, random_for(site_.run.seed, start));
   }
@@ -171,6 +173,15 @@ class ServerComputers final : public Computers {
     if (!computers_.contains(member)) return {};
     program::NodeDirectory& directory = computers_.at(member).directory();
     return {directory.path(), directory.copies().root()};
+  }
+
+  bool has_used_network(core::Member member) override { return site_.lan.stack(member).was_used(); }
+  std::optional<SetupResult> setup_result(core::Member member) override {
+    program::Computer& computer = computers_.at(member);
+    if (computer.directory().needs_setup() || has_used_network(member) || !computer.ipc().empty()) return std::nullopt;
+    const auto disk = std::make_shared<program::DiskImage>(computer.directory().image());
+    if (!disk->can_be_copied()) return std::nullopt;
+    return SetupResult{disk, ready_at(), computer.next_id()};
   }
 
  private:

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +13,18 @@
 #include "sim/world/nodes.hpp"
 
 namespace tools {
+
+namespace program {
+struct DiskImage;
+}
+
+// What the `setup` of a node has left in a run of its own.
+struct SetupResult {
+  std::shared_ptr<const program::DiskImage> disk;
+  core::Instant end;
+  int next_id;  // of a process
+};
+using SetupResults = std::map<core::Member, std::shared_ptr<const SetupResult>>;
 
 class Computers : public sim::Hardware {
  public:
@@ -25,6 +39,10 @@ class Computers : public sim::Hardware {
     std::filesystem::path outside;  // stands for /, and has what a server has written elsewhere
   };
   virtual NodeFiles files_of(core::Member member) = 0;  // they need not exist
+
+  virtual bool has_used_network(core::Member /*member*/) { return false; }
+  // After a run that had only this node's setup. No value: that has not ended, or has done more than leave files.
+  virtual std::optional<SetupResult> setup_result(core::Member /*member*/) { return std::nullopt; }
 };
 
 struct ComputerRun {
@@ -35,6 +53,7 @@ struct ComputerRun {
       directory;  // empty at first, and without links in its path. Servers get one in it for each node's name
   ProgramOutput& output;
   program::Zygotes* zygotes = nullptr;  // null: all starts are fresh
+  SetupResults setups{};                // in place of the first setup of these nodes
 };
 
 // Throws BadInput. REQUIRES: the scenario has a test; all that `run` refers to outlives the computers.

@@ -18,7 +18,7 @@ std::vector<std::string> recent_lines(const ProgramOutput& output, core::Member 
   std::vector<std::string> lines;
   for (auto line = output.log.rbegin(); line != output.log.rend() && lines.size() < kMost; ++line) {
     if (line->node != node) continue;
-    if (line->at + core::Duration::s(1) < now || line->text.starts_with(kRestartNotice)) break;
+    if (line->at + core::Duration::s(1) < now || line->text.starts_with(kSupervisorNotice)) break;
     lines.push_back(line->text);
   }
   std::ranges::reverse(lines);

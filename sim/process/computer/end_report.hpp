@@ -6,7 +6,7 @@
 namespace tools::program {
 
 // Begins the line in the log for an end under `restart_after`.
-constexpr const char* kRestartNotice = "[supervisor] ";
+constexpr const char* kSupervisorNotice = "[supervisor] ";
 
 struct EndReport {
   std::string summary;    // one line: who, how, when and why

@@ -19,7 +19,7 @@ void ServerActor::run_adapter(core::Instant now, core::Effects& out, const auto&
 }
 
 void ServerActor::start(core::Instant now, core::Effects& out) {
-  supervisor_.start(now);
+  supervisor_.start(now, out);
   const ServerPlan::Command& command = node_.computer.plan().adapter;
   if (command.empty()) return;
   adapter_ = std::make_shared<ProgramActor>(site_.run.scenario.group, node_.self, node_.options_for(command),

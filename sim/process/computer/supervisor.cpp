@@ -21,6 +21,14 @@ bool Supervisor::any_runs() const {
 
 // --- Starts.
 
+void Supervisor::start(core::Instant now, core::Effects& out) {
+  const SetupResult* const shared = node_.site.setup_at_start(node_.self);
+  if (shared == nullptr) return plan_next_start(now);
+  node_.log({std::string{kSupervisorNotice} + "setup has run beforehand, because of program_seed"}, out);
+  setups_done_ = node_.computer.plan().setup.size();
+  next_start_ = now + (shared->end - core::Instant{});
+}
+
 // Programs that start in the same instant have the same timers, and often the same seed.
 void Supervisor::plan_next_start(core::Instant now) {
   const core::Duration delay = core::Duration::us(5'000 + static_cast<std::int64_t>(node_.random.below(20'000)));
@@ -52,6 +60,7 @@ void Supervisor::start_next(core::Instant now) {
   const ServerPlan& plan = node_.computer.plan();
   if (!node_.site.readiness.may_begin(node_.self)) return plan_next_start(now);
   if (node_.computer.directory().needs_setup()) {
+    if (setups_done_ == plan.setup.size()) return continue_after_setup(now);
     setup_ = node_.start(plan.setup[setups_done_], now);
     next_start_ = core::Instant::never();
     return;
@@ -101,7 +110,12 @@ void Supervisor::on_setup_end(core::Instant now, const VirtualProcess::End& end,
     if (node_.site.now() < core::Instant{} + first_trouble(scenario)) throw BadInput(scenario.file + ": " + what);
     return stop_node(node_.self, "setup-failed", what, out);
   }
-  if (++setups_done_ == commands.size()) node_.computer.directory().end_setup();
+  ++setups_done_;
+  continue_after_setup(now);
+}
+
+void Supervisor::continue_after_setup(core::Instant now) {
+  if (setups_done_ == node_.computer.plan().setup.size()) node_.computer.directory().end_setup();
   plan_next_start(now);
 }
 
@@ -115,7 +129,7 @@ void Supervisor::on_server_end(core::Instant now, std::size_t index, const Virtu
   const EndReport report = report_end(node_, node_.computer.plan().servers[index], end);
   const bool succeeded = end.signal == 0 && end.code == 0;
   if (delay) {
-    node_.log({kRestartNotice + report.summary}, out);
+    node_.log({kSupervisorNotice + report.summary}, out);
     node_.site.run.output.warn("a server was started again; " + report.summary);
     server.restart_at = now + *delay;
   } else {

@@ -12,7 +12,7 @@ class Supervisor {
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
 
-  void start(core::Instant now) { plan_next_start(now); }
+  void start(core::Instant now, core::Effects& out);
   [[nodiscard]] core::Instant next_timer() const;
   void start_due(core::Instant now);
   void after_run(core::Instant now, core::Effects& out);  // throws BadInput if the set-up fails by itself
@@ -32,6 +32,7 @@ class Supervisor {
   Server start_server(std::size_t index, core::Instant now);
   void start_next(core::Instant now);
   void on_setup_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out);
+  void continue_after_setup(core::Instant now);
   void on_server_end(core::Instant now, std::size_t index, const VirtualProcess::End& end, core::Effects& out);
   [[nodiscard]] bool any_runs() const;
 

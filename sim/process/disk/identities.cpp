@@ -14,14 +14,14 @@ FileIdentities::Identity FileIdentities::make(const std::string& path, core::Dur
   return {static_cast<std::uint32_t>(hasher.digest().low) | 1, date};
 }
 
-FileIdentities::Identity FileIdentities::of(const std::string& path) {
+FileIdentities::Identity FileIdentities::of(const std::string& path) const {
   struct stat file {};
   lstat(path.c_str(), &file);
   return of(path, file.st_ino, file.st_mode);
 }
 
 // Nobody reports the creation of a socket, and it may have got the inode of a removed file.
-FileIdentities::Identity FileIdentities::of(const std::string& path, ino_t inode, mode_t mode) {
+FileIdentities::Identity FileIdentities::of(const std::string& path, ino_t inode, mode_t mode) const {
   const auto found = known_.find(inode);
   return found != known_.end() && !S_ISSOCK(mode) ? found->second : make(path, VirtualClock::kRealtimeStart);
 }

@@ -26,10 +26,11 @@ class FileIdentities {
     set(path, make(path, date));
     ++made_;
   }
-  Identity of(const std::string& path);
-  Identity of(const std::string& path, ino_t inode, mode_t mode);
+  [[nodiscard]] Identity of(const std::string& path) const;
+  [[nodiscard]] Identity of(const std::string& path, ino_t inode, mode_t mode) const;
   // For a file that the host has made in place of another.
   void set(const std::string& path, Identity identity);
+  void continue_from(const FileIdentities& other) { made_ = other.made_; }
 
  private:
   [[nodiscard]] Identity make(const std::string& path, core::Duration date) const;

@@ -27,7 +27,7 @@ NodeDirectory::NodeDirectory(const sim::Scenario& scenario, const fs::path& path
     journal_.emplace(scenario.disk_model, UnsyncedNames{hidden_ / "attic", identities_});
 }
 
-void NodeDirectory::on_start(bool emptied, core::Instant now) try {
+void NodeDirectory::on_start(bool emptied, core::Instant now, const DiskImage* image) try {
   const bool goes_back = fs::exists(hidden_ / "old");
   emptied = emptied || (goes_back ? old_needs_setup_ : needs_setup_);
   if (goes_back || emptied) {
@@ -42,6 +42,7 @@ void NodeDirectory::on_start(bool emptied, core::Instant now) try {
     fs::remove_all(hidden_ / "old");
     copies_.lose_memory();
   }
+  if (image != nullptr) restore(*image);
   if (!fs::exists(path_)) make_new(now);
   if (has_servers_) copies_.prepare();
   if (rolls_back_) {
@@ -110,7 +111,7 @@ void NodeDirectory::on_created(const std::string& path, core::Duration date) {
 }
 
 void NodeDirectory::keep_old_copy() {
-  up_ ? save(hidden_ / "old") : copy(hidden_ / "before-start", hidden_ / "old");
+  up_ ? save(hidden_ / "old") : copy(hidden_ / "before-start", hidden_ / "old", identities_);
   old_copies_ = up_ ? copies_ : copies_before_start_;
   old_needs_setup_ = up_ ? needs_setup_ : needed_setup_at_start_;
 }
@@ -120,26 +121,40 @@ void NodeDirectory::end_setup() {
   if (journal_) journal_->clear();
 }
 
+DiskImage NodeDirectory::image() {
+  times_->apply();
+  return {path_, copies_, identities_, times_};
+}
+
+void NodeDirectory::restore(const DiskImage& image) {
+  copy(image.directory, path_, image.identities);
+  copy(image.copies.root(), copies_.root(), image.identities);
+  copies_.continue_from(image.copies);
+  identities_.continue_from(image.identities);
+  times_->continue_from(*image.times);
+  needs_setup_ = true;  // it still takes its time
+}
+
 void NodeDirectory::save(const fs::path& to) {
-  copy(path_, to / "node");
-  copy(copies_.root(), to / "root");
+  copy(path_, to / "node", identities_);
+  copy(copies_.root(), to / "root", identities_);
 }
 
 // As the snapshot of a volume: nothing shows that it is a copy.
-void NodeDirectory::copy(const fs::path& from, const fs::path& to) {
+void NodeDirectory::copy(const fs::path& from, const fs::path& to, const FileIdentities& known) {
   fs::remove_all(to);
   fs::create_directories(to.parent_path());
   const fs::file_status kind = fs::symlink_status(from);
   if (fs::is_directory(kind)) {
     fs::create_directory(to, from);
-    for (const fs::path& entry : fs::directory_iterator{from}) copy(entry, to / entry.filename());
+    for (const fs::path& entry : fs::directory_iterator{from}) copy(entry, to / entry.filename(), known);
   } else if (fs::is_regular_file(kind) || fs::is_symlink(kind)) {
     fs::copy(from, to, fs::copy_options::copy_symlinks);
   } else {
     return;
   }
   if (!fs::is_symlink(kind)) fs::last_write_time(to, fs::last_write_time(from));
-  identities_.set(to, identities_.of(from));
+  identities_.set(to, known.of(from));
 }
 
 }  // namespace tools::program

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/machine/disk.hpp"
+#include "sim/process/disk/disk_image.hpp"
 #include "sim/process/disk/journal.hpp"
 #include "sim/process/disk/private_copies.hpp"
 #include "sim/process/kernel/boot.hpp"
@@ -28,12 +29,14 @@ class NodeDirectory {
   NodeDirectory(const NodeDirectory&) = delete;
   NodeDirectory& operator=(const NodeDirectory&) = delete;
 
-  void on_start(bool emptied, core::Instant now);  // throws BadInput
+  // `image`: what a new disk has in place of the first files; null: those. Throws BadInput.
+  void on_start(bool emptied, core::Instant now, const DiskImage* image = nullptr);
   std::vector<Loss> on_crash(sim::Disk::OnCrash writes, bool power_off, core::Instant now);
   void keep_old_copy();  // see sim::Hardware
   // Until end_setup(), each start finds a new disk. That syncs everything.
   [[nodiscard]] bool needs_setup() const { return needs_setup_; }
   void end_setup();
+  [[nodiscard]] DiskImage image();  // REQUIRES: no program runs any more
 
   [[nodiscard]] const std::string& path() const { return path_.native(); }
   [[nodiscard]] const std::filesystem::path& hidden() const { return hidden_; }
@@ -57,8 +60,9 @@ class NodeDirectory {
 
  private:
   void make_new(core::Instant now);
+  void restore(const DiskImage& image);
   void save(const std::filesystem::path& to);
-  void copy(const std::filesystem::path& from, const std::filesystem::path& to);
+  void copy(const std::filesystem::path& from, const std::filesystem::path& to, const FileIdentities& known);
 
   std::filesystem::path path_, hidden_;
   FirstFiles files_;

@@ -18,6 +18,7 @@ class PrivateCopies {
   [[nodiscard]] bool has(std::string_view path) const;
   [[nodiscard]] bool is_on_disk(std::string_view copy) const;
 
+  void continue_from(const PrivateCopies& other) { paths_ = other.paths_; }
   void prepare();  // for a start
   void lose_memory();
 

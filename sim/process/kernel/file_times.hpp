@@ -35,6 +35,7 @@ class FileTimes {
   // The kernel has set this time, not the host or the program.
   [[nodiscard]] bool is_real(std::int64_t seconds, std::int64_t nanoseconds) const;
   void keep(const timespec& time);  // the program sets this one
+  void continue_from(const FileTimes& other) { kept_ = other.kept_; }
 
   void hide_from(const std::shared_ptr<InotifyQueue>& watcher) { watchers_.emplace_back(watcher); }
 

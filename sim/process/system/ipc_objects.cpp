@@ -36,6 +36,13 @@ void IpcObjects::remove_real(Object& object) {
   object.key = IPC_PRIVATE;
 }
 
+bool IpcObjects::empty() const {
+  const auto is_removed = [](const auto& one) {
+    return one.second.kind == Kind::memory ? one.second.attached == nullptr : one.second.real < 0;
+  };
+  return queues_.empty() && std::ranges::all_of(objects_, is_removed);
+}
+
 void IpcObjects::clear() {
   for (auto& [id, object] : std::exchange(objects_, {})) remove_real(object);
   for (const std::string& name : std::exchange(queues_, {})) syscall(SYS_mq_unlink, name.c_str());

@@ -18,6 +18,7 @@ class IpcObjects {
   IpcObjects& operator=(const IpcObjects&) = delete;
 
   void clear();  // as by a reboot
+  [[nodiscard]] bool empty() const;
 
   CallStep get, use, control;  // shmget(), shmat(), shmctl(), and their like for semaphores and messages
   CallStep name_queue;
