@@ -4,7 +4,7 @@ import json
 import os
 import shutil
 
-from lab import SHIPPED, Lab
+from lab import HERE, SHIPPED, Lab
 
 
 class Shipped(Lab):
@@ -15,6 +15,11 @@ class Shipped(Lab):
                 files = SHIPPED / f"{name}.yaml", copy / f"{name}.yaml"
                 first, second = json.loads(self.call("run", *files, "-j", 2, "--json"))["results"]
                 self.assertEqual((first["digest"], first["warnings"]), (second["digest"], []))
+
+    def test_redis_loses_its_base_file_after_a_failed_directory_sync(self):
+        file = HERE.parent / "record/redis-directory-sync.yaml"
+        self.assertIn("appendonly.aof.2.base.rdb length. stat: No such file", self.replay(file, code=1).details)
+        self.replay(file, "--set", "faults.2.disk.file=other")
 
     def test_of_the_environment_only_the_path_counts(self):
         file, bare = SHIPPED / "bellwether.yaml", {"PATH": os.environ["PATH"]}
