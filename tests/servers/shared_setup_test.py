@@ -25,6 +25,10 @@ class SharedSetup(Lab):
         self.assertEqual(first.lines(), self.replay(file, "--seed", 2).lines())
         self.assertNotEqual(first.lines(), self.replay(file, "--set", "program_seed=2").lines())
 
+    def test_the_server_draws_other_numbers_even_if_both_seeds_are_equal(self):
+        lines = self.replay(self.scenario(SECRET, f"{SECRET}2; cat secret secret2"), "--seed", 1).lines()
+        self.assertEqual(len(set(lines)), 3, lines)
+
     def test_the_server_finds_the_same_files_even_after_a_power_loss(self):
         setup = (f"mkdir -m 700 data; touch -d 2020-01-01 data/old; sleep 2; {SECRET}; ln -s /node/secret link;"
                  f"cp secret /var/tmp/outside; {STATUS} >status")

@@ -72,7 +72,7 @@ sim::Scenario only_setup_of(core::Member node, const sim::Scenario& scenario) {
   servers.nodes[node].after.clear();
 
   sim::Scenario alone = sim::test_scenario(scenario.group.members, load);
-  alone.seed = scenario.test->program_seed;
+  alone.seed = core::mix64(scenario.test->program_seed);  // with the seed of a run, its servers would draw the same
   alone.duration = core::Duration::s(60);
   alone.servers = std::make_shared<const sim::Servers>(std::move(servers));
   core::seal(alone.group);
