@@ -68,7 +68,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "  bellwether fuzz --merge results                  one report for all shards\n"
       "Variations of FILE drop some expectations, and the report names them (tools/docs/fuzzing.md).\n"
       "Programs must survive lost, late and reordered messages, partitions, pauses and wrong clocks. They crash with\n"
-      "--crashes, or if FILE has a crash. All faults end before the test does.\n"
+      "--crashes, --power-loss or --faults, or if FILE has a crash. All faults end before the test does.\n"
       "With programs, the search stops at the first run that fails; with --keep N, at the Nth.\n"
       "Without --shard, a Slurm task, an Open MPI or MPICH rank or the like runs one shard; --shard 1/1 runs all.\n"
       "Exit codes: 0 no run failed, 1 one did, 2 bad usage or missing shards, 130 interrupted.");
