@@ -46,12 +46,11 @@ void ProgramActor::start(core::Instant now, core::Effects& out) {
   } catch (const ProgramError& error) {
     throw BadInput("bellwether: " + std::string{error.what()});
   }
-  process_->set_wall_clock(wall_clock_ahead_);
   run(now, out);
 }
 
 void ProgramActor::set_wall_clock(core::Duration ahead) {
-  wall_clock_ahead_ = ahead;
+  options_.wall_clock_ahead = ahead;
   if (process_) process_->set_wall_clock(ahead);
 }
 

@@ -50,7 +50,6 @@ class ProgramActor final : public sim::Actor {
   ProgramOptions options_;
   ProgramOutput& output_;
   std::optional<VirtualProcess> process_;
-  core::Duration wall_clock_ahead_;
   std::uint64_t lines_ = 0;                        // from other nodes
   std::string last_line_;                          // that it was given
   std::deque<core::ProgramMessage> own_messages_;  // that it has sent to itself

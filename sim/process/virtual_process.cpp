@@ -78,7 +78,7 @@ class VirtualProcess::Host {
         keeps_warnings{!options.warnings},
         shares_start{options.shared_seed.has_value()},
         started_at{options.started} {
-    machine.clock.set_date(date_ahead);
+    machine.clock.set_date(date_ahead + options.wall_clock_ahead);
     if (options.boot != nullptr) {
       if (!options.boot->at) options.boot->at = options.started;
       machine.clock.set_boot(*options.boot->at);
@@ -144,19 +144,19 @@ class VirtualProcess::Host {
 
   int load_files(const ProgramOptions& options, int most) {
     start(options);
-    begin_step({});
+    begin_step(options.started);
     return scheduler.load_files(most);
   }
 
   // Null: it can have none.
   static std::shared_ptr<program::Zygote> zygote_for(const ProgramOptions& options) {
     constexpr int kLeastFiles = 16;  // with fewer, a fresh start is about as fast
-    const ProgramOptions own{.command = options.command,
-                             .name = options.name,
-                             .folder = options.folder,
-                             .layers = options.layers,
-                             .date = options.date,
-                             .shared_seed = options.shared_seed};
+    ProgramOptions own{.command = options.command,
+                       .name = options.name,
+                       .folder = options.folder,
+                       .layers = options.layers,
+                       .date = options.date,
+                       .shared_seed = options.shared_seed};
     std::string key;
     for (const std::string& word : own.command) key += word + '\0';
     const int count = options.zygotes->loaded_files.find(key, [&] {
@@ -164,10 +164,17 @@ class VirtualProcess::Host {
     });
     if (count < kLeastFiles) return nullptr;
     key += std::to_string(randomness_of(own).next()) + (own.layers.disk != nullptr ? " disk" : "");
+
+    own.started = options.started;
+    own.boot = options.boot;
+    own.wall_clock_ahead = options.wall_clock_ahead;
+    for (const std::int64_t time : {own.started.ns, own.boot->at.value_or(own.started).ns, own.wall_clock_ahead.ns})
+      key += " " + std::to_string(time);
+    if (own.started != core::Instant{} && !options.zygotes->has_seen(key)) return nullptr;
     return options.zygotes->processes.find(key, [&] {
       Host host{own, randomness_of(own)};
       const bool loaded = host.load_files(own, count) == count && host.machine.warnings->texts().empty();
-      return loaded ? std::make_shared<program::Zygote>(host.machine) : nullptr;
+      return loaded ? std::make_shared<program::Zygote>(host.machine, own.started) : nullptr;
     });
   }
 

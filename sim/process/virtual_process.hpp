@@ -59,7 +59,8 @@ struct ProgramOptions {
   program::Debugger* debugger = nullptr;
   // In place of `seed`, which then only schedules its threads. So its start is the same in many runs.
   std::optional<std::uint64_t> shared_seed{};
-  program::Zygotes* zygotes = nullptr;  // for a shared seed; null: it starts afresh
+  program::Zygotes* zygotes = nullptr;  // for a shared seed and a boot; null: it starts afresh
+  core::Duration wall_clock_ahead{};    // until set_wall_clock()
 };
 
 // Belongs to the host thread that created it: all calls must come from there (a rule of ptrace). Any number of them

@@ -49,6 +49,11 @@ class Zygotes(Lab):
     def test_a_clock_read_while_loading_refutes_no_right_program(self):
         self.call(*self.search("LOADED", "--runs", 6))
 
+    def test_a_clock_read_while_loading_hides_no_failure(self):
+        search = self.search("(time.monotonic_ns() - LOADED) // 10**9", "--faults", "crash", "--node-count", 1,
+                             "--runs", 4, "--keep", 4, "--no-shrink")
+        self.assertEqual(self.call(*search, code=1), self.call(*search, "--fresh-starts", code=1))
+
     def test_a_failure_is_shrunk_to_a_file_that_fails_alone(self):
         failure, = json.loads(self.call(*self.search("0"), code=1))["failures"]
         self.assertIn(failure["signature"], self.replay(failure["first"][0]["file"], code=1).violated)
@@ -63,5 +68,5 @@ class Zygotes(Lab):
                 search.kill()
         self.wait_until(lambda: not self.states())
 
-    def test_only_programs_have_a_seed_of_their_own(self):
-        self.assertIn("for programs without servers", self.call("run", self.write(program_seed=3), code=2))
+    def test_built_in_nodes_have_no_program_seed(self):
+        self.assertIn("for programs and servers", self.call("run", self.write(server=None, program_seed=3), code=2))

@@ -26,6 +26,7 @@ void compare_starts(const std::string& program, const std::string& test, const s
   tools::Work<std::pair<sim::Outcome, sim::Outcome>> work;
   work.job = [&](std::size_t index) {
     const sim::Scenario drawn = draw_run(search, index + 1);
+    replay(drawn, drawn.seed, {}, nullptr, {.zygotes = true});  // a restart gets a zygote when it recurs
     return std::pair{replay(drawn, drawn.seed), replay(drawn, drawn.seed, {}, nullptr, {.zygotes = true})};
   };
   work.use = [&](const auto& both) {

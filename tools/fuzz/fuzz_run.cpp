@@ -54,7 +54,8 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
   sim::Outcome again;
   const std::optional<sim::Failure> failure = sim::try_out(scenario, scenario.seed, &again, sinks, shortcuts);
   const bool printed_the_same = outcome.programs.printed == again.programs.printed;
-  if (again.digest == outcome.digest && printed_the_same && failure.has_value() == run.failure.has_value()) return;
+  run.confirmed = again.digest == outcome.digest && printed_the_same && failure.has_value() == run.failure.has_value();
+  if (run.confirmed) return;
   if (sim::node_traits(scenario).are_processes) {
     run.warnings.insert("not repeatable: a second run with seed " + std::to_string(run.seed) +
                         " differed, so a failure may not be reproducible");
@@ -149,13 +150,13 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
       run.failure = sim::try_out(scenario, scenario.seed, &outcome, interrupt_only, shortcuts);
     }
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
+    shortcuts.zygotes = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
     if (says_nothing(scenario, outcome, run) && !blame_missing_leader(outcome, run)) {
       run.warnings.insert(kTooFewAnswers);
       run.notes[kTooFewAnswers] = 1;
       std::swap(run.failure, run.excused);
-    } else if (run.failure && !run.repeated && of_processes && !drawn.zygotes &&
-               run.failure->signature != sim::kRunaway) {
+    } else if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway) {
       compare(scenario, shortcuts, outcome, run);
     }
     if (run.failure && outcome.count(core::Kind::loss) > 0)

@@ -32,13 +32,14 @@ struct FuzzRun {
   core::Duration simulated;
   core::Duration recovery_needs;  // see sim::Judgement
   std::uint64_t events = 0;
-  bool repeated = false;  // it was run a second time, to compare the digests
-  bool settled = false;   // it ended in a settled period and had not halted, so liveness was judged
-  bool halted = false;    // the group halted by design: too many nodes had lost their memory
-  Counts faults;          // injections by kind of fault
-  Counts records;         // records by kind
-  Counts tested;          // by rule: 1 if it has judged anything, else 0
-  Counts notes;           // of what was not tested: 1 for each topic
+  bool repeated = false;   // it was run a second time, to compare the digests
+  bool confirmed = false;  // a second run, with fresh starts, was the same
+  bool settled = false;    // it ended in a settled period and had not halted, so liveness was judged
+  bool halted = false;     // the group halted by design: too many nodes had lost their memory
+  Counts faults;           // injections by kind of fault
+  Counts records;          // records by kind
+  Counts tested;           // by rule: 1 if it has judged anything, else 0
+  Counts notes;            // of what was not tested: 1 for each topic
   std::vector<FirstHit> first_hits;
   std::set<std::string> warnings;  // what could not be repeated or simulated of programs, each a sentence
 };

@@ -30,13 +30,13 @@ struct HalfOfLimit final : core::RecordSink {
 };
 
 // A sibling that is a storm itself justifies nothing.
-double message_rate_of(const sim::Scenario& scenario) {
+double message_rate_of(const sim::Scenario& scenario, bool zygotes) {
   HalfOfLimit half;
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&half, &interrupt};
-  const sim::Shortcuts exact{.zygotes = scenario.servers != nullptr};  // a shared setup changes no run
   const core::Instant end =
-      sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks, nullptr, exact).end;
+      sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks, nullptr, {.zygotes = zygotes})
+          .end;
   constexpr double kStorm = 2'500;  // messages a second on each link
   if (half.sent > sim::kLeastSendLimit &&
       pair_seconds(scenario, end - half.reached) * kStorm * 2 < sim::kLeastSendLimit)
@@ -69,14 +69,16 @@ std::optional<Drawn> without_idle_end(Drawn drawn, std::uint64_t seed) {
 
 }  // namespace
 
-std::uint64_t TestRuns::limit_for(const sim::Scenario& scenario, Siblings siblings) {
+std::uint64_t TestRuns::limit_for(const Drawn& drawn, Siblings siblings) {
   constexpr double kTimesUsual = 30;
   const std::scoped_lock lock{mutex_};
   if (!usual_rate_ && siblings == Siblings::measure) {
-    const double a = message_rate_of(sibling_(1)), b = message_rate_of(sibling_(2));
-    usual_rate_ = a == b ? a : std::clamp(message_rate_of(sibling_(3)), std::min(a, b), std::max(a, b));  // the median
+    const double a = message_rate_of(sibling_(1), drawn.zygotes), b = message_rate_of(sibling_(2), drawn.zygotes);
+    usual_rate_ =
+        a == b ? a
+               : std::clamp(message_rate_of(sibling_(3), drawn.zygotes), std::min(a, b), std::max(a, b));  // the median
   }
-  const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(scenario, scenario.duration);
+  const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(drawn.scenario, drawn.scenario.duration);
   return std::max(sim::kLeastSendLimit, static_cast<std::uint64_t>(most));
 }
 
@@ -87,10 +89,10 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
   const auto within = [&](std::uint64_t most) {
     return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from, drawn.zygotes}, seed, first);
   };
-  const std::uint64_t limit = limit_for(drawn.scenario, Siblings::if_measured);
+  const std::uint64_t limit = limit_for(drawn, Siblings::if_measured);
   std::optional<FuzzRun> run = within(limit);
   if (was_stopped(run))
-    if (const std::uint64_t higher = limit_for(drawn.scenario, Siblings::measure); higher > limit) run = within(higher);
+    if (const std::uint64_t higher = limit_for(drawn, Siblings::measure); higher > limit) run = within(higher);
   if (run && !was_stopped(run)) {
     sim::Scenario unlimited = *run->scenario;
     unlimited.expect.at_most = drawn.scenario.expect.at_most;
@@ -120,9 +122,9 @@ std::optional<FuzzRun> TestRuns::run_long_enough(const Drawn& drawn, std::uint64
 }
 
 std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool first) {
-  drawn.zygotes = drawn.zygotes && drawn.scenario.test->program_seed != 0 && !first;
+  drawn.zygotes = drawn.zygotes && drawn.scenario.test->program_seed != 0;
   std::optional<FuzzRun> run = run_long_enough(drawn, seed, first);
-  if (run && (run->failure || run->excused) && drawn.zygotes) {
+  if (run && run->failure && !run->confirmed && drawn.zygotes) {
     drawn.zygotes = false;
     run = run_long_enough(drawn, seed, first);
   }

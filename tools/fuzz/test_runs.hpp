@@ -26,7 +26,7 @@ class TestRuns {
 
   std::optional<FuzzRun> run_long_enough(const Drawn& drawn, std::uint64_t seed, bool first);
   std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool first);
-  std::uint64_t limit_for(const sim::Scenario& scenario, Siblings siblings);
+  std::uint64_t limit_for(const Drawn& drawn, Siblings siblings);
 
   std::function<sim::Scenario(std::uint64_t)> sibling_;
   std::mutex mutex_;

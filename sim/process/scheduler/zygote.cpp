@@ -4,14 +4,14 @@
 
 namespace tools::program {
 
-Zygote::Zygote(const Thread& thread, core::Instant now)
+Zygote::Zygote(const Thread& thread, core::Duration took)
     : process_{thread.id, thread.end_word},
       inherited_{static_cast<const Inherited&>(*thread.process)},
       random_{thread.process->program->random},
       refused_{thread.process->program->refused},
       end_word_{thread.end_word},
       timeless_calls_{thread.timeless_calls},
-      took_{now - core::Instant{}},
+      took_{took},
       used_{thread.used} {}
 
 bool Zygote::start(Machine& machine, Scheduler& scheduler, const LaunchOptions& options) {

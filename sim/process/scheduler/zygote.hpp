@@ -9,13 +9,14 @@ namespace tools::program {
 class Zygote {
  public:
   // REQUIRES: the machine started at Instant{0}, and Scheduler::load_files() has loaded all that it was asked to.
-  explicit Zygote(const Machine& machine) : Zygote{*machine.threads.all().front(), machine.clock.now()} {}
+  Zygote(const Machine& machine, core::Instant started)
+      : Zygote{*machine.threads.all().front(), machine.clock.now() - started} {}
 
   // In place of Scheduler::start(), on a new machine. False: there is no copy, and nothing has changed.
   bool start(Machine& machine, Scheduler& scheduler, const LaunchOptions& options);
 
  private:
-  Zygote(const Thread& thread, core::Instant now);
+  Zygote(const Thread& thread, core::Duration took);
 
   ParkedProcess process_;
   Inherited inherited_;
