@@ -4,6 +4,7 @@
 #include "sim/explore/replay_steps.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/maelstrom/other_model.hpp"
 #include "tools/maelstrom/second_run.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
@@ -25,4 +26,8 @@ std::optional<tools::Result> tools::run_twice(const Job&, std::span<core::Record
 
 tools::Runner tools::confirming_failures() {
   return run_job;
+}
+
+std::optional<std::string> tools::advice_on_model(const sim::Scenario&, std::uint64_t) {
+  return std::nullopt;  // built-in nodes have no files
 }
