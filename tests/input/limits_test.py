@@ -58,7 +58,8 @@ class Limits(Desk):
 
 class Output(DeskWithPrograms):
     def test_of_much_stderr_the_begin_and_the_end_are_kept(self):
-        self.save("loud.py", "import sys\nfor i in range(5000): print(i, 'x' * 1000, file=sys.stderr)\n" + ECHO)
+        self.save("loud.py", "import os\nos.write(2, b''.join(b'%d %s\\n' % (i, b'x' * 1000) for i in range(5000)))\n"
+                  + ECHO)
         self.call("run", "echo.yaml", "--program", "python3 loud.py", "--store", "store")
         log = self.read("store/latest/node-logs/n1.log")
         self.assertEqual([i for i in (1, 2500, 4999) if f"\n{i} x" in log], [1, 4999])
