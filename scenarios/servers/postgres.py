@@ -30,7 +30,7 @@ def connect() -> io.BufferedRWPair:
     link = socket.create_connection(("n1", 5432), timeout=1).makefile("rwb")
     exchange(link, b"", b"\0\3\0\0user\0node\0database\0postgres\0\0")
     exchange(link, b"Q", b"create table if not exists elements (element int)\0")
-    exchange(link, b"Q", f"set synchronous_commit = {os.environ['COMMIT']}\0".encode())
+    exchange(link, b"Q", f"set synchronous_commit = {os.environ.get('COMMIT', 'on')}\0".encode())
     return link
 
 
