@@ -1,5 +1,6 @@
 """With `program_seed`, a `setup` runs beforehand, so that the runs of a search can share its files."""
 import json
+import subprocess
 
 from lab import Lab
 
@@ -36,6 +37,12 @@ class SharedSetup(Lab):
         file = self.scenario(setup, server, faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
         self.assertEqual(self.replay(file).lines(), [NOTICE, "same", "same"])
 
+    def test_the_server_finds_what_the_same_commands_leave_on_linux(self):
+        setup = "mkdir -m 1777 a; mkdir -m 770 b; echo text >c; chmod 666 c; ln -s c d; touch -d @86400 a b c"
+        server = "stat -c %n:%a:%Y a b c; readlink d; cat d"
+        real = subprocess.check_output(["sh", "-ec", f"mkdir real; cd real; {setup}; {server}"], cwd=self.directory)
+        self.assertEqual(self.replay(self.scenario(setup, server)).lines(), [NOTICE, *real.decode().splitlines()])
+
     def test_a_setup_that_leaves_more_than_plain_files_stays_in_the_run(self):
         for setup in ["mkfifo pipe", "touch a; ln a b", "ipcmk -M 9", "python3 -S asks.py", "truncate -s 1G large"]:
             with self.subTest(setup):
@@ -66,3 +73,4 @@ class SharedSetup(Lab):
         failure, = json.loads(self.call("fuzz", file, "--crashes", "--json", code=1))["failures"]
         run = self.replay(failure["first"][0]["file"], code=1)
         self.assertEqual(run.violated, {"server-ended"})
+        self.assertEqual(run.lines()[0], NOTICE)

@@ -148,6 +148,7 @@ void NodeDirectory::copy(const fs::path& from, const fs::path& to, const FileIde
   if (fs::is_directory(kind)) {
     fs::create_directory(to, from);
     for (const fs::path& entry : fs::directory_iterator{from}) copy(entry, to / entry.filename(), known);
+    fs::permissions(to, kind.permissions());  // whatever the umask
   } else if (fs::is_regular_file(kind) || fs::is_symlink(kind)) {
     fs::copy(from, to, fs::copy_options::copy_symlinks);
   } else {
