@@ -5,7 +5,7 @@
 
 namespace tools::program {
 
-// Begins the line in the log for an end under `restart_after`.
+// Begins the supervisor's own lines in the log, as for an end under `restart_after`.
 constexpr const char* kSupervisorNotice = "[supervisor] ";
 
 struct EndReport {

@@ -8,7 +8,7 @@ namespace tools::program {
 
 class Zygote {
  public:
-  // REQUIRES: the machine started at Instant{0}, and Scheduler::load_files() has loaded all that it was asked to.
+  // REQUIRES: Scheduler::load_files() has loaded all that it was asked to.
   Zygote(const Machine& machine, core::Instant started)
       : Zygote{*machine.threads.all().front(), machine.clock.now() - started} {}
 
