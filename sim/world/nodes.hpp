@@ -28,7 +28,7 @@ struct RunParts {
   Timeline& timeline;
   Network& network;
   Recorder& recorder;
-  bool zygotes = false;  // see Shortcuts
+  bool shared_starts = false;  // see Shortcuts
 };
 
 class Nodes {

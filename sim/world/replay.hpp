@@ -20,7 +20,7 @@ struct Shortcuts {
   Duration ends_at_rest_from = Duration::forever();
   // With a `program_seed`, programs start as copies (sim/process/zygotes.hpp), and the result of a `setup` is used
   // again. A failure has to be confirmed without.
-  bool zygotes = false;
+  bool shared_starts = false;
 };
 
 // The same scenario and seed give the same records and the same digest. Each record also goes to each of `sinks`, in

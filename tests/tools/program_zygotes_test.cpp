@@ -26,8 +26,8 @@ void compare_starts(const std::string& program, const std::string& test, const s
   tools::Work<std::pair<sim::Outcome, sim::Outcome>> work;
   work.job = [&](std::size_t index) {
     const sim::Scenario drawn = draw_run(search, index + 1);
-    replay(drawn, drawn.seed, {}, nullptr, {.zygotes = true});  // a restart gets a zygote when it recurs
-    return std::pair{replay(drawn, drawn.seed), replay(drawn, drawn.seed, {}, nullptr, {.zygotes = true})};
+    replay(drawn, drawn.seed, {}, nullptr, {.shared_starts = true});  // a restart gets a zygote when it recurs
+    return std::pair{replay(drawn, drawn.seed), replay(drawn, drawn.seed, {}, nullptr, {.shared_starts = true})};
   };
   work.use = [&](const auto& both) {
     CHECK(both.first.digest.hex() == both.second.digest.hex());

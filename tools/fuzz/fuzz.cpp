@@ -135,7 +135,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
     Drawn drawn = learner ? learner->draw(seed) : Drawn{draw(seed)};
-    drawn.zygotes = !options.fresh_starts;
+    drawn.shared_starts = !options.fresh_starts;
     return plan.test ? tests.run(drawn, seed, place == 0) : run_drawn(std::move(drawn), seed, place == 0);
   };
   work.use = [&](FuzzRun run) {

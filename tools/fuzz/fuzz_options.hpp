@@ -34,7 +34,7 @@ struct FuzzOptions {
   bool shuffle = false;     // the faults of the file are operations: see sim::shuffle()
   std::vector<std::string> overrides{};  // of the file, by --set
   std::string faults{};                  // the kinds to draw, with commas; "": see sim::kinds_allowed_by()
-  bool fresh_starts = false;             // see sim::Shortcuts::zygotes
+  bool fresh_starts = false;             // see sim::Shortcuts::shared_starts
 };
 
 }  // namespace tools

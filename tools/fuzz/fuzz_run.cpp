@@ -139,7 +139,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
   core::RecordSink* const sinks[] = {have_roles ? static_cast<core::RecordSink*>(&coverage) : &of_programs, &faults,
                                      &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
-  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from, drawn.zygotes};
+  sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from, drawn.shared_starts};
   sim::Outcome outcome;
   try {
     run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, shortcuts);
@@ -150,7 +150,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
       run.failure = sim::try_out(scenario, scenario.seed, &outcome, interrupt_only, shortcuts);
     }
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
-    shortcuts.zygotes = false;  // copies of one start would agree even if two starts did not
+    shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
     if (says_nothing(scenario, outcome, run) && !blame_missing_leader(outcome, run)) {
       run.warnings.insert(kTooFewAnswers);

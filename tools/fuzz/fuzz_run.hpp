@@ -21,7 +21,7 @@ using Counts = std::map<std::string, std::uint64_t>;
 struct Drawn {
   sim::Scenario scenario;
   core::Duration ends_at_rest_from = core::Duration::forever();  // see sim::Shortcuts
-  bool zygotes = false;                                          // likewise
+  bool shared_starts = false;                                    // likewise
 };
 
 struct FuzzRun {

@@ -56,8 +56,8 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
   needs_trouble_ = !timeless && !fails_without_trouble(scenario);
 }
 
-void ReplayOracle::use_zygotes(bool uses) {
-  zygotes_ = uses;
+void ReplayOracle::share_starts(bool shares) {
+  shared_starts_ = shares;
   passing_.clear();
 }
 
@@ -111,7 +111,7 @@ std::optional<sim::Failure> ReplayOracle::failure_in(const sim::Scenario& scenar
   EarlyExit early_exit(scenario.expect, [this] { return cancelled(); });
   core::RecordSink* const sinks[] = {&early_exit};
   try {
-    return sim::try_out(scenario, scenario.seed, nullptr, sinks, {.zygotes = zygotes_});
+    return sim::try_out(scenario, scenario.seed, nullptr, sinks, {.shared_starts = shared_starts_});
   } catch (const sim::Failure& violated) {
     return violated;
   } catch (const Cancelled&) {

@@ -21,7 +21,7 @@ class ReplayOracle : public sim::TestOracle {
   // `wanted`: how the request's scenario fails.
   ReplayOracle(sim::Failure wanted, const ShrinkRequest& request);
 
-  void use_zygotes(bool uses);  // see sim::Shortcuts
+  void share_starts(bool shares);  // see sim::Shortcuts
 
   std::optional<std::size_t> first_failing(const std::vector<sim::Scenario>& candidates) override;
   void progress(const std::string& pass, const sim::Scenario& smallest) override;
@@ -44,7 +44,7 @@ class ReplayOracle : public sim::TestOracle {
   unsigned threads_;  // 0: one for each core
   std::optional<Clock::time_point> end_;
   bool needs_trouble_ = false;  // the given scenario does not fail like this without faults and on a perfect network
-  bool zygotes_ = false;
+  bool shared_starts_ = false;
   std::set<Fingerprint> passing_;
   std::optional<StatusLine> line_;  // nullopt: shows no progress
   std::string text_;                // for the line

@@ -61,9 +61,9 @@ std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
   own.scenario = &scenario;
   ReplayOracle bench(*before, own);
   const Uninterrupted finishing;  // the oracle notices Ctrl-C, and tries its candidates in other threads
-  const auto attempt = [&](bool zygotes) -> std::optional<ShrinkResult> {
-    bench.use_zygotes(zygotes);
-    if (zygotes && !bench.first_failing({scenario})) return std::nullopt;
+  const auto attempt = [&](bool shared_starts) -> std::optional<ShrinkResult> {
+    bench.share_starts(shared_starts);
+    if (shared_starts && !bench.first_failing({scenario})) return std::nullopt;
     sim::Shrunk shrunk = shrink_from_simplest(scenario, *before, bench);
     if (scenario.test) tolerate_as_before(scenario, *before, shrunk.scenario.expect);
     const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed);

@@ -30,13 +30,13 @@ struct HalfOfLimit final : core::RecordSink {
 };
 
 // A sibling that is a storm itself justifies nothing.
-double message_rate_of(const sim::Scenario& scenario, bool zygotes) {
+double message_rate_of(const sim::Scenario& scenario, bool shared_starts) {
   HalfOfLimit half;
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&half, &interrupt};
-  const core::Instant end =
-      sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks, nullptr, {.zygotes = zygotes})
-          .end;
+  const core::Instant end = sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks, nullptr,
+                                        {.shared_starts = shared_starts})
+                                .end;
   constexpr double kStorm = 2'500;  // messages a second on each link
   if (half.sent > sim::kLeastSendLimit &&
       pair_seconds(scenario, end - half.reached) * kStorm * 2 < sim::kLeastSendLimit)
@@ -73,10 +73,11 @@ std::uint64_t TestRuns::limit_for(const Drawn& drawn, Siblings siblings) {
   constexpr double kTimesUsual = 30;
   const std::scoped_lock lock{mutex_};
   if (!usual_rate_ && siblings == Siblings::measure) {
-    const double a = message_rate_of(sibling_(1), drawn.zygotes), b = message_rate_of(sibling_(2), drawn.zygotes);
-    usual_rate_ =
-        a == b ? a
-               : std::clamp(message_rate_of(sibling_(3), drawn.zygotes), std::min(a, b), std::max(a, b));  // the median
+    const double a = message_rate_of(sibling_(1), drawn.shared_starts),
+                 b = message_rate_of(sibling_(2), drawn.shared_starts);
+    usual_rate_ = a == b ? a
+                         : std::clamp(message_rate_of(sibling_(3), drawn.shared_starts), std::min(a, b),
+                                      std::max(a, b));  // the median
   }
   const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(drawn.scenario, drawn.scenario.duration);
   return std::max(sim::kLeastSendLimit, static_cast<std::uint64_t>(most));
@@ -87,7 +88,8 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
   const auto of_sends = [](const auto& bound) { return bound.first == core::Kind::send; };
   if (std::ranges::any_of(drawn.scenario.expect.at_most, of_sends)) return run_drawn(drawn, seed, first);
   const auto within = [&](std::uint64_t most) {
-    return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from, drawn.zygotes}, seed, first);
+    return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from, drawn.shared_starts}, seed,
+                     first);
   };
   const std::uint64_t limit = limit_for(drawn, Siblings::if_measured);
   std::optional<FuzzRun> run = within(limit);
@@ -122,10 +124,10 @@ std::optional<FuzzRun> TestRuns::run_long_enough(const Drawn& drawn, std::uint64
 }
 
 std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool first) {
-  drawn.zygotes = drawn.zygotes && drawn.scenario.test->program_seed != 0;
+  drawn.shared_starts = drawn.shared_starts && drawn.scenario.test->program_seed != 0;
   std::optional<FuzzRun> run = run_long_enough(drawn, seed, first);
-  if (run && run->failure && !run->confirmed && drawn.zygotes) {
-    drawn.zygotes = false;
+  if (run && run->failure && !run->confirmed && drawn.shared_starts) {
+    drawn.shared_starts = false;
     run = run_long_enough(drawn, seed, first);
   }
   if (run) return run;

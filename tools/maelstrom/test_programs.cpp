@@ -225,8 +225,8 @@ class TestLauncher final : public sim::ProgramLauncher {
     plan.fresh_clients = options_.fresh_clients;
     plan.keeps_answers = !options_.store.empty();
     return std::make_unique<TestPrograms>(
-        scenario, plan, seed, options_, run, run.zygotes ? &zygotes_ : nullptr,
-        run.zygotes ? setups_.results_for(scenario) : SharedSetups{}.results_for(scenario));
+        scenario, plan, seed, options_, run, run.shared_starts ? &zygotes_ : nullptr,
+        run.shared_starts ? setups_.results_for(scenario) : SharedSetups{}.results_for(scenario));
   }
 
  private:
