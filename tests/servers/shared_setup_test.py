@@ -63,6 +63,11 @@ class SharedSetup(Lab):
     def test_a_failure_is_reported_with_its_output(self):
         self.assertIn("No such file", self.call("run", self.scenario("cat nothing"), code=2))
 
+    def test_its_warnings_are_those_of_the_run(self):
+        run = self.replay(self.scenario('perl -e "syscall(999)"', nodes=2))
+        self.assertEqual(run.lines(), [NOTICE])
+        self.assertRegex(run.warnings, r"^n1 makes the unknown system call 999[^\n]*; also on n2$")
+
     def test_a_search_is_the_same_for_all_ways_to_start(self):
         file = self.scenario(SECRET, "echo more >>secret; cat secret", nodes=2, program_seed=None)
         search = "fuzz", file, "--power-loss", "--runs", 20, "--json"

@@ -102,7 +102,10 @@ class ServerComputers final : public Computers {
     program::Computer& computer = computers_.try_emplace(start.member, site_, start.member, start.disk).first->second;
     const SetupResult* const setup = site_.setup_at_start(start.member);
     computer.directory().on_start(start.forgot, now(), setup != nullptr ? setup->disk.get() : nullptr);
-    if (setup != nullptr) computer.set_next_id(setup->next_id);
+    if (setup != nullptr) {
+      computer.set_next_id(setup->next_id);
+      site_.run.output.of_machines->add_all(setup->warnings);
+    }
     site_.lan.set_power(start.member, true);
     return std::make_unique<program::ServerActor>(site_, computer, start.member, random_for(site_.run.seed, start));
   }
@@ -181,7 +184,7 @@ class ServerComputers final : public Computers {
     if (computer.directory().needs_setup() || has_used_network(member) || !computer.ipc().empty()) return std::nullopt;
     const auto disk = std::make_shared<program::DiskImage>(computer.directory().image());
     if (!disk->can_be_copied()) return std::nullopt;
-    return SetupResult{disk, ready_at(), computer.next_id()};
+    return SetupResult{disk, ready_at(), computer.next_id(), *site_.run.output.of_machines};
   }
 
  private:

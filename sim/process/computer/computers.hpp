@@ -23,6 +23,7 @@ struct SetupResult {
   std::shared_ptr<const program::DiskImage> disk;
   core::Instant end;
   int next_id;  // of a process
+  program::Warnings warnings;
 };
 using SetupResults = std::map<core::Member, std::shared_ptr<const SetupResult>>;
 

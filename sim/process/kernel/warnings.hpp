@@ -42,6 +42,10 @@ class Warnings {
     if (warning.grave && on_grave) on_grave(warning);
   }
 
+  void add_all(const Warnings& others) {
+    for (const Warning& warning : others.all_) add(warning);
+  }
+
   // The grave ones first.
   [[nodiscard]] std::vector<std::string> texts() const {
     std::vector<std::string> texts(all_.size());
