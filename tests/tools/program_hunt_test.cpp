@@ -87,6 +87,27 @@ TEST_CASE("each style draws valid files, whose faults are allowed and end in tim
   CHECK(drawn == search.kinds);
 }
 
+TEST_CASE("in the style pauses, one node sleeps at a time, for longer than the others wait", "[programs]") {
+  const sim::ProgramSearch search{.given = decoded("version: 1\nnodes: 3\nprogram: ./mine\nworkload: [{test: lin-kv}]"),
+                                  .kinds = {sim::FaultKind::pause},
+                                  .probe = {.messages = {{}}, .answers = {{}}}};
+  int pauses = 0;
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+    const sim::Scenario scenario = draw_run(search, seed);
+    if (scenario.description != "Drawn in the style pauses.") continue;
+    core::Duration awake{};
+    for (const sim::Fault& fault : scenario.faults) {
+      CHECK(std::holds_alternative<sim::Pause>(fault.action));
+      const core::Duration at = std::get<sim::At>(fault.trigger).at, lasts = fault.lasts.value_or(core::Duration{});
+      CHECK(at > awake);
+      CHECK(lasts > search.probe.timeout);
+      awake = at + lasts;
+      ++pauses;
+    }
+  }
+  CHECK(pauses > 3);
+}
+
 TEST_CASE("lines and files that differ only in their numbers have one pattern") {
   CHECK(sim::line_pattern("22:13:20 n1 [raft] saved snapshot 9f3a (12 ms)") == "raft.*?saved.*?snapshot");
   CHECK(sim::file_pattern("data/version-2/log.a1") == "data/version-*/log.*");
