@@ -6,6 +6,7 @@
 #include "sim/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
+#include "tools/grade/program_file.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace bench {
@@ -28,17 +29,16 @@ void run_servers(benchmark::State& state, const std::string& file) try {
   state.SkipWithError(problem.what());
 }
 
-// Only where Debian's package is installed.
+// Only if the server is on the PATH.
 bool add_servers(const std::string& name, const char* server) noexcept {
-  std::error_code missing;
   const std::filesystem::path file = shipped_file("servers/" + name + ".yaml");
-  if (!std::filesystem::exists(server, missing) || file.empty()) return false;
+  if (!tools::is_installed(server) || file.empty()) return false;
   benchmark::RegisterBenchmark(("servers/" + name).c_str(), run_servers, file.native())->UseManualTime();
   return true;
 }
 
-[[maybe_unused]] const bool kHasEtcd = add_servers("etcd", "/usr/bin/etcd"),
-                            kHasRedis = add_servers("redis-sentinel", "/usr/bin/redis-server");
+[[maybe_unused]] const bool kHasEtcd = add_servers("etcd", "etcd"),
+                            kHasRedis = add_servers("redis-sentinel", "redis-server");
 
 }  // namespace
 
