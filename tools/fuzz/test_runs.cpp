@@ -34,9 +34,8 @@ double message_rate_of(const sim::Scenario& scenario, bool shared_starts) {
   HalfOfLimit half;
   InterruptSink interrupt;
   core::RecordSink* const sinks[] = {&half, &interrupt};
-  const core::Instant end = sim::replay(with_send_limit(scenario, sim::kLeastSendLimit), scenario.seed, sinks, nullptr,
-                                        {.shared_starts = shared_starts})
-                                .end;
+  const sim::Scenario limited = with_send_limit(scenario, sim::kLeastSendLimit);
+  const core::Instant end = sim::replay(limited, scenario.seed, sinks, nullptr, {.shared_starts = shared_starts}).end;
   constexpr double kStorm = 2'500;  // messages a second on each link
   if (half.sent > sim::kLeastSendLimit &&
       pair_seconds(scenario, end - half.reached) * kStorm * 2 < sim::kLeastSendLimit)
@@ -73,11 +72,9 @@ std::uint64_t TestRuns::limit_for(const Drawn& drawn, Siblings siblings) {
   constexpr double kTimesUsual = 30;
   const std::scoped_lock lock{mutex_};
   if (!usual_rate_ && siblings == Siblings::measure) {
-    const double a = message_rate_of(sibling_(1), drawn.shared_starts),
-                 b = message_rate_of(sibling_(2), drawn.shared_starts);
-    usual_rate_ = a == b ? a
-                         : std::clamp(message_rate_of(sibling_(3), drawn.shared_starts), std::min(a, b),
-                                      std::max(a, b));  // the median
+    const auto rate_of = [&](std::uint64_t seed) { return message_rate_of(sibling_(seed), drawn.shared_starts); };
+    const double a = rate_of(1), b = rate_of(2);
+    usual_rate_ = a == b ? a : std::clamp(rate_of(3), std::min(a, b), std::max(a, b));  // the median
   }
   const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(drawn.scenario, drawn.scenario.duration);
   return std::max(sim::kLeastSendLimit, static_cast<std::uint64_t>(most));
