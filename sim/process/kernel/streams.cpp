@@ -9,8 +9,6 @@
 #include <climits>
 #include <utility>
 
-#include "sim/process/kernel/file.hpp"
-
 namespace tools::program {
 namespace {
 
@@ -21,13 +19,6 @@ std::pair<Descriptor, Descriptor> make_pipe() {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) throw ProgramError("there are too many open files to start a program");
   return {Descriptor(ends[0]), Descriptor(ends[1])};
-}
-
-// A fork of a zygote opens its streams by their paths, which sets O_LARGEFILE. A fresh start must see the same flags.
-Descriptor opened_by_path(const Descriptor& end, int mode) {
-  Descriptor opened{open(path_in_host(end).c_str(), mode | O_CLOEXEC)};
-  if (!opened) throw ProgramError("there are too many open files to start a program");
-  return opened;
 }
 
 void set_nonblocking(const Descriptor& file) {
@@ -63,8 +54,6 @@ std::vector<std::string> LineSplitter::take_rest() {
 Streams::Streams() : log_(memfd_create("stderr", MFD_CLOEXEC)) {
   std::tie(input_, input_writer_) = make_pipe();
   std::tie(output_reader_, output_) = make_pipe();
-  input_ = opened_by_path(input_, O_RDONLY);
-  output_ = opened_by_path(output_, O_WRONLY);
   if (!log_ || fcntl(log_.get(), F_SETFL, O_APPEND) != 0 || fstat(output_.get(), &output_status_) != 0 ||
       fstat(log_.get(), &log_status_) != 0)
     throw ProgramError("there is no memory for the program's log");

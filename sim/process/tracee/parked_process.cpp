@@ -102,7 +102,7 @@ pid_t ParkedProcess::copy(const LaunchOptions& options) {
   std::filesystem::create_directories(options.folder, error);
   if (child != 0 && call(child, SYS_chdir, {push_text(child, registers_, absolute(options.folder))}) &&
       reopen(child, STDIN_FILENO, options.input, O_RDONLY) && reopen(child, STDOUT_FILENO, options.output, O_WRONLY) &&
-      reopen(child, STDERR_FILENO, options.log, O_RDWR | O_APPEND) &&
+      reopen(child, STDERR_FILENO, options.log, O_WRONLY | O_APPEND) &&
       call(child, SYS_set_robust_list, {robust_list_, robust_list_size_}))
     write_registers(child, registers_);
   else
