@@ -28,10 +28,12 @@ void set_nonblocking(const Descriptor& file) {
 }  // namespace
 
 void LineSplitter::add(std::string_view text) {
-  const std::size_t end = text.rfind('\n');
-  unfinished_ = end == std::string_view::npos ? unfinished_ + text.size() : text.size() - end - 1;
   rest_ += text;
-  lines_ += static_cast<std::size_t>(std::ranges::count(text, '\n'));
+  unfinished_ += text.size();
+  for (std::size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n', end + 1)) {
+    unfinished_ = text.size() - end - 1;
+    ++lines_;
+  }
 }
 
 std::vector<std::string> LineSplitter::take() {
