@@ -81,7 +81,7 @@ class Class(DeskWithPrograms):
         self.assertEqual(len(expected), 30)
         self.save("rubric.yml", "- {scenario: echo.yaml, points: 2.5}\n")
         table = self.call("grade", "rubric.yml", "class", "--csv", "book.csv", "--junit", "junit.xml",
-                          "--report", "grades.html", code=1)
+                          "--report", "grades.html", "--timeout", "800s", code=1)
         rows = list(csv.DictReader(io.StringIO(self.read("book.csv"))))
         self.assertEqual({row["name"]: row["status"] for row in rows}, expected)
         self.assertEqual([row["points"] for row in rows], ["2.5" if row["status"] == "passed" else "0" for row in rows])

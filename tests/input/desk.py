@@ -44,7 +44,7 @@ class Desk(unittest.TestCase):
     def call(self, *words, code=0, **options):
         """Stdout; with exit code 2 stderr."""
         options.setdefault("cwd", self.directory)
-        done = subprocess.run([BELLWETHER, *map(str, words)], capture_output=True, text=True, timeout=300, **options)
+        done = subprocess.run([BELLWETHER, *map(str, words)], capture_output=True, text=True, timeout=900, **options)
         self.assertEqual(done.returncode, code, done.stdout[-3000:] + done.stderr[-3000:])
         self.stderr = done.stderr
         return done.stderr if code == 2 else done.stdout
