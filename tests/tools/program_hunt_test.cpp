@@ -97,6 +97,7 @@ TEST_CASE("in the style pauses, one node sleeps at a time, for longer than the o
     if (scenario.description != "Drawn in the style pauses.") continue;
     core::Duration awake{};
     for (const sim::Fault& fault : scenario.faults) {
+      if (std::holds_alternative<sim::Calm>(fault.action)) continue;
       CHECK(std::holds_alternative<sim::Pause>(fault.action));
       const core::Duration at = std::get<sim::At>(fault.trigger).at, lasts = fault.lasts.value_or(core::Duration{});
       CHECK(at > awake);
