@@ -220,6 +220,15 @@ class Kernel(Lab):
         self.assertIn("had refused it chroot(), io_uring_setup()", run.details)
         self.assertRegex(run.warnings, r"^n1 makes the unknown system call 999[^\n]*; also on n2$")
 
+    def test_no_child_is_untraced(self):
+        source = "child = libc.syscall(56, 0x800000, 0, 0, 0, 0) or os._exit(0)\nprint(child)"
+        self.assertEqual(self.simulate(TOOLS + source).lines(), ["-1"])
+
+    def test_a_program_with_address_sanitizer_can_exit(self):
+        subprocess.run(["g++", "-fsanitize=address", "-xc++", "-", "-o", self.directory / "ends"],
+                       input=b"int main() {}", check=True)
+        self.assertEqual(self.simulate("print('up')", setup="./ends").lines(), ["up"])
+
     def test_a_warning_names_the_node_that_met_it_first(self):
         run = self.simulate(TOOLS + "time.sleep(4 - int(NAME[1])), libc.syscall(999)", nodes=2)
         self.assertRegex(run.warnings, r"first at 2\.\d+ s in python\S* on n2")

@@ -72,6 +72,7 @@ std::map<std::string, std::string> usual_variables(const std::filesystem::path& 
           {"PYTHONDONTWRITEBYTECODE", "1"},
           {"PYTHONFAULTHANDLER", "1"},
           {"ERL_AFLAGS", kErlangFlags},
+          {"LSAN_OPTIONS", "detect_leaks=0"},
           {"DOTNET_EnableDiagnostics", "0"}};
 }
 

@@ -1,6 +1,7 @@
 #include "sim/process/table/call_filter.hpp"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <seccomp.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -49,6 +50,12 @@ scmp_arg_cmp has_none(int argument, scmp_datum_t flags) {
   return {static_cast<unsigned>(argument), SCMP_CMP_MASKED_EQ, flags, 0};
 }
 
+// An untraced child would run in real time, and outlive the run. LeakSanitizer asks for one.
+void allow_traced_children(FilterBuilder& filter) {
+  filter.add(SCMP_ACT_ALLOW, SYS_clone, {has_none(0, CLONE_UNTRACED)});
+  filter.add(SCMP_ACT_ERRNO(EPERM), SYS_clone, {{0, SCMP_CMP_MASKED_EQ, CLONE_UNTRACED, CLONE_UNTRACED}});
+}
+
 void allow_for_programs(FilterBuilder& filter) {
   for (const int call : {SYS_write, SYS_writev}) filter.add(SCMP_ACT_ALLOW, call, {{0, SCMP_CMP_EQ, STDERR_FILENO, 0}});
   filter.add(SCMP_ACT_ALLOW, SYS_mmap, {has_none(2, PROT_EXEC)});
@@ -66,7 +73,9 @@ std::span<const sock_filter> filter_of() {
   static const std::vector<sock_filter> kFilter = [] {
     FilterBuilder filter{kStop};
     for (const CallRow& row : all_calls())
-      if (treatment_of(row, Within) == Treatment::native) filter.add(SCMP_ACT_ALLOW, row.number);
+      if (treatment_of(row, Within) == Treatment::native && row.number != SYS_clone)
+        filter.add(SCMP_ACT_ALLOW, row.number);
+    allow_traced_children(filter);
     for (const int command : {F_DUPFD, F_GETFD, F_SETFD, F_GETFL, F_DUPFD_CLOEXEC})
       filter.add(SCMP_ACT_ALLOW, SYS_fcntl, {{1, SCMP_CMP_EQ, static_cast<scmp_datum_t>(command), 0}});
     if (Within == Scope::program)

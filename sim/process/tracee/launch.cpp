@@ -100,6 +100,7 @@ std::vector<std::string> make_environment() {
                            "PYTHONFAULTHANDLER=1", "TMPDIR=.", "TZ=UTC"})
     values[std::string(text, std::strchr(text, '='))] = text;
   values.try_emplace("ERL_AFLAGS", "ERL_AFLAGS=" + std::string{kErlangFlags});
+  values.try_emplace("LSAN_OPTIONS", "LSAN_OPTIONS=detect_leaks=0");  // the leak check needs ptrace
   values["PATH"] = "PATH=" + programs_path();
   std::vector<std::string> all;
   for (auto& [name, text] : values) all.push_back(std::move(text));
