@@ -168,7 +168,7 @@ VirtualClock::VirtualClock(core::Instant now) : memory_(shmget(IPC_PRIVATE, kAll
 }
 
 VirtualClock::~VirtualClock() {
-  shmdt(page_);
+  munmap(page_, kAllPages);  // ThreadSanitizer misses shmdt(), and would take the next clock here for this one
 }
 
 void VirtualClock::begin(core::Instant now, core::Duration ahead) {
