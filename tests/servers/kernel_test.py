@@ -220,13 +220,15 @@ class Kernel(Lab):
         self.assertIn("had refused it chroot(), io_uring_setup()", run.details)
         self.assertRegex(run.warnings, r"^n1 makes the unknown system call 999[^\n]*; also on n2$")
 
-    def test_no_child_is_untraced(self):
-        source = "child = libc.syscall(56, 0x800000, 0, 0, 0, 0) or os._exit(0)\nprint(child)"
-        self.assertEqual(self.simulate(TOOLS + source).lines(), ["-1"])
+    def test_an_untraced_child_is_refused_though_linux_allows_it(self):
+        source = "child = libc.syscall(56, 0x800000, 0, 0, 0, 0) or os._exit(0)\nprint(child > 0, ctypes.get_errno())"
+        self.assertEqual(subprocess.check_output([sys.executable, "-c", PRELUDE + TOOLS + source]), b"True 0\n")
+        self.assertEqual(self.simulate(TOOLS + source).lines(), ["False 1"])
 
     def test_a_program_with_address_sanitizer_can_exit(self):
         subprocess.run(["g++", "-fsanitize=address", "-xc++", "-", "-o", self.directory / "ends"],
                        input=b"int main() {}", check=True)
+        subprocess.run([self.directory / "ends"], check=True)
         self.assertEqual(self.simulate("print('up')", setup="./ends").lines(), ["up"])
 
     def test_a_warning_names_the_node_that_met_it_first(self):
