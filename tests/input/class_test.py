@@ -10,7 +10,7 @@ import tarfile
 import zipfile
 from xml.etree import ElementTree
 
-from desk import ECHO, DeskWithPrograms
+from desk import ECHO, SANITIZED, DeskWithPrograms
 
 BODY = ECHO.split("\n", 1)[1]
 WRONG = ECHO.replace('body.get("echo")', "0")
@@ -81,7 +81,7 @@ class Class(DeskWithPrograms):
         self.assertEqual(len(expected), 30)
         self.save("rubric.yml", "- {scenario: echo.yaml, points: 2.5}\n")
         table = self.call("grade", "rubric.yml", "class", "--csv", "book.csv", "--junit", "junit.xml",
-                          "--report", "grades.html", "--timeout", "800s", code=1)
+                          "--report", "grades.html", *(["--timeout", "800s"] if SANITIZED else []), code=1)
         rows = list(csv.DictReader(io.StringIO(self.read("book.csv"))))
         self.assertEqual({row["name"]: row["status"] for row in rows}, expected)
         self.assertEqual([row["points"] for row in rows], ["2.5" if row["status"] == "passed" else "0" for row in rows])

@@ -25,6 +25,9 @@ def within_a_gigabyte():
     resource.setrlimit(resource.RLIMIT_AS, (1_000_000_000,) * 2)
 
 
+SANITIZED = b"__asan_init" in pathlib.Path(BELLWETHER).read_bytes()
+
+
 class Desk(unittest.TestCase):
     maxDiff = 10_000
 
@@ -44,7 +47,8 @@ class Desk(unittest.TestCase):
     def call(self, *words, code=0, **options):
         """Stdout; with exit code 2 stderr."""
         options.setdefault("cwd", self.directory)
-        done = subprocess.run([BELLWETHER, *map(str, words)], capture_output=True, text=True, timeout=900, **options)
+        done = subprocess.run([BELLWETHER, *map(str, words)], capture_output=True, text=True,
+                              timeout=900 if SANITIZED else 300, **options)
         self.assertEqual(done.returncode, code, done.stdout[-3000:] + done.stderr[-3000:])
         self.stderr = done.stderr
         return done.stderr if code == 2 else done.stdout
