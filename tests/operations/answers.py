@@ -4,8 +4,10 @@ import json
 import shlex
 import signal
 import socket
+import subprocess
 
 from lab import ALL, begin_call, shell, until
+from links import found_on_machines
 
 
 def case_key_value(lab):
@@ -99,3 +101,38 @@ def case_commands_keep_to_their_group(lab):
     for command in "backup -o second --timeout 2s --to", "submit --timeout 1s --to", "status":
         assert lab.call(f"{command} {lab.at(3)}", "line\n").returncode == 1
     assert not lab.events(1)
+
+
+def cas_across_a_snapshot(lab, meanwhile):
+    """n1 forwards three lines, hears nothing of them, and then gets a snapshot. The client's key comes from a pipe."""
+    lab.configure("group: {snapshot_every: 3}")
+    found_on_machines(lab)
+    lab.group_id()
+    command = f"exec '{lab.program}' submit --type kv.cas --json --timeout 100s --key <(cat key) --to {lab.at(1)}"
+    client = subprocess.Popen(["bash", "-c", command], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    lab.children.append(client)
+    print("k none a", file=client.stdin, flush=True)
+    assert json.loads(client.stdout.readline())["result"] == "ok"
+    firewall = "for i in 2 3; do ip rule {} iif to$i to 10.0.1.2 blackhole; done"
+    shell(firewall.format("add"))
+    print("k a b\nk a c\nk b d", file=client.stdin, flush=True)
+    until(lambda: lab.kv(3, "get k") == (0, "d\n"))
+    applied = lab.status(3)["commit"]
+    until(lambda: lab.put(3, "more") and all(lab.status(i)["log"]["first"] > applied for i in (2, 3)))
+    until(lambda: not any(peer["connected"] for peer in lab.status(1)["peers"][1:]))
+    meanwhile()
+    shell(firewall.format("del"))
+    output, _ = client.communicate(timeout=100)
+    return client.returncode, [json.loads(line)["result"] for line in output.splitlines()]
+
+
+def case_results_come_from_another_member(lab):
+    assert cas_across_a_snapshot(lab, lambda: lab.stop(2)) == (0, ["ok", "differs b", "ok"])
+
+
+def case_results_that_no_member_has(lab):
+    def restart_the_others():
+        lab.stop(2, 3)
+        lab.start(2, 3)
+
+    assert cas_across_a_snapshot(lab, restart_the_others) == (1, [None] * 3)

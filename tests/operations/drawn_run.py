@@ -59,7 +59,7 @@ class Run:
         done = self.lab.call(f"submit --type kv.get --json --to {self.lab.at(3)}", f"{key}\n" * count)
         found = [json.loads(line).get("result") for line in done.stdout.splitlines()]
         right = found.count("missing" if value is None else "ok " + value)
-        assert right == count, f"{right} of {count} results, exit code {done.returncode}"
+        assert right == count, f"{right} of {count} results, exit code {done.returncode}: {done.stderr[:500]}"
 
     def rolling_restart(self):
         for i in self.random.sample(self.members, len(self.members)):

@@ -101,6 +101,10 @@ void NodeList::on_reached(const Endpoint& node) {
   update();
 }
 
+bool NodeList::is_of_same_group(const net::Json& status) const {
+  return !group_id_.empty() && net::text_or_empty(status, "group_id") == group_id_;
+}
+
 bool NodeList::is_of_other_group(const net::Json& status) const {
   return !group_id_.empty() && status.contains("group_id") && status["group_id"] != group_id_;
 }

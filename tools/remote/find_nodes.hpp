@@ -30,6 +30,8 @@ class NodeList {
   // Takes the members from an answer to STATUS. Others are dropped if that node follows a leader.
   // Returns why the command must not use that node; empty: it may.
   std::string learn(const net::Json& status);
+  // Both are false while either group's id is unknown.
+  [[nodiscard]] bool is_of_same_group(const net::Json& status) const;
   [[nodiscard]] bool is_of_other_group(const net::Json& status) const;
   // For a command that has met its group in an earlier run.
   void keep_to(std::string group_id) { group_id_ = std::move(group_id); }

@@ -11,12 +11,14 @@
 
 namespace tools {
 
-LineSocket::LineSocket(const ContactOptions& contact)
-    : group_{contact.group},
-      key_{contact.key},
-      credentials_{named_key_of(contact)},
+LineSocket::LineSocket(const ContactOptions& contact) : LineSocket{contact.group, contact.key, named_key_of(contact)} {}
+
+LineSocket::LineSocket(std::string group, KeyOptions key, std::shared_ptr<net::Credentials> credentials)
+    : group_{std::move(group)},
+      key_{std::move(key)},
+      credentials_{std::move(credentials)},
       link_{io_,
-            {.token = contact.key.token,
+            {.token = key_.token,
              .credentials = credentials_.get(),
              .max_line = net::kMaxMessageBytes,
              .time_limit = true},

@@ -16,6 +16,8 @@ class LineSocket {
  public:
   // It shows the key or the token that the options name. Throws BadInput.
   explicit LineSocket(const ContactOptions& contact);
+  // A closed socket with the same key, which may have come from a pipe that cannot be read twice.
+  [[nodiscard]] LineSocket another() const { return {group_, key_, credentials_}; }
 
   // Tries for up to two seconds, and as long for the handshake.
   bool connect(const boost::asio::ip::tcp::endpoint& to);
@@ -40,13 +42,15 @@ class LineSocket {
  private:
   enum class State : std::uint8_t { closed, connecting, open };
 
+  LineSocket(std::string group, KeyOptions key, std::shared_ptr<net::Credentials> credentials);
+
   void reread_secrets();
   void on_line(const std::string& line);
   bool run_ready_handlers();
 
   const std::string group_;
   const KeyOptions key_;
-  const std::unique_ptr<net::Credentials> credentials_;  // null: not encrypted
+  const std::shared_ptr<net::Credentials> credentials_;  // null: not encrypted
   boost::asio::io_context io_;
   net::LineLink link_;
   State state_ = State::closed;

@@ -59,7 +59,8 @@ Submitter::Submitter(const SubmitOptions& options, NodeList nodes, int input)
       head_{head_of_requests(options)},
       nodes_{std::move(nodes)},
       input_{input},
-      socket_{options.contact} {}
+      socket_{options.contact},
+      lookup_{nodes_, socket_, options.timeout} {}
 
 ExitCode Submitter::run() {
   catch_interrupts();
@@ -267,14 +268,25 @@ void Submitter::on_decision(const Json& answer, const Line& line) {
   }
   last_event_ = net::text_or_empty(answer, "event");
   const Json seq = answer.value("seq", Json());
-  const Json result = answer.value("result", Json());
+  const Json result = result_of(answer, line);
   const bool lost = result.is_null() && needs_result(options_.type);
   const bool shown =
       !result.is_null() || lost || (options_.json && options_.type != "message" && answer.contains("result"));
   print_accepted(line.number, seq.is_number_unsigned() ? seq.get<core::Seq>() : 0, shown ? net::dumped(result) : "");
   if (!lost) return;
   failed_ = true;
-  std::cerr << "line " << line.number << " is ordered, but the node does not have its result\n";
+  std::cerr << "line " << line.number << " is ordered, but no node that answers has its result\n";
+}
+
+// Without a `seq`, the group may have forgotten this client, and would order a repetition again.
+Json Submitter::result_of(const Json& ack, const Line& line) {
+  Json result = ack.value("result", Json());
+  if (!result.is_null()) lookup_.reset();
+  if (!result.is_null() || !needs_result(options_.type) || ack.value("seq", Json()).is_null()) return result;
+  Json repetition = Json::parse(head_ + "}}");
+  repetition["number"] = line.number;
+  repetition["event"]["payload"] = net::json_of_bytes(line.text);
+  return lookup_.find(repetition, session_.node);
 }
 
 // The line was certainly not accepted, so it can be submitted again: to another node, or to this one a little later.

@@ -14,6 +14,7 @@
 #include "tools/remote/find_nodes.hpp"
 #include "tools/remote/line_socket.hpp"
 #include "tools/remote/line_source.hpp"
+#include "tools/remote/result_lookup.hpp"
 
 namespace tools {
 
@@ -55,6 +56,7 @@ class Submitter {
   bool on_plain_ack(std::string_view text);
   void on_success();
   void on_decision(const net::Json& answer, const Line& line);
+  net::Json result_of(const net::Json& ack, const Line& line);
   void on_refusal(Line line, const std::string& reason);
   void queue_lines();
   void send_lines();
@@ -73,6 +75,7 @@ class Submitter {
   NodeList nodes_;
   LineSource input_;
   LineSocket socket_;
+  ResultLookup lookup_;
   Session session_;
   std::deque<Line> queued_;     // read, but not submitted
   std::deque<Line> pending_;    // submitted, but not answered; by number
