@@ -64,12 +64,6 @@ class DumpReader final : public Debugger {
   Address held_stack_;
 };
 
-bool is_installed(const std::string& program) try {
-  return !find_program(program, std::getenv("PATH")).empty();
-} catch (const ProgramError&) {
-  return false;
-}
-
 // The process knows its libraries by the names that they have on the node.
 std::string library_directories(pid_t process) {
   std::set<std::string> directories;
@@ -114,13 +108,13 @@ std::string dump_by_runtime(Machine& machine, const Debugger::Step& step, Proces
 std::string dump_by_debugger(const Process& process) try {
   const std::string id = std::to_string(process.id);
   std::vector<std::string> words{"eu-stack", "-s", "-i", "-n", "40", "-p", id};
-  if (is_installed("gdb")) {
+  if (is_on_path("gdb")) {
     words = {"gdb", "-nx", "-batch", "-p", id, "-ex", "thread apply all -c backtrace 40"};
     for (const std::string setting : {"debuginfod enabled off", "auto-load off", "filename-display absolute"})
       words.insert(words.end(), {"-iex", "set " + setting});
     words.insert(words.end(), {"-iex", "set solib-search-path " + library_directories(process.id)});
   }
-  if (!is_installed(words.front())) return "install gdb, or elfutils";
+  if (!is_on_path(words.front())) return "install gdb, or elfutils";
   return run_command(words, "/", [] {}).output;
 } catch (const BadInput&) {
   return "the debugger has not answered";

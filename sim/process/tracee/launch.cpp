@@ -210,6 +210,12 @@ std::string find_program(const std::string& name, const char* path) {
                      (fs::exists(name) ? "; for the one in this folder, say ./" + name : ""));
 }
 
+bool is_on_path(const std::string& name) try {
+  return !find_program(name, std::getenv("PATH")).empty();
+} catch (const ProgramError&) {
+  return false;
+}
+
 pid_t fork_without_files() {
   constexpr unsigned kUnshare = 2;  // CLOSE_RANGE_UNSHARE, since Linux 5.9
   const auto id = static_cast<pid_t>(syscall(SYS_clone, CLONE_FILES | SIGCHLD, 0, 0, 0, 0));

@@ -34,5 +34,7 @@ pid_t fork_without_files();
 
 // Its whole path, as a shell with this PATH finds it; null: the usual one. Throws ProgramError.
 std::string find_program(const std::string& name, const char* path);
+// With the PATH of this process.
+bool is_on_path(const std::string& name);
 
 }  // namespace tools::program

@@ -3,10 +3,10 @@
 #include <filesystem>
 
 #include "core/base/bad_input.hpp"
+#include "sim/process/tracee/launch.hpp"
 #include "sim/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
-#include "tools/grade/program_file.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace bench {
@@ -32,7 +32,7 @@ void run_servers(benchmark::State& state, const std::string& file) try {
 // Only if the server is on the PATH.
 bool add_servers(const std::string& name, const char* server) noexcept {
   const std::filesystem::path file = shipped_file("servers/" + name + ".yaml");
-  if (!tools::is_installed(server) || file.empty()) return false;
+  if (!tools::program::is_on_path(server) || file.empty()) return false;
   benchmark::RegisterBenchmark(("servers/" + name).c_str(), run_servers, file.native())->UseManualTime();
   return true;
 }
