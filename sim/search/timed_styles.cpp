@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/scenario/servers.hpp"
 #include "sim/search/draft.hpp"
 
 namespace sim {
