@@ -36,6 +36,10 @@ def files(folder):
     return {path: path.read_bytes() for path in pathlib.Path(folder).rglob("*") if path.is_file()}
 
 
+def is_sanitized(program):
+    return b"__asan_init" in pathlib.Path(program).read_bytes()
+
+
 def unpack(name):
     shell(f"tar --no-same-owner -xf '{TESTS}/releases/{name}.tar.gz'")
 

@@ -4,7 +4,7 @@ import os
 import re
 import signal
 
-from lab import ALL, Load, shell, text, until
+from lab import ALL, Load, is_sanitized, shell, text, until
 
 QUICK = "timing: {heartbeat_interval: 100ms, answer_timeout: 300ms}\n"
 
@@ -39,7 +39,8 @@ def case_replacements(lab):
     lab.configure(QUICK + "group: {snapshot_every: 1000}")
     lab.found()
     members, memory = list(ALL), []
-    with Load(lab, 2, rate=1000) as load:
+    rate = 200 if is_sanitized(lab.program) else 1000  # a newcomer must copy the history faster than it grows
+    with Load(lab, 2, rate) as load:
         for new in range(4, 4 + int(os.environ.get("REPLACEMENTS", "20"))):
             replace(lab, members, members[1], new)
             memory.append(megabytes(lab.nodes[1]))
@@ -56,7 +57,7 @@ def case_all_places_change_hands(lab, flags=""):
     lab.found(flags="--places 3")
     assert lab.kv(1, "put kept yes")[0] == 0
     members = list(ALL)
-    with Load(lab, 1, rate=500) as load:
+    with Load(lab, 1, rate=200 if is_sanitized(lab.program) else 500) as load:
         for new in range(4, 11):
             replace(lab, members, members[0], new)
     has_exactly(lab, members, load.acknowledged())

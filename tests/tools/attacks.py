@@ -14,6 +14,7 @@ import os
 import pathlib
 import re
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
@@ -212,6 +213,10 @@ def endless_lines(group):
         def is_closed(connection):
             return connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 1) != b"\1"
         wait_for("half of them are closed", lambda: sum(map(is_closed, made)) >= 10, 10)
+        # An orderly close ends the line. With AddressSanitizer, the leader parses it for seconds, and is rightly relieved.
+        if b"__asan_init" in pathlib.Path(PROGRAM).read_bytes():
+            for connection in made:
+                connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
 
 
 def flood_of_requests(group):
