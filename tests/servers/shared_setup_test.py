@@ -6,7 +6,7 @@ from lab import Lab
 
 NOTICE = "[supervisor] setup has run beforehand, because of program_seed"
 SECRET = "head -c 8 /dev/urandom | od -An -tx8 >secret"
-STATUS = "stat -c %n:%i:%a:%y:%w data data/old secret /var/tmp/outside"
+STATUS = "stat -c %n:%i:%a:%y:%z:%w data data/old secret link /var/tmp/outside"
 ASKS = """
 import socket
 socket.socket(type=socket.SOCK_DGRAM).sendto(b"hello", ("n2", 9))
@@ -32,14 +32,14 @@ class SharedSetup(Lab):
 
     def test_the_server_finds_the_same_files_even_after_a_power_loss(self):
         setup = (f"mkdir -m 700 data; touch -d 2020-01-01 data/old; sleep 2; {SECRET}; ln -s /node/secret link;"
-                 f"cp secret /var/tmp/outside; {STATUS} >status")
+                 f"cp secret /var/tmp/outside; {STATUS} >status; sleep 1")
         server = f"{STATUS} | diff status -; cmp link /var/tmp/outside; touch new; test new -nt status; echo same"
         file = self.scenario(setup, server, faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
         self.assertEqual(self.replay(file).lines(), [NOTICE, "same", "same"])
 
     def test_the_server_finds_what_the_same_commands_leave_on_linux(self):
-        setup = "mkdir -m 1777 a; mkdir -m 770 b; echo text >c; chmod 666 c; ln -s c d; touch -d @86400 a b c"
-        server = "stat -c %n:%a:%Y a b c; readlink d; cat d"
+        setup = "mkdir -m 1777 a; mkdir -m 770 b; echo text >c; chmod 666 c; ln -s c d; touch -hd @86400 a b c d"
+        server = "stat -c %n:%a:%Y a b c d; readlink d; cat d"
         real = subprocess.check_output(["sh", "-ec", f"mkdir real; cd real; {setup}; {server}"], cwd=self.directory)
         self.assertEqual(self.replay(self.scenario(setup, server)).lines(), [NOTICE, *real.decode().splitlines()])
 

@@ -1,5 +1,9 @@
 #include "sim/process/disk/node_directory.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <array>
 #include <fstream>
 #include <set>
 
@@ -10,6 +14,20 @@
 namespace tools::program {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+// Also that of a symbolic link, which std::filesystem would follow. The access time is left out: copying changes that
+// of the original, so a second copy would differ from the first.
+void copy_modification_time(const fs::path& from, const fs::path& to) {
+  constexpr timespec kUnchanged{0, UTIME_OMIT};
+  struct stat original {};
+  if (lstat(from.c_str(), &original) != 0 ||
+      utimensat(AT_FDCWD, to.c_str(), std::array{kUnchanged, original.st_mtim}.data(), AT_SYMLINK_NOFOLLOW) != 0)
+    throw fs::filesystem_error{"cannot copy the time", from, to, {errno, std::generic_category()}};
+}
+
+}  // namespace
 
 NodeDirectory::NodeDirectory(const sim::Scenario& scenario, const fs::path& path, fs::path hidden, FirstFiles files,
                              core::Rng random)
@@ -154,7 +172,7 @@ void NodeDirectory::copy(const fs::path& from, const fs::path& to, const FileIde
   } else {
     return;
   }
-  if (!fs::is_symlink(kind)) fs::last_write_time(to, fs::last_write_time(from));
+  copy_modification_time(from, to);
   identities_.set(to, known.of(from));
 }
 
