@@ -170,7 +170,9 @@ void decode_program_seed(Fields& fields, Context& context) {
   format::program_seed_key(seed, KeyReader{fields, context});
   if (seed != 0 && !context.programs)
     context.problems.add(fields.key("program_seed"), "program_seed: this is for programs and servers; use `seed`");
-  if (context.scenario.test) context.scenario.test->program_seed = seed;
+  if (!context.scenario.test) return;
+  context.scenario.test->program_seed = seed;
+  context.scenario.test->no_program_seed = seed == 0 && fields.has("program_seed");
 }
 
 void decode_threads(const yaml::Node& node, Context& context) {

@@ -165,7 +165,8 @@ Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   out.name = (out.file.empty() ? out.test->test : search.given.name) + "-" + std::to_string(seed);
   out.description = std::string{"Drawn in the style "} + style.name + ".";
   if (std::ranges::count(out.expect.tolerated, kMissedFault) == 0) out.expect.tolerated.emplace_back(kMissedFault);
-  if (!out.servers || has_setup(*out.servers)) out.test->program_seed = 1 + (seed / kSeedsWithSameStarts);
+  const bool can_share = !out.servers || has_setup(*out.servers);
+  if (can_share && !out.test->no_program_seed) out.test->program_seed = 1 + (seed / kSeedsWithSameStarts);
   if (!simulates_files(out)) out.disk_latency.reset();
   core::seal(out.group);
   return out;

@@ -79,3 +79,9 @@ class SharedSetup(Lab):
         run = self.replay(failure["first"][0]["file"], code=1)
         self.assertEqual(run.violated, {"server-ended"})
         self.assertEqual(run.lines()[0], NOTICE)
+
+    def test_a_search_keeps_a_program_seed_of_zero(self):
+        file = self.scenario(f"echo begun; {SECRET}", "rm secret", program_seed=None)
+        report = self.call("fuzz", file, "--set", "program_seed=0", "--crashes", "--json", code=1)
+        failure, = json.loads(report)["failures"]
+        self.assertEqual(self.replay(failure["first"][0]["file"], code=1).lines()[0], "begun")

@@ -51,7 +51,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
                   "For programs and servers: draw only these kinds of fault, as in crash,pause")
       ->type_name("KINDS");
   command.add_flag("--fresh-starts", options->fresh_starts,
-                   "Load programs and run `setup` anew for each run, instead of copying the result");
+                   "Reuse no loaded program and no result of `setup` from an earlier run");
   command.add_flag(
       "--shuffle", options->shuffle,
       "With a FILE of programs or servers: each run has a few of its faults, in any order and on any nodes");

@@ -121,7 +121,8 @@ Json scenario_json(const sim::Scenario& scenario) {
   json["nodes"] = nodes(scenario);
   if (scenario.test && scenario.test->program.size() == 1) json["program"] = scenario.test->program.front();
   if (scenario.test && scenario.test->program.size() > 1) json["program"] = scenario.test->program;
-  if (scenario.test && scenario.test->program_seed != 0) json["program_seed"] = scenario.test->program_seed;
+  if (scenario.test && (scenario.test->program_seed != 0 || scenario.test->no_program_seed))
+    json["program_seed"] = scenario.test->program_seed;
   if (scenario.test && !scenario.test->date.empty()) json["date"] = scenario.test->date;
   if (scenario.test && scenario.test->threads != sim::ThreadSwitches{})
     json["threads"] =
