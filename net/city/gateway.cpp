@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/apps/city/events.hpp"
+#include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
 
 namespace net {

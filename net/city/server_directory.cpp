@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "net/wire/json_value.hpp"
+
 namespace net {
 namespace {
 

@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "core/base/bad_input.hpp"
 #include "core/group/names.hpp"
 #include "sim/check/names.hpp"
 #include "sim/hunt/failure.hpp"

@@ -1,5 +1,7 @@
 #include "tools/remote/result_lookup.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include "tools/base/interrupt.hpp"
 
 namespace tools {

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "sim/text/group_text.hpp"
+#include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/trace/record_kinds.hpp"
 
