@@ -136,3 +136,5 @@ def case_results_that_no_member_has(lab):
         lab.start(2, 3)
 
     assert cas_across_a_snapshot(lab, restart_the_others) == (1, [None] * 3)
+    order = lab.call(f"tail --to {lab.at(3)} --count {lab.put(3, 'last')}").stdout
+    assert 1 <= order.count("submitted it before") <= 2  # the others are asked, but not again for each line
