@@ -57,7 +57,7 @@ def case_all_places_change_hands(lab, flags=""):
     lab.found(flags="--places 3")
     assert lab.kv(1, "put kept yes")[0] == 0
     members = list(ALL)
-    with Load(lab, 1, rate=200 if is_sanitized(lab.program) else 500) as load:
+    with Load(lab, 1, rate=500) as load:
         for new in range(4, 11):
             replace(lab, members, members[0], new)
     has_exactly(lab, members, load.acknowledged())
