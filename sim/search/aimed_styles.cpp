@@ -66,7 +66,7 @@ void draw_chase(Draft& draft) {
   When when = rare_message(draft, message, draft.random.one_in(4));
   if (observes_leaders(draft.out)) {
     when = {.kind = core::Kind::log, .plus = {}, .after = draft.begin, .log = draft.out.servers->observe.leader};
-    draft.add(At{draft.begin}, Isolate{{{.who = Atom::Who::leader}}}, draft.timeout * 4);
+    draft.add(At{draft.begin}, Isolate{current_leader()}, draft.timeout * 4);
   }
   const Duration latency = mean_of(draft.out.network.latency);
   const bool at_once = draft.random.one_in(3);

@@ -63,7 +63,7 @@ Target Draft::some_nodes(std::size_t most) {
 }
 
 Target Draft::minority() {
-  if (observes_leaders(out) && random.one_in(2)) return {{.who = Atom::Who::leader}};
+  if (observes_leaders(out) && random.one_in(2)) return current_leader();
   return some_nodes(std::max<std::size_t>(1, (nodes() - 1) / 2));
 }
 

@@ -9,6 +9,9 @@ namespace sim {
 inline Target everybody() {
   return {{.who = Atom::Who::all}};
 }
+inline Target current_leader() {
+  return {{.who = Atom::Who::leader}};
+}
 inline Target struck_node() {
   return {{.who = Atom::Who::it}};
 }

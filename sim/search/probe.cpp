@@ -13,6 +13,7 @@ namespace {
 
 using core::Kind;
 
+constexpr Duration kLongestTimeout = Duration::s(10);
 constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 constexpr std::string_view kWordSigns = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
@@ -89,7 +90,7 @@ class ProbeReader final : public core::RecordSink {
     std::ranges::sort(silences_);
     std::erase_if(silences_, [longest = silences_.back()](Duration one) { return one <= longest / 4; });
     const Duration median = silences_[silences_.size() / 2];
-    return std::clamp(kStep * ((median + kStep / 2).ns / kStep.ns), kStep * 2, Duration::s(10));
+    return std::clamp(kStep * ((median + kStep / 2).ns / kStep.ns), kStep * 2, kLongestTimeout);
   }
 
   bool has_clients_;
@@ -98,6 +99,31 @@ class ProbeReader final : public core::RecordSink {
   std::map<Member, Duration> talked_;
   std::vector<Duration> silences_;
   MomentCounter messages_, answers_, lines_, calls_, recovery_calls_;
+};
+
+// How long after the leader's isolation another node leads.
+class FailoverReader final : public core::RecordSink {
+ public:
+  FailoverReader(Duration from, Duration until) : from_{from}, until_{until} {}
+
+  void on(const core::Record& record) override {
+    if (record.kind != Kind::role || record.role != core::Role::leader) return;
+    const Duration now = record.at - core::Instant{};
+    if (now < from_)
+      leader_ = record.node;
+    else if (now < until_ && leader_ && record.node != leader_ && !failover_)
+      failover_ = now - from_;
+  }
+
+  // In whole seconds, rounded down, since it includes an election. Zero if there was none.
+  [[nodiscard]] Duration timeout() const {
+    return std::min(Duration::s(failover_.value_or(Duration{}).ns / Duration::s(1).ns), kLongestTimeout);
+  }
+
+ private:
+  Duration from_, until_;
+  std::optional<Member> leader_;
+  std::optional<Duration> failover_;
 };
 
 }  // namespace
@@ -133,14 +159,19 @@ std::string file_pattern(std::string_view file) {
 
 Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   constexpr std::uint64_t kMostMessages = 200'000;
+  constexpr Duration kLongestFailover = Duration::s(15);
   Scenario run = without_trouble(given);
   run.disk_latency = given.disk_latency;
   run.expect.at_most = {{Kind::send, kMostMessages}};
   if (given.file.empty()) run.test->stop = Duration::s(5);
   if (!awaits_readiness(given)) run.test->stop = std::min(run.test->stop, run.test->start + Duration::s(30));
-  const Duration isolation = run.test->stop + Duration::s(1);
+  const bool may_fail_over = observes_leaders(given) && given.group.size() > 1;
+  const Duration idle = run.test->stop + Duration::s(1);
+  const Duration isolation = idle + (may_fail_over ? kLongestFailover : Duration{});
   const Duration restart = isolation + (given.group.size() < 2 ? Duration{} : Duration::s(given.servers ? 10 : 20));
   run.duration = restart + Duration::s(3);
+  if (may_fail_over)
+    run.faults.push_back({.trigger = At{idle}, .action = Isolate{current_leader()}, .lasts = restart - idle});
   run.faults.push_back({.trigger = At{isolation}, .action = Isolate{everybody()}, .lasts = restart - isolation});
   if (const auto stop = gentlest_stop(kinds))
     run.faults.push_back({.trigger = At{restart}, .action = *stop, .lasts = Duration::ms(500)});
@@ -149,13 +180,15 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
         {.trigger = When{.kind = Kind::call, .nth = UINT64_MAX, .plus = {}}, .action = HealAll{}, .lasts = {}});
   core::seal(run.group);
   ProbeReader reader{run, isolation, restart};
+  FailoverReader failover{idle, isolation};
   Outcome outcome;
-  try_out(run, 1, &outcome, std::array<core::RecordSink*, 1>{&reader});
+  try_out(run, 1, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
   Probe probe = reader.result();
   if (outcome.programs.ready_at != core::Instant::never())
     probe.ready_by = Duration::ms(outcome.programs.ready_at.ns / 1'000'000 * 5 / 4);
   probe.serves_by = std::max(Duration::ms(probe.serves_by.ns / 1'000'000), probe.ready_by);
   if (given.servers) probe.timeout = std::clamp(probe.timeout, Duration::s(1), Duration::s(4));
+  probe.timeout = std::max(probe.timeout, failover.timeout());  // heartbeats can hide a longer timer
   return probe;
 }
 

@@ -24,8 +24,9 @@ struct Probe {
   Moments calls{}, recovery_calls{};  // that change the disk, by type and file: under load, and after a restart
 };
 
-// Runs the load without faults. When no request is open, it cuts all nodes off from each other: what they send then
-// shows their timers. At last it restarts them, if that is allowed. REQUIRES: the scenario has a test that can run.
+// Runs the load without faults. When no request is open, it isolates the leader, if that is observed, to time a
+// failover. Then it cuts all nodes off from each other: what they send shows their timers. At last it restarts them, if
+// that is allowed. REQUIRES: the scenario has a test that can run.
 Probe probe_programs(const Scenario& given, const FaultKinds& kinds);
 
 // For all lines or files that differ only in their numbers.

@@ -160,8 +160,7 @@ void draw_pauses(Draft& draft) {
   const bool cuts = draft.allows(FaultKind::partition) && draft.random.one_in(2);
   std::size_t node = draft.any_node();
   for (Duration at = draft.begin + draft.timeout; at < draft.until; node = (node + 1) % draft.nodes()) {
-    const Target who =
-        observes_leaders(draft.out) ? Target{{.who = Atom::Who::leader}} : only(static_cast<Member>(node));
+    const Target who = observes_leaders(draft.out) ? current_leader() : only(static_cast<Member>(node));
     const Duration lasts = std::min(draft.random.span(draft.timeout * 2, draft.timeout * 4), kLongestPause);
     if (cuts) draft.add(At{at}, Isolate{who}, lasts + draft.timeout / 2);
     draft.add(At{at}, Pause{who}, lasts);
