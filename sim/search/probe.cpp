@@ -6,6 +6,7 @@
 #include "sim/check/outages.hpp"
 #include "sim/hunt/failure.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/units.hpp"
 #include "sim/search/draft.hpp"
 
 namespace sim {
@@ -13,7 +14,7 @@ namespace {
 
 using core::Kind;
 
-constexpr Duration kLongestTimeout = Duration::s(10);
+constexpr Duration kLongestTimeout = Duration::s(10), kLongestFailover = Duration::s(15);
 constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 constexpr std::string_view kWordSigns = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
@@ -120,6 +121,16 @@ class FailoverReader final : public core::RecordSink {
     return std::min(Duration::s(failover_.value_or(Duration{}).ns / Duration::s(1).ns), kLongestTimeout);
   }
 
+  [[nodiscard]] std::string warning() const {
+    if (failover_) return {};
+    const std::string begin = "faults may be too short for a failover: ";
+    if (!leader_)
+      return begin + "the probe saw no leader within " + show(from_) +
+             "; if the servers start slowly, add `observe.ready`";
+    return begin + "no other node led within " + show(until_ - from_) +
+           " of the leader's isolation; if one should, shorten the servers' timers";
+  }
+
  private:
   Duration from_, until_;
   std::optional<Member> leader_;
@@ -159,7 +170,6 @@ std::string file_pattern(std::string_view file) {
 
 Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   constexpr std::uint64_t kMostMessages = 200'000;
-  constexpr Duration kLongestFailover = Duration::s(15);
   Scenario run = without_trouble(given);
   run.disk_latency = given.disk_latency;
   run.expect.at_most = {{Kind::send, kMostMessages}};
@@ -189,6 +199,7 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   probe.serves_by = std::max(Duration::ms(probe.serves_by.ns / 1'000'000), probe.ready_by);
   if (given.servers) probe.timeout = std::clamp(probe.timeout, Duration::s(1), Duration::s(4));
   probe.timeout = std::max(probe.timeout, failover.timeout());  // heartbeats can hide a longer timer
+  if (may_fail_over) probe.warning = failover.warning();
   return probe;
 }
 

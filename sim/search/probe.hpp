@@ -22,6 +22,7 @@ struct Probe {
   Moments answers{};                  // that acknowledge a change
   Moments lines{};                    // by their words
   Moments calls{}, recovery_calls{};  // that change the disk, by type and file: under load, and after a restart
+  std::string warning{};              // why `timeout` may be too short, or empty
 };
 
 // Runs the load without faults. When no request is open, it isolates the leader, if that is observed, to time a

@@ -44,6 +44,7 @@ sim::ProgramSearch plan_search(const sim::Scenario& given, const FuzzOptions& op
   if (const std::string note = kinds_left_out(given, search.kinds); !note.empty()) warnings.insert(note);
   for (const std::string& advice : advice_on_kinds(given, search.kinds)) warnings.insert(advice);
   search.probe = probe_programs(given, search.kinds);
+  if (!search.probe.warning.empty()) warnings.insert(search.probe.warning);
   search.given.test->ready_by = search.probe.ready_by;
   std::cerr << "faults are scaled to a timeout of " << sim::show(search.probe.timeout) << '\n'
             << "styles: " << styles_of(search) << '\n';
