@@ -11,6 +11,17 @@ namespace {
 
 constexpr Duration kLongestPause = Duration::s(8);  // a node that has just started has 10 s to answer
 
+// Servers have answered before the first fault, so their pauses need no limit unless the run restarts one.
+// REQUIRES: no stop is drawn later.
+Duration longest_pause(const Draft& draft) {
+  const auto stops = [](const Fault& fault) {
+    return std::holds_alternative<Crash>(fault.action) || std::holds_alternative<Remove>(fault.action);
+  };
+  const Scenario& run = draft.out;
+  const bool may_be_starting = !run.servers || run.servers->restart_after || std::ranges::any_of(run.faults, stops);
+  return may_be_starting ? kLongestPause : Duration::forever();
+}
+
 enum class Trouble : std::uint8_t { isolate, partition, cut, link, pause, drift, step, stop };
 using Troubles = std::vector<Trouble>;
 
@@ -63,7 +74,7 @@ void add_trouble(Draft& draft, Trouble trouble, const Target& who, Duration at, 
     case Trouble::isolate:
       return draft.add(At{at}, Isolate{who}, lasts);
     case Trouble::pause:
-      return draft.add(At{at}, Pause{who}, std::min(lasts, kLongestPause));
+      return draft.add(At{at}, Pause{who}, std::min(lasts, draft.may_stop() ? kLongestPause : longest_pause(draft)));
     case Trouble::drift:
       return draft.add(At{at}, ClockFault{who, static_cast<std::int32_t>(draft.random.between(-50'000, 50'000)), {}},
                        lasts);
@@ -153,15 +164,19 @@ void draw_chain(Draft& draft) {
 }
 
 // A node sleeps until the others have gone on without it. It wakes to waiting requests, often before it hears of that.
+// An adapter may take one request at a time, and then spends that moment on those that have expired. So every other run
+// of servers keeps that backlog short.
 void draw_pauses(Draft& draft) {
   draft.last_for(10);
   TestLoad& test = *draft.out.test;
-  test.concurrency = std::max(test.concurrency, static_cast<std::uint32_t>(draft.nodes()) * 8);
+  const bool short_backlog = draft.out.servers && draft.turn % 2 == 0;
+  const Duration shortest = short_backlog ? draft.timeout : draft.timeout * 2;
+  if (!short_backlog) test.concurrency = std::max(test.concurrency, static_cast<std::uint32_t>(draft.nodes()) * 8);
   const bool cuts = draft.allows(FaultKind::partition) && draft.random.one_in(2);
   std::size_t node = draft.any_node();
   for (Duration at = draft.begin + draft.timeout; at < draft.until; node = (node + 1) % draft.nodes()) {
     const Target who = observes_leaders(draft.out) ? current_leader() : only(static_cast<Member>(node));
-    const Duration lasts = std::min(draft.random.span(draft.timeout * 2, draft.timeout * 4), kLongestPause);
+    const Duration lasts = std::min(draft.random.span(shortest, shortest * 2), longest_pause(draft));
     if (cuts) draft.add(At{at}, Isolate{who}, lasts + draft.timeout / 2);
     draft.add(At{at}, Pause{who}, lasts);
     at = at + lasts + draft.timeout;
@@ -203,7 +218,7 @@ void favour(Draft& draft, Member node) {
     if (restarts) {  // its timer runs out first
       draft.add(At{at}, Crash{only(one), stop->power_off}, one == node ? Duration::ms(20) : draft.timeout);
     } else if (one != node && draft.allows(FaultKind::pause)) {
-      const Duration lasts = std::min(draft.timeout * 5 / 2, kLongestPause);
+      const Duration lasts = std::min(draft.timeout * 5 / 2, longest_pause(draft));
       draft.add(At{at}, Pause{only(one)}, lasts);
       at = at + lasts + draft.timeout / 2;
     }
