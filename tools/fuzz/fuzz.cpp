@@ -18,6 +18,7 @@
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/status_line.hpp"
 #include "tools/base/terminal.hpp"
+#include "tools/fuzz/excuses.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
 #include "tools/fuzz/learner.hpp"
 #include "tools/fuzz/saved_failures.hpp"
@@ -97,12 +98,6 @@ std::string progress_text(const CampaignStats& stats, double seconds) {
   return out;
 }
 
-bool mostly_says_nothing(const CampaignStats& stats) {
-  constexpr std::uint64_t kLeastRuns = 16;
-  const auto excused = stats.notes.find(kTooFewAnswers);
-  return stats.runs >= kLeastRuns && excused != stats.notes.end() && excused->second * 4 > stats.runs * 3;
-}
-
 // Adds up the results; after Ctrl-C those of the first runs, without a gap.
 void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const sim::ProgramSearch* base,
              CampaignStats& stats) {
@@ -139,7 +134,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     return plan.test ? tests.run(drawn, seed, place == 0) : run_drawn(std::move(drawn), seed, place == 0);
   };
   work.use = [&](FuzzRun run) {
-    if (run.excused && mostly_says_nothing(stats)) run.failure = run.excused;
+    if (run.excused && is_excused_too_often(run, stats)) run.failure = run.excused;
     stats.add(run);
     // A wrong program fails again and again, and each run takes long.
     enough = (plan.test || options.first) && stats.failed() >= plan.keep;

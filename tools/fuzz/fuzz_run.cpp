@@ -5,10 +5,10 @@
 #include "core/base/rng.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_faults.hpp"
-#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/world/send_limit.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/fuzz/excuses.hpp"
 #include "tools/fuzz/program_coverage.hpp"
 #include "tools/maelstrom/other_model.hpp"
 
@@ -66,40 +66,6 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
       "the same scenario and seed gave the digests " + outcome.digest.hex() + " and " + again.digest.hex()};
 }
 
-// If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
-// about the programs. Nor does it if that is for the seed: a short test may have no write that could succeed.
-bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
-  if (!run.failure || !scenario.test) return false;
-  const core::Duration trouble = first_trouble(scenario);
-  const bool too_early = trouble >= scenario.test->ready_by && core::Instant{} + trouble < outcome.programs.ready_at;
-  const bool unready = too_early || run.failure->signature == "never-ready";
-  const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
-  const bool of_end = run.failure->signature == "expect delivered" || run.failure->signature == "expect final_leader";
-  const bool unreachable = of_end && (run.failure->reason == "no event" || !outcome.judgement.connected_at_end);
-  if (!unready && !undecided && !unreachable && run.failure->signature != "nothing-answered" &&
-      run.failure->signature != "pattern-unmatched")
-    return false;
-  const sim::Scenario calm = sim::without_trouble(scenario);
-  const std::uint64_t seeds = run.failure->signature == "nothing-answered" ? 3 : 1;
-  for (std::uint64_t other = 0; other < seeds; ++other)
-    if (!sim::try_out(calm, scenario.seed + other)) return true;
-  return false;
-}
-
-// The pattern is right, since it matches without faults. So it is the servers that have elected nobody.
-bool blame_missing_leader(const sim::Outcome& outcome, FuzzRun& run) {
-  if (run.failure->signature != "pattern-unmatched") return false;
-  sim::Scenario tolerant = *run.scenario;
-  tolerant.expect.tolerated.push_back(run.failure->signature);
-  const std::optional<sim::Failure> other = failure_of(tolerant, outcome);
-  if (!other || other->signature != "expect leader_within" ||
-      outcome.judgement.longest_leaderless <= tolerant.expect.leader_within)
-    return false;
-  run.failure = other;
-  run.scenario = std::make_shared<const sim::Scenario>(std::move(tolerant));
-  return true;
-}
-
 void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   run.simulated = outcome.end - core::Instant{};
   run.recovery_needs = outcome.judgement.recovery_needs;
@@ -152,13 +118,9 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    if (says_nothing(scenario, outcome, run) && !blame_missing_leader(outcome, run)) {
-      run.warnings.insert(kTooFewAnswers);
-      run.notes[kTooFewAnswers] = 1;
-      std::swap(run.failure, run.excused);
-    } else if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway) {
+    excuse_if_untested(scenario, outcome, run);
+    if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
       compare(scenario, shortcuts, outcome, run);
-    }
     if (run.failure && outcome.count(core::Kind::loss) > 0)
       if (const auto advice = advice_on_model(scenario, scenario.seed)) run.failure->detail += "\n  " + *advice;
   } catch (const CutShort&) {

@@ -28,7 +28,7 @@ struct FuzzRun {
   std::uint64_t seed = 1;  // in the campaign; a Learner gives the scenario another one
   std::shared_ptr<const sim::Scenario> scenario;
   std::optional<sim::Failure> failure;
-  std::optional<sim::Failure> excused;  // by kTooFewAnswers
+  std::optional<sim::Failure> excused;  // see excuses.hpp
   core::Duration simulated;
   core::Duration recovery_needs;  // see sim::Judgement
   std::uint64_t events = 0;

@@ -1,0 +1,97 @@
+#include "tools/fuzz/excuses.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/scenario/late_faults.hpp"
+
+namespace tools {
+namespace {
+
+// The note of a run in which no leader may have had to step down. All other rules are judged.
+constexpr const char* kNoFollower = "not tested: `observe.follower` matched no line";
+
+sim::Scenario tolerating_unmatched(sim::Scenario scenario) {
+  std::vector<std::string>& rules = scenario.expect.tolerated;
+  if (std::ranges::count(rules, "pattern-unmatched") == 0) rules.emplace_back("pattern-unmatched");
+  return scenario;
+}
+
+bool only_follower_is_unmatched(const sim::Outcome& outcome) {
+  std::vector<std::string> patterns;
+  for (const sim::Violation& violation : outcome.judgement.violations)
+    if (violation.invariant == "pattern-unmatched") patterns.push_back(violation.condition);
+  return patterns.size() == 1 && patterns.front().starts_with("observe.follower:");
+}
+
+// Many servers print that line only when a leader steps down, and the drawn faults need not cause that.
+void excuse_missing_follower(const sim::Outcome& outcome, FuzzRun& run) {
+  if (!run.failure || !only_follower_is_unmatched(outcome)) return;
+  sim::Scenario tolerant = tolerating_unmatched(*run.scenario);
+  run.notes[kNoFollower] = 1;
+  if (const std::optional<sim::Failure> other = failure_of(tolerant, outcome)) {
+    run.failure = other;
+    run.scenario = std::make_shared<const sim::Scenario>(std::move(tolerant));
+  } else {
+    std::swap(run.failure, run.excused);
+  }
+}
+
+bool passes_without_trouble(const sim::Scenario& scenario, std::uint64_t seed) {
+  const sim::Scenario calm = sim::without_trouble(scenario);
+  sim::Outcome outcome;
+  if (!sim::try_out(calm, seed, &outcome)) return true;
+  return only_follower_is_unmatched(outcome) && !failure_of(tolerating_unmatched(calm), outcome);
+}
+
+// If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
+// about the programs. Nor does it if that is for the seed: a short test may have no write that could succeed.
+bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
+  if (!run.failure || !scenario.test) return false;
+  const core::Duration trouble = first_trouble(scenario);
+  const bool too_early = trouble >= scenario.test->ready_by && core::Instant{} + trouble < outcome.programs.ready_at;
+  const bool unready = too_early || run.failure->signature == "never-ready";
+  const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
+  const bool of_end = run.failure->signature == "expect delivered" || run.failure->signature == "expect final_leader";
+  const bool unreachable = of_end && (run.failure->reason == "no event" || !outcome.judgement.connected_at_end);
+  if (!unready && !undecided && !unreachable && run.failure->signature != "nothing-answered" &&
+      run.failure->signature != "pattern-unmatched")
+    return false;
+  const std::uint64_t seeds = run.failure->signature == "nothing-answered" ? 3 : 1;
+  for (std::uint64_t other = 0; other < seeds; ++other)
+    if (passes_without_trouble(scenario, scenario.seed + other)) return true;
+  return false;
+}
+
+// The pattern is right, since it matches without faults. So it is the servers that have elected nobody.
+bool blame_missing_leader(const sim::Outcome& outcome, FuzzRun& run) {
+  if (run.failure->signature != "pattern-unmatched") return false;
+  sim::Scenario tolerant = tolerating_unmatched(*run.scenario);
+  const std::optional<sim::Failure> other = failure_of(tolerant, outcome);
+  if (!other || other->signature != "expect leader_within" ||
+      outcome.judgement.longest_leaderless <= tolerant.expect.leader_within)
+    return false;
+  run.failure = other;
+  run.scenario = std::make_shared<const sim::Scenario>(std::move(tolerant));
+  return true;
+}
+
+}  // namespace
+
+void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun& run) {
+  excuse_missing_follower(outcome, run);
+  if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run)) return;
+  run.warnings.insert(kTooFewAnswers);
+  run.notes = {{kTooFewAnswers, 1}};
+  std::swap(run.failure, run.excused);
+}
+
+bool is_excused_too_often(const FuzzRun& run, const CampaignStats& stats) {
+  constexpr std::uint64_t kLeastRuns = 16;
+  const auto runs_with = [&](const char* note) { return stats.notes.contains(note) ? stats.notes.at(note) : 0; };
+  if (stats.runs < kLeastRuns) return false;
+  if (run.notes.contains(kTooFewAnswers)) return runs_with(kTooFewAnswers) * 4 > stats.runs * 3;
+  return runs_with(kNoFollower) + runs_with(kTooFewAnswers) >= stats.runs;
+}
+
+}  // namespace tools
