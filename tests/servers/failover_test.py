@@ -3,7 +3,7 @@ import json
 import re
 import subprocess
 
-from lab import BELLWETHER, Lab
+from lab import BELLWETHER, SHIPPED, Lab
 
 STANDBY = """
     link = socket.socket(type=socket.SOCK_DGRAM)
@@ -25,10 +25,19 @@ STANDBY = """
     """
 
 
+def longest_pause(files):
+    lengths = re.findall(r"pause: .*for: (\d+)(m?)s", "".join(files))
+    return max(int(number) / (1000 if milli else 1) for number, milli in lengths)
+
+
 class Failover(Lab):
-    def standby(self, wait, epoch, source=STANDBY):
+    def standby(self, wait, epoch=2, source=STANDBY, **patterns):
         return self.write(source, nodes=2, duration="40s", env={"WAIT": str(wait), "EPOCH": str(epoch)},
-                          observe={"leader": r"leads in (?<epoch>\d+)"})
+                          observe={"leader": r"leads in (?<epoch>\d+)"} | patterns)
+
+    def search(self, file, runs=3, faults="partition", code=0):
+        flags = ["--faults", faults, "--runs", runs, "--no-shrink", "--json"]
+        return json.loads(self.call("fuzz", file, *flags, code=code))
 
     def timeout_of(self, file):
         done = subprocess.run([BELLWETHER, "fuzz", file, "--runs", "1", "--no-shrink"], cwd=self.directory,
@@ -36,16 +45,52 @@ class Failover(Lab):
         return re.search(r"timeout of (\w+)", done.stderr)[1]
 
     def test_a_bug_of_a_slow_failover_is_found_and_the_right_twin_passes(self):
-        flags = ["--faults", "partition", "--runs", 3, "--no-shrink", "--json"]
-        failure, = json.loads(self.call("fuzz", self.standby(12.5, epoch=1), *flags, code=1))["failures"]
-        self.assertEqual(failure["signature"], "epoch_leader")
-        self.call("fuzz", self.standby(12.5, epoch=2), *flags)
+        for faults in "partition", "pause":
+            with self.subTest(faults):
+                failure, = self.search(self.standby(12.5, epoch=1), runs=10, faults=faults, code=1)["failures"]
+                self.assertEqual(failure["signature"], "epoch_leader")
+                self.search(self.standby(12.5), runs=10, faults=faults)
 
     def test_the_timeout_follows_the_failover_within_its_limits(self):
         for wait, timeout in [(0.6, "1s"), (6.5, "6s"), (13.5, "10s"), (18, "1s"), (999, "1s")]:
             with self.subTest(wait):
-                self.assertEqual(self.timeout_of(self.standby(wait, epoch=2)), timeout)
+                self.assertEqual(self.timeout_of(self.standby(wait)), timeout)
 
     def test_a_new_epoch_of_the_same_leader_is_no_failover(self):
         source = STANDBY.replace("if not leads and", 'if NAME == "n1" and')
-        self.assertEqual(self.timeout_of(self.standby(6.5, epoch=2, source=source)), "1s")
+        self.assertEqual(self.timeout_of(self.standby(6.5, source=source)), "1s")
+
+    def test_pauses_vary_their_backlog_and_are_short_beside_restarts(self):
+        (self.directory / "echo.py").write_text("from adapter import serve\nserve(lambda one: {'echo': one['echo']})")
+        file = self.write(STANDBY, nodes=2, duration="40s", program="python3 -S echo.py",
+                          env={"WAIT": "6.5", "EPOCH": "2", "PYTHONPATH": str(SHIPPED)},
+                          workload=[{"test": "echo", "rate": "1/s"}], observe={"leader": "leads", "never": "leads"})
+        self.call("fuzz", file, "--faults", "pause,crash", "--runs", 27, "--keep", 27, "--no-shrink", code=1)
+        runs = [one.read_text() for one in (self.directory / "fuzz-out").glob("*.yaml")]
+        self.assertEqual({"concurrency: 16" in run for run in runs if "style pauses" in run}, {False, True})
+        self.assertEqual(longest_pause(run for run in runs if "crash:" in run), 8)
+        self.assertGreater(longest_pause(runs), 12)
+
+    def test_a_probe_without_a_failover_is_reported(self):
+        self.assertNotIn("failover", str(self.search(self.standby(3), runs=1)["warnings"]))
+        self.assertIn("no other node led within 15s", str(self.search(self.standby(999), runs=1)["warnings"]))
+        late = self.standby(3, source="\n    time.sleep(35)" + STANDBY)
+        self.assertIn("saw no leader", str(self.search(late, runs=1)["warnings"]))
+
+    def test_a_follower_pattern_need_not_match_in_each_run(self):
+        source = STANDBY + '    NAME == "n1" and time.monotonic() - heard > 3 and print("steps down", flush=True)'
+        report = self.search(self.standby(3, source=source, follower="steps down"), runs=20, faults="partition,clock")
+        self.assertIn(report["notes"]["not tested: `observe.follower` matched no line"], range(1, 20))
+        self.assertEqual(report["tested"]["epoch_leader"], 20)
+
+    def test_a_follower_pattern_that_never_matches_fails(self):
+        report = self.search(self.standby(3, follower="misspelled"), runs=20, code=1)
+        self.assertEqual(report["runs"], 17)
+        self.assertIn("✗ pattern-unmatched", self.call("run", report["failures"][0]["first"][0]["file"], code=1))
+
+    def test_an_unmatched_follower_pattern_hides_no_other_failure(self):
+        failure, = self.search(self.standby(3, epoch=1, follower="absent"), code=1)["failures"]
+        self.assertEqual(failure["signature"], "epoch_leader")
+        self.call("run", failure["first"][0]["file"], "--set", "env.EPOCH=2")
+        failure, = self.search(self.standby(3, follower="absent", deliver="got (?<event>.*)"), code=1)["failures"]
+        self.assertEqual(failure["signature"], "pattern-unmatched")
