@@ -41,7 +41,7 @@ class Failover(Lab):
 
     def timeout_of(self, file):
         done = subprocess.run([BELLWETHER, "fuzz", file, "--runs", "1", "--no-shrink"], cwd=self.directory,
-                              capture_output=True, text=True, timeout=500)
+                              capture_output=True, text=True, timeout=500, check=True)
         return re.search(r"timeout of (\w+)", done.stderr)[1]
 
     def test_a_bug_of_a_slow_failover_is_found_and_the_right_twin_passes(self):
@@ -58,7 +58,9 @@ class Failover(Lab):
 
     def test_a_new_epoch_of_the_same_leader_is_no_failover(self):
         source = STANDBY.replace("if not leads and", 'if NAME == "n1" and')
-        self.assertEqual(self.timeout_of(self.standby(6.5, source=source)), "1s")
+        file = self.standby(6.5, source=source)
+        self.assertEqual(self.timeout_of(file), "1s")
+        self.assertIn("no other node led", str(self.search(file, runs=1)["warnings"]))
 
     def test_pauses_vary_their_backlog_and_are_short_beside_restarts(self):
         (self.directory / "echo.py").write_text("from adapter import serve\nserve(lambda one: {'echo': one['echo']})")
