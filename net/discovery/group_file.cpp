@@ -1,14 +1,10 @@
 #include "net/discovery/group_file.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <cstring>
 #include <fstream>
 #include <sstream>
 
 #include "core/order/snapshot.hpp"
+#include "net/store/disk_file.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
@@ -79,36 +75,6 @@ std::string text_of(const GroupFile& file) {
   return json.dump(2) + "\n";
 }
 
-// An open file or folder.
-class Opened {
- public:
-  Opened(const std::filesystem::path& path, int flags)
-      : path_{path}, number_{open(path.c_str(), flags | O_CLOEXEC, 0644)} {
-    if (number_ < 0) fail("opened");
-  }
-  ~Opened() { close(number_); }
-  Opened(const Opened&) = delete;
-  Opened& operator=(const Opened&) = delete;
-
-  void write(std::string_view bytes) const {
-    while (!bytes.empty()) {
-      const ssize_t done = ::write(number_, bytes.data(), bytes.size());
-      if (done < 0) fail("written");
-      bytes.remove_prefix(static_cast<std::size_t>(done));
-    }
-  }
-  void sync() const {
-    if (fsync(number_) != 0) fail("written");
-  }
-
- private:
-  [[noreturn]] void fail(const std::string& what) const {
-    throw GroupFileError(path_.string() + ": cannot be " + what + ": " + std::strerror(errno));
-  }
-  std::filesystem::path path_;
-  int number_;
-};
-
 struct OneFile {
   std::optional<GroupFile> content;
   std::string problem;  // why there is none
@@ -126,19 +92,6 @@ OneFile read_one(const std::filesystem::path& file) {
   } catch (const BadValue& bad) {
     return {{}, bad.what()};
   }
-}
-
-void write_one(const std::filesystem::path& file, const std::string& text) {
-  const std::filesystem::path fresh = file.string() + ".new";
-  {
-    const Opened out(fresh, O_WRONLY | O_CREAT | O_TRUNC);
-    out.write(text);
-    out.sync();
-  }
-  std::error_code error;
-  std::filesystem::rename(fresh, file, error);
-  if (error) throw GroupFileError(file.string() + ": cannot be replaced: " + error.message());
-  Opened(file.parent_path(), O_RDONLY | O_DIRECTORY).sync();
 }
 
 std::filesystem::path copy_of(const std::filesystem::path& file) {
@@ -166,8 +119,8 @@ std::optional<GroupFile> read_group_file(const std::filesystem::path& file, std:
 
 void write_group_file(const std::filesystem::path& file, const GroupFile& content) {
   const std::string text = text_of(content);
-  write_one(copy_of(file), text);
-  write_one(file, text);
+  replace_file(copy_of(file), text, kPublicFile);
+  replace_file(file, text, kPublicFile);
 }
 
 }  // namespace net

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "net/discovery/bootstrap.hpp"
+#include "net/store/store_error.hpp"
 
 namespace net {
 
@@ -32,7 +33,7 @@ struct GroupFileError : std::runtime_error {
 // Nothing: there is no file. `damage` tells why the copy was used; it is not changed if it was not. Throws
 // GroupFileError.
 std::optional<GroupFile> read_group_file(const std::filesystem::path& file, std::string& damage);
-// The file is on disk when it returns. Throws GroupFileError.
+// The file is on disk when it returns. Throws StoreError.
 void write_group_file(const std::filesystem::path& file, const GroupFile& content);
 
 }  // namespace net

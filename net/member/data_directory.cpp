@@ -17,7 +17,6 @@
 #include "net/store/event_history.hpp"
 #include "net/store/private_path.hpp"
 #include "net/store/set_aside.hpp"
-#include "net/store/sync_path.hpp"
 
 namespace tools {
 namespace {
@@ -68,22 +67,21 @@ net::Backup read_restore_file(const fs::path& folder, net::BackupReader::OnHisto
 
 }  // namespace
 
+// An empty folder may be from a start at which one of these syncs has failed.
 void make_folders(const fs::path& folder) {
   std::error_code error, ignored;
-  fs::path existing = fs::absolute(folder, ignored);
-  std::vector<fs::path> parents;
-  while (!fs::exists(existing, ignored) && existing.has_relative_path())
-    parents.push_back(existing = existing.parent_path());
   if (fs::create_directories(folder, error)) fs::permissions(folder, fs::perms::owner_all, ignored);
   if (error) throw BadInput("bellwether: " + folder.string() + ": cannot be made: " + error.message() + kAdvice);
-  for (const fs::path& parent : parents)
-    if (access(parent.c_str(), R_OK) == 0) net::sync_path(parent);
+  if (!fs::is_empty(folder, ignored)) return;
+  for (fs::path inner = fs::absolute(folder, ignored); inner.has_relative_path(); inner = inner.parent_path())
+    if (access(inner.parent_path().c_str(), R_OK | W_OK) == 0) net::sync_folder(inner.parent_path());
 }
 
 DataDirectory::DataDirectory(const NodeOptions& options, Log log)
     : path_{options.data},
       copied_{options.moved ? net::CopiedStore::use : net::CopiedStore::refuse},
       log_{std::move(log)},
+      durable_{options.settings.storage == core::Storage::durable},
       history_bytes_{options.output.history_mb << 20} {
   make_folders(path_);
   for (const char* name : {"", "lock", "group.json", "group.json.copy", "peers.seen", "history"})
@@ -135,7 +133,7 @@ void DataDirectory::load_identity(const NodeOptions& options) {
 }
 
 void DataDirectory::check_store(const NodeOptions& options) const {
-  if (options.settings.storage != core::Storage::durable) {
+  if (!durable_) {
     if (!fs::exists(path_ / "store.db")) return;
     throw BadInput(path_.string() +
                    ": this node keeps its state here, and would lose it; start it with --storage durable");
@@ -144,6 +142,13 @@ void DataDirectory::check_store(const NodeOptions& options) const {
   const core::Config config = founded ? net::config_of(*file.bootstrap.config, options.settings) : core::Config{};
   const auto snapshot = net::Store::peek_snapshot(path_ / "store.db", copied_, config.size());
   if (snapshot && founded) refuse_changed_settings(path_, config, *snapshot);
+}
+
+net::OnFailedWrite DataDirectory::on_failed_write() const {
+  if (durable_) return {};
+  return [log = log_, told = false](const net::StoreError& error) mutable {
+    if (!std::exchange(told, true)) log(std::string(error.what()) + "; the node keeps in memory what it cannot write");
+  };
 }
 
 void DataDirectory::give_up_place() {
@@ -159,7 +164,7 @@ bool DataDirectory::awaits_restore() const {
 
 // Can be repeated after a crash, until the group's file has a start.
 void DataDirectory::restore(RecoveredState& state, const core::Config& config, core::Member self) {
-  fs::remove_all(path_ / "history");
+  net::remove_path(path_ / "history");
   net::EventHistory history{path_ / "history", history_bytes_};
   net::Backup backup = read_restore_file(path_, [&](std::span<const core::Entry> entries) { history.fill(entries); });
   if (backup.snapshot != nullptr) refuse_changed_settings(path_, config, backup.snapshot->state);
@@ -174,7 +179,6 @@ void DataDirectory::restore(RecoveredState& state, const core::Config& config, c
   net::take_up(state.durable, made);
   state.durable.snapshot = made.state.snapshot;  // the store knows its chunks
   state.store = std::move(made.store);
-  syncfs(lock_);  // no other member has the history
 }
 
 RecoveredState DataDirectory::recover(const core::Config& config, core::Member self) {
@@ -197,7 +201,7 @@ RecoveredState DataDirectory::recover(const core::Config& config, core::Member s
   file.incarnation = state.incarnation;
   file.bootstrap.lost_state = false;
   save();
-  if (file.bootstrap.founded && file.bootstrap.config->restores > 0) fs::remove(path_ / net::kRestoreFile);
+  if (file.bootstrap.founded && file.bootstrap.config->restores > 0) net::remove_path(path_ / net::kRestoreFile);
   return state;
 }
 

@@ -22,7 +22,7 @@ struct RecoveredState {
   core::DiskPosition position;
 };
 
-// The name of each new folder is on the disk, too. Throws BadInput.
+// The name of each new folder is on the disk, too. Throws BadInput and net::StoreError.
 void make_folders(const std::filesystem::path& folder);
 
 class DataDirectory {
@@ -41,6 +41,8 @@ class DataDirectory {
   [[nodiscard]] std::uint64_t last_boot() const { return last_boot_; }
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   void save() const { net::write_group_file(path_ / "group.json", file); }
+  // For the history and peers.seen. A durable member ends if it cannot write them; a volatile one would lose more so.
+  [[nodiscard]] net::OnFailedWrite on_failed_write() const;
 
   // The group has given the member's place away. The node is a newcomer again, and its store will be set aside.
   void give_up_place();
@@ -61,6 +63,7 @@ class DataDirectory {
   std::filesystem::path path_;
   net::CopiedStore copied_;
   Log log_;
+  bool durable_;
   std::uint64_t history_bytes_, last_boot_ = 0;
   int lock_ = -1;
 };

@@ -11,9 +11,9 @@ DeliveredEvents::DeliveredEvents(const core::Node& node, const core::Config& con
                                  bool is_new)
     : node_{node}, config_{config}, history_{std::move(history)}, recorded_{node.parts().log.delivered()} {
   if (is_new) history_.clear();
-  // The last process may have ended between a snapshot and the history of it.
+  // The last process may have ended between a snapshot and the history of it, or by a failed sync of that.
   const core::Log& log = node.log();
-  history_.check_newest(log.base().seq, log.size());
+  history_.remove_newest(log.base().seq, log.size());
   for (core::Seq seq = log.base().seq + 1; seq <= recorded_; ++seq)
     history_.add(seq, log.at(seq).epoch, *log.at(seq).event);
   history_.flush();
@@ -63,6 +63,17 @@ const core::Event* DeliveredEvents::at(core::Seq seq) const {
 core::Seq DeliveredEvents::first_missing(core::Seq from) const {
   const core::Seq missing = history_.first_missing(from), base = node_.log().base().seq;
   return missing <= base && base <= recorded_ ? missing : 0;
+}
+
+net::Json DeliveredEvents::gaps() const {
+  constexpr std::size_t kMostGaps = 100;
+  net::Json gaps = net::Json::array();
+  for (core::Seq first = first_missing(history_.next_after(0)); first != 0 && gaps.size() < kMostGaps;) {
+    const core::Seq next = std::min(history_.next_after(first), node_.log().base().seq + 1);
+    gaps.push_back({{"first", first}, {"last", next - 1}});
+    first = first_missing(next);
+  }
+  return gaps;
 }
 
 // The entries have only what consumers get: no epoch, and no causes.

@@ -26,6 +26,8 @@ class DeliveredEvents {
 
   // The first event from this one on that the history lacks, and that the log has dropped; 0: there is none.
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
+  // The first ranges of such events after the oldest that the history has, for the status.
+  [[nodiscard]] net::Json gaps() const;
   // Takes another node's `events`, which begin with this missing one. Returns the number after the last that it has
   // taken. Throws net::BadValue.
   core::Seq fill(core::Seq first, const net::Json& events);

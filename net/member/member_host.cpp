@@ -17,6 +17,10 @@ constexpr int kHandoverChecks = 20;
 
 constexpr std::size_t kMostWaitingEvents = 10'000, kMostWaitingBytes = 16 << 20;
 
+[[noreturn]] void refuse_to_start(const net::StoreError& unusable) {
+  throw tools::BadInput(std::string("bellwether: ") + unusable.what());
+}
+
 }  // namespace
 
 MemberHost::MemberHost(Setup setup) : setup_{std::move(setup)} {
@@ -27,10 +31,10 @@ void MemberHost::open() {
   std::unique_ptr<Life> life;
   try {
     life = std::make_unique<Life>(setup_);
-  } catch (const net::StoreError& unusable) {  // before anything was written
-    throw tools::BadInput(std::string("bellwether: ") + unusable.what());
+    life->session = setup_.session({life->io, setup_.options, life->data, setup_.log, *this});
+  } catch (const net::StoreError& unusable) {
+    refuse_to_start(unusable);
   }
-  life->session = setup_.session({life->io, setup_.options, life->data, setup_.log, *this});
   life_ = std::move(life);
   const std::lock_guard lock{mutex_};
   name_ = life_->data.file.self.name;
@@ -68,6 +72,9 @@ void MemberHost::run_sessions() {
     } catch (const tools::Displaced& displaced) {
       setup_.log(reason = displaced.what());
       if (!displaced.joins_again) return void(ending_ = Ending::left);
+    } catch (const net::StoreError& unusable) {
+      if (engine() == nullptr) refuse_to_start(unusable);
+      throw;
     }
     close();
     submissions_.abandon_undecided(reason);

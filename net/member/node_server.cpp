@@ -133,6 +133,7 @@ Json NodeServer::status() const {
     status["store"] = {
         {"keys", store->values().size()}, {"bytes", store->values().bytes()}, {"quota_bytes", options_.quota_mb << 20}};
   status["history_complete"] = services_->history.complete();
+  status["history_gaps"] = runtime_->delivered.gaps();
   if (const std::string& problem = services_->progress.problem(); !problem.empty())
     status["stalled"] = true, status["trouble"] = problem;
   if (const std::string why = services_->progress.not_ready_because(); !why.empty()) status["not_ready"] = why;

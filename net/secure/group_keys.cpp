@@ -15,6 +15,7 @@
 
 #include "core/base/text_input.hpp"
 #include "net/secure/mac.hpp"
+#include "net/store/disk_file.hpp"
 #include "net/wire/hex.hpp"
 
 namespace net {
@@ -115,13 +116,20 @@ std::string random_secret() {
 void write_new_key(const fs::path& file) {
   const std::string fresh = file.string() + "." + std::to_string(getpid()) + ".new";
   const std::string text = kKeyFileHead + hex_of(random_secret()) + '\n';
-  const int out = open(fresh.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, S_IRUSR | S_IWUSR);
-  if (out < 0) fail(file, std::string("cannot be made: ") + std::strerror(errno));
-  const bool written = write(out, text.data(), text.size()) == static_cast<ssize_t>(text.size()) && fsync(out) == 0;
-  int error = written ? 0 : errno;
-  close(out);
-  if (written && link(fresh.c_str(), file.c_str()) != 0) error = errno;
-  unlink(fresh.c_str());
+  int error = 0;
+  try {
+    DiskFile out{fresh, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW};
+    out.write(text);
+    out.sync();
+    out.close();
+    if (link(fresh.c_str(), file.c_str()) != 0) error = errno;
+    remove_path(fresh);
+    sync_folder(file.parent_path());
+  } catch (const StoreError& failure) {
+    unlink(fresh.c_str());
+    const std::string what = failure.what();
+    fail(file, what.substr(what.rfind("cannot be")));
+  }
   if (error == EEXIST) fail(file, "exists already, and a key that is overwritten is lost; choose another file");
   if (error != 0) fail(file, std::string("cannot be written: ") + std::strerror(error));
 }

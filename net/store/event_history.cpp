@@ -1,10 +1,11 @@
 #include "net/store/event_history.hpp"
 
+#include <fcntl.h>
+
 #include <fstream>
 #include <sstream>
 
 #include "core/order/snapshot.hpp"
-#include "net/store/private_path.hpp"
 #include "net/wire/hex.hpp"
 
 namespace net {
@@ -20,8 +21,8 @@ std::string history_head(std::string_view entries) {
 
 }  // namespace
 
-EventHistory::EventHistory(fs::path folder, std::uint64_t limit, HistoryFirst* store)
-    : folder_{std::move(folder)}, store_{store}, limit_{limit} {
+EventHistory::EventHistory(fs::path folder, std::uint64_t limit, HistoryFirst* store, OnFailedWrite on_failure)
+    : folder_{std::move(folder)}, store_{store}, on_failure_{std::move(on_failure)}, limit_{limit} {
   std::error_code error, unreadable;
   for (fs::directory_iterator next(folder_, error), end; next != end; next.increment(error)) {
     File file{.bytes = next->file_size(unreadable)};
@@ -32,27 +33,25 @@ EventHistory::EventHistory(fs::path folder, std::uint64_t limit, HistoryFirst* s
   drop_beyond(limit_);
 }
 
-// add() goes on after the last file, so those after a torn one are written again, too.
-void EventHistory::check_newest(core::Seq base, core::Seq end) {
-  bool torn = false;
-  for (auto file = files_.upper_bound(base); file != files_.end() && file->first <= end;) {
-    torn = torn || read(file->first).empty();
-    if (torn) {
-      std::error_code ignored;
-      fs::remove(path_of(file->second), ignored);
-      bytes_ -= file->second.bytes;
-      damaged_.erase(file->first);
-      file = files_.erase(file);
-      continue;
-    }
-    if (store_ != nullptr) store_->on_written(path_of(file->second));
-    ++file;
+void EventHistory::remove_newest(core::Seq base, core::Seq end) {
+  for (auto file = files_.upper_bound(base); file != files_.end() && file->second.last <= end;) {
+    remove_path(path_of(file->second));
+    bytes_ -= file->second.bytes;
+    file = files_.erase(file);
   }
 }
 
+void EventHistory::clear() {
+  if (files_.empty()) return;
+  remove_newest(0, UINT64_MAX);
+  sync_folder(folder_);
+}
+
 std::vector<fs::path> EventHistory::set_aside_damaged() {
-  checked_ = next_after(checked_);
-  if (checked_ != UINT64_MAX) std::ignore = read(checked_);
+  if (const core::Seq next = next_after(checked_); next != UINT64_MAX) {
+    checked_ = next;
+    std::ignore = read(next);
+  }
   std::vector<fs::path> paths;
   for (const core::Seq first : std::exchange(damaged_, {})) {
     const auto file = files_.extract(first);
@@ -69,9 +68,16 @@ fs::path EventHistory::path_of(const File& file) const {
   return folder_ / (std::to_string(file.first) + "-" + std::to_string(file.last));
 }
 
+bool EventHistory::has(core::Seq seq) const {
+  if (files_.empty() || seq > files_.rbegin()->second.last) return false;
+  const auto later = files_.upper_bound(seq);
+  return later != files_.begin() && seq <= std::prev(later)->second.last;
+}
+
 void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& event) {
-  if (limit_ == 0 || (!files_.empty() && seq <= files_.rbegin()->second.last)) return;
-  if (seq != unwritten_.last + 1) flush();
+  if (unwritten_.first != 0 && seq != unwritten_.last + 1) flush();
+  added_ = seq;
+  if (limit_ == 0 || has(seq)) return;
   if (unwritten_.first == 0) unwritten_.first = seq;
   unwritten_.last = seq;
   unwritten_.bytes += size_of(event);
@@ -80,8 +86,8 @@ void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& even
 }
 
 void EventHistory::flush(Sync sync) {
-  if (unwritten_.first == 0) return;
-  write(std::exchange(unwritten_, {}), std::exchange(entries_, {}).take(), sync);
+  if (unwritten_.first != 0) write(std::exchange(unwritten_, {}), std::exchange(entries_, {}).take(), sync);
+  if (store_ != nullptr) store_->on_complete(added_);
 }
 
 void EventHistory::fill(std::span<const core::Entry> entries) {
@@ -103,25 +109,20 @@ core::Seq EventHistory::first_missing(core::Seq from) const {
 }
 
 void EventHistory::write(File file, const std::string& entries, Sync sync) {
-  const std::string head = history_head(entries);
-  std::error_code ignored;
-  if (fs::create_directory(folder_, ignored)) {
-    make_private(folder_);
-    try_to_sync(folder_.parent_path());
-  }
-  const fs::path first_name = sync == Sync::now ? folder_ / "new" : path_of(file);
-  std::ofstream(first_name, std::ios::binary) << head << entries;
-  make_private(first_name);
-  if (sync == Sync::now) {
-    try_to_sync(first_name);
-    fs::rename(first_name, path_of(file), ignored);
-    try_to_sync(folder_);
-  } else if (store_ != nullptr) {
-    store_->on_written(first_name);
-  }
-  file.bytes = head.size() + entries.size();
-  keep(file);
+  std::string content = history_head(entries) + entries;
+  file.bytes = content.size();
+  if (!try_to_write([&] { save(file, content, sync); }, on_failure_)) file.unsaved = std::move(content);
+  keep(std::move(file));
   drop_beyond(limit_);
+}
+
+void EventHistory::save(const File& file, std::string_view content, Sync sync) {
+  make_private_folder(folder_);
+  if (sync == Sync::now) return replace_file(path_of(file), content);
+  DiskFile out{path_of(file), O_WRONLY | O_CREAT | O_TRUNC};
+  out.write(content);
+  if (store_ != nullptr) return store_->on_written(std::move(out));
+  out.close();
 }
 
 void EventHistory::keep(File file) {
@@ -130,6 +131,7 @@ void EventHistory::keep(File file) {
   if (files_.emplace(file.first, file).second) bytes_ += file.bytes;
 }
 
+// A file that cannot be removed only takes room, until the next start.
 void EventHistory::drop_beyond(std::uint64_t limit) {
   for (std::error_code ignored; bytes_ > limit; files_.erase(files_.begin())) {
     fs::remove(path_of(files_.begin()->second), ignored);
@@ -140,10 +142,12 @@ void EventHistory::drop_beyond(std::uint64_t limit) {
 std::vector<core::Entry> EventHistory::read(core::Seq from) const {
   const auto later = files_.upper_bound(from);
   if (later == files_.begin()) return {};
-  std::ostringstream content;
-  const std::ifstream file(path_of(std::prev(later)->second), std::ios::binary);
-  if (!file && errno != ENOENT) return {};  // as with too many open files: it may be intact
-  content << file.rdbuf();
+  std::ostringstream content{std::prev(later)->second.unsaved};
+  if (content.view().empty()) {
+    const std::ifstream file(path_of(std::prev(later)->second), std::ios::binary);
+    if (!file && errno != ENOENT) return {};  // as with too many open files: it may be intact
+    content << file.rdbuf();
+  }
   const std::string_view bytes = content.view().substr(content.view().find('\n') + 1);
   if (!content.view().starts_with(history_head(bytes))) {
     damaged_.insert(std::prev(later)->first);

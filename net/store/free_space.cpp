@@ -20,10 +20,8 @@ void make_shrinkable(Sqlite& database) {
   if (is_shrinkable(database)) return;
   try {
     database.run("PRAGMA temp_store = MEMORY; PRAGMA auto_vacuum = INCREMENTAL; VACUUM");
-  } catch (const StoreDamaged&) {
-    throw;
   } catch (const StoreError&) {
-    return;
+    if (!database.was_full()) throw;
   }
 }
 

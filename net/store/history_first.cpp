@@ -3,27 +3,24 @@
 #include <algorithm>
 #include <utility>
 
-#include "net/store/sqlite.hpp"
-#include "net/store/sync_path.hpp"
-
 namespace net {
 
-void try_to_sync(const std::filesystem::path& path) {
-  try {
-    sync_path(path);
-  } catch (const StoreError&) {
-    return;
-  }
+// If too many are open, this one is synced at once. Its name is synced with those that wait.
+void HistoryFirst::on_written(DiskFile file) {
+  constexpr std::size_t kMostOpen = 256;
+  if (const std::lock_guard lock{mutex_}; unsynced_.size() < kMostOpen) return unsynced_.push_back(std::move(file));
+  file.sync();
+  file.close();
 }
 
-void HistoryFirst::on_written(std::filesystem::path file) {
+void HistoryFirst::on_complete(core::Seq through) {
   const std::lock_guard lock{mutex_};
-  unsynced_.push_back(std::move(file));
+  complete_ = through;
 }
 
 void HistoryFirst::write(std::span<const core::WriteAheadRecord> records) {
   const auto is_snapshot = [](const auto& record) { return std::holds_alternative<core::SnapshotTaken>(record); };
-  if (std::ranges::any_of(records, is_snapshot)) sync_if_there_are(1);
+  if (std::ranges::any_of(records, is_snapshot)) sync_if_there_are(0);
   store_.write(records);
 }
 
@@ -34,10 +31,17 @@ bool HistoryFirst::maintain() {
 }
 
 void HistoryFirst::sync_if_there_are(std::size_t least) {
-  std::vector<std::filesystem::path> files;
-  if (const std::lock_guard lock{mutex_}; unsynced_.size() >= least) files.swap(unsynced_);
-  for (const std::filesystem::path& file : files) try_to_sync(file);
-  if (!files.empty()) try_to_sync(files.front().parent_path());
+  std::unique_lock lock{mutex_};
+  if (unsynced_.size() < least) return;
+  std::vector<DiskFile> files = std::exchange(unsynced_, {});
+  const core::Seq complete = complete_;
+  lock.unlock();
+  for (DiskFile& file : files) {
+    file.sync();
+    file.close();
+  }
+  if (!files.empty()) sync_folder(files.front().path().parent_path());
+  store_.keep_log_after(complete);
 }
 
 }  // namespace net

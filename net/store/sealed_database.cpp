@@ -1,11 +1,12 @@
 #include "net/store/sealed_database.hpp"
 
+#include <fcntl.h>
+
 #include <utility>
 
 #include "core/base/check.hpp"
 #include "core/order/snapshot.hpp"
 #include "net/store/private_path.hpp"
-#include "net/store/sync_path.hpp"
 
 namespace net {
 namespace {
@@ -56,10 +57,11 @@ SealedDatabase::SealedDatabase(const std::filesystem::path& file, const std::str
   if (found != owner)
     throw StoreError(file_ + ": belongs to " + found + ", not to " + owner + "; choose another folder");
   if (old_version_ != 0) database_.run(kMakeSnapshotTable);
+  sync_folder(file.parent_path());  // SQLite ignores the result of that
+  for (const char* part : {"", "-wal", "-marks"}) names_.emplace_back(file_ + part, O_PATH);
 }
 
-// Nothing is written before all is known to be there. A process that was killed may have left data that is not on the
-// disk yet: it is synced first, since what follows relies on it.
+// Nothing is changed before all is known to be there.
 void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   database_.run("PRAGMA locking_mode = EXCLUSIVE");
   const bool empty = database_.number("SELECT count(*) FROM sqlite_master") == 0;
@@ -70,6 +72,7 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   if (mark->number > 0 && found < kSealed) damaged(empty ? "it is missing or empty" : "it is an old one");
   if (found >= kSealed && !marked) damaged("its marks, in " + file_ + "-marks, are missing");
   for (const char* part : {"", "-wal", "-marks"}) make_private(file_ + part);
+  rewrite_recovered();
   if (empty) database_.run("PRAGMA auto_vacuum = INCREMENTAL");
   database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA journal_size_limit = 8388608");
   database_.run("PRAGMA secure_delete = OFF");  // Debian's SQLite would write each freed page once more, with zeros
@@ -83,6 +86,17 @@ void SealedDatabase::open(const std::string& owner, CopiedStore copied) {
   if (!marks_.copied()) return;
   if (copied == CopiedStore::refuse) throw StoreCopied(file_);
   marks_.create(to_redo_.empty() ? Mark{batch_} : *mark);
+}
+
+// What the last process has left may be only in the cache: it was killed, or a sync has failed. New batches would lie
+// behind a hole. The pages of the database itself are in the log until a checkpoint has synced them.
+void SealedDatabase::rewrite_recovered() {
+  try {
+    for (const char* part : {"-wal", "-marks"}) rewrite_file(file_ + part);
+  } catch (const StoreError&) {
+    database_.keep_log();
+    throw;
+  }
 }
 
 std::optional<std::string> SealedDatabase::peek(const std::string& file, CopiedStore copied, std::string_view name) {
@@ -147,7 +161,6 @@ void SealedDatabase::update(const std::function<void()>& change) {
 }
 
 void SealedDatabase::check_seal(const Mark& mark) {
-  sync_path(file_ + "-wal");
   total_ = sum_of_rows();
   std::uint64_t total = 0;
   if (const auto bytes = fact(kBatch)) {
@@ -200,6 +213,7 @@ void SealedDatabase::transact(const std::function<void()>& change, Sync sync, st
       commit_.run();
   } catch (...) {
     total_ = total;
+    database_.keep_log();
     try {
       rollback_.run();
     } catch (const StoreError&) {  // SQLite has already rolled back, as it does when the disk is full
@@ -208,6 +222,7 @@ void SealedDatabase::transact(const std::function<void()>& change, Sync sync, st
   }
   batch_ = number;
   if (mark_after) marks_.write(number);
+  for (const DiskFile& name : names_) name.require_name();
 }
 
 void SealedDatabase::damaged(const std::string& what) const {

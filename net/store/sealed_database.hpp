@@ -9,8 +9,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/codec.hpp"
+#include "net/store/disk_file.hpp"
 #include "net/store/sqlite.hpp"
 #include "net/store/sync_marks.hpp"
 
@@ -68,6 +70,7 @@ class SealedDatabase {
   };
 
   void open(const std::string& owner, CopiedStore copied);
+  void rewrite_recovered();
   void set_version(std::int64_t version);
   void make_tables(const std::string& owner);
   void seal_unsealed(const std::string& owner);
@@ -80,6 +83,7 @@ class SealedDatabase {
   Sqlite database_;
   Statement begin_, commit_, rollback_;
   std::optional<FactStatements> facts_;  // set once the tables exist
+  std::vector<DiskFile> names_;          // of its files; closing these keeps SQLite's locks
   std::int64_t old_version_ = 0;
   std::string to_redo_;      // the redo record of the batch after the last one
   bool syncs_ = true;        // SQLite syncs each commit

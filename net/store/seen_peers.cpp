@@ -1,7 +1,6 @@
 #include "net/store/seen_peers.hpp"
 
 #include <fcntl.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <fstream>
@@ -17,8 +16,9 @@ constexpr std::string_view kSeenHead = "bellwether-seen 1\n";
 
 }  // namespace
 
-SeenPeers::SeenPeers(std::filesystem::path file, std::size_t members, std::span<const std::uint64_t> starts)
-    : file_{std::move(file)}, own_start_{starts.back()}, peers_(members) {
+SeenPeers::SeenPeers(std::filesystem::path file, std::size_t members, std::span<const std::uint64_t> starts,
+                     OnFailedWrite on_failure)
+    : file_{std::move(file)}, on_failure_{std::move(on_failure)}, own_start_{starts.back()}, peers_(members) {
   std::ostringstream content;
   content << std::ifstream(file_, std::ios::binary).rdbuf();
   if (!content.view().starts_with(kSeenHead)) return;
@@ -39,16 +39,19 @@ void SeenPeers::on_report(core::Member peer, const SeenPeer& report) {
 
 // Written over its old content: to replace a file would make the node wait for the journal of the file system.
 void SeenPeers::save(bool sync) {
-  if (!std::exchange(changed_, false) && !sync) return;
+  if (!changed_ && !sync) return;
   core::Writer content, out{std::string(kSeenHead)};
   content.put(own_start_), content.put(peers_);
   const std::string bytes = content.take();
   out.put(bytes), out.put(core::checksum(bytes));
   const std::string all = out.take();
-  const int file = ::open(file_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
-  if (file < 0) return;
-  if (::write(file, all.data(), all.size()) > 0 && sync) fsync(file);
-  ::close(file);
+  const auto write = [&] {
+    if (!open_) open_.emplace(file_, O_WRONLY | O_CREAT, kPublicFile);
+    open_->write(all);
+    if (sync) open_->sync();
+    if (sync) sync_folder(file_.parent_path());
+  };
+  changed_ = !try_to_write(write, on_failure_);
 }
 
 }  // namespace net

@@ -1,12 +1,14 @@
 // What a member has seen of the others' disks, in a file of its own. If that file is lost, damaged or old, the member
-// notices fewer old copies, but raises no false alarm. So a disk that fails stops nothing here.
+// notices fewer old copies, but raises no false alarm.
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <span>
 #include <vector>
 
 #include "core/store/disk_position.hpp"
+#include "net/store/disk_file.hpp"
 
 namespace net {
 
@@ -24,7 +26,8 @@ struct SeenPeer {
 class SeenPeers {
  public:
   // `starts`: of this member, not empty. A file that none of them has written is of another group, and is ignored.
-  SeenPeers(std::filesystem::path file, std::size_t members, std::span<const std::uint64_t> starts);
+  SeenPeers(std::filesystem::path file, std::size_t members, std::span<const std::uint64_t> starts,
+            OnFailedWrite on_failure = {});
 
   [[nodiscard]] const SeenPeer& of(core::Member peer) const { return peers_[peer]; }
   // A new start is on the disk when this returns.
@@ -38,6 +41,8 @@ class SeenPeers {
 
  private:
   std::filesystem::path file_;
+  std::optional<DiskFile> open_;
+  OnFailedWrite on_failure_;
   std::uint64_t own_start_;
   std::vector<SeenPeer> peers_;
   bool changed_ = true;

@@ -3,6 +3,8 @@
 #include <charconv>
 #include <map>
 
+#include "net/store/disk_file.hpp"
+
 namespace net {
 namespace {
 
@@ -27,10 +29,9 @@ std::map<std::uint64_t, SetAside, std::greater<>> stores_beside(const std::files
 
 // The marks last: while they are there, a store that is only half moved counts as damaged, too.
 std::string set_aside(const std::filesystem::path& file, SetAside why, std::uint64_t incarnation) {
-  for (const char* part : {"-wal", "-journal", "-shm", "", "-marks"}) {
-    std::error_code ignored;  // some of them may not exist
-    std::filesystem::rename(file.string() + part, aside_path(file, why, incarnation) + part, ignored);
-  }
+  for (const char* part : {"-wal", "-journal", "-shm", "", "-marks"})
+    rename_path(file.string() + part, aside_path(file, why, incarnation) + part);
+  sync_folder(file.parent_path());
   return aside_path(file.filename(), why, incarnation);
 }
 

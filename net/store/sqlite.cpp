@@ -5,12 +5,16 @@
 #include <cstring>
 
 namespace net {
+namespace {
 
-StoreCopied::StoreCopied(const std::string& file)
-    : StoreError(file +
-                 ": is a copy, and may be an old one. If it is the newest state of this node, or the whole group "
-                 "is being restored, start it with --moved. If it is old and the other members have the group's "
-                 "state, empty its folder: it gets that state from them") {}
+// As SQLite's own automatic checkpoint, which ignores errors: a failed sync of the log would go unnoticed.
+int checkpoint_long_log(void* /*context*/, sqlite3* database, const char* name, int pages) {
+  constexpr int kMostPages = 1'000;
+  const int code = pages < kMostPages ? SQLITE_OK : sqlite3_wal_checkpoint(database, name);
+  return code == SQLITE_BUSY || code == SQLITE_LOCKED ? SQLITE_OK : code;
+}
+
+}  // namespace
 
 void require_sqlite(int version) {
   if (version < 3'035'000)
@@ -34,6 +38,7 @@ Sqlite::Sqlite(const std::string& file) : file_{file} {
   const int code = sqlite3_open_v2(file.c_str(), &made, flags, nullptr);
   database_.reset(made);
   if (code != SQLITE_OK) fail("open it");
+  sqlite3_wal_hook(made, &checkpoint_long_log, nullptr);
 }
 
 void Sqlite::fail(const std::string& doing) const {
@@ -46,6 +51,10 @@ void Sqlite::fail(const std::string& doing) const {
                          access(file_.c_str(), W_OK) == 0;
   if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || read_only)
     throw StoreDamaged(file_ + ": is damaged (" + why + ")");
+  if (code == SQLITE_IOERR || code == SQLITE_FULL) keep_log();
+  if (const int error = sqlite3_system_errno(database_.get());
+      error != 0 && (code == SQLITE_IOERR || code == SQLITE_CANTOPEN))
+    why += std::string(" (") + std::strerror(error) + ')';
   throw StoreError(file_ + ": cannot " + doing + ": " + why);
 }
 

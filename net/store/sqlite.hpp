@@ -4,36 +4,12 @@
 #include <sqlite3.h>
 
 #include <memory>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 
+#include "net/store/store_error.hpp"
+
 namespace net {
-
-// An operation on the file failed. what() tells why and what to do.
-struct StoreError : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-
-// The file belongs to the node, but its content is damaged: the node has lost its state. See Store::forget().
-struct StoreDamaged : StoreError {
-  using StoreError::StoreError;
-};
-
-// The file is complete, but was copied to where it is: it may be older than the original.
-struct StoreCopied : StoreError {
-  explicit StoreCopied(const std::string& file);
-};
-
-// The file may be complete, but the node is known to have had a later state.
-struct StoreOutdated : StoreDamaged {
-  using StoreDamaged::StoreDamaged;
-};
-
-// Another process has begun as this node, with another store.
-struct StoreReplaced : StoreError {
-  using StoreError::StoreError;
-};
 
 // Throw StoreError: if the library is too old; if the file or folder exists, and this user cannot read and write it.
 void require_sqlite(int version = sqlite3_libversion_number());
@@ -47,8 +23,10 @@ class Sqlite {
   void run(const char* sql);  // for statements without results
   [[nodiscard]] std::int64_t number(const char* sql);
   [[nodiscard]] std::string text(const char* sql);
-  // Closing the database leaves its write-ahead log as it is.
-  void keep_log() { sqlite3_db_config(database_.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr); }
+  // Closing the database leaves its write-ahead log as it is. After a failure, a checkpoint could put pages into the
+  // database that the log has only in the cache.
+  void keep_log() const { sqlite3_db_config(database_.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr); }
+  [[nodiscard]] bool was_full() const { return sqlite3_errcode(database_.get()) == SQLITE_FULL; }  // in the last call
   // Throws the last error, with the file's name.
   [[noreturn]] void fail(const std::string& doing) const;
   [[noreturn]] void damaged(const std::string& what) const {

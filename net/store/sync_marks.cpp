@@ -8,19 +8,14 @@
 #include <unistd.h>
 
 #include <array>
-#include <cerrno>
 #include <charconv>
 #include <chrono>
-#include <cstdio>
-#include <cstring>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "core/base/check.hpp"
 #include "core/order/snapshot.hpp"
 #include "net/store/sqlite.hpp"
-#include "net/store/sync_path.hpp"
 
 namespace net {
 namespace {
@@ -36,10 +31,6 @@ constexpr std::chrono::milliseconds kAttributeInterval{10};
 
 std::string attribute_of(std::uint64_t number) {
   return std::string(kAttribute) + std::to_string(number);
-}
-
-[[noreturn]] void fail_on(const std::filesystem::path& file, const char* what) {
-  throw StoreError(file.string() + ": cannot be " + what + ": " + std::strerror(errno));
 }
 
 // ext4 overwrites blocks in place, and each of its syncs flushes the cache of the whole device. Others promise neither.
@@ -79,29 +70,20 @@ struct SyncMarks::Slot {
   }
 };
 
-SyncMarks::SyncMarks(const std::string& database) : file_{database + "-marks"}, log_{database + "-wal"} {
-  open();
+SyncMarks::SyncMarks(const std::string& database) : path_{database + "-marks"}, log_path_{database + "-wal"} {
+  require_access(path_);
+  if (access(path_.c_str(), F_OK) == 0) open(path_, 0);
 }
 
-SyncMarks::~SyncMarks() {
-  close();
-}
-
-void SyncMarks::open() {
-  require_access(file_);
-  descriptor_ = ::open(file_.c_str(), O_RDWR | O_CLOEXEC);
-  if (descriptor_ < 0 && errno != ENOENT) fail_on(file_, "opened");
-  if (descriptor_ >= 0) born_ns_ = birth(), shares_flush_ = is_on_ext4(descriptor_);
-}
-
-void SyncMarks::close() {
-  for (int* const descriptor : {&descriptor_, &log_descriptor_})
-    if (*descriptor >= 0) ::close(std::exchange(*descriptor, -1));
+void SyncMarks::open(const std::filesystem::path& path, int flags) {
+  file_.emplace(path, O_RDWR | flags);
+  born_ns_ = birth();
+  shares_flush_ = is_on_ext4(file_->descriptor());
 }
 
 std::uint64_t SyncMarks::birth() const {
   struct statx status {};
-  if (statx(descriptor_, "", AT_EMPTY_PATH, STATX_BTIME, &status) != 0 || (status.stx_mask & STATX_BTIME) == 0)
+  if (statx(file_->descriptor(), "", AT_EMPTY_PATH, STATX_BTIME, &status) != 0 || (status.stx_mask & STATX_BTIME) == 0)
     return 0;
   return static_cast<std::uint64_t>(status.stx_btime.tv_sec) * 1'000'000'000 + status.stx_btime.tv_nsec;
 }
@@ -113,42 +95,36 @@ void SyncMarks::write_slot(std::size_t index, const Mark& mark) {
   slot.redo_size = mark.redo.copy(slot.redo.data(), kRedoBytes);
   slot.sum = slot.sum_of_header();
   slot.redo_sum = slot.sum_of_redo();
-  if (pwrite(descriptor_, &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != kSlotBytes)
-    fail_on(file_, "written");
+  file_->write({reinterpret_cast<const char*>(&slot), sizeof slot}, static_cast<off_t>(index) * kSlotBytes);
 }
 
 // The file gets its name when it is complete.
 void SyncMarks::create(const Mark& mark) {
-  close();
-  const std::filesystem::path name = std::exchange(file_, file_.string() + ".new");
-  ::unlink(file_.c_str());  // what a killed process has left
-  if (const int made = ::open(file_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600); made < 0)
-    fail_on(file_, "made");
-  else
-    ::close(made);
-  open();
+  const std::filesystem::path fresh = path_.string() + ".new";
+  remove_path(fresh);  // what a killed process has left
+  open(fresh, O_CREAT);
   for (const std::size_t index : {0U, 1U}) write_slot(index, mark);
-  if (fsync(descriptor_) != 0) fail_on(file_, "written");
-  if (std::rename(file_.c_str(), name.c_str()) != 0) fail_on(file_, "renamed");
-  file_ = name;
-  sync_path(file_.parent_path());
+  file_->sync();
+  file_->close();
+  rename_path(fresh, path_);
+  sync_folder(path_.parent_path());
+  open(path_, 0);
   made_ns_ = born_ns_;
   write_attribute(mark.number);
 }
 
 std::optional<Mark> SyncMarks::newest() {
-  if (fdatasync(descriptor_) != 0) fail_on(file_, "written");  // a killed process may have left a mark in memory only
   struct stat status {};
-  if (fstat(descriptor_, &status) != 0) fail_on(file_, "read");
+  if (fstat(file_->descriptor(), &status) != 0) file_->fail("read");
   if (status.st_size != 2 * kSlotBytes) return std::nullopt;
   std::optional<Mark> newest;
   for (const std::size_t index : {0U, 1U}) {
     Slot slot;
-    if (pread(descriptor_, &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != sizeof slot)
-      fail_on(file_, "read");
+    if (pread(file_->descriptor(), &slot, sizeof slot, static_cast<off_t>(index) * kSlotBytes) != sizeof slot)
+      file_->fail("read");
     if (!slot.has_header() || (newest && slot.number < newest->number)) continue;
     if (slot.version > kMarkVersion)
-      throw StoreError(file_.string() + ": was written by a newer bellwether; start the node with that one");
+      throw StoreError(path_.string() + ": was written by a newer bellwether; start the node with that one");
     if (!slot.is_whole()) continue;
     newest = Mark{slot.number, {slot.redo.data(), slot.redo_size}};
     made_ns_ = slot.born_ns;
@@ -164,24 +140,26 @@ bool SyncMarks::copied() const {
 
 void SyncMarks::write(std::uint64_t number) {
   write_slot(next_, {number});
-  if (fdatasync(descriptor_) != 0) fail_on(file_, "written");
+  file_->sync_data();
   on_synced(number);
 }
 
 void SyncMarks::write_with_batch(const Mark& mark, const std::function<void()>& commit) {
   write_slot(next_, mark);
-  begin_writeback(descriptor_);
+  begin_writeback(file_->descriptor());
   try {
     commit();
   } catch (const StoreError&) {  // as on a full disk: the next start need not redo what has failed
     write_slot(next_, {mark.number - 1});
     throw;
   }
-  if (log_descriptor_ < 0) log_descriptor_ = ::open(log_.c_str(), O_RDWR | O_CLOEXEC);
-  if (log_descriptor_ < 0) fail_on(log_, "opened");
-  begin_writeback(log_descriptor_);
-  if (shares_flush_ ? !finish_writeback(descriptor_) : fdatasync(descriptor_) != 0) fail_on(file_, "written");
-  if (fdatasync(log_descriptor_) != 0) fail_on(log_, "written");
+  if (!log_) log_.emplace(log_path_, O_RDWR);
+  begin_writeback(log_->descriptor());
+  if (!shares_flush_)
+    file_->sync_data();
+  else if (!finish_writeback(file_->descriptor()))
+    file_->fail("synced");
+  log_->sync_data();
   on_synced(mark.number);
 }
 
@@ -195,15 +173,15 @@ void SyncMarks::on_synced(std::uint64_t number) {
 
 // Attributes need no sync: after a power failure an older one is there, or none. That shows less, but nothing wrong.
 void SyncMarks::write_attribute(std::uint64_t number) {
-  if (fsetxattr(descriptor_, attribute_of(number).c_str(), "", 0, 0) != 0) return;
-  if (attribute_ != 0 && attribute_ != number) fremovexattr(descriptor_, attribute_of(attribute_).c_str());
+  if (fsetxattr(file_->descriptor(), attribute_of(number).c_str(), "", 0, 0) != 0) return;
+  if (attribute_ != 0 && attribute_ != number) fremovexattr(file_->descriptor(), attribute_of(attribute_).c_str());
   attribute_ = number;
 }
 
 // Returns the highest number and removes the others: a copy over the file may have brought some.
 std::uint64_t SyncMarks::read_attributes() {
   std::array<char, 65'536> names{};  // the most that Linux returns
-  const ssize_t size = flistxattr(descriptor_, names.data(), names.size());
+  const ssize_t size = flistxattr(file_->descriptor(), names.data(), names.size());
   for (std::string_view rest(names.data(), size > 0 ? static_cast<std::size_t>(size) : 0); !rest.empty();) {
     const std::string_view name = rest.substr(0, rest.find('\0'));
     rest.remove_prefix(name.size() + 1);
@@ -212,7 +190,7 @@ std::uint64_t SyncMarks::read_attributes() {
     std::from_chars(name.data() + kAttribute.size(), name.data() + name.size(), number);
     const std::uint64_t older = std::min(number, attribute_);
     attribute_ = std::max(number, attribute_);
-    if (older != 0) fremovexattr(descriptor_, attribute_of(older).c_str());
+    if (older != 0) fremovexattr(file_->descriptor(), attribute_of(older).c_str());
   }
   return attribute_;
 }

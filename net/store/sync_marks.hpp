@@ -20,6 +20,8 @@
 #include <optional>
 #include <string>
 
+#include "net/store/disk_file.hpp"
+
 namespace net {
 
 struct Mark {
@@ -33,14 +35,11 @@ class SyncMarks {
 
   // Opens the file of this database's marks if it exists. The functions throw StoreError if the disk fails.
   explicit SyncMarks(const std::string& database);
-  ~SyncMarks();
-  SyncMarks(const SyncMarks&) = delete;
-  SyncMarks& operator=(const SyncMarks&) = delete;
 
-  [[nodiscard]] bool exist() const { return descriptor_ >= 0; }
+  [[nodiscard]] bool exist() const { return file_.has_value(); }
   // Replaces the file by a new one with this as its only mark.
   void create(const Mark& mark);
-  // The newest mark that is on the disk. Nothing: the file is damaged. Throws StoreError, too, if a
+  // The newest mark in the file. Nothing: the file is damaged. Throws StoreError, too, if a
   // newer version has written it. REQUIRES: exist().
   [[nodiscard]] std::optional<Mark> newest();
   // The file was not made where it is now. REQUIRES: newest() has returned a mark.
@@ -56,17 +55,16 @@ class SyncMarks {
  private:
   struct Slot;
 
-  void open();
-  void close();
+  void open(const std::filesystem::path& path, int flags);
   void write_slot(std::size_t index, const Mark& mark);
   void on_synced(std::uint64_t number);
   void write_attribute(std::uint64_t number);
   [[nodiscard]] std::uint64_t read_attributes();
   [[nodiscard]] std::uint64_t birth() const;  // 0: unknown
 
-  std::filesystem::path file_, log_;
-  int descriptor_ = -1;
-  int log_descriptor_ = -1;      // from its first use on
+  std::filesystem::path path_, log_path_;
+  std::optional<DiskFile> file_;
+  std::optional<DiskFile> log_;  // from its first use on
   bool shares_flush_ = false;    // the sync of the log also makes a mark durable that has reached the device
   std::uint64_t born_ns_ = 0;    // as the file system tells
   std::uint64_t made_ns_ = 0;    // as the newest mark tells

@@ -141,6 +141,6 @@ TEST_CASE("the group file is read back, and a damaged one differs from a missing
   std::ofstream(path.string() + ".copy") << "{";
   CHECK_THROWS_WITH(net::read_group_file(path, damage),
                     Catch::Contains("group.json") && Catch::Contains("move this one aside"));
-  CHECK_THROWS_AS(net::write_group_file(folder / "none" / "group.json", written), net::GroupFileError);
+  CHECK_THROWS_AS(net::write_group_file(folder / "none" / "group.json", written), net::StoreError);
   fs::remove_all(folder);
 }

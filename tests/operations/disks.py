@@ -44,6 +44,61 @@ def case_permissions(lab):
     is_whole(lab)
 
 
+@contextlib.contextmanager
+def small_disk():
+    """For the folder of n1. Yields a function that fills it."""
+    shell("mkdir n1 && mount -t tmpfs -o size=8m none n1")
+    try:
+        yield lambda: shell("! cat /dev/zero >n1/other 2>/dev/null")
+    finally:
+        shell("umount -l n1")
+
+
+def case_full_disk_at_a_start(lab):
+    with small_disk() as fill:
+        one_stopped_node(lab)
+        fill()
+        lab.start(1)
+        lab.ends(1, "No space left on device")
+        shell("rm n1/other")
+        is_whole(lab)
+
+
+def case_full_disk_of_a_volatile_member(lab):
+    lab.configure("group: {snapshot_every: 10, storage: volatile}")
+    with small_disk() as fill:
+        lab.found(1)
+        lab.submit(1, 5)
+        fill()
+        for _ in range(4):
+            lab.submit(1, 10)
+        assert len(lab.events(1)) == 45
+        assert lab.log(1).count("No space left on device") == 1
+
+
+def case_deleted_while_it_runs(lab):
+    lab.found(1)
+    lab.put(1, "before")
+    shell("rm -r n1")
+    assert not lab.offer(1, "after")
+    assert lab.nodes[1].wait(30) == 1
+    assert "was deleted while the node used it" in lab.log(1)
+
+
+def case_hole_in_the_history(lab):
+    lab.configure("group: {snapshot_every: 10}")
+    lab.found(1)
+    for n in range(45):
+        lab.put(1, f"e{n}")
+    assert lab.status(1)["history_gaps"] == []
+    lab.stop(1)
+    shell("truncate -s 0 n1/history/11-20")
+    lab.found(1)
+    until(lambda: lab.status(1)["history_gaps"] == [{"first": 11, "last": 20}])
+    done = lab.call(f"tail --to {lab.at(1)}")
+    assert done.returncode == 1 and "--from 21" in done.stderr and "history_gaps" in done.stderr
+
+
 def case_newer_formats(lab):
     def set_version(version):
         with contextlib.closing(sqlite3.connect("n1/store.db")) as store:

@@ -116,7 +116,7 @@ TEST_CASE("founders that cannot use their disks at first are no members that hav
   group.until([&] {
     for (const std::size_t node : {0U, 1U}) {
       if (!broken.contains(node) || !group.nodes[node]->has_ended()) continue;
-      CHECK(group.nodes[node]->end(0) == 1);
+      CHECK(group.nodes[node]->end(0) == 2);
       std::filesystem::remove(group.folder.path / ("n" + std::to_string(node + 1)) / "store.db");
       group.start(node, {"--seed", all});
       broken.erase(node);

@@ -85,6 +85,8 @@ void restore(const RestoreOptions& options) {
   } catch (const net::BadBackup& bad) {
     throw BadInput("bellwether: " + options.source + ": " + bad.what() +
                    ". Nothing was changed; use another backup or member");
+  } catch (const net::StoreError& error) {
+    throw BadInput(std::string("bellwether: ") + error.what());
   } catch (const fs::filesystem_error& error) {
     throw BadInput("bellwether: " + error.path1().string() + ": " + error.code().message() + ". Nothing was changed");
   }

@@ -47,8 +47,6 @@ ExitCode report_disk_failure(const Log& log, const std::function<ExitCode()>& ru
     return ExitCode::failed;
   } catch (const net::StoreError& error) {
     log(error.what());
-  } catch (const net::GroupFileError& error) {
-    log(error.what());
   }
   log("cannot go on without the disk: a node sends nothing that it has not stored");
   return ExitCode::failed;
