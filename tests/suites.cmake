@@ -61,6 +61,8 @@ suite(servers 400 ${tests}/servers/run ${program} -k "[a-k]*")
 suite(servers_2 400 ${tests}/servers/run ${program} -k "[!a-k]*")
 suite(kernel 30 ${with_ptrace} ${python} -B ${tests}/kernel/run ${program})
 suite(stores 10 ${with_ptrace} ${tests}/disks/stores ${program} --stores sqlite-wal sqlite-delete --runs 2)
+suite(failed_calls 15 ${with_ptrace} ${tests}/disks/failed_calls/run ${program} --out ${PROJECT_BINARY_DIR}/failed-calls
+  --sizes 1 --stories first-start --only "(sync of data/store.db-wal|history/).*I/O error \\(")
 if(CMAKE_CXX_FLAGS MATCHES sanitize)  # what CI has time for
   suite(programs_sample 100 ${with_ptrace} $<TARGET_FILE:tools_tests> --filenames-as-tags
     "[programs][#virtual_process_test],[programs][#program_calls_test],[programs][#program_actor_test]")
