@@ -52,9 +52,6 @@ void Sqlite::fail(const std::string& doing) const {
   if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || read_only)
     throw StoreDamaged(file_ + ": is damaged (" + why + ")");
   if (code == SQLITE_IOERR || code == SQLITE_FULL) keep_log();
-  if (const int error = sqlite3_system_errno(database_.get());
-      error != 0 && (code == SQLITE_IOERR || code == SQLITE_CANTOPEN))
-    why += std::string(" (") + std::strerror(error) + ')';
   throw StoreError(file_ + ": cannot " + doing + ": " + why);
 }
 
