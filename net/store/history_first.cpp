@@ -1,14 +1,20 @@
 #include "net/store/history_first.hpp"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <utility>
 
 namespace net {
 
+HistoryFirst::HistoryFirst(Store& store) : store_{store} {
+  if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0)
+    most_open_ = std::clamp<rlim_t>(files.rlim_cur / 16, 1, 256);
+}
+
 // If too many are open, this one is synced at once. Its name is synced with those that wait.
 void HistoryFirst::on_written(DiskFile file) {
-  constexpr std::size_t kMostOpen = 256;
-  if (const std::lock_guard lock{mutex_}; unsynced_.size() < kMostOpen) return unsynced_.push_back(std::move(file));
+  if (const std::lock_guard lock{mutex_}; unsynced_.size() < most_open_) return unsynced_.push_back(std::move(file));
   file.sync();
   file.close();
 }

@@ -12,7 +12,7 @@ namespace net {
 
 class HistoryFirst final : public StableStorage {
  public:
-  explicit HistoryFirst(Store& store) : store_{store} {}  // REQUIRES: it outlives this
+  explicit HistoryFirst(Store& store);  // REQUIRES: it outlives this
 
   // From the node's thread. All files are in one folder. Throws StoreError.
   void on_written(DiskFile file);
@@ -24,6 +24,7 @@ class HistoryFirst final : public StableStorage {
   void sync_if_there_are(std::size_t least);
 
   Store& store_;
+  std::size_t most_open_ = 1;  // files that wait for their sync
   std::mutex mutex_;
   std::vector<DiskFile> unsynced_;
   core::Seq complete_ = 0;

@@ -76,6 +76,13 @@ def case_full_disk_of_a_volatile_member(lab):
         assert lab.log(1).count("No space left on device") == 1
 
 
+def case_few_open_files(lab):
+    lab.prefixes[1] = ["prlimit", "--nofile=48"]
+    lab.found(1)
+    lab.submit(1, 60, "v" * 70_000)  # each is a file of the history
+    assert len(lab.events(1)) == 60
+
+
 def case_deleted_while_it_runs(lab):
     lab.found(1)
     lab.put(1, "before")
