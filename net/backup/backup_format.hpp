@@ -1,6 +1,7 @@
 // The file of a backup. After the line kBackupMagic come blocks: a kind (1 byte), the length of the content (4 bytes),
 // a checksum (8 bytes), both little-endian, and the content. Each checksum covers the one before it, too. The kinds
-// come in the order of BackupBlock; entries and the snapshot are encoded as in the store.
+// come in the order of BackupBlock; entries and the snapshot are encoded as in the store. Versions 1 and 2 have the
+// same blocks; 2 keeps out release 54085717, which would skip the deletes in the log.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +13,7 @@
 
 namespace net {
 
-constexpr std::string_view kBackupMagic = "bellwether-backup 1\n";
+constexpr std::string_view kBackupMagic = "bellwether-backup 2\n", kOldBackupMagic = "bellwether-backup 1\n";
 constexpr std::size_t kBackupBlockHead = 13, kLongestBackupBlock = 4 << 20;
 
 enum class BackupBlock : std::uint8_t {

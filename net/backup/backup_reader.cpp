@@ -21,7 +21,8 @@ bool BackupReader::has_magic() {
   if (!unread_.starts_with(name))
     throw BadBackup("is not a backup of bellwether; if it is compressed, unpack it first");
   if (unread_[kBackupMagic.size() - 1] == '\r') damaged("it was copied as text, which has changed its line ends");
-  if (!unread_.starts_with(kBackupMagic)) throw BadBackup("is damaged, or a backup of a newer bellwether");
+  if (!unread_.starts_with(kBackupMagic) && !unread_.starts_with(kOldBackupMagic))
+    throw BadBackup("is damaged, or a backup of a newer bellwether; this one reads the versions 1 and 2");
   unread_.erase(0, position_ = kBackupMagic.size());
   return true;
 }

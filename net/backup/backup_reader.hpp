@@ -22,6 +22,8 @@ class BackupReader {
   [[nodiscard]] core::Seq unbroken_from() const { return unbroken_from_; }
   // The number of the last core::kBackupStarted event that was read; 0 if there is none.
   [[nodiscard]] core::Seq last_backup_event() const { return last_backup_event_; }
+  // See Backup. REQUIRES: its head was read.
+  [[nodiscard]] bool keeps_large_events() const { return backup_.keeps_large_events; }
 
  private:
   bool has_magic();

@@ -100,6 +100,31 @@ def case_backup_must_reach_its_own_event(lab):
     assert lab.call("restore stream --data n7").returncode == 2
 
 
+def case_backup_versions(lab):
+    """Release 54085717 reads version 1, and skips deletes. An older `backup` keeps a node's bytes as they are."""
+    def versions():
+        succeeds(lab, f"backup --to {lab.at(1)} -o backup")
+        sent = bytes.fromhex(lab.ask(1, {"type": "BACKUP", "piece": 0})["bytes"])
+        return [int(one.split(maxsplit=2)[1]) for one in (sent, pathlib.Path("backup").read_bytes())]
+
+    lab.configure("group: {snapshot_every: 20}")
+    lab.found(1)
+    assert lab.kv(1, "put lock alice")[0] == 0 and versions() == [1, 2]
+    assert lab.kv(1, "delete lock")[0] == 0 and versions() == [2, 2]
+    whole = pathlib.Path("backup").read_bytes()
+    lab.submit(1, 20)
+    assert lab.kv(1, "delete lock")[0] == 1 and versions() == [1, 2]  # that release refuses the snapshot
+
+    pathlib.Path("newer").write_bytes(whole.replace(b"backup 2", b"backup 3", 1))
+    assert "a newer bellwether" in lab.call("restore newer --data n7").stderr
+    pathlib.Path("older").write_bytes(whole.replace(b"backup 2", b"backup 1", 1))
+    succeeds(lab, "restore older --data n7")
+    assert pathlib.Path("n7/restore.backup").read_bytes() == whole
+    os.replace("older", "n7/restore.backup")  # as a release has left it
+    lab.start(7, seeds=[])
+    assert lab.kv(7, "get lock")[0] == 1 and lab.status(7)["delivered"] > 5
+
+
 def case_majority_lost(lab):
     lab.found()
     for i in ALL:
@@ -200,6 +225,7 @@ def case_restore_from_folders_of_releases(lab):
 def case_backups_of_54085717(lab):
     unpack("54085717")
     succeeds(lab, "restore backup --data n7")
+    assert pathlib.Path("n7/restore.backup").read_bytes().startswith(b"bellwether-backup 1\n")
     lab.start(7, flags="--config node.yaml", seeds=[])
     assert lab.kv(7, "get stored") == (0, "in the snapshot\n")
     assert {str(seq): payload for seq, payload in lab.events(7).items()} == json.loads(text("expected.json"))["events"]

@@ -5,10 +5,18 @@ namespace tools {
 void BackupCopy::add(std::string_view bytes) {
   reader_.feed(bytes);
   if (bytes.empty()) return;
-  file_.write(last_piece_);
+  write_last_piece();
   last_piece_ = bytes;
   bytes_ += bytes.size();
   if (progress_.due()) progress_.show(std::to_string(bytes_ >> 20) + " MB copied");
+}
+
+// Version 1 stays only on what release 54085717 has made, which that release can restore. No checksum covers it.
+void BackupCopy::write_last_piece() {
+  const bool is_first = last_piece_.size() == bytes_;
+  if (is_first && last_piece_.starts_with(net::kOldBackupMagic) && reader_.keeps_large_events())
+    last_piece_.replace(0, net::kOldBackupMagic.size(), net::kBackupMagic);
+  file_.write(last_piece_);
 }
 
 net::Backup BackupCopy::finish(core::Seq required) {
@@ -23,7 +31,7 @@ net::Backup BackupCopy::finish(core::Seq required) {
           " runs a release that cannot back up events over 64 KiB; upgrade it, or stop it and copy its directory";
     throw net::BadBackup(problem);
   }
-  file_.write(last_piece_);
+  write_last_piece();
   file_.commit_durably();
   return backup;
 }

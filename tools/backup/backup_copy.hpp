@@ -21,11 +21,13 @@ class BackupCopy {
   [[nodiscard]] std::string truncation_warning(const net::Backup& backup) const;
 
  private:
+  void write_last_piece();
+
   OutputFile file_;
   std::string last_piece_;  // not written yet: a stream that fails the checks must not look whole
   net::BackupReader reader_;
   StatusLine progress_{std::chrono::seconds(5)};
-  std::uint64_t bytes_ = 0;
+  std::uint64_t bytes_ = 0;  // with the last piece
 };
 
 }  // namespace tools
