@@ -5,6 +5,7 @@
 #include "core/apps/city/city.hpp"
 #include "core/apps/key_value/on_demand_store.hpp"
 #include "core/base/bad_input.hpp"
+#include "core/library/user_application.hpp"
 
 namespace tools {
 namespace {
@@ -33,6 +34,9 @@ std::string settings_in(const core::Snapshot& snapshot) {
 void refuse_changed_settings(const std::filesystem::path& folder, const core::Config& config,
                              const core::Snapshot& snapshot) {
   if (core::applications_of(config, 0).adopt(snapshot.applications)) return;
+  if (config.apps.of<core::UserPlan>().factory)
+    throw BadInput("bellwether: " + folder.string() +
+                   ": has a snapshot that the application's restore() refuses; start the version that wrote it");
   throw BadInput(
       "bellwether: " + folder.string() + ": has a snapshot that was made with " + settings_in(snapshot) +
       ", and that cannot change any more; start the node with those settings, or found a new group in other folders");

@@ -186,6 +186,7 @@ void MemberHost::on(const core::Record& record) {
   if (submissions_.has_queued() || leave_wanted_) boost::asio::post(life_->io, [this] { pass_on_requests(); });
   if (record.kind != core::Kind::crash) return;
   ending_ = record.left ? Ending::left : Ending::halted;
+  if (record.more != nullptr) trouble_ = record.more->text;
   life_->io.stop();
 }
 
@@ -205,6 +206,7 @@ Status MemberHost::status() {
   Status status;
   call([&] {
     status.name = name_;
+    status.trouble = trouble_;
     status.state = life_ == nullptr ? Status::State::stopped : Status::State::joining;
     if (engine() == nullptr) return;
     const core::Node& node = engine()->node();

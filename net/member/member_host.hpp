@@ -74,7 +74,7 @@ class MemberHost final : private core::RecordSink {
   Setup setup_;
   std::unique_ptr<Life> life_;
   tools::OwnSubmissions submissions_;
-  std::string name_;
+  std::string name_, trouble_;
   bool leave_wanted_ = false, retiring_ = false;
   Ending ending_ = Ending::stopped;
   std::exception_ptr error_;

@@ -89,6 +89,8 @@ std::string log_text(const core::Config& config, core::Member self, const core::
       return "hears " + peer() + " again";
     case Kind::leave:
       return "was removed from the group and stops; start it again to join anew";
+    case Kind::crash:
+      return record.more == nullptr ? "" : "stops: " + record.more->text;
     case Kind::refused:
       return "ignores " + peer() + ", whose settings differ: " + record.more->text;
     case Kind::lie:

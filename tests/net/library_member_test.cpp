@@ -220,6 +220,30 @@ TEST_CASE("Member: an exception of the application ends the member, and wait() t
   CHECK(ended);
 }
 
+TEST_CASE("Member: one whose application refuses the group's snapshot halts, and says why") {
+  struct Older final : bellwether::Application {
+    void apply(const bellwether::Event& /*event*/) override {}
+    [[nodiscard]] std::string save() const override { return ""; }
+    bool restore(std::string_view bytes) override { return bytes.empty(); }
+  };
+  Group group;
+  group.start(1), group.start(2);
+  for (int i = 0; i < 30; ++i) append(group[2], "x");
+  MemberOptions options = group.with_transport(0);
+  std::string log;
+  options.log = [&](const std::string& line) { log += line; };
+  {
+    Member older{options, make<Older>, group.network.transport(0)};
+    wait_until([&] { return older.status().state == bellwether::Status::State::stopped; });
+    CHECK(older.wait() == bellwether::Ending::halted);
+    CHECK_THAT(older.status().trouble, Catch::Contains("restore() refuses"));
+    CHECK_THAT(log, Catch::Contains("restore() refuses"));
+  }
+  CHECK(append(group.start(0)) == std::string(30, 'x'));
+  group.kill(0);
+  CHECK_THROWS_WITH(Member(options, make<Older>, group.network.transport(0)), Catch::Contains("restore() refuses"));
+}
+
 TEST_CASE("Member: wrong options are named, and another list of members changes nothing") {
   Group group;
   const auto refused = [&](MemberOptions options, auto&& change, const char* text) {

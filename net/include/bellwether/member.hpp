@@ -83,12 +83,13 @@ struct Status {
   std::uint64_t epoch = 0;
   std::uint64_t applied = 0;  // the last place in the order that this member has applied
   std::vector<std::string> voters{};
+  std::string trouble{};  // why it has halted; else empty
 };
 
 enum class Ending : std::uint8_t {
   stopped,  // as it was asked to
   left,     // it has left the group, or was removed
-  halted,   // it has found that its state contradicts the group's
+  halted,   // it cannot take over the group's state; Status::trouble says why
 };
 
 class MemberHost;
@@ -126,7 +127,8 @@ class Member {
   }
   [[nodiscard]] Status status() const;
 
-  // Gives up its vote for good, so that the group needs a smaller quorum, and then ends. Does not wait.
+  // Gives up its vote, so that the group needs a smaller quorum, and then ends; if it is started again, it joins anew.
+  // The last voter only ends, and keeps its vote. Does not wait.
   void leave();
   // Hands over the leadership, which takes up to two seconds, and then ends; a second call ends it at once. It stays a
   // member of the group. Does not wait.
