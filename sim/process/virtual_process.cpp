@@ -229,6 +229,10 @@ std::vector<std::string> VirtualProcess::take_all_printed() {
   return program_->streams.take_printed(true);
 }
 
+bool VirtualProcess::has_flood() const {
+  return program_->streams.has_flood();
+}
+
 bool VirtualProcess::has_unfinished_line() const {
   return !program_->streams.unfinished_line().empty();
 }

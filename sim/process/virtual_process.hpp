@@ -97,7 +97,8 @@ class VirtualProcess {
   // The two halves of that. The other programs of the machine run too, and may have printed something.
   void run_machine(core::Instant now);
   std::vector<std::string> take_printed();
-  [[nodiscard]] bool has_run() const;  // since take_printed()
+  [[nodiscard]] bool has_run() const;    // since take_printed()
+  [[nodiscard]] bool has_flood() const;  // it has printed too much at once, and take_printed() returns none of it
 
   [[nodiscard]] int next_id() const;  // that a process of the machine would get
 

@@ -1,9 +1,11 @@
 """Input past a limit is refused with that limit, and in little memory."""
 
+import json
+import resource
 import select
 import subprocess
 
-from desk import BELLWETHER, ECHO, Desk, DeskWithPrograms, within_a_gigabyte
+from desk import BELLWETHER, ECHO, SANITIZED, Desk, DeskWithPrograms, within_a_gigabyte
 
 HEAD = "version: 1\nnodes: 3\n"
 
@@ -64,6 +66,17 @@ class Output(DeskWithPrograms):
         log = self.read("store/latest/node-logs/n1.log")
         self.assertEqual([i for i in (1, 2500, 4999) if f"\n{i} x" in log], [1, 4999])
         self.assertIn("left out", log)
+
+    def test_a_servers_short_lines_are_a_flood(self):
+        self.save("loud.py", "import os, time\nos.write(1, b'ok\\n' * 20_000_000)\ntime.sleep(9)\n")
+        into_file = "sh -c 'yes ok | head -c 60000000 > new; mv new log; sleep 9'"
+        command = {"at": "1s", "run": {"node": "n1", "command": "python3 {here}/loud.py"}}
+        for keys in ({"server": into_file, "observe": {"files": ["log"]}}, {"server": "python3 loud.py"},
+                     {"server": "sleep 9", "faults": [command]}):
+            with self.subTest(keys):
+                self.save("s.json", json.dumps({"version": 1, "duration": "3s", "nodes": 1} | keys))
+                limit = None if SANITIZED else within_a_gigabyte
+                self.assertIn("output-flood", self.call("run", "s.json", code=1, preexec_fn=limit))
 
     def test_a_flood_on_stdout_fails_the_run(self):
         message = '{"src": "n1", "dest": "n1", "body": {"type": "x", "x": "%s"}}'

@@ -45,3 +45,15 @@ class Stderr(DeskWithPrograms):
                 output = self.call(*command.split(), "./nasty.py", code=1, env=IN_ACTIONS) + self.stderr
                 self.assertIn("from the program", output)
                 self.assertEqual(commands_in(output), [])
+
+
+class Placeholders(DeskWithPrograms):
+    def test_a_value_is_no_placeholder(self):
+        request = {"type": "write", "key": "{value}", "value": "{key}"}
+        self.save("s.json", json.dumps({
+            "version": 1, "duration": "20s", "nodes": 1, "server": "sh -c 'touch got; sleep 99'",
+            "program": {"write": "sh -c 'echo \"$1\" >> got' - {key}={value}", "read": "true {key}"},
+            "observe": {"files": ["got"]},
+            "workload": [{"test": "lin-kv", "rate": "0.001/s"}, {"request": request, "to": "n1", "at": "1s"}]}))
+        self.call("run", "s.json", "--trace", "trace")
+        self.assertIn('"{value}={key}"', self.read("trace"))

@@ -4,7 +4,6 @@
 
 #include "sim/process/computer/terminal_text.hpp"
 #include "sim/process/program_actor.hpp"
-#include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/request_commands.hpp"
 #include "sim/text/excerpt.hpp"
 
@@ -31,6 +30,24 @@ const sim::RequestForm& form_of(const sim::Scenario& scenario, const std::string
   });
 }
 
+// In one pass: a value may look like a placeholder.
+std::string with_fields(std::string_view word, const sim::RequestForm& form, const Json& body) {
+  std::string out;
+  while (!word.empty()) {
+    const auto field =
+        std::ranges::find_if(form.fields, [&](const std::string& name) { return word.starts_with('{' + name + '}'); });
+    if (field == form.fields.end()) {
+      out += word.front();
+      word.remove_prefix(1);
+      continue;
+    }
+    const Json value = body.value(*field, Json());
+    out += value.is_string() ? value.get<std::string>() : value.dump();
+    word.remove_prefix(field->size() + 2);
+  }
+  return out;
+}
+
 // No value: the lines do not have that form.
 std::optional<Json> printed_value(Prints form, const std::vector<std::string>& lines) {
   Json values = Json::array();
@@ -54,19 +71,18 @@ void CommandAdapter::on_request(core::Instant now, std::string_view line, core::
   if (!commands.contains(type))
     return send_answer(*request, error_answer(kNotSupported, "`program` has no command for it"), out);
   ServerPlan::Command words = commands.at(type);
-  for (const std::string& field : form_of(node_.site.run.scenario, type).fields) {
-    const Json value = request->body.value(field, Json());
-    const std::string placeholder = std::string{'{'}.append(field).append("}");
-    for (std::string& word : words)
-      word = sim::replaced(word, placeholder, value.is_string() ? value.get<std::string>() : value.dump());
-  }
+  for (std::string& word : words) word = with_fields(word, form_of(node_.site.run.scenario, type), request->body);
   open_.push_back({*request, node_.start(words, now, false), now + kCommandTimeout});
 }
 
 void CommandAdapter::after_run(core::Instant now, core::Effects& out) {
   for (Request& request : open_) {
-    for (const std::string& line : request.process->take_printed())
+    for (const std::string& line : node_.take_printed(*request.process, out)) {
+      request.bytes += NodePrograms::cost_of(line);
       if (line.find_first_not_of(" \t\r") != std::string::npos) request.printed.push_back(plain_text(line));
+    }
+    if (request.bytes > NodePrograms::kMostOutput)
+      return node_.report_flood("a command of `program` had printed 64 MB on " + node_.computer.name(), out);
     for (const LogLine& line : request.process->take_log())
       if (!line.text.empty()) request.complaint = plain_text(line.text);
     const std::optional<VirtualProcess::End> end = request.process->ended();

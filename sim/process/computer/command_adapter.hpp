@@ -25,6 +25,7 @@ class CommandAdapter {
     core::Instant deadline;
     std::vector<std::string> printed{};
     std::string complaint{};  // its last line on stderr
+    std::size_t bytes = 0;    // that it takes to keep what it has printed
   };
 
   [[nodiscard]] Json result_of(const Request& request, const VirtualProcess::End& end) const;

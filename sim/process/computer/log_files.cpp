@@ -48,9 +48,10 @@ void LogFiles::open_new() {
 }
 
 void LogFiles::Followed::read() {
-  constexpr off_t kMost = 64 << 20;
-  const off_t end = std::min(file.size(), offset + kMost);
-  if (end > offset) lines.add(file.read({offset, end}));
+  constexpr off_t kPiece = 256 << 10;
+  const off_t end = file.size();
+  for (; offset < end && !lines.too_much(); offset += kPiece)
+    lines.add(file.read({offset, std::min(offset + kPiece, end)}));
   offset = end;
 }
 
@@ -64,15 +65,13 @@ void LogFiles::before_truncation(const std::string& real, off_t size) {
   followed->offset = std::min(followed->offset, size);
 }
 
-std::vector<std::string> LogFiles::take_lines() {
+void LogFiles::take_lines(const std::function<void(const std::vector<std::string>&)>& use) {
   open_new();
-  std::vector<std::string> lines;
   for (Followed& one : files_) {
     one.read();
-    std::ranges::move(one.lines.too_long() ? one.lines.take_rest() : one.lines.take(), std::back_inserter(lines));
+    use(one.lines.too_long() ? one.lines.take_rest() : one.lines.take());
   }
   files_.remove_if([](const Followed& one) { return one.file.status().st_nlink == 0; });
-  return lines;
 }
 
 }  // namespace tools::program

@@ -1,6 +1,7 @@
 // `observe.files`: follows the log files of a node as they are created, truncated and rotated.
 #pragma once
 
+#include <functional>
 #include <list>
 
 #include "sim/process/disk/node_directory.hpp"
@@ -14,7 +15,8 @@ class LogFiles {
   LogFiles(NodeDirectory& directory, const std::vector<std::string>& patterns);
 
   void before_truncation(const std::string& real, off_t size);
-  std::vector<std::string> take_lines();
+  // Passes on the new lines, a file at a time. Of a flood, only so many that they exceed the bound on output.
+  void take_lines(const std::function<void(const std::vector<std::string>&)>& use);
   [[nodiscard]] bool has_matched(std::size_t pattern) const { return patterns_[pattern].matched; }
 
  private:

@@ -61,11 +61,16 @@ void NodePrograms::set_wall_clock(core::Duration ahead) {
   if (first_) first_->set_wall_clock(ahead);
 }
 
+std::vector<std::string> NodePrograms::take_printed(VirtualProcess& process, core::Effects& out) {
+  std::vector<std::string> lines = process.take_printed();
+  if (process.has_flood()) report_flood(computer.name() + " had printed 64 MB at once; lower its log level", out);
+  return lines;
+}
+
 bool NodePrograms::log(const std::vector<std::string>& lines, core::Effects& out) {
-  constexpr std::size_t kEachLine = 100;  // bytes that it takes to keep one
   bool observed = false;
   for (const std::string& printed : lines) {
-    site.printed += printed.size() + kEachLine;
+    site.printed += cost_of(printed);
     if (site.printed > kMostOutput) {
       report_flood(computer.name() + " and the others had printed 64 MB; lower their log level", out);
       break;
@@ -84,7 +89,8 @@ bool NodePrograms::log(const std::vector<std::string>& lines, core::Effects& out
 }
 
 bool NodePrograms::read_log_files(core::Effects& out) {
-  const bool observed = log(files_.take_lines(), out);
+  bool observed = false;
+  files_.take_lines([&](const std::vector<std::string>& lines) { observed |= log(lines, out); });
   for (std::size_t i = 0; i < computer.plan().log_files.size(); ++i)
     if (files_.has_matched(i)) site.found_files.insert(i);
   return observed;

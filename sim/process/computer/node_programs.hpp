@@ -11,6 +11,8 @@ namespace tools::program {
 class NodePrograms {
  public:
   static constexpr std::size_t kMostOutput = 64 << 20;  // bytes, of all servers in a run
+  // The bytes that it takes to keep a line.
+  static std::size_t cost_of(const std::string& line) { return line.size() + 100; }
 
   // REQUIRES: site and computer outlive this.
   NodePrograms(Site& of, Computer& on, core::Member member, core::Rng numbers);
@@ -28,6 +30,8 @@ class NodePrograms {
   void set_wall_clock(core::Duration ahead);
   [[nodiscard]] core::Duration wall_clock() const { return wall_clock_ahead_; }
 
+  // Reports a flood, whose lines are not kept.
+  std::vector<std::string> take_printed(VirtualProcess& process, core::Effects& out);
   // Both return true if a line has said something about the node's role, deliveries or states. Patterns do not
   // see the lines of a set-up.
   bool log(const std::vector<std::string>& lines, core::Effects& out);

@@ -36,7 +36,7 @@ void OperatorCommands::take(Running& command, const std::vector<std::string>& li
 
 void OperatorCommands::after_run(core::Effects& out) {
   for (Running& command : running_) {
-    take(command, command.process->take_printed(), out);
+    take(command, node_.take_printed(*command.process, out), out);
     for (const LogLine& line : command.process->take_log()) take(command, {line.text}, out);
     const std::optional<VirtualProcess::End> end = command.process->ended();
     if (!end) continue;

@@ -93,7 +93,7 @@ void Supervisor::after_run(core::Instant now, core::Effects& out) {
   for (std::size_t i = 0; i < servers_.size(); ++i) {
     VirtualProcess* const process = servers_[i].process.get();
     if (process == nullptr || !process->has_run()) continue;
-    servers_[i].observed |= node_.log(process->take_printed(), out);
+    servers_[i].observed |= node_.log(node_.take_printed(*process, out), out);
     if (process->has_unfinished_line() && process->waits_for_input()) node_.log(process->take_all_printed(), out);
     if (const auto end = process->ended(); end && !node_.site.run.output.stopped) on_server_end(now, i, *end, out);
   }
