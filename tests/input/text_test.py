@@ -8,12 +8,12 @@ import re
 
 from desk import Desk, DeskWithPrograms
 
-NASTY = "\x1b[31mred\x1b]0;title\x07\n::notice::from the program\n##vso[task.complete]\n"
+NASTY = "\x1b[31mred\x1b]0;title\x07\x9b\u202e\u2067\n::notice::from the program\n##vso[task.complete]\n"
 IN_ACTIONS = os.environ | {"GITHUB_ACTIONS": "true"}
 
 
 def commands_in(output):
-    return re.findall(r"[\x1b\x07]|^\s*::notice|##vso\[", output, re.MULTILINE)
+    return re.findall(r"[\x1b\x07\x9b\u202e\u2067]|^\s*::notice|##vso\[", output, re.MULTILINE)
 
 
 class Names(Desk):
@@ -40,6 +40,7 @@ class Stderr(DeskWithPrograms):
     def test_a_programs_words_are_no_commands(self):
         self.save("nasty.py", f"#!/usr/bin/env python3\nimport sys\nsys.exit({NASTY!r})\n", 0o755)
         for command in ("run echo.yaml --program", "explain echo.yaml --program", "grade rubric.yml",
+                        "run echo.yaml --json --program", "maelstrom test -w echo --time-limit 1 --log-stderr --bin",
                         "shrink echo.yaml -o small.yaml --program", "maelstrom test -w echo --time-limit 1 --bin"):
             with self.subTest(command):
                 output = self.call(*command.split(), "./nasty.py", code=1, env=IN_ACTIONS) + self.stderr

@@ -8,8 +8,11 @@ namespace tools {
 
 enum class Keep { nothing, lines, lines_and_styles };  // lines: line feeds and tabs; styles: those that Style makes
 
-// Control characters become blanks, and bytes that are no UTF-8 become U+FFFD. What GitHub Actions or Azure Pipelines
-// would take for a command gets a sign in between.
+// Control characters, also the bidirectional ones, become blanks, and bytes that are no UTF-8 become U+FFFD. What
+// GitHub Actions or Azure Pipelines would take for a command gets a sign in between.
 std::string inert_text(std::string_view text, Keep keep = Keep::lines);
+
+// The same for JSON, by escapes, so that its value stays. REQUIRES: it is valid.
+std::string inert_json(std::string_view json);
 
 }  // namespace tools

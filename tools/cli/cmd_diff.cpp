@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/flags.hpp"
@@ -21,7 +22,7 @@ ExitCode diff(const DiffOptions& options) {
   TraceReader a(options.a), b(options.b);
   const TraceDiff diff = compare(a, b);
   if (options.json)
-    std::cout << json_text(diff_json(diff), 2) << '\n';
+    std::cout << inert_json(json_text(diff_json(diff), 2)) << '\n';
   else
     print_text(std::cout, diff_text(diff, options.a, options.b, Style::of_stdout(), columns_of_stdout()));
   return diff.equal() ? ExitCode::held : ExitCode::failed;

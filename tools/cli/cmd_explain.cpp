@@ -6,6 +6,7 @@
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/terminal.hpp"
@@ -41,7 +42,7 @@ ExitCode explain_failure(const ExplainOptions& options) {
     if (const auto advice = advice_on_model(*job.scenario, job.seed)) failure->breach += "\n  " + *advice;
   if (options.json) {
     const Json json = explanations_json(explanations, job, options.program);
-    std::cout << json_text(json, 2) << '\n';
+    std::cout << inert_json(json_text(json, 2)) << '\n';
   } else {
     print_text(std::cout,
                explanations_text(explanations, job, options.program, Style::of_stdout(), columns_of_stdout()));

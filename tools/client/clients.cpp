@@ -10,6 +10,7 @@
 
 #include <random>
 #include "net/port/clock.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/client/servers.hpp"
 
 namespace tools {
@@ -144,9 +145,9 @@ void Clients::on_event(const net::Role& role, net::Json event) {
     const core::Duration at = net::machine_time() - started_;
     event["client"] = role.id();
     event["at"] = static_cast<double>(at.ns / 1'000'000) / 1e3;
-    std::cout << event.dump() << std::endl;
+    std::cout << inert_json(event.dump()) << std::endl;
   } else {
-    std::cout << role.id() << "  " << describe(event) << std::endl;
+    std::cout << role.id() << "  " << inert_text(describe(event)) << std::endl;
   }
 }
 

@@ -13,6 +13,7 @@
 #include "sim/text/json.hpp"
 #include "tools/base/heap.hpp"
 #include "tools/base/in_order.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/base/scenario_files.hpp"
@@ -39,7 +40,7 @@ ExitCode exit_code(const CampaignStats& stats, bool complete) {
 
 void print(const Campaign& campaign, bool json) {
   if (json)
-    std::cout << json_text(fuzz_json(campaign), 2) << '\n';
+    std::cout << inert_json(json_text(fuzz_json(campaign), 2)) << '\n';
   else
     print_text(std::cout, fuzz_text(campaign, Style::of_stdout()));
 }

@@ -7,6 +7,7 @@
 
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_place.hpp"
@@ -63,7 +64,7 @@ void print_json(const sim::Scenario& scenario, const std::optional<ShrinkResult>
     document["one_minimal"] = result->shrunk.one_minimal;
     document["out"] = out;
   }
-  std::cout << json_text(document, 2) << '\n';
+  std::cout << inert_json(json_text(document, 2)) << '\n';
 }
 
 std::string with_duration(const sim::Scenario& scenario) {

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/output_place.hpp"
@@ -61,9 +62,9 @@ bool grade_programs(const Rubric& rubric, const std::vector<Submission>& program
 
 void print(const Rubric& rubric, const std::vector<Grade>& grades, const Submissions& found, bool complete, bool json) {
   if (json) {
-    std::cout
-        << grades_json(rubric, grades, found.left_out, complete).dump(2, ' ', false, Json::error_handler_t::replace)
-        << '\n';
+    std::cout << inert_json(grades_json(rubric, grades, found.left_out, complete)
+                                .dump(2, ' ', false, Json::error_handler_t::replace))
+              << '\n';
     return;
   }
   for (const Grade& grade : grades) print_text(std::cout, lost_points_text(rubric, grade, Style::of_stdout()));

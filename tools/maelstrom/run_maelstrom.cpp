@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/check/names.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/base/terminal.hpp"
@@ -36,7 +37,7 @@ class LogPrinter final : public core::RecordSink {
 
  private:
   static void print(const core::Record& record, const std::string& text) {
-    std::cerr << sim::in_seconds(record.at) << ' ' << text << '\n';
+    std::cerr << sim::in_seconds(record.at) << ' ' << inert_text(text) << '\n';
   }
 
   const MaelstromOptions& options_;
@@ -104,7 +105,7 @@ ExitCode run_maelstrom(const MaelstromOptions& options) {
   };
   return run_scenarios(test_with(options, options.seeds.first, run.store), run, runner, [&](const Result& result) {
     if (run.json)
-      std::cout << json_text(json_of(result)) << '\n';
+      std::cout << inert_json(json_text(json_of(result))) << '\n';
     else
       print_text(std::cout, text_of(result, Style::of_stdout()));
     std::cout.flush();

@@ -22,6 +22,7 @@
 #include "sim/workload/maelstrom_clients.hpp"
 #include "sim/world/programs.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/run_folder.hpp"
 #include "tools/base/style.hpp"
@@ -116,7 +117,7 @@ class TestPrograms final : public sim::Programs {
     };
     output_.of_machines->on_grave = warn_at_once;
     output_.calls_of = options.calls_of;
-    output_.print_call = [](const std::string& line) { std::cout << program::plain_text(line) << '\n'; };
+    output_.print_call = [](const std::string& line) { std::cout << inert_text(program::plain_text(line)) << '\n'; };
     if (!options.store.empty()) {
       store_ = std::make_unique<StoredRun>(options.store, scenario, seed);
       output_.on_log = [this, &timeline = parts.timeline](const ProgramOutput::LogLine& line) {
@@ -140,7 +141,7 @@ class TestPrograms final : public sim::Programs {
     try {
       end_store();
     } catch (const std::exception& error) {
-      std::cerr << error.what() << '\n';
+      std::cerr << inert_text(error.what()) << '\n';
     }
   }
   TestPrograms(const TestPrograms&) = delete;

@@ -7,6 +7,7 @@
 #include "net/member/node_status.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/status/status_server.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/node/line_printer.hpp"
 #include "tools/page/pages.hpp"
 
@@ -35,7 +36,7 @@ class PrintExtension final : public Extension {
 
   void on_record(const core::Record& record) override {
     if (record.kind != core::Kind::deliver) return;
-    if (const std::string news = printer_.print(line_for(node_.config(), record)); !news.empty())
+    if (const std::string news = printer_.print(inert_json(line_for(node_.config(), record))); !news.empty())
       log_("stdout " + news);
   }
 

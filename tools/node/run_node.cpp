@@ -14,6 +14,7 @@
 #include "net/member/node_server.hpp"
 #include "sim/process/tracee/open_files.hpp"
 #include "tools/base/heap.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/node/line_printer.hpp"
 #include "tools/node/node_extensions.hpp"
 #include "tools/node/stdio/stdio_node.hpp"
@@ -91,7 +92,8 @@ ExitCode run_node(const NodeOptions& options) {
   LinePrinter printer(STDERR_FILENO);
   const Log log = [&](const std::string& text) {
     const std::string head = time_of_day() + ' ' + (name.empty() ? "" : name + ": ");
-    if (const std::string news = printer.print(head + text); !news.empty()) printer.print(head + "stderr " + news);
+    if (const std::string news = printer.print(inert_text(head + text)); !news.empty())
+      printer.print(head + "stderr " + news);
   };
   if (options.stdio)
     return report_disk_failure(log, [&] {

@@ -9,6 +9,7 @@
 #include "net/port/clock.hpp"
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 
 namespace tools {
@@ -73,7 +74,8 @@ ExitCode Consumer::run() {
     std::string problem = read_from(node);
     if (!goes_on()) break;
     if (!socket_.denial().empty()) problem = socket_.denial();
-    if (std::exchange(problems_[node], problem) != problem) std::cerr << net::text_of(node) << ' ' << problem << '\n';
+    if (std::exchange(problems_[node], problem) != problem)
+      std::cerr << net::text_of(node) << ' ' << inert_text(problem) << '\n';
     if (std::ranges::all_of(nodes_.all(), [&](const Endpoint& one) { return gone_.contains(one); })) {
       std::cerr << "no node has event " << cursor_.next << " any more; go on with --from "
                 << std::ranges::min_element(gone_, {}, [](const auto& one) { return one.second; })->second
@@ -162,7 +164,7 @@ bool Consumer::print(const Json& events) {
   for (auto event = events.begin(); event != events.end() && left_ > 0; ++event, --left_) {
     const core::Seq seq = seq_at(*event, "seq");
     if (seq == 0 || (cursor_.next != 0 && seq != cursor_.next)) return false;
-    std::cout << net::dumped(*event) << '\n';
+    std::cout << inert_json(net::dumped(*event)) << '\n';
     cursor_.next = seq + 1;
     cursor_.has_read = true;
     const bool last = left_ == 1 || event + 1 == events.end();

@@ -1,8 +1,11 @@
 #include "tools/remote/key_value_client.hpp"
 
+#include <unistd.h>
+
 #include <iostream>
 
 #include "net/wire/json_value.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/remote/serving_node.hpp"
 
 namespace tools {
@@ -24,13 +27,14 @@ ExitCode print_outcome(const KeyValueOptions& options, net::Json answer) {
   const net::Json value = answer.value("value", net::Json());
   if (options.json) {
     answer.erase("type"), answer.erase("request");
-    std::cout << net::dumped(answer) << '\n';
+    std::cout << inert_json(net::dumped(answer)) << '\n';
   } else if (!ok) {
-    std::cerr << "the key " << net::dumped(options.operation.key)
-              << (value.is_null() ? " is missing" : " has the value " + net::dumped(value)) << '\n';
+    std::cerr << "the key " << inert_json(net::dumped(options.operation.key))
+              << (value.is_null() ? " is missing" : " has the value " + inert_json(net::dumped(value))) << '\n';
   } else if (options.operation.kind == Verb::get) {
     std::string bytes;
     net::JsonReader{core::Config{}}.get(value, bytes);
+    if (!options.raw && isatty(STDOUT_FILENO) != 0) bytes = inert_text(bytes);
     std::cout << bytes << (options.raw ? "" : "\n");
   }
   return ok ? ExitCode::held : ExitCode::failed;
@@ -50,7 +54,7 @@ ExitCode run_key_value(const KeyValueOptions& options) {
     if (type == "ACK") return print_outcome(options, answer);
     const bool uncertain = type.empty() || answer.contains("uncertain");
     if (uncertain && !reads) {
-      std::cerr << node.problem() << "; it is uncertain whether the write takes effect, now or later\n";
+      std::cerr << inert_text(node.problem()) << "; it is uncertain whether the write takes effect, now or later\n";
       return ExitCode::uncertain;
     }
     if (net::text_or_empty(answer, "reason").starts_with("type KV_"))

@@ -9,6 +9,7 @@
 #include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/remote/find_nodes.hpp"
 
 namespace tools {
@@ -75,10 +76,10 @@ class Removal {
 
   [[nodiscard]] ExitCode give_up() const {
     if (requested_)
-      std::cerr << "it is uncertain whether " << options_.name << " will be removed: " << problem_
+      std::cerr << "it is uncertain whether " << options_.name << " will be removed: " << inert_text(problem_)
                 << ". The request may still take effect; `status` shows the voters\n";
     else
-      std::cerr << options_.name << " is not removed: " << problem_ << '\n';
+      std::cerr << options_.name << " is not removed: " << inert_text(problem_) << '\n';
     return ExitCode::failed;
   }
 

@@ -13,6 +13,7 @@
 #include "net/secure/token.hpp"
 #include "net/wire/json_value.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/remote/find_nodes.hpp"
 
 namespace tools {
@@ -55,8 +56,8 @@ void ask(const ContactOptions& contact, NodeList& nodes, Answers& answers) {
 
 std::string cell_text(const Json& value) {
   if (value.is_null()) return "-";
-  if (value.is_string()) return value.get<std::string>();
-  return value.dump();
+  if (value.is_string()) return inert_text(value.get<std::string>(), Keep::nothing);
+  return inert_json(value.dump());
 }
 
 // The own name of the member in a place. Nodes of release c8f2b2e2 have it only in `peers`.
@@ -152,7 +153,7 @@ void show(Answers& answers, bool as_json) {
   std::sort(answers.status.begin(), answers.status.end(),
             [](const Json& a, const Json& b) { return cell_text(a["node"]["name"]) < cell_text(b["node"]["name"]); });
   if (as_json)
-    std::cout << json_text({{"nodes", answers.status}, {"silent", answers.silent}}, 2) << '\n';
+    std::cout << inert_json(json_text({{"nodes", answers.status}, {"silent", answers.silent}}, 2)) << '\n';
   else if (!answers.status.empty())
     print_table(answers.status);
 }

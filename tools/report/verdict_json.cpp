@@ -1,6 +1,7 @@
 #include "tools/report/verdict_json.hpp"
 
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
 #include "tools/report/rule_accounts.hpp"
@@ -76,7 +77,7 @@ Json verdict_json(const Result& result) {
 
 void VerdictDocument::add(const Result& result) {
   out_ << (passed_ + failed_ == 0 ? "{\"results\": [\n" : ",\n");
-  out_ << verdict_json(result).dump(-1, ' ', false, Json::error_handler_t::replace);
+  out_ << inert_json(verdict_json(result).dump(-1, ' ', false, Json::error_handler_t::replace));
   ++(result.outcome.judgement.passed ? passed_ : failed_);
 }
 
