@@ -10,6 +10,7 @@
 
 #include "core/base/check.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/base/out_of_memory.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/cli/command_line.hpp"
 #include "tools/cli/commands.hpp"
@@ -39,7 +40,7 @@ int report_exception() {
   } catch (const core::CheckFailed& failed) {
     std::cerr << "bellwether: internal error, please report it: " << failed.what() << '\n';
   } catch (const std::bad_alloc&) {
-    std::cerr << "bellwether: out of memory; try fewer nodes, a shorter run, or -j 1\n";
+    std::cerr << "bellwether: out of memory; " << tools::out_of_memory_advice << '\n';
   } catch (const std::exception& error) {  // a file, a socket or a thread
     std::cerr << "bellwether: " << error.what() << '\n';
   } catch (...) {

@@ -41,6 +41,15 @@ class Limits(Desk):
     def test_histories(self):
         self.refused("history -w rw-register", '{"value": ' + "[" * 20_000_000, r"\d+ levels")
 
+    def test_the_memory_for_a_history(self):
+        def within(megabytes):
+            return lambda: resource.setrlimit(resource.RLIMIT_AS, (megabytes << 20,) * 2)
+
+        entry = "{{:type :{}, :f :write, :value {}, :process 0}}\n"
+        self.save("h.edn", "".join(entry.format(kind, n) for n in range(100_000) for kind in ("invoke", "ok")))
+        self.call("history", "h.edn", "-w", "lin-kv", preexec_fn=within(200))
+        self.assertIn("judge parts of it", self.call("history", "h.edn", "-w", "lin-kv", code=2, preexec_fn=within(80)))
+
     def test_a_group_that_does_not_fit_into_memory(self):
         self.refused("run", "version: 1\nnodes: 10000\n", r"needs at least .* GB")
 

@@ -4,7 +4,6 @@
 
 #include "sim/history/wire.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/base/text_file.hpp"
 #include "tools/history/edn.hpp"
 
 namespace tools {
@@ -19,13 +18,12 @@ class EntrySplitter {
  public:
   EntrySplitter(const std::string& path, std::string_view text) : path_{path}, rest_{text} {}
 
-  std::vector<FileEntry> all() {
+  void all(const EntryUse& use) {
     skip_space();
     const bool list = take('[');
-    std::vector<FileEntry> entries;
     while (rest_.starts_with('{')) {
       const std::size_t line = line_;
-      entries.push_back({object(), line, entries.size()});
+      use({object(), line, count_++});
       skip_space();
       take(',');
     }
@@ -33,22 +31,19 @@ class EntrySplitter {
     if (!rest_.empty())
       fail(R"(an entry such as {"process": 0, "type": "invoke", "f": "read", "value": null} is expected, not )" +
            excerpt_of(rest_.substr(0, std::min<std::size_t>(rest_.find('\n'), 40))));
-    return entries;
   }
 
-  std::vector<FileEntry> all_in_edn() try {
+  void all_in_edn(const EntryUse& use) try {
     skip(skip_edn_space(rest_));
     const char closing = rest_.starts_with('(') ? ')' : ']';
     const bool list = take('[') || take('(');
-    std::vector<FileEntry> entries;
     for (skip(skip_edn_space(rest_)); !rest_.empty() && !rest_.starts_with(closing); skip(skip_edn_space(rest_))) {
       const std::size_t line = line_;
-      entries.push_back({edn_map(), line, entries.size()});
+      use({edn_map(), line, count_++});
     }
     if (list && !take(closing)) fail("the list has no end; was the file cut off?");
     skip(skip_edn_space(rest_));
     if (!rest_.empty()) fail("the history has ended, but " + excerpt_of(rest_.substr(0, 40)) + " follows");
-    return entries;
   } catch (const BadEdn& bad) {
     skip(bad.offset);
     fail(bad.what());
@@ -100,16 +95,14 @@ class EntrySplitter {
 
   const std::string& path_;
   std::string_view rest_;
-  std::size_t line_ = 1;
+  std::size_t line_ = 1, count_ = 0;
 };
 
 }  // namespace
 
-std::vector<FileEntry> read_entries(const std::string& path) {
-  constexpr std::size_t kMostMib = 256;  // in memory it takes twenty times as much
-  const std::string text = read_text_file(path, kMostMib, "judge parts of it, such as each key");
+void for_each_entry(const std::string& path, std::string_view text, const EntryUse& use) {
   EntrySplitter splitter{path, text};
-  return is_edn(text) ? splitter.all_in_edn() : splitter.all();
+  return is_edn(text) ? splitter.all_in_edn(use) : splitter.all(use);
 }
 
 }  // namespace tools

@@ -1,8 +1,9 @@
 // Splits the file of a history into its entries: a list of objects, or objects one after the other, in JSON or EDN.
 #pragma once
 
+#include <functional>
 #include <string>
-#include <vector>
+#include <string_view>
 
 #include "sim/text/json.hpp"
 
@@ -14,7 +15,9 @@ struct FileEntry {
   std::size_t number;  // from 0, as Jepsen's `index`
 };
 
-// "-" is stdin. Throws BadInput.
-std::vector<FileEntry> read_entries(const std::string& path);
+using EntryUse = std::function<void(const FileEntry&)>;
+
+// `text`: of the file `path`. Throws BadInput.
+void for_each_entry(const std::string& path, std::string_view text, const EntryUse& use);
 
 }  // namespace tools

@@ -2,40 +2,56 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "sim/history/values.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/text_file.hpp"
 #include "tools/history/entries.hpp"
 #include "tools/history/entry_file.hpp"
 
 namespace tools {
 namespace {
 
-// A read of one register is invoked without a value, and its cas is a pair of plain values.
-bool has_keys(const std::vector<FileEntry>& entries) {
-  const auto is_pair = [](const Json& value) { return value.is_array() && value.size() == 2; };
-  for (const FileEntry& entry : entries)
-    if (keyword_in(entry.json, "f") == "read" && keyword_in(entry.json, "type") == "invoke")
-      return is_pair(entry.json.value("value", Json()));
-  return std::ranges::all_of(entries, [&](const FileEntry& entry) {
-    const Json value = entry.json.value("value", Json());
-    return keyword_in(entry.json, "type") != "invoke" ||
-           (is_pair(value) && (keyword_in(entry.json, "f") != "cas" || is_pair(value[1])));
-  });
-}
-
-// Nanoseconds that ascend, and span enough to tell entries apart.
-bool has_times(const std::vector<FileEntry>& entries) {
-  std::int64_t last = 0;
-  for (const FileEntry& entry : entries) {
-    const Json time = entry.json.value("time", Json());
-    if (!is_integer(time) || time < last || time > core::Duration::forever().ns) return false;
-    last = time.get<std::int64_t>();
+// What must be known of all entries before the first can be understood.
+class EntrySurvey {
+ public:
+  void add(const Json& entry) {
+    ++count_;
+    add_time(entry.value("time", Json()));
+    if (keyword_in(entry, "type") == "invoke") add_invocation(entry);
   }
-  return last - entries.front().json["time"].get<std::int64_t>() > std::ssize(entries) * core::Duration::us(10).ns;
-}
+
+  [[nodiscard]] bool empty() const { return count_ == 0; }
+  [[nodiscard]] bool has_invocations() const { return has_invocations_; }
+  // A read of one register is invoked without a value, and its cas is a pair of plain values.
+  [[nodiscard]] bool has_keys() const { return first_read_has_key_.value_or(all_have_keys_); }
+  // Nanoseconds that ascend, and span enough to tell entries apart.
+  [[nodiscard]] bool has_times() const { return ascending_ && last_ - first_ > count_ * core::Duration::us(10).ns; }
+
+ private:
+  void add_time(const Json& time) {
+    ascending_ = ascending_ && is_integer(time) && time >= last_ && time <= core::Duration::forever().ns;
+    if (!ascending_) return;
+    last_ = time.get<std::int64_t>();
+    if (count_ == 1) first_ = last_;
+  }
+
+  void add_invocation(const Json& entry) {
+    const auto is_pair = [](const Json& value) { return value.is_array() && value.size() == 2; };
+    const Json value = entry.value("value", Json());
+    const std::string f = keyword_in(entry, "f");
+    has_invocations_ = true;
+    if (f == "read" && !first_read_has_key_) first_read_has_key_ = is_pair(value);
+    all_have_keys_ = all_have_keys_ && is_pair(value) && (f != "cas" || is_pair(value[1]));
+  }
+
+  std::int64_t count_ = 0, first_ = 0, last_ = 0;
+  std::optional<bool> first_read_has_key_;
+  bool has_invocations_ = false, all_have_keys_ = true, ascending_ = true;
+};
 
 // Where none is marked: the last read of each process, if it began after all else had ended.
 void mark_final_reads(History& history) {
@@ -53,12 +69,10 @@ void mark_final_reads(History& history) {
 // Pairs each request with its result. One without a result may take effect at any later time.
 class OperationPairs {
  public:
-  OperationPairs(const std::vector<FileEntry>& entries, const std::string& workload)
-      : form_{workload, workload == "lin-kv" && has_keys(entries)},
-        only_results_{workload.starts_with("txn") && std::ranges::none_of(entries, [](const FileEntry& entry) {
-                        return keyword_in(entry.json, "type") == "invoke";
-                      })} {
-    file_.rules.timed = has_times(entries);
+  OperationPairs(const EntrySurvey& survey, const std::string& workload)
+      : form_{workload, workload == "lin-kv" && survey.has_keys()},
+        only_results_{workload.starts_with("txn") && !survey.has_invocations()} {
+    file_.rules.timed = survey.has_times();
   }
 
   void add(const FileEntry& entry) {
@@ -112,20 +126,25 @@ class OperationPairs {
 
 }  // namespace
 
+// The entries are parsed twice, since all of them together would take ten times the memory of their text.
 HistoryFile read_history(const std::string& path, const std::string& workload) {
-  std::vector<FileEntry> entries = read_entries(path);
-  std::erase_if(entries, [](const FileEntry& entry) { return keyword_in(entry.json, "process") == "nemesis"; });
-  if (entries.empty()) throw BadInput(path + ": has no operation, so there is nothing to judge");
-  OperationPairs pairs{entries, workload};
-  for (FileEntry& entry : entries) {
+  constexpr std::size_t kMostMib = 256;
+  const std::string text = read_text_file(path, kMostMib, "judge parts of it, such as each key");
+  const auto is_of_client = [](const FileEntry& entry) { return keyword_in(entry.json, "process") != "nemesis"; };
+  EntrySurvey survey;
+  for_each_entry(path, text, [&](const FileEntry& entry) {
+    if (is_of_client(entry)) survey.add(entry.json);
+  });
+  if (survey.empty()) throw BadInput(path + ": has no operation, so there is nothing to judge");
+  OperationPairs pairs{survey, workload};
+  for_each_entry(path, text, [&](const FileEntry& entry) {
     try {
-      pairs.add(entry);
-      entry.json = nullptr;
+      if (is_of_client(entry)) pairs.add(entry);
     } catch (const BadEntry& problem) {
       throw BadInput(path + ":" + std::to_string(entry.line) + ": entry " + std::to_string(entry.number) + ": " +
                      problem.what());
     }
-  }
+  });
   HistoryFile file = pairs.take();
   if (sim::reads_at_end(workload)) mark_final_reads(file.history);
   return file;

@@ -9,6 +9,8 @@
 #include "sim/text/group_text.hpp"
 #include "sim/workload/stats.hpp"
 #include "tools/base/flag_values.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/base/out_of_memory.hpp"
 #include "tools/base/style.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/history/history_file.hpp"
@@ -73,9 +75,10 @@ std::string history_verdict(const std::string& path, const Json& verdict, const 
 }  // namespace
 
 ExitCode print_verdict(const HistoryOptions& options) {
+  out_of_memory_advice = "a history needs up to forty times its size; judge parts of it, such as each key";
   const Json verdict = judge_history(options);
   if (options.json)
-    std::cout << json_text(verdict) << '\n';
+    std::cout << inert_json(json_text(verdict)) << '\n';
   else
     print_text(std::cout, history_verdict(options.file, verdict, Style::of_stdout()));
   return verdict["valid"] == true ? ExitCode::held : ExitCode::failed;
