@@ -128,9 +128,12 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
     return std::nullopt;
   }
   if (causes.state == core::CauseReport::State::impossible) return refusal(causes.reason, true);
-  const bool skips = skips_refused(connection, event);
-  if (Json objection = skips ? Json() : objection_to(event, connection); !objection.is_null()) return objection;
-  const core::EventId id = skips ? core::EventId{} : node_.submit(event);
+  const std::optional<Refused> earlier = refused_before(connection, event);
+  if (earlier && earlier->final)
+    return refuse_finally(request, connection,
+                          "number " + std::to_string(earlier->number) + " of its client was refused, and comes first");
+  if (Json objection = earlier ? Json() : objection_to(request, connection); !objection.is_null()) return objection;
+  const core::EventId id = earlier ? core::EventId{} : node_.submit(event);
   if (id.number == 0) {
     on_refused(connection, event.client, event.client_number);
     return refusal(node_.retiring() ? "stopping" : "overloaded");
@@ -148,37 +151,53 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
 }
 
 // A repetition changes nothing, so it is accepted even where a new event is not.
-Json ClientApi::objection_to(const core::Submission& event, const std::shared_ptr<ClientConnection>& connection) {
+Json ClientApi::objection_to(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {
+  const core::Submission& event = request.event;
   const Acceptance acceptance = node_.acceptance_of(event);
   if (acceptance.when == Acceptance::When::now || node_.result_of(event.client, event.client_number) != nullptr)
     return {};
-  const bool final = acceptance.when == Acceptance::When::never;
-  final ? on_settled(connection, event) : on_refused(connection, event.client, event.client_number);
-  return refusal(acceptance.reason, final);
+  if (acceptance.when == Acceptance::When::never) return refuse_finally(request, connection, acceptance.reason);
+  on_refused(connection, event.client, event.client_number);
+  return refusal(acceptance.reason);
+}
+
+// If a later number were ordered, the group would take this one for a repetition ever after.
+Json ClientApi::refuse_finally(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
+                               const std::string& reason) {
+  const core::Submission& event = request.event;
+  Json answer = refusal(reason, true);
+  if (event.client.empty() || request.may_skip) {
+    on_settled(connection, event);
+    return answer;
+  }
+  on_refused(connection, event.client, event.client_number, true);
+  answer["holds_back"] = true;
+  return answer;
 }
 
 void ClientApi::on_settled(const std::shared_ptr<ClientConnection>& connection, const core::Submission& event) {
   if (const auto refused = refused_.find(connection); refused != refused_.end())
     std::erase_if(refused->second, [&](const auto& first) {
-      return first.first == event.client && first.second == event.client_number;
+      return first.first == event.client && first.second.number == event.client_number;
     });
 }
 
 void ClientApi::on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client,
-                           std::uint64_t number) {
+                           std::uint64_t number, bool final) {
   if (client.empty() || !wrong_in_name(client).empty()) return;
   std::erase_if(refused_, [](const auto& one) { return one.first.expired() || one.second.empty(); });
-  std::uint64_t& lowest = refused_[connection].try_emplace(client, number).first->second;
-  lowest = std::min(lowest, number);
+  Refused& lowest = refused_[connection].try_emplace(client, Refused{number}).first->second;
+  if (number <= lowest.number) lowest = {number, final};
   if (refused_[connection].size() > kMaxClientNames) connection->close_when_sent();
 }
 
-bool ClientApi::skips_refused(const std::shared_ptr<ClientConnection>& connection,
-                              const core::Submission& event) const {
+std::optional<ClientApi::Refused> ClientApi::refused_before(const std::shared_ptr<ClientConnection>& connection,
+                                                            const core::Submission& event) const {
   const auto refused = refused_.find(connection);
-  if (event.client.empty() || refused == refused_.end()) return false;
+  if (event.client.empty() || refused == refused_.end()) return std::nullopt;
   const auto first = refused->second.find(event.client);
-  return first != refused->second.end() && event.client_number > first->second;
+  if (first == refused->second.end() || event.client_number <= first->second.number) return std::nullopt;
+  return first->second;
 }
 
 void ClientApi::drop_first(std::deque<Held>& held) {
@@ -206,7 +225,8 @@ void ClientApi::on_hold_timer() {
   for (auto& [client, queue] : held_) {
     if (queue.front().number != number) continue;
     const Held& held = queue.front();
-    held.connection->send(answer_line(held.request.id, refusal("its causes did not come within hold_timeout", true)));
+    const Json answer = refuse_finally(held.request, held.connection, "its causes did not come within hold_timeout");
+    held.connection->send(answer_line(held.request.id, answer));
     drop_first(queue);
     if (queue.empty()) held_.erase(client);
     return submit_held();

@@ -108,6 +108,11 @@ class ClientApi final : public LineHandler {
     std::uint64_t client_number = 0;
     std::uint64_t content = 0;  // checksum of type and payload
   };
+  // The lowest number of a client that was not accepted.
+  struct Refused {
+    std::uint64_t number = 0;
+    bool final = false;
+  };
   using Connection = std::weak_ptr<ClientConnection>;
 
   void drop_first(std::deque<Held>& held);
@@ -116,19 +121,23 @@ class ClientApi final : public LineHandler {
   // The same, but in place of holding it returns nothing.
   std::optional<Json> try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
   // The answer to an event that is not submitted; null: it is.
-  Json objection_to(const core::Submission& event, const std::shared_ptr<ClientConnection>& connection);
+  Json objection_to(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
+  // The answer to an event that only an operator or another client can make acceptable.
+  Json refuse_finally(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
+                      const std::string& reason);
   std::deque<Waiting>::iterator find_waiting(core::EventId id);
   // `seq`: 0 if it is unknown, or the event is rejected. `reason`: empty unless it is rejected.
   void answer_waiting(core::EventId id, core::Seq seq, std::string_view reason);
   void send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const;
   void answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const;
   // A numbered event was not accepted, but may be later.
-  void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number);
-  // It was accepted, or never will be: later ones need not wait for it.
+  void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number,
+                  bool final = false);
+  // It was accepted, or its client skips it: later ones need not wait for it.
   void on_settled(const std::shared_ptr<ClientConnection>& connection, const core::Submission& event);
-  // An earlier event of this client must come first.
-  [[nodiscard]] bool skips_refused(const std::shared_ptr<ClientConnection>& connection,
-                                   const core::Submission& event) const;
+  // An earlier event of this client that must come first.
+  [[nodiscard]] std::optional<Refused> refused_before(const std::shared_ptr<ClientConnection>& connection,
+                                                      const core::Submission& event) const;
 
   NodeApi& node_;
   EventResults results_;
@@ -136,8 +145,7 @@ class ClientApi final : public LineHandler {
   std::vector<core::EventId> covered_;  // by a snapshot just received; rejected ones still get their own record
   std::map<Connection, core::EventId, std::owner_less<>> last_;     // the last event of each connection
   std::map<Connection, std::deque<Held>, std::owner_less<>> held_;  // no empty queues
-  // By client: the lowest number of its events that were refused.
-  std::map<Connection, std::map<std::string, std::uint64_t>, std::owner_less<>> refused_;
+  std::map<Connection, std::map<std::string, Refused>, std::owner_less<>> refused_;  // by client
   std::size_t held_bytes_ = 0;
   std::uint64_t requests_held_ = 0, hold_timers_ = 0;  // so far
 };

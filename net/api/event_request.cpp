@@ -67,6 +67,7 @@ EventRequest read_event_request(const Json& request, const core::Config& config,
     event.client = name_at(request, "client");
     event.client_number = number_at(request, "number");
   }
+  read.may_skip = request.contains("may_skip") && truth_at(request, "may_skip");
   if (event.payload.size() > kMaxPayload)
     throw BadValue(std::string(read.operation ? "has a key and values" : "has a `payload`") + " of more than " +
                    std::to_string(kMaxPayload) +
@@ -88,6 +89,7 @@ std::optional<EventRequest> read_plain_request(std::string_view line, std::strin
     if (key == "group") return in.word(word) && word == group;
     if (key == "client") return in.text(read.event.client) && wrong_in_name(read.event.client).empty();
     if (key == "number") return has_number = in.number(read.event.client_number);
+    if (key == "may_skip") return in.truth(read.may_skip);
     if (key == "event") return !std::exchange(has_event, true) && read_plain_event(in, read);
     std::uint64_t id = 0;
     if (key != "request" || !in.number(id)) return false;

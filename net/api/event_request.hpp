@@ -14,7 +14,8 @@ namespace net {
 struct EventRequest {
   core::Submission event{{}, "message", ""};
   bool chain = false;
-  std::string id = "null";                                   // the client's `request`, as JSON
+  bool may_skip = false;    // after a final refusal, its client does not come back to this number
+  std::string id = "null";  // the client's `request`, as JSON
   std::optional<core::KeyValueOperation::Kind> operation{};  // of a KV request
 };
 

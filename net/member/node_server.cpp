@@ -109,7 +109,7 @@ void NodeServer::start_member(core::Member self) {
                                  {io_, *runtime_, log_},
                                  {*runtime_, *file.membership, file},
                                  {*runtime_, file}});
-    store_.emplace(runtime_->engine, file, services_->checks, options_.quota_mb);
+    store_.emplace(runtime_->engine, file, services_->checks, services_->progress, options_.quota_mb);
     runtime_->begin(early_listener_.release(), options_.udp_port, *this, *file.membership);
     for (const auto& extension : extensions_) extension->on_started();
     services_->checks.begin();

@@ -26,6 +26,12 @@ class ProgressWatch {
     if (!log.voters().has_since(runtime_.self, log.delivered())) return "has no vote";
     return has_reached_goal() ? "" : "catches up with the leader";
   }
+  // It has had the group's state at some time since its start, and since it last needed a snapshot.
+  [[nodiscard]] bool has_caught_up() const {
+    const core::Node& node = runtime_.engine.node();
+    if (node.parts().sync.receiver().active() || node.role() == core::Role::recovering) return false;
+    return caught_up_ || has_reached_goal();
+  }
   // The last entry that the member knows to exist.
   [[nodiscard]] core::Seq end() const {
     const core::Node& node = runtime_.engine.node();
@@ -56,6 +62,7 @@ class ProgressWatch {
       goal_.reset();
     else if (!goal_ && (node.role() == core::Role::leader || node.parts().sync.matched() > 0))
       goal_ = end();
+    caught_up_ = has_caught_up();
   }
 
   void on_timer() {
@@ -87,6 +94,7 @@ class ProgressWatch {
   core::Seq delivered_ = 0;
   std::uint64_t received_ = 0;     // of a snapshot
   std::optional<core::Seq> goal_;  // the end of the log when this member began to follow
+  bool caught_up_ = false;
   core::Instant since_ = net::machine_time();
   std::string problem_;
   boost::asio::steady_timer timer_;

@@ -124,6 +124,22 @@ TEST_CASE("an event that waits for a cause holds back the later events of its co
   CHECK_FALSE(fixture.api.holds_events());
 }
 
+TEST_CASE("a number whose causes did not come in time holds back the later ones") {
+  Fixture fixture;
+  fixture.node.reports[core::EventId::of(0, 9)] = {core::CauseReport::State::awaited, ""};
+  const std::string head = R"({"type":"SUBMIT_EVENT","client":"c",)";
+  const std::string first = head + R"("number":1,"event":{"payload":"a","depends_on":["n1:9"]}})";
+  const std::string second = head + R"("number":2,"event":{"payload":"b"}})";
+  fixture.say(first);
+  fixture.api.on_hold_timer();
+  CHECK(fixture.answer(second)["holds_back"] == true);
+  CHECK(fixture.node.events.empty());
+  fixture.node.reports.clear();
+  fixture.say(first);
+  fixture.say(second);
+  CHECK(fixture.node.events.size() == 2);
+}
+
 TEST_CASE("an event that its client submits again gets the first answer") {
   Fixture fixture;
   fixture.node.clients.apply({.id = core::EventId::of(0, 5),
