@@ -4,7 +4,9 @@ import json
 import shlex
 import signal
 import socket
+import socketserver
 import subprocess
+import threading
 
 from lab import ALL, begin_call, shell, until
 from links import found_on_machines
@@ -24,6 +26,7 @@ def case_key_value(lab):
     assert [lab.kv(1, words)[0] for words in ("put a", "get a b", "cas a b", "get a --missing", "del a")] == [2] * 5
     done = lab.call(f"submit --type kv.get --json --to {lab.at(2)}", "run\nabsent\na b\n")
     assert [json.loads(line)["result"] for line in done.stdout.splitlines()] == ["ok status", "missing", "invalid"]
+    assert done.returncode == 1 and "line 3 is ordered, but has no effect" in done.stderr
     lab.stop(*ALL)
     assert lab.call("replay recordings").returncode == 0
     shell("rm -r n1")
@@ -32,6 +35,72 @@ def case_key_value(lab):
     lab.start(*ALL)
     for value in texts:
         assert lab.kv(1, f"-- get {shlex.quote(value)}") == (0, value + "\n")
+
+
+def case_operations_at_an_older_member(lab):
+    """It knows only some KV requests, and acknowledges any event."""
+    lab.found(1)
+    assert lab.kv(1, "put k v")[0] == 0
+    status, unknown = lab.status(1), set()
+
+    class OlderNode(socketserver.StreamRequestHandler):
+        def handle(self):
+            for request in map(json.loads, self.rfile):
+                kind = request["type"]
+                error = {"type": "ERROR", "reason": f"type {kind} is unknown" if kind in unknown else "bad request"}
+                answer = {"STATUS": status, "SUBMIT_EVENT": {"type": "ACK", "event": "n2:1", "seq": 9}}.get(kind, error)
+                self.wfile.write(json.dumps(answer | {"request": request.get("request")}).encode() + b"\n")
+
+    def submit(verb, line):
+        return lab.call(f"submit --type kv.{verb} --to {lab.at(5)},{lab.at(1)}", line + "\n").returncode
+
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 7005), OlderNode) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        assert submit("put", "k w") == 1
+        unknown.add("KV_DELETE")
+        assert submit("delete", "k") == 0 and lab.kv(1, "get k")[0] == 1
+        unknown.add("KV_GET")
+        assert submit("put", "k w") == 0 and lab.kv(1, "get k") == (0, "w\n")
+        server.shutdown()
+
+
+def case_a_refused_line_stays_first(lab):
+    """A node refuses the first line, and is gone before it has refused the second."""
+    def refuse_one(server):
+        with server, server.accept()[0] as link, link.makefile("rw") as stream:
+            stream.readline()
+            print(json.dumps(lab.status(1)), file=stream, flush=True)
+            next(line for line in stream if '"number":2' in line)
+            print('{"type": "REJECT", "event": null, "request": 1, "reason": "stopping"}', file=stream, flush=True)
+
+    lab.found(1)
+    threading.Thread(target=refuse_one, args=[socket.create_server(("127.0.0.1", 7005))], daemon=True).start()
+    assert lab.call(f"submit --to {lab.at(5)},{lab.at(1)}", "one\ntwo\n").returncode == 0
+    assert list(lab.events(1).values()) == ["one", "two"]
+
+
+def case_a_read_whose_result_is_lost_is_repeated(lab):
+    lab.configure("group: {snapshot_every: 5}")
+    lab.found(1)
+    assert lab.kv(1, "put k v")[0] == 0
+    for _ in "before", "after a restart":
+        done = lab.call(f"submit --type kv.get --client reader --json --to {lab.at(1)}", "k\n" * 20)
+        assert (done.returncode, done.stdout.count('"result":"ok v"')) == (0, 20), done
+        lab.stop(1, gently=True)
+        lab.start(1)
+
+
+def case_stored_text_stays_text(lab):
+    nasty = "\x9b31m\x7f\u202e\u2066##vso[task.complete]##[error]"
+    lab.found(1, "--print")
+    assert lab.kv(1, f"put {nasty} {nasty}")[0] == 0
+    assert lab.kv(1, f"get {nasty}") == (0, nasty + "\n")
+    commands = (f"kv cas {nasty} a b", f"kv get {nasty}x", f"kv get {nasty} --json", "submit --type kv.get",
+                f"tail --count {lab.status(1)['delivered']}")
+    outputs = [lab.call(f"{command} --to {lab.at(1)}", nasty + "\n") for command in commands]
+    for output in [done.stdout + done.stderr for done in outputs] + [lab.log(1)]:
+        assert "task.complete" in output and output.isascii() and "\x7f" not in output and "##" not in output, output
+    assert json.loads(outputs[2].stdout)["value"] == nasty
 
 
 def case_one_cas_wins(lab):

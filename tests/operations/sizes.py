@@ -1,5 +1,7 @@
 """Large values, large states and their limits."""
+import json
 import os
+import socket
 import subprocess
 import time
 
@@ -53,6 +55,39 @@ def case_quota(lab):
     assert [lab.kv(1, words)[0] for words in ("put new x", "put k0 less", "delete k0", "delete k0")] == [2, 0, 0, 1]
     results(lab, 1, "delete", [f"k{n}" for n in range(10)])
     assert lab.kv(1, "put new x")[0] == 0
+
+
+def case_import_is_repeated_after_the_quota(lab):
+    def run_import(flags):
+        return lab.call(f"submit --type kv.put {flags} --to {lab.at(1)}", f"a {large}\nb {large}\nb last\n")
+
+    large = "v" * 700_000
+    lab.found(1, "--quota 1")
+    done = run_import("--client import")
+    assert done.returncode == 1 and "not submitted: all from line 2 on" in done.stderr, done.stderr
+    assert lab.kv(1, "get b")[0] == 1
+    assert run_import("").stdout.count('"ok"') == 2  # without a name, the small line goes on
+    with socket.create_connection(("127.0.0.1", 7001), 30) as link, link.makefile("rw") as stream:
+        def put(number, value):
+            print(json.dumps({"type": "KV_PUT", "key": "c", "value": value, "client": "c", "number": number}),
+                  file=stream, flush=True)
+            return json.loads(stream.readline())["type"]
+
+        assert [put(1, large), put(2, "x"), put(1, "smaller"), put(2, "x")] == ["REJECT", "REJECT", "ACK", "ACK"]
+    lab.stop(1)
+    lab.start(1, flags="--quota 9")
+    done = run_import("--client import")
+    assert (done.returncode, done.stdout.count('"ok"')) == (0, 3), done.stderr
+    assert lab.kv(1, "get b") == (0, "last\n")
+
+
+def case_quota_right_after_a_start(lab):
+    lab.found(1, "--quota 1")
+    fill(lab, 1, 10, 100_000)
+    lab.stop(1)
+    lab.start(1, flags="--quota 1")
+    done = lab.call(f"submit --type kv.put --to {lab.at(1)}", f"new {'v' * 100_000}\n")
+    assert done.returncode == 1 and "its quota" in done.stderr, done.stderr
 
 
 def case_value_from_stdin(lab):

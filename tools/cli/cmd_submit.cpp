@@ -46,12 +46,14 @@ void add_submit(CLI::App& command, Invocation& invocation) {
       "Prints the id and the sequence number of each event when a quorum has stored it; the number is - if the node\n"
       "was disconnected and only knows that the event has one. When a node dies or does not answer for --timeout,\n"
       "the events that it has not acknowledged go to the next node, like the rest; none is ordered twice. If no\n"
-      "node accepts them for 15 s, they are uncertain: they may be in the order or not.\n"
+      "node can be reached for 15 s, or each has been silent for --timeout, they are uncertain: they may be in the\n"
+      "order or not.\n"
       "If the application replies to an event, its result follows as JSON.\n"
       "The group remembers a limited number of clients and replies (tools/docs/client-api.md), and each run without\n"
       "--client counts as a client. The lines of a forgotten client are ordered again. A line whose reply was\n"
       "forgotten is not ordered again, but is reported as rejected.\n"
-      "Exit codes: 0 all were acknowledged, 1 one was rejected or is uncertain, 2 bad usage, 130 interrupted.");
+      "Exit codes: 0 all were acknowledged; 1 one was rejected, is uncertain, or is a kv.* operation that was not\n"
+      "applied; 2 bad usage; 130 interrupted.");
   command.callback([options, &invocation, &command] {
     check_contact(command, options->contact);
     invocation.exit_code = submit(*options);

@@ -8,9 +8,18 @@ namespace tools {
 
 net::Json ResultLookup::find(const net::Json& request, const NodeList::Endpoint& lacking) {
   tried_.insert(lacking);
+  return ask_in_turn(request);
+}
+
+net::Json ResultLookup::read_again(const net::Json& request) {
+  if (socket_.open()) tried_.clear();  // that node has answered, though it may have closed the connection since
+  return ask_in_turn(request);
+}
+
+net::Json ResultLookup::ask_in_turn(const net::Json& request) {
   while (!interrupted() && (socket_.open() || connect_to_next())) {
-    net::Json result = socket_.ask(request, timeout_).value("result", net::Json());
-    if (!result.is_null()) return result;
+    net::Json answer = socket_.ask(request, timeout_);
+    if (!answer.value("result", net::Json()).is_null()) return answer;
     socket_.close();
   }
   return nullptr;

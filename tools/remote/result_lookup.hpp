@@ -14,12 +14,16 @@ class ResultLookup {
   ResultLookup(const NodeList& nodes, const LineSocket& main_socket, core::Duration timeout)
       : nodes_{nodes}, socket_{main_socket.another()}, timeout_{timeout} {}
 
-  // Repeats a numbered request that `lacking` has acknowledged. Null: no other node has the result.
+  // Both return an answer with a result, or null if no node gives one.
+  // Repeats a numbered request that `lacking` has acknowledged.
   net::Json find(const net::Json& request, const NodeList::Endpoint& lacking);
+  // Submits a read as a new event.
+  net::Json read_again(const net::Json& request);
   // Until then, a node that has failed once is not asked again: each repetition adds a rejection to the log.
   void reset();
 
  private:
+  net::Json ask_in_turn(const net::Json& request);
   bool connect_to_next();
 
   const NodeList& nodes_;

@@ -14,6 +14,7 @@
 #include "net/wire/plain_json.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 
 namespace tools {
@@ -26,6 +27,9 @@ constexpr core::Duration kConnectInterval = core::Duration::ms(50);
 constexpr core::Duration kStatusTimeout = core::Duration::s(2);  // for a node's first answer
 constexpr core::Duration kShowProblemAfter = core::Duration::s(1);
 constexpr int kPollMs = 500;
+constexpr const char* kStoreProbe = "store probe";  // the `request` of such a request
+
+using Verb = core::KeyValueOperation::Kind;
 
 // No other client has it.
 // Each copy of an event has the name, and up to 15 characters need no memory of their own.
@@ -37,17 +41,15 @@ std::string random_name() {
   return name;
 }
 
-bool needs_result(std::string_view type) {
-  const auto kind = core::key_value_kind(type);
-  return kind && kind != core::KeyValueOperation::Kind::put;
-}
-
 // Up to the type of the event, without the two closing braces.
 std::string head_of_requests(const SubmitOptions& options) {
-  std::string head = net::dumped({{"type", "SUBMIT_EVENT"},
-                                  {"group", options.contact.group},
-                                  {"client", options.client.empty() ? random_name() : options.client},
-                                  {"event", {{"type", options.type}}}});
+  Json request{{"type", "SUBMIT_EVENT"},
+               {"group", options.contact.group},
+               {"client", options.client.empty() ? random_name() : options.client}};
+  // No later run has a random name, so the lines after one that exceeds the quota can go on.
+  if (options.client.empty() && core::key_value_kind(options.type)) request["may_skip"] = true;
+  request["event"] = {{"type", options.type}};
+  std::string head = net::dumped(request);
   head.resize(head.size() - 2);
   return head;
 }
@@ -56,6 +58,7 @@ std::string head_of_requests(const SubmitOptions& options) {
 
 Submitter::Submitter(const SubmitOptions& options, NodeList nodes, int input)
     : options_{options},
+      operation_{core::key_value_kind(options.type)},
       head_{head_of_requests(options)},
       nodes_{std::move(nodes)},
       input_{input},
@@ -70,13 +73,14 @@ ExitCode Submitter::run() {
     wait_for_input();
     send_lines();
   }
+  if (held_back_from_ != 0) report_held_back();
   report_uncertain();
   if (interrupted()) return ExitCode::interrupted;
   return failed_ ? ExitCode::failed : ExitCode::held;
 }
 
 bool Submitter::has_room() const {
-  return pending_.size() + queued_.size() < kMaxPending && held_bytes_ < kMaxPendingBytes;
+  return held_back_from_ == 0 && pending_.size() + queued_.size() < kMaxPending && held_bytes_ < kMaxPendingBytes;
 }
 
 // Tries one node after another. False: none accepted anything for too long, or there is nothing more to submit.
@@ -103,12 +107,30 @@ bool Submitter::connect() {
     if (lacking_.nodes.contains(session_.node)) continue;
     if (socket_.connect(session_.node) || !socket_.denial().empty()) nodes_.on_reached(session_.node);
     if (socket_.open()) {
-      socket_.send(R"({"type":"STATUS"})");
+      greet();
       return true;
     }
     problem_ = net::text_of(session_.node) + " cannot be reached";
   }
   return false;
+}
+
+// A node orders events of any type, also operations that its store cannot apply. A KV request without a key shows
+// whether it can, and changes nothing. The answers come before that to STATUS.
+void Submitter::greet() {
+  if (operation_) socket_.send(net::dumped({{"type", "KV_GET"}, {"request", kStoreProbe}}));
+  if (operation_ == Verb::erase) socket_.send(net::dumped({{"type", "KV_DELETE"}, {"request", kStoreProbe}}));
+  socket_.send(R"({"type":"STATUS"})");
+}
+
+void Submitter::on_store_probe(const Json& answer) {
+  const std::string reason = net::text_or_empty(answer, "reason");
+  if (reason.ends_with("which this group does not run")) session_.without_store = true;
+  const bool unknown = reason.starts_with("type KV_");
+  if (session_.without_store || (!unknown && !answer.contains("closed"))) return;
+  problem_ = net::text_of(session_.node) +
+             (unknown ? " runs a release without " + options_.type + "; upgrade all members" : ": " + reason);
+  session_.closing = true;
 }
 
 // Without a node: the input may have ended, and then none is needed any more.
@@ -120,7 +142,8 @@ void Submitter::read_meanwhile() {
 
 void Submitter::show_problem(core::Instant now) {
   if (now - last_success_ < kShowProblemAfter || problem_.empty() || std::exchange(problem_shown_, true)) return;
-  std::cerr << problem_ << "; trying again for up to " << kGiveUpAfter.ns / 1'000'000'000 << " s" << std::endl;
+  std::cerr << inert_text(problem_) << "; trying again for up to " << kGiveUpAfter.ns / 1'000'000'000 << " s"
+            << std::endl;
 }
 
 void Submitter::disconnect(const std::string& why) {
@@ -130,7 +153,11 @@ void Submitter::disconnect(const std::string& why) {
     if (!pending_.empty()) std::cerr << "; unanswered lines, which are submitted again: " << pending_.size();
     std::cerr << '\n';
   }
-  for (auto line = pending_.rbegin(); line != pending_.rend(); ++line) queued_.push_front(std::move(*line));
+  for (Line& line : pending_) {
+    line.submitted = true;
+    queued_.push_back(std::move(line));
+  }
+  std::ranges::sort(queued_, {}, &Line::number);  // a refused line may be there already
   pending_.clear();
   socket_.close();
 }
@@ -183,7 +210,7 @@ void Submitter::queue_lines() {
 
 void Submitter::send_lines() {
   queue_lines();
-  if (!socket_.open() || !session_.is_node || session_.closing) return;
+  if (!socket_.open() || !session_.is_node || session_.closing || held_back_from_ != 0) return;
   for (; !queued_.empty(); queued_.pop_front()) submit(std::move(queued_.front()));
   if (nodes_.wants_status()) socket_.send(R"({"type":"STATUS"})");
 }
@@ -202,12 +229,12 @@ void Submitter::submit(Line line) {
   net::append_json(request_ += R"(,"number":)", line.number);
   socket_.send(request_ += '}');
   if (pending_.empty()) session_.last_answer = net::machine_time();
-  line.submitted = true;
   pending_.push_back(std::move(line));
 }
 
 // The usual answer: to the oldest line, and without a result. False: it is another one.
 bool Submitter::on_plain_ack(std::string_view text) {
+  if (uses_store()) return false;
   net::PlainJsonReader in{text};
   std::string_view type, event;
   std::uint64_t line = 0, seq = 0;
@@ -244,6 +271,7 @@ void Submitter::on_answer(const std::string& text) {
     return;
   }
   const Json request = answer.value("request", Json());
+  if (request == kStoreProbe) return on_store_probe(answer);
   const auto found = request.is_number_unsigned()
                          ? std::ranges::find(pending_, request.get<std::uint64_t>(), &Line::number)
                          : pending_.end();
@@ -262,31 +290,55 @@ void Submitter::on_answer(const std::string& text) {
 void Submitter::on_decision(const Json& answer, const Line& line) {
   on_success();
   held_bytes_ -= line.text.size();
+  if (answer.value("holds_back", Json()) == true) {
+    if (held_back_from_ != 0) return;
+    held_back_from_ = line.number;
+  }
   if (answer.value("type", Json()) != "ACK") {
     const std::string reason = answer.contains("reason") ? net::text_or_empty(answer, "reason") : "no reason given";
     return print_failed(line.number, {{"rejected", reason}}, "rejected: " + reason);
   }
-  last_event_ = net::text_or_empty(answer, "event");
-  const Json seq = answer.value("seq", Json());
-  const Json result = result_of(answer, line);
-  const bool lost = result.is_null() && needs_result(options_.type);
+  const Json ack = uses_store() ? with_result(answer, line) : answer;
+  last_event_ = net::text_or_empty(ack, "event");
+  const Json seq = ack.value("seq", Json()), result = ack.value("result", Json());
+  const std::string problem = uses_store() ? problem_with_operation(ack, line) : "";
   const bool shown =
-      !result.is_null() || lost || (options_.json && options_.type != "message" && answer.contains("result"));
-  print_accepted(line.number, seq.is_number_unsigned() ? seq.get<core::Seq>() : 0, shown ? net::dumped(result) : "");
-  if (!lost) return;
+      !result.is_null() || !problem.empty() || (options_.json && options_.type != "message" && ack.contains("result"));
+  print_accepted(line.number, seq.is_number_unsigned() ? seq.get<core::Seq>() : 0,
+                 shown ? inert_json(net::dumped(result)) : "");
+  if (problem.empty()) return;
   failed_ = true;
-  std::cerr << "line " << line.number << " is ordered, but no node that answers has its result\n";
+  std::cerr << "line " << line.number << " is ordered, but " << problem << '\n';
 }
 
-// Without a `seq`, the group may have forgotten this client, and would order a repetition again.
-Json Submitter::result_of(const Json& ack, const Line& line) {
-  Json result = ack.value("result", Json());
-  if (!result.is_null()) lookup_.reset();
-  if (!result.is_null() || !needs_result(options_.type) || ack.value("seq", Json()).is_null()) return result;
-  Json repetition = Json::parse(head_ + "}}");
-  repetition["number"] = line.number;
-  repetition["event"]["payload"] = net::json_of_bytes(line.text);
-  return lookup_.find(repetition, session_.node);
+// The acknowledgement, or one from elsewhere that has the result. Without a `seq`, the group may have forgotten this
+// client, and would order a repetition again; that harms no read.
+Json Submitter::with_result(const Json& ack, const Line& line) {
+  if (!ack.value("result", Json()).is_null()) {
+    lookup_.reset();
+    return ack;
+  }
+  Json request = Json::parse(head_ + "}}"), found;
+  request["event"]["payload"] = net::json_of_bytes(line.text);
+  if (operation_ == Verb::get) {
+    request.erase("client");
+    found = lookup_.read_again(request);
+  } else if (operation_ != Verb::put && !ack.value("seq", Json()).is_null()) {
+    request["number"] = line.number;
+    found = lookup_.find(request, session_.node);
+  }
+  return found.is_null() ? ack : found;
+}
+
+// Empty: the store has applied it. A valid put needs no result for that, unless the node knows that it had none.
+std::string Submitter::problem_with_operation(const Json& ack, const Line& line) const {
+  const Json result = ack.value("result", Json());
+  if (result == "closed") return "has no effect, since not all members were upgraded";
+  if (result == "invalid" || (result.is_null() && !core::key_value_operation(options_.type, line.text)))
+    return "has no effect: it has the wrong number of words for " + options_.type;
+  if (!result.is_null()) return "";
+  if (!ack.contains("result") && !ack.value("seq", Json()).is_null()) return "the node has not applied it to a store";
+  return operation_ == Verb::put ? "" : "no node that answers has its result";
 }
 
 // The line was certainly not accepted, so it can be submitted again: to another node, or to this one a little later.
@@ -294,10 +346,12 @@ void Submitter::on_refusal(Line line, const std::string& reason) {
   const bool first = !session_.closing;  // later lines may be refused only because this one was
   if (first && reason == "overloaded") last_success_ = net::machine_time();
   if (first) problem_ = net::text_of(session_.node) + ": " + reason;
-  if (first && reason.ends_with("to compare; ask another")) {
+  const bool repeats = reason.ends_with("to compare; ask another");
+  if (first && repeats) {
     if (line.number != lacking_.line) lacking_ = {line.number, {}};
     lacking_.nodes.insert(session_.node);
   }
+  line.submitted = line.submitted || repeats;
   session_.closing = true;
   next_connect_ = net::machine_time() + kConnectInterval;
   const auto place = std::ranges::find_if(queued_, [&](const Line& other) { return other.number > line.number; });
@@ -306,15 +360,24 @@ void Submitter::on_refusal(Line line, const std::string& reason) {
 
 void Submitter::give_up() {
   failed_ = true;
-  const auto first = std::ranges::find(queued_, false, &Line::submitted);
-  std::cerr << "no node accepts events (" << problem_ << "); not submitted: all from line "
+  const auto first = first_unsent();
+  std::cerr << "no node accepts events (" << inert_text(problem_) << "); not submitted: all from line "
             << (first == queued_.end() ? lines_read_ + 1 : first->number) << " on\n";
+}
+
+void Submitter::report_held_back() {
+  std::cerr << "not submitted: all from line " << held_back_from_
+            << " on; remove the cause, and submit the same input again under the same --client\n";
+}
+
+// The lines from this one on are certainly not ordered.
+std::deque<Submitter::Line>::iterator Submitter::first_unsent() {
+  return std::ranges::find(queued_.rbegin(), queued_.rend(), true, &Line::submitted).base();
 }
 
 // Reports all lines that no node has answered, consecutive ones together. Some may wait to be submitted again.
 void Submitter::report_uncertain() {
-  for (; !queued_.empty() && queued_.front().submitted; queued_.pop_front())
-    pending_.push_back(std::move(queued_.front()));
+  std::move(queued_.begin(), first_unsent(), std::back_inserter(pending_));
   std::ranges::sort(pending_, {}, &Line::number);
   for (auto first = pending_.begin(); first != pending_.end();) {
     std::uint64_t last = first->number;
@@ -349,9 +412,9 @@ void Submitter::print_failed(std::uint64_t line, const Json& fields, const std::
   if (options_.json) {
     Json json{{"line", line}};
     json.update(fields);
-    std::cout << json.dump() << '\n';
+    std::cout << inert_json(json.dump()) << '\n';
   } else {
-    std::cerr << "line " << line << " is " << text << '\n';
+    std::cerr << "line " << line << " is " << inert_text(text) << '\n';
   }
 }
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/apps/key_value/operation.hpp"
 #include "core/base/time.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/member/node_options.hpp"
@@ -32,7 +33,7 @@ class Submitter {
   struct Line {
     std::uint64_t number = 0;  // from 1
     std::string text;
-    bool submitted = false;  // to a node that has not answered
+    bool submitted = false;  // it may be ordered, by way of an earlier connection
   };
   // The connection to the present node.
   struct Session {
@@ -42,27 +43,36 @@ class Submitter {
     bool submitted = false;                    // a line, since it was connected
     bool repeated = false;                     // the last line was submitted before
     bool closing = false;                      // the node accepts no more lines
+    bool without_store = false;                // its group runs none, so kv.* events belong to another application
   };
 
-  [[nodiscard]] bool done() const { return input_.ended() && queued_.empty() && pending_.empty(); }
+  [[nodiscard]] bool done() const {
+    return pending_.empty() && (held_back_from_ != 0 || (input_.ended() && queued_.empty()));
+  }
+  [[nodiscard]] bool uses_store() const { return operation_ && !session_.without_store; }
   [[nodiscard]] bool has_room() const;
   bool connect();
+  void greet();
   void read_meanwhile();
   void disconnect(const std::string& why);
   void wait_for_input();
   void read_answers();
   void on_timeout();
   void on_answer(const std::string& answer);
+  void on_store_probe(const net::Json& answer);
   bool on_plain_ack(std::string_view text);
   void on_success();
   void on_decision(const net::Json& answer, const Line& line);
-  net::Json result_of(const net::Json& ack, const Line& line);
+  net::Json with_result(const net::Json& ack, const Line& line);
+  [[nodiscard]] std::string problem_with_operation(const net::Json& ack, const Line& line) const;
   void on_refusal(Line line, const std::string& reason);
   void queue_lines();
   void send_lines();
   void submit(Line line);
   void show_problem(core::Instant now);
   void give_up();
+  void report_held_back();
+  std::deque<Line>::iterator first_unsent();
   void report_uncertain();
   // `seq`: 0 if it is unknown. `result`: as JSON; empty: there is none.
   void print_accepted(std::uint64_t line, core::Seq seq, std::string_view result);
@@ -70,7 +80,8 @@ class Submitter {
   void flush_output();
 
   const SubmitOptions& options_;
-  const std::string head_;        // with which all requests begin
+  const std::optional<core::KeyValueOperation::Kind> operation_;  // by the type of the events
+  const std::string head_;                                        // with which all requests begin
   std::string request_, output_;  // buffers; the output is printed once all answers that have come are read
   NodeList nodes_;
   LineSource input_;
@@ -86,8 +97,9 @@ class Submitter {
     std::set<Endpoint> nodes;
   } lacking_;
   std::uint64_t lines_read_ = 0;
-  std::string last_event_;    // the id of the last accepted event
-  std::size_t timeouts_ = 0;  // of how many nodes in a row
+  std::uint64_t held_back_from_ = 0;  // this line was refused, and could not be repeated if a later one were ordered
+  std::string last_event_;            // the id of the last accepted event
+  std::size_t timeouts_ = 0;          // of how many nodes in a row
   core::Instant last_success_{}, next_connect_{};
   std::string problem_;  // why the last node accepted nothing
   bool problem_shown_ = false, failed_ = false;
