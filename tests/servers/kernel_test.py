@@ -43,6 +43,19 @@ class Kernel(Lab):
             print(sh("fallocate -p -l 4096 a; echo $?"))
         """, "124", "300000", "hello", "0")
 
+    def test_the_terminal_answers_the_requests_of_old_and_new_glibc(self):
+        source = TOOLS + textwrap.dedent("""
+            for get, sets in (0x5401, (0x5402, 0x5403, 0x5404)), (0x802C542A, (0x402C542B, 0x402C542C, 0x402C542D)):
+                settings = fcntl.ioctl(1, get, b"?" * 50)
+                print(len(settings.rstrip(b"?")), *(error_of(fcntl.ioctl, 1, one, settings) for one in sets))
+        """)
+        lines = ["36 None None None", "44 None None None"]
+        screen, terminal = os.openpty()
+        with open(screen) as shown, open(terminal, "w") as stdout:
+            subprocess.run([sys.executable, "-c", source], stdout=stdout, check=True)
+            self.assertEqual([shown.readline().strip() for _ in lines], lines)
+        self.assertEqual(self.simulate(source).lines(), lines)
+
     def test_ps_and_ss(self):
         run = self.simulate(TOOLS + textwrap.dedent("""
             listener = socket.create_server(("127.0.0.1", 4444))

@@ -25,12 +25,13 @@ class Zygotes(Lab):
         (self.directory / "ids.py").write_text(IDS % incarnation)
         return ["fuzz", "--program", "python3 -S ids.py", "-w", "unique-ids", "--crashes", "--json", *flags]
 
-    def states(self):
-        """Of the processes that run the program."""
+    def states(self, library=""):
+        """Of the processes that run the program, and have loaded that library."""
         states = []
         for process in pathlib.Path("/proc").glob("[0-9]*"):
             try:
-                if bytes(self.directory) in (process / "cmdline").read_bytes():
+                is_ours = bytes(self.directory) in (process / "cmdline").read_bytes()
+                if is_ours and (not library or library in (process / "maps").read_text()):
                     states.append((process / "stat").read_text().rpartition(")")[2].split()[0])
             except OSError:
                 continue
@@ -58,15 +59,26 @@ class Zygotes(Lab):
         failure, = json.loads(self.call(*self.search("0"), code=1))["failures"]
         self.assertIn(failure["signature"], self.replay(failure["first"][0]["file"], code=1).violated)
 
-    def test_a_killed_search_leaves_no_process(self):
-        with subprocess.Popen([BELLWETHER, *self.search("random.random()", "--time", "100s")], cwd=self.directory,
+    def search_until(self, words, condition):
+        with subprocess.Popen([BELLWETHER, *words, "--time", "100s"], cwd=self.directory,
                               env={"PATH": "/usr/bin:/bin", "TMPDIR": self.directory},
                               stderr=subprocess.DEVNULL) as search:
             try:
-                self.wait_until(lambda: self.states().count("T") >= 3)  # stopped, and not traced
+                self.wait_until(condition)
             finally:
                 search.kill()
+
+    def test_a_killed_search_leaves_no_process(self):
+        words = self.search("random.random()")
+        self.search_until(words, lambda: self.states().count("T") >= 3)  # stopped, and not traced
         self.wait_until(lambda: not self.states())
+
+    def test_loading_goes_on_after_the_isatty_of_new_glibc(self):
+        words = self.search("random.random()")
+        file = self.directory / "ids.py"
+        first = "import fcntl\ntry: fcntl.ioctl(0, 0x802C542A, bytes(44))\nexcept OSError: import _bz2"
+        file.write_text(first + file.read_text())
+        self.search_until(words, lambda: "T" in self.states("libbz2"))
 
     def test_built_in_nodes_have_no_program_seed(self):
         self.assertIn("for programs and servers", self.call("run", self.write(server=None, program_seed=3), code=2))

@@ -38,6 +38,9 @@ class OutputFile final : public File {
   Program& program_;
 };
 
+// Of ioctl(), as isatty() makes it.
+bool reads_terminal_settings(unsigned request);
+
 // Of write() and its relatives. No value: the program has no such memory. It may pass any size, such as -1.
 std::optional<std::string> written_text(const Call& call);
 

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "sim/process/files/plain_files.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
 #include "sim/process/table/call_table.hpp"
 
@@ -45,7 +46,8 @@ bool only_loads(pid_t thread, const __ptrace_syscall_info& call) {
     case SYS_fcntl:
       return arguments[1] == F_GETFD || arguments[1] == F_GETFL;
     case SYS_ioctl:
-      return arguments[1] == TCGETS || (arguments[1] == FIOCLEX && static_cast<int>(arguments[0]) > STDERR_FILENO);
+      return reads_terminal_settings(static_cast<unsigned>(arguments[1])) ||
+             (arguments[1] == FIOCLEX && static_cast<int>(arguments[0]) > STDERR_FILENO);
     case SYS_futex:
       return arguments[1] == FUTEX_WAKE_PRIVATE;
     case SYS_prlimit64:
