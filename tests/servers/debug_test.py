@@ -75,7 +75,7 @@ class Debug(Lab):
         real_root = os.getuid() == 0 and "4294967295" in pathlib.Path("/proc/self/uid_map").read_text()
         user = {"user": 65534, "group": 65534} if real_root else {}
         return self.call("debug", "test.yaml", *words, code=code, executable=self.directory / "bellwether",
-                         env={"PATH": "/usr/bin:/bin"}, **user)
+                         env={"PATH": f"{self.directory}/loop:/usr/bin:/bin"}, **user)
 
     def check_lines(self, cause):
         self.assertRegex(self.debug("--node", "n1"), r"\d \| .* hang\n")
@@ -106,6 +106,7 @@ class Debug(Lab):
         for ticks in 2, 1:
             told = self.debug("--at", f"{ticks}.5s", "--", "gdb", "-batch", "-p", "{pid}", "-ex", "print ticks")
             self.assertIn(f"$1 = {ticks}", told)
+        (self.directory / "loop").symlink_to("loop")  # on the PATH
         pid = self.debug("--", "sh", "-c", "test made -ef {dir}/made && echo {pid}; exit 7", code=7).strip()
         self.assertTrue(pid.isdigit())
         self.assertFalse(pathlib.Path("/proc", pid, "exe").exists())

@@ -10,6 +10,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -170,6 +171,30 @@ class Files(unittest.TestCase):
         self.refused("ulimit -n 8; bellwether live pass.yaml", "open files")
         self.refused("ulimit -v 300000; bellwether run pass.yaml --set nodes=9000 --seeds 1..2 -j 2", "needs at least")
         self.refused("ulimit -v 300000; bellwether run pass.yaml --set nodes=900 --seeds 1..2 -j 2", "out of memory")
+
+    def test_no_file_is_touched_before_main(self):
+        calls = sh("strace -e trace=%file,rt_sigaction bellwether --version").stderr
+        before, main, _ = calls.partition("rt_sigaction(SIGPIPE")
+        self.assertTrue(main, calls)
+        files = re.findall(r'^(?!execve)\w+\([^"\n]*"([^"]+)"', before, re.M)
+        of_libraries = r"\.so\b|gnutls|/fips_enabled"  # the loader's, and the system's settings for GnuTLS
+        self.assertEqual([file for file in files if not re.search(of_libraries, file)], [])
+
+    def test_directories_that_cannot_be_searched(self):
+        here = os.getcwd()
+        self.assertEqual(sh("mkdir -m 0 private; ln -s loop loop").returncode, 0)
+        pathlib.Path("echo.sed").write_text('s/src/X/; s/dest/src/; s/X/dest/; s/msg_id/in_reply_to/; s/("type": ?"\\w+)/\\1_ok/')
+        pathlib.Path("server.yaml").write_text("{version: 1, duration: 1s, nodes: 1, server: sleep 10}")
+        as_user = f"setpriv --bounding-set -dac_override,-dac_read_search {shutil.which('bellwether')}"  # root may search all
+        for place in (f"PATH={here}/loop:{here}/private:$PATH", "cd $(mktemp -dp .); chmod 0 .; PATH=.:bin:$PATH",
+                      "cd $(mktemp -dp .); rmdir $PWD; PATH=.:bin:$PATH"):
+            for command in ("--version", f"manual -o {here}/man", f"run {here}/pass.yaml", f"run {here}/server.yaml",
+                            f"maelstrom test -w echo --time-limit 1 --node-count 1 --bin sed -- -uEf {here}/echo.sed"):
+                with self.subTest(place=place, command=command):
+                    done = sh(f"{place}; {as_user} {command}")
+                    self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            self.refused(f"{place}; {as_user} run {here}/server.yaml --set server=absent", "no program absent")
+        self.refused(f"{as_user} run server.yaml --set server={here}/private/x", "private/x (Permission denied)")
 
     def test_signals(self):
         wait = "until compgen -G 'found/*.yaml'; do sleep 0.05; done; kill -HUP $!; wait $!"

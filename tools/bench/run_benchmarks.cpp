@@ -4,6 +4,8 @@
 #include <array>
 #include <iostream>
 #include <sstream>
+#include <utility>
+#include <vector>
 
 #include "tools/base/scenario_files.hpp"
 #include "tools/bench/bench_compare.hpp"
@@ -11,6 +13,11 @@
 
 namespace tools {
 namespace {
+
+std::vector<void (*)()>& late_suites() {
+  static std::vector<void (*)()> suites;
+  return suites;
+}
 
 // False: one of them failed.
 bool run_benchmarks(const std::string& filter, std::ostream& out, bool json) {
@@ -40,7 +47,13 @@ ExitCode compare_with_before(const BenchOptions& options) {
 
 }  // namespace
 
+bool add_when_measuring(void (*add)()) noexcept {
+  late_suites().push_back(add);
+  return true;
+}
+
 ExitCode measure(const BenchOptions& options) {
+  for (const auto add : std::exchange(late_suites(), {})) add();
   std::string program = "bellwether", min_time = "--benchmark_min_time=" + std::to_string(options.min_time_s);
   std::array<char*, 3> arguments{program.data(), min_time.data(), nullptr};
   int count = 2;

@@ -14,6 +14,10 @@ struct BenchOptions {
   bool json = false;
 };
 
+// For the static initialiser of a suite whose benchmarks depend on what is installed: measure() calls `add`, since no
+// file may be touched before main(). Returns true.
+bool add_when_measuring(void (*add)()) noexcept;
+
 ExitCode measure(const BenchOptions& options);
 
 }  // namespace tools

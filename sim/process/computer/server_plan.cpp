@@ -86,9 +86,10 @@ std::string find_shown_program(const HereAlias& here, const std::string& name, c
     return name;
   }
   std::istringstream directories{path};
+  std::error_code skipped;
   for (std::string one; std::getline(directories, one, ':');) {
-    const std::filesystem::path file = std::filesystem::absolute(std::filesystem::path{one} / name);
-    if (access(real(file).c_str(), X_OK) == 0 && !std::filesystem::is_directory(real(file))) return file;
+    const std::filesystem::path file = std::filesystem::absolute(std::filesystem::path{one} / name, skipped);
+    if (access(real(file).c_str(), X_OK) == 0 && !std::filesystem::is_directory(real(file), skipped)) return file;
   }
   return find_program(name, path.c_str());  // says why not
 }

@@ -8,10 +8,11 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdlib>
 #include <cstring>
-#include <filesystem>
 
 #include "core/base/bad_input.hpp"
+#include "sim/process/tracee/launch.hpp"
 
 namespace tools::program {
 namespace {
@@ -57,8 +58,8 @@ DetachedMachine::~DetachedMachine() {
 
 // As system(), it leaves Ctrl-C to the program.
 int run_on_terminal(std::vector<std::string> words, const std::string& directory) {
-  if (words[0].find('/') != std::string::npos && std::filesystem::exists(words[0]))
-    words[0] = std::filesystem::absolute(words[0]);
+  // posix_spawnp() alone would give up at an entry of PATH that is a loop.
+  if (is_on_path(words[0])) words[0] = find_program(words[0], std::getenv("PATH"));
   std::vector<char*> arguments(words.size() + 1);
   std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
   posix_spawn_file_actions_t actions;

@@ -197,17 +197,18 @@ bool follow_to_exec(pid_t child) {
 }  // namespace
 
 std::string find_program(const std::string& name, const char* path) {
+  std::error_code error;
   if (name.find('/') != std::string::npos) {
-    if (!fs::exists(name)) throw ProgramError("there is no program " + name);
-    return fs::absolute(name);
+    if (fs::exists(name, error)) return fs::absolute(name);
+    throw ProgramError(error ? "cannot start " + name + " (" + error.message() + ")" : "there is no program " + name);
   }
   std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
   for (std::string folder; std::getline(folders, folder, ':');) {
-    const std::string file = fs::absolute(folder.empty() ? "." : folder) / name;
-    if (!fs::is_directory(file) && access(file.c_str(), X_OK) == 0) return file;
+    const std::string file = fs::absolute(fs::path{folder.empty() ? "." : folder} / name, error);
+    if (access(file.c_str(), X_OK) == 0 && !fs::is_directory(file, error)) return file;
   }
   throw ProgramError("there is no program " + name + " in the folders of PATH" +
-                     (fs::exists(name) ? "; for the one in this folder, say ./" + name : ""));
+                     (fs::exists(name, error) ? "; for the one in this folder, say ./" + name : ""));
 }
 
 bool is_on_path(const std::string& name) try {

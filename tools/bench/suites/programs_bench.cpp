@@ -4,6 +4,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/world/replay.hpp"
+#include "tools/bench/run_benchmarks.hpp"
 #include "tools/bench/suites/programs_floor.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
 #include "tools/maelstrom/maelstrom_test.hpp"
@@ -55,16 +56,16 @@ void run_programs(benchmark::State& state, const char* interpreter, const char* 
 }
 
 // Only where Debian's interpreter is installed.
-bool add_programs(const char* name, const char* interpreter, const char* file, const char* workload) noexcept {
+void add_programs(const char* name, const char* interpreter, const char* file, const char* workload) {
   std::error_code missing;
-  if (!std::filesystem::exists(interpreter, missing) || shipped_file("programs").empty()) return false;
+  if (!std::filesystem::exists(interpreter, missing) || shipped_file("programs").empty()) return;
   benchmark::RegisterBenchmark(name, run_programs, interpreter, file, workload)->UseManualTime();
-  return true;
 }
 
-[[maybe_unused]] const bool kHasPython =
-                                add_programs("programs/python", "/usr/bin/python3", "broadcast.py", "broadcast"),
-                            kHasNode = add_programs("programs/node", "/usr/bin/node", "counter.js", "g-counter");
+[[maybe_unused]] const bool kProgramsAdded = tools::add_when_measuring([] {
+  add_programs("programs/python", "/usr/bin/python3", "broadcast.py", "broadcast");
+  add_programs("programs/node", "/usr/bin/node", "counter.js", "g-counter");
+});
 
 }  // namespace
 }  // namespace bench

@@ -6,6 +6,7 @@
 #include "sim/process/tracee/launch.hpp"
 #include "sim/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
+#include "tools/bench/run_benchmarks.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
@@ -30,15 +31,16 @@ void run_servers(benchmark::State& state, const std::string& file) try {
 }
 
 // Only if the server is on the PATH.
-bool add_servers(const std::string& name, const char* server) noexcept {
+void add_servers(const std::string& name, const char* server) {
   const std::filesystem::path file = shipped_file("servers/" + name + ".yaml");
-  if (!tools::program::is_on_path(server) || file.empty()) return false;
+  if (!tools::program::is_on_path(server) || file.empty()) return;
   benchmark::RegisterBenchmark(("servers/" + name).c_str(), run_servers, file.native())->UseManualTime();
-  return true;
 }
 
-[[maybe_unused]] const bool kHasEtcd = add_servers("etcd", "etcd"),
-                            kHasRedis = add_servers("redis-sentinel", "redis-server");
+[[maybe_unused]] const bool kServersAdded = tools::add_when_measuring([] {
+  add_servers("etcd", "etcd");
+  add_servers("redis-sentinel", "redis-server");
+});
 
 }  // namespace
 
