@@ -14,7 +14,7 @@ struct Project {
   explicit Project(const std::string& name) : folder{name} {
     for (const char* needed : {"tools", "bin", "build/release"})
       std::filesystem::create_directories(folder.path / needed);
-    for (const char* script : {"tools/run", "tools/setup.sh"})
+    for (const char* script : {"tools/run", "tools/setup.sh", "tools/test"})
       std::filesystem::copy_file(std::filesystem::path(SOURCE_DIR) / script, folder.path / script);
     folder.write("build/release/build.ninja", "");
     add_program("apt-get", "exit 1");
@@ -33,8 +33,11 @@ struct Project {
     add_program("bellwether-first", first);
     add_program("whole", "echo whole \"$@\"; exit 1");
   }
-
- private:
+  // The exit code of a command on a system with only the basic tools, and those in bin/.
+  [[nodiscard]] int call_without_apt(const std::string& command) const {
+    std::filesystem::remove(folder.path / "bin/apt-get");
+    return call("ln -sf $(which bash dirname readlink realpath sed uname) bin && PATH=$PWD/bin " + command);
+  }
   void add_program(const std::string& name, const std::string& does) const {
     folder.write("bin/" + name, "#!/usr/bin/env bash\n" + does + "\n");
     std::filesystem::permissions(folder.path / "bin" / name, std::filesystem::perms::owner_all);
@@ -54,6 +57,48 @@ TEST_CASE("setup: a folder that is not there yet is configured") {
   static_cast<void>(project.call("tools/setup.sh new"));
   INFO(project.folder.read("err"));
   CHECK(has(project.folder.read("calls"), "--preset release -B " + (project.folder.path / "new").string() + " "));
+}
+
+TEST_CASE("setup: another system is told at once that Linux is needed") {
+  const Project project("setup_system");
+  project.add_program("uname", "echo Darwin");
+  project.folder.write("bash3", "enable -n mapfile\n");
+  for (const std::string script : {"tools/run any.yaml", "tools/test", "tools/setup.sh"}) {
+    CHECK(project.call("BASH_ENV=bash3 " + script) == 2);
+    CHECK(project.folder.read("err").starts_with("bellwether needs Linux, and this is Darwin."));
+  }
+}
+
+TEST_CASE("setup: all that is too old is named, with the version that is needed") {
+  const Project project("setup_versions");
+  project.add_program("cmake", "echo cmake version 3.22.1");
+  project.add_program("old-g++", "exec g++ -U__GNUC__ -D__GNUC__=9 \"$@\"");
+  CHECK(project.call("CXX=old-g++ tools/setup.sh new") == 2);
+  CHECK(has(project.folder.read("err"), "needs CMake 3.25 or later, and found 3.22.1."));
+  CHECK(has(project.folder.read("err"), "needs g++ 12 or later, and found 9."));
+  project.add_program("cmake", "echo cmake version 4.3.0");
+  CHECK(project.call("CXX='g++ -D__clang_major__=14' tools/setup.sh new") == 2);
+  CHECK(project.folder.read("err").starts_with("bellwether needs clang 16 or later, and found 14."));
+}
+
+TEST_CASE("setup: the packages for dnf and pacman are named in one round") {
+  const Project fedora("setup_dnf"), arch("setup_pacman");
+  fedora.add_program("dnf", "exit 1");
+  CHECK(fedora.call_without_apt("CXX= tools/run any.yaml") == 2);
+  CHECK(has(fedora.folder.read("err"),
+            ": dnf install gcc-c++ ninja-build yaml-cpp-devel json-devel cli11-devel zlib-devel\n"));
+  arch.add_program("pacman", "exit 1");
+  arch.add_program("g++", "sed -n '/^missing.*nlohmann/p'");
+  CHECK(arch.call_without_apt("CXX= tools/run any.yaml") == 2);
+  CHECK(has(arch.folder.read("err"), ": pacman -S --needed ninja nlohmann-json\n"));
+}
+
+TEST_CASE("setup: CXX may have a launcher and flags") {
+  const Project project("setup_launcher");
+  project.add_program("ccache", "exec \"$@\"");
+  static_cast<void>(project.call("CXX='ccache g++ -pipe' tools/setup.sh new"));
+  INFO(project.folder.read("err"));
+  CHECK(has(project.folder.read("calls"), " -DCMAKE_CXX_COMPILER=ccache;g++;-pipe\n"));
 }
 
 TEST_CASE("tools/run: a build that fails is no run that fails") {
