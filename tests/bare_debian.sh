@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Makes a bare Debian 12 (debootstrap) in $bare, for the script that sources this. Needs root and a mirror.
+# Makes a bare Debian (debootstrap) in $bare, for the script that sources this: Debian 12, unless that script has set
+# $suite. Needs root and a mirror, which MIRROR may name.
 # Exit code 77: not root, or not Debian 12.
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../tools/setup.sh"
@@ -10,7 +11,7 @@ if [[ $EUID -ne 0 ]] || ! grep -qx VERSION_CODENAME=bookworm /etc/os-release || 
   exit 77
 fi
 
-install_missing "$compiler" debootstrap
+install_missing debootstrap
 bare=$(mktemp -d /var/tmp/bellwether-install-XXXXXX)  # /tmp is often small, or allows no device files
 trap 'rm -rf --one-file-system "$bare"' EXIT
 chmod 755 "$bare"
@@ -26,5 +27,7 @@ apt_inside() { inside "apt-get -qq -y --no-install-recommends $*" >/dev/null; }
 
 mkdir -p "$bare/etc/dpkg/dpkg.cfg.d"
 echo force-unsafe-io >"$bare/etc/dpkg/dpkg.cfg.d/no-sync"
-debootstrap --variant=minbase bookworm "$bare" ${MIRROR:+"$MIRROR"} | tail -n 3
+debootstrap --variant=minbase "${suite:-bookworm}" "$bare" ${MIRROR:+"$MIRROR"} | tail -n 3
+# The host's own setting, if it has one: the lists of unstable expire after a week, and its mirror may be a snapshot.
+apt-config dump Acquire::Check-Valid-Until >"$bare/etc/apt/apt.conf.d/as-on-the-host"
 apt_inside update
