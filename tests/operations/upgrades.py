@@ -3,10 +3,12 @@ import concurrent.futures
 import itertools
 import json
 import os
+import subprocess
+import sys
 import threading
 import time
 
-from lab import ALL, shell, text, unpack, until
+from lab import ALL, TESTS, shell, text, unpack, until
 
 
 def has_all(lab, ids=ALL):
@@ -61,6 +63,32 @@ def case_folders_of_54085717(lab):
     assert lab.kv(4, "get stored") == (0, "in the snapshot\n")
 
 
+def case_folders_of_5d8b98a2(lab):
+    opens_with_key_and_cursor(lab, "5d8b98a2")
+    assert lab.kv(4, "get stored") == (0, "in the snapshot\n")
+
+
+def case_keys_and_backup_of_5d8b98a2(lab):
+    unpack("keys-and-failure")
+    for i, source in (7, "backup"), (8, "n1"):
+        done = lab.call(f"restore {source} --data n{i}")
+        assert (done.returncode, done.stderr) == (0, ""), done
+    for i in 1, 7, 8:
+        lab.start(i, flags="--moved", seeds=[])
+        assert lab.kv(i, "get key0")[0] == lab.kv(i, "get key1")[0] == 1
+        done = lab.call(f"submit --type kv.get --to {lab.at(i)}", "".join(f"key{n}\n" for n in range(2, 100)))
+        assert done.stdout.count(f'"ok {"v" * 1000}"') == 98, done.stderr
+        lab.stop(i)
+
+
+def case_saved_failure_of_5d8b98a2(lab):
+    if skipped := subprocess.run([TESTS / "with_ptrace", lab.program, "true"]).returncode:
+        sys.exit(skipped)
+    unpack("keys-and-failure")
+    (result,) = json.loads(lab.call("run found/saved.yaml --json").stdout)["results"]
+    assert {one["invariant"] for one in result["violations"]} == {"lost-broadcast"}
+
+
 def case_stores_that_were_set_aside(lab):
     unpack("set-aside")
     lab.start(*ALL, flags="--config node.yaml --moved")
@@ -109,7 +137,7 @@ def case_migration_of_54085717_killed_at_each_write(lab):
 
 
 def case_recordings_and_shards(lab):
-    for release, compared in ("b5195b8f", False), ("c8f2b2e2", True), ("54085717", True):
+    for release, compared in ("b5195b8f", False), ("c8f2b2e2", True), ("54085717", True), ("5d8b98a2", True):
         unpack(release)
         done = lab.call("replay recordings --json")
         assert done.returncode == 0, done
@@ -182,3 +210,14 @@ def case_rolling_upgrade_from_54085717(lab):
     lab.start(4, program=lab.release)
     until(lambda: "cannot delete keys" in lab.log(3))
     assert len(lab.status(3)["voters"]) == 3
+
+
+def case_rolling_upgrade_from_5d8b98a2(lab):
+    def keys_come_and_go(i):
+        assert lab.call(f"submit --type kv.put --to {lab.at(i)}", f"large{i} {'v' * 900_000}\n").returncode == 0
+        assert lab.kv(i, f"put key{i} value")[0] == 0
+        assert lab.kv(1, f"delete key{i}")[0] == 0
+
+    rolling_upgrade(lab, keys_come_and_go)
+    assert all(lab.kv(i, f"get large{j}") == (0, "v" * 900_000 + "\n") for i in ALL for j in ALL)
+    assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
