@@ -21,6 +21,9 @@ if(PROJECT_IS_TOP_LEVEL)
   set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
   target_compile_options(bellwether_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
     $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # g++ 12 is wrong about "a" + std::string (GCC bug 105651)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 16)
+    target_compile_options(bellwether_options INTERFACE -Wno-conversion)  # it warns of each Json that becomes an optional<Json>
+  endif()
 endif()
 
 # tune(TARGET KIND): adds the flags that a preset has in BELLWETHER_TUNE_<KIND>. They are g++'s: another compiler gets
