@@ -18,6 +18,14 @@ for count, line in enumerate(sys.stdin):
         body["id"] = f"{message['dest']}-{OWN}-{count}"
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
 """
+# What Python 3.14 does at its start, with glibc 2.42.
+NEW_START = """
+import fcntl, os
+for name in "/proc/sys/vm/overcommit_memory", "/proc/self/maps": open(name).close()
+os.sched_getaffinity(0)
+try: fcntl.ioctl(0, 0x802C542A, bytes(44))  # TCGETS2
+except OSError: import _bz2
+"""
 
 
 class Zygotes(Lab):
@@ -73,11 +81,10 @@ class Zygotes(Lab):
         self.search_until(words, lambda: self.states().count("T") >= 3)  # stopped, and not traced
         self.wait_until(lambda: not self.states())
 
-    def test_loading_goes_on_after_the_isatty_of_new_glibc(self):
+    def test_loading_goes_on_after_the_calls_of_new_glibc_and_python(self):
         words = self.search("random.random()")
         file = self.directory / "ids.py"
-        first = "import fcntl\ntry: fcntl.ioctl(0, 0x802C542A, bytes(44))\nexcept OSError: import _bz2"
-        file.write_text(first + file.read_text())
+        file.write_text(NEW_START + file.read_text())
         self.search_until(words, lambda: "T" in self.states("libbz2"))
 
     def test_built_in_nodes_have_no_program_seed(self):

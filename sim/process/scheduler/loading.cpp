@@ -26,6 +26,8 @@ constexpr std::array kLoadingCalls{
 
 // The same in all runs. "" stands for the descriptor beside it.
 bool is_common_file(const std::string& path) {
+  // Python 3.14 reads these for its allocator, and for the bounds of its stack.
+  if (path == "/proc/sys/vm/overcommit_memory" || path == "/proc/self/maps") return true;
   return path.empty() || (path.starts_with('/') && !path.starts_with("/proc/") && !path.starts_with("/dev/"));
 }
 
@@ -39,8 +41,9 @@ bool only_loads(pid_t thread, const __ptrace_syscall_info& call) {
     case SYS_pread64:
     case SYS_close:
       return static_cast<int>(arguments[0]) > STDERR_FILENO;
+    case SYS_open:
     case SYS_openat:
-      return (arguments[2] & (O_ACCMODE | O_CREAT | O_TRUNC)) == 0;
+      return (arguments[call.entry.nr == SYS_open ? 1 : 2] & (O_ACCMODE | O_CREAT | O_TRUNC)) == 0;
     case SYS_mmap:
       return (arguments[3] & MAP_SHARED) == 0 || (arguments[3] & MAP_ANONYMOUS) == 0;
     case SYS_fcntl:
@@ -52,6 +55,8 @@ bool only_loads(pid_t thread, const __ptrace_syscall_info& call) {
       return arguments[1] == FUTEX_WAKE_PRIVATE;
     case SYS_prlimit64:
       return arguments[2] == 0;
+    case SYS_sched_getaffinity:  // of pthread_getattr_np(); the answer is fixed
+      return true;
     default:
       return std::ranges::count(kLoadingCalls, static_cast<int>(call.entry.nr)) > 0;
   }
@@ -71,7 +76,7 @@ int Scheduler::load_files(int most) {
       if (!only_loads(thread.id, stop)) break;
       number = stop.entry.nr;
     } else if (stop.op == PTRACE_SYSCALL_INFO_EXIT && stop.exit.is_error == 0) {
-      if (number == SYS_openat || number == SYS_epoll_create1) ++open;
+      if (number == SYS_open || number == SYS_openat || number == SYS_epoll_create1) ++open;
       if (number == SYS_close) --open;
       if (number == SYS_close && open == 0) ++loaded;
     }
