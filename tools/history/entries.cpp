@@ -35,7 +35,7 @@ constexpr auto kValuePlaces = std::to_array<ValuePlace>({{"echo", "echo", "echo"
                                                          {"txn-list-append", "txn", "txn", "txn"},
                                                          {"txn-rw-register", "txn", "txn", "txn"}});
 
-const ValuePlace& place_of(const std::string& workload, const std::string& f) {
+ValuePlace place_of(const std::string& workload, const std::string& f) {
   std::string known;
   for (const ValuePlace& place : kValuePlaces) {
     if (place.workload != workload) continue;
@@ -132,7 +132,7 @@ std::string keyword_in(const Json& entry, const char* field) {
 }
 
 Json EntryForm::request(const Json& entry) const {
-  const ValuePlace& place = place_of(workload, keyword_in(entry, "f"));
+  const ValuePlace place = place_of(workload, keyword_in(entry, "f"));
   Json value = entry.value("value", Json()), body{{"type", place.f}};
   if (place.f == "txn") return {{"type", "txn"}, {"txn", steps_in(std::move(value), workload)}};
   if (workload == "lin-kv") body["key"] = keyed ? pair_in(value, "[key, value]")[0] : entry.value("key", Json(0));
@@ -147,7 +147,7 @@ Json EntryForm::request(const Json& entry) const {
 
 Json EntryForm::answer(const Json& request, const Json& entry) const {
   const std::string type = keyword_in(entry, "type"), f = keyword_in(entry, "f");
-  const ValuePlace& place = place_of(workload, type_in(request));
+  const ValuePlace place = place_of(workload, type_in(request));
   if (!f.empty() && place.f != "txn" && f != place.f)
     throw BadEntry("this ends a " + excerpt_of(f) + ", but its process has invoked a " + excerpt_of(place.f));
   if (type != "ok") return type == "fail" ? refusal_in(entry) : Json();
