@@ -189,7 +189,7 @@ def rolling_upgrade(lab, before_each):
 
 def case_rolling_upgrade_from_c8f2b2e2(lab):
     def store_is_closed(_):
-        assert lab.call(f"submit --type kv.put --to {lab.at(1)}", "early x\n").returncode == 0
+        assert lab.ask(1, {"type": "SUBMIT_EVENT", "event": {"type": "kv.put", "payload": "early x"}})["type"] == "ACK"
         assert lab.kv(1, "put early y --timeout 1s")[0] == 2
 
     rolling_upgrade(lab, store_is_closed)
