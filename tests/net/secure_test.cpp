@@ -107,7 +107,7 @@ TEST_CASE("a key file is its owner's alone, and is never overwritten") {
   CHECK(keys.used().tls != keys.used().datagrams);
   CHECK(keys.used().tls != other_group.used().tls);
   CHECK(other_group.find(keys.used().id) == nullptr);
-  CHECK_THROWS_WITH(net::write_new_key(file), Catch::Matchers::Contains("exists already"));
+  CHECK_THROWS_WITH(net::write_new_key(file), Catch::Contains("exists already"));
   CHECK(GroupKeys::read(file, "demo").used().id == keys.used().id);
 
   const std::string good(64, 'a');

@@ -199,7 +199,7 @@ TEST_CASE("a node that is crashed and restarted within its own step does not fin
 
 TEST_CASE("a fault without a target, or never triggered, is reported in words") {
   const auto said = [](sim::Fault fault) { return problem(world_test::run(with({std::move(fault)}, Duration::s(2)))); };
-  using Catch::Matchers::Contains;
+  using Catch::Contains;
   CHECK_THAT(said(at(Duration::s(1), sim::Restart{who(Who::crashed)})),
              Contains("test.yaml:7: restart at 1s found no target"));
   CHECK_THAT(said(at(Duration::ms(1500), sim::Restart{named({0})})), Contains("restart at 1500ms found no target"));
