@@ -213,7 +213,7 @@ std::string in_plain_words(const std::string& message) {
       {"unknown token", "this character cannot begin a value; put the value in quotes"},
   };
   if (message.starts_with("invalid unicode")) return "this escape is no character; write it as in \\U0001F600";
-  const auto found = words.find(message);
+  const auto found = words.find(message.substr(0, message.find(": ")));  // yaml-cpp 0.9 adds the anchor's name
   return found == words.end() ? "not valid YAML: " + message : found->second;
 }
 
