@@ -1,6 +1,5 @@
 #include "net/store/disk_file.hpp"
 
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -5,7 +5,7 @@
 // next sync succeeds without writing them. They have to be written again, also by a later process.
 #pragma once
 
-#include <sys/types.h>
+#include <fcntl.h>
 
 #include <filesystem>
 #include <functional>

@@ -1,7 +1,5 @@
 #include "net/store/event_history.hpp"
 
-#include <fcntl.h>
-
 #include <fstream>
 #include <sstream>
 

@@ -1,7 +1,5 @@
 #include "net/store/sealed_database.hpp"
 
-#include <fcntl.h>
-
 #include <utility>
 
 #include "core/base/check.hpp"

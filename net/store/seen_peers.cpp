@@ -1,7 +1,5 @@
 #include "net/store/seen_peers.hpp"
 
-#include <fcntl.h>
-
 #include <algorithm>
 #include <fstream>
 #include <sstream>
