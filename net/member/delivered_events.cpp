@@ -68,7 +68,8 @@ core::Seq DeliveredEvents::first_missing(core::Seq from) const {
 net::Json DeliveredEvents::gaps() const {
   constexpr std::size_t kMostGaps = 100;
   net::Json gaps = net::Json::array();
-  for (core::Seq first = first_missing(history_.next_after(0)); first != 0 && gaps.size() < kMostGaps;) {
+  const core::Seq from = history_.may_have_dropped() ? history_.next_after(0) : 1;
+  for (core::Seq first = first_missing(from); first != 0 && gaps.size() < kMostGaps;) {
     const core::Seq next = std::min(history_.next_after(first), node_.log().base().seq + 1);
     gaps.push_back({{"first", first}, {"last", next - 1}});
     first = first_missing(next);

@@ -26,7 +26,7 @@ class DeliveredEvents {
 
   // The first event from this one on that the history lacks, and that the log has dropped; 0: there is none.
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
-  // The first ranges of such events after the oldest that the history has, for the status.
+  // The first ranges of such events, for the status; not those that have made room for newer ones.
   [[nodiscard]] net::Json gaps() const;
   // Takes another node's `events`, which begin with this missing one. Returns the number after the last that it has
   // taken. Throws net::BadValue.

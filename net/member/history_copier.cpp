@@ -23,8 +23,10 @@ void HistoryCopier::wait() {
   timer_.expires_at(next_tick(std::chrono::milliseconds(pass_.all_answered ? 100 : 1'000)));
   timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
     if (error) return;
-    for (const std::filesystem::path& file : runtime_.delivered.history().set_aside_damaged()) {
-      log_(file.string() + " is damaged; its events are copied again if another member has them");
+    if (const auto files = runtime_.delivered.history().set_aside_damaged(); !files.empty()) {
+      const std::string more =
+          files.size() > 1 ? ". The same holds for " + std::to_string(files.size() - 1) + " more files" : "";
+      log_(files.front().string() + " is damaged; its events are copied again if another member has them" + more);
       complete_to_ = 0;
     }
     if (runtime_.delivered.first_missing(complete_to_ + 1) == 0) return wait();

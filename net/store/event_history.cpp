@@ -45,11 +45,27 @@ void EventHistory::clear() {
   sync_folder(folder_);
 }
 
+// Looks for the oldest file and for one other, in turn. Whoever has deleted one may have deleted more.
+void EventHistory::find_deleted() {
+  if (files_.empty()) return;
+  const auto is_deleted = [this](const File& file) {
+    std::error_code error;
+    return file.unsaved.empty() && !fs::exists(path_of(file), error) && !error;
+  };
+  auto next = files_.upper_bound(looked_for_);
+  if (next == files_.end()) next = files_.begin();
+  looked_for_ = next->first;
+  if (!is_deleted(files_.begin()->second) && !is_deleted(next->second)) return;
+  for (const auto& [first, file] : files_)
+    if (is_deleted(file)) damaged_.insert(first);
+}
+
 std::vector<fs::path> EventHistory::set_aside_damaged() {
   if (const core::Seq next = next_after(checked_); next != UINT64_MAX) {
     checked_ = next;
     std::ignore = read(next);
   }
+  find_deleted();
   std::vector<fs::path> paths;
   for (const core::Seq first : std::exchange(damaged_, {})) {
     const auto file = files_.extract(first);
@@ -104,6 +120,11 @@ core::Seq EventHistory::first_missing(core::Seq from) const {
   if (file != files_.begin()) --file;
   for (; file != files_.end() && file->first <= from; ++file) from = std::max(from, file->second.last + 1);
   return from;
+}
+
+bool EventHistory::may_have_dropped() const {
+  constexpr std::uint64_t kLargestFile = 2 << 20;
+  return bytes_ + kLargestFile > limit_;
 }
 
 void EventHistory::write(File file, const std::string& entries, Sync sync) {

@@ -39,8 +39,10 @@ class EventHistory {
   void fill(std::span<const core::Entry> entries);
   // The first entry from this one on that is in no file, and for which there would be room.
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
+  // It is so near its limit that the entries before its first file may have made room.
+  [[nodiscard]] bool may_have_dropped() const;
   // Checks one more of the files, each once. Those that this or read() has found damaged are renamed to NAME.damaged,
-  // so that fill() can bring their entries again. Returns their old paths.
+  // so that fill() can bring their entries again. Returns their old paths, and those of files that were deleted.
   std::vector<std::filesystem::path> set_aside_damaged();
   void clear();
 
@@ -57,6 +59,7 @@ class EventHistory {
   };
   [[nodiscard]] std::filesystem::path path_of(const File& file) const;
   [[nodiscard]] bool has(core::Seq seq) const;
+  void find_deleted();
   void write(File file, const std::string& entries, Sync sync);
   void save(const File& file, std::string_view content, Sync sync);
   void keep(File file);
@@ -69,6 +72,7 @@ class EventHistory {
   std::map<core::Seq, File> files_;      // by their first entry
   mutable std::set<core::Seq> damaged_;  // likewise
   core::Seq checked_ = 0;                // the last file that set_aside_damaged() has read
+  core::Seq looked_for_ = 0;             // the last one that find_deleted() has looked for
   core::Seq added_ = 0;                  // the last entry that add() has got
   File unwritten_;
   core::Writer entries_;  // of that file

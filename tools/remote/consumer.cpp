@@ -77,10 +77,11 @@ ExitCode Consumer::run() {
     if (std::exchange(problems_[node], problem) != problem)
       std::cerr << net::text_of(node) << ' ' << inert_text(problem) << '\n';
     if (std::ranges::all_of(nodes_.all(), [&](const Endpoint& one) { return gone_.contains(one); })) {
-      std::cerr << "no node has event " << cursor_.next << " any more; go on with --from "
-                << std::ranges::min_element(gone_, {}, [](const auto& one) { return one.second; })->second
-                << ". If `status --json` lists it under history_gaps, a disk has lost it; otherwise let the nodes keep "
-                   "more with --history\n";
+      std::cerr
+          << "no node has event " << cursor_.next << " any more; go on with --from "
+          << std::ranges::min_element(gone_, {}, [](const auto& one) { return one.second; })->second
+          << ". If `status --json` lists it under history_gaps, it was lost or deleted; otherwise let the nodes keep "
+             "more with --history\n";
       return ExitCode::failed;
     }
     if (differs_since_ && turn_ + 1 - *differs_since_ >= nodes_.size()) {

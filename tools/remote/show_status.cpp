@@ -120,6 +120,11 @@ std::vector<std::string> row(const Json& status) {
 void print_troubles(const Json& status) {
   const std::string name = cell_text(status["node"]["name"]);
   if (status.contains("trouble")) std::cout << name << ": " << cell_text(status["trouble"]) << '\n';
+  if (const Json gaps = status.value("history_gaps", Json::array());
+      !gaps.empty() && gaps.is_array() && gaps[0].is_object())
+    std::cout << name << ": its history lacks the events " << cell_text(gaps[0].value("first", Json())) << " to "
+              << cell_text(gaps[0].value("last", Json())) << (gaps.size() > 1 ? " and others" : "")
+              << (status.value("history_complete", Json()) == true ? ", and no voter has them\n" : " so far\n");
   for (const Json& peer : status.value("peers", Json::array()))
     if (peer.contains("other_settings"))
       std::cout << name << ": ignores " << peer.value("name", "")
@@ -132,7 +137,7 @@ void print_table(const std::vector<Json>& status) {
   for (const Json& one : status) rows.push_back(row(one));
   const std::vector<std::string> voters = voters_in(status);
   for (const std::string& name : voters)
-    if (std::ranges::none_of(status, [&](const Json& one) { return one["node"]["name"] == name; }))
+    if (std::ranges::none_of(status, [&](const Json& one) { return net::text_or_empty(one["node"], "name") == name; }))
       rows.push_back({name, "-", "down"});
   std::vector<std::size_t> widths(rows[0].size());
   for (const auto& cells : rows)
