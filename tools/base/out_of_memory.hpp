@@ -3,6 +3,7 @@
 
 namespace tools {
 
-inline const char* out_of_memory_advice = "try fewer nodes, a shorter run, or -j 1";
+inline const char* out_of_memory_advice =
+    "try fewer nodes, a shorter run, -j 1, or a smaller file: YAML needs up to 60 times its size";
 
 }  // namespace tools
