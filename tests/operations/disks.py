@@ -106,6 +106,29 @@ def case_hole_in_the_history(lab):
     assert done.returncode == 1 and "--from 21" in done.stderr and "history_gaps" in done.stderr
 
 
+def case_history_deleted_while_it_runs(lab):
+    lab.configure("group: {snapshot_every: 10}")
+    lab.found()
+    for n in range(45):
+        lab.put(1, f"e{n}")
+    before = lab.events(3)
+    shell("rm -r n1/history n2/history/11-20")
+    until(lambda: "history/1-10" in lab.log(1) and "history/11-20" in lab.log(2))
+    until(lambda: all(lab.status(i)["history_complete"] for i in ALL))
+    assert all(lab.events(i) == before for i in ALL)
+    shell("rm n?/history/1-10")
+    until(lambda: lab.call(f"status {lab.at(1)}").stdout.count("lacks the events 1 to 10, and no voter has them") == 3)
+
+
+def case_restore_without_marks(lab):
+    one_stopped_node(lab)
+    shell("rm n1/store.db-marks && mv n1 old")
+    done = lab.call("restore old --data '\x1b[2J'")
+    assert done.returncode == 0 and "no store.db-marks" in done.stderr and "\x1b" not in done.stdout
+    shell("mv '\x1b[2J' n1")
+    is_whole(lab)
+
+
 def case_newer_formats(lab):
     def set_version(version):
         with contextlib.closing(sqlite3.connect("n1/store.db")) as store:

@@ -10,6 +10,7 @@
 #include "net/member/data_directory.hpp"
 #include "tools/backup/surviving_folder.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/inert_text.hpp"
 
 namespace tools {
 namespace {
@@ -46,7 +47,7 @@ class RestoreTarget {
 
 void print_loss(const net::Backup& backup, bool from_folder) {
   if (from_folder) {
-    std::cout << "May be lost: events that the others acknowledged without " << backup.member
+    std::cout << "May be lost: events that the others acknowledged without " << inert_text(backup.member)
               << ", which was perhaps behind, cut off or down.\n"
               << "Its last entries are kept, also those that were never acknowledged.\n";
     return;
@@ -68,9 +69,9 @@ void prepare_folder(const RestoreOptions& options) {
     net::read_in_pieces(options.source == "-" ? "/dev/stdin" : options.source,
                         [&](std::string_view bytes) { copy.add(bytes); });
   const net::Backup backup = copy.finish();
-  std::cout << options.data << ": " << copy.describe(backup);
+  std::cout << inert_text(options.data + ": " + copy.describe(backup));
   print_loss(backup, from_folder);
-  std::cout << "Start the first member with this --data, --group " << backup.group
+  std::cout << "Start the first member with this --data, --group " << inert_text(backup.group)
             << " and the group's settings. It founds a group with a\n"
             << "new id, which refuses the old members. Further members join it with empty folders.\n";
   std::cerr << copy.truncation_warning(backup);

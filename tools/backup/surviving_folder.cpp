@@ -37,6 +37,11 @@ core::PersistentState state_in(const fs::path& folder, const net::GroupFile& fil
   }
   const core::Config config = net::config_of(file.membership->config(), {});
   try {
+    if (net::SyncMarks marks{scratch / "store.db"}; !marks.exist()) {
+      std::cerr
+          << "warning: there is no store.db-marks, so it cannot be checked whether the store has its last writes\n";
+      marks.create({});
+    }
     return net::Store{scratch / "store.db", config, self, file.group, {.copied = net::CopiedStore::use}}.load();
   } catch (const net::StoreError& error) {
     std::string what = error.what();

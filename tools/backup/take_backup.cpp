@@ -8,6 +8,7 @@
 #include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/backup/backup_copy.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/remote/serving_node.hpp"
 
@@ -59,7 +60,7 @@ ExitCode take_backup(const BackupOptions& options) {
     try {
       if (copy_pieces(node, *copy, options.timeout)) {
         const std::string text = copy->describe(copy->finish(*own_event));
-        std::cout << options.file << ": " << text;
+        std::cout << inert_text(options.file + ": " + text);
         return ExitCode::held;
       }
     } catch (const net::BadBackup& bad) {
@@ -73,7 +74,7 @@ ExitCode take_backup(const BackupOptions& options) {
   if (problem.empty())
     problem =
         node.problem() + "\nIf the majority is gone for good, stop a surviving member and `restore` from its folder.";
-  std::cerr << "no backup was made: " << problem << '\n';
+  std::cerr << "no backup was made: " << inert_text(problem) << '\n';
   return ExitCode::failed;
 }
 
