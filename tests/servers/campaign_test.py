@@ -61,12 +61,19 @@ class Campaign(Lab):
         self.call("run", OPERATED, "--set", "duration=30s", "--set", "workload.0.rate=30/s",
                   "--set", "workload.0.stop=18s", "--set", "faults=[{at: 13s, power_off: all, for: 1s}]")
 
+    def log_after_power_failure(self, fault):
+        run = self.replay(OPERATED, "--set", "duration=30s", "--set", "workload.0.rate=10/s", "--set",
+                          "workload.0.stop=18s", "--set", f"faults=[{fault}, {{at: 15s, power_off: n1, for: 1s}}]")
+        return "".join(run.lines())
+
     def test_a_member_gets_its_damaged_history_again(self):
-        for fault in "{at: 11s, disk: {node: n1, fault: flip_bit, file: data/history/1-*}}", \
-                     "{at: 5s, disk: {node: n1, fault: io_error, file: data/history}, for: 7s}":
-            run = self.replay(OPERATED, "--set", "duration=30s", "--set", "workload.0.rate=10/s", "--set",
-                              "workload.0.stop=18s", "--set", f"faults=[{fault}, {{at: 15s, power_off: n1, for: 1s}}]")
-            self.assertIn("is damaged; its events are copied again", "".join(run.lines()))
+        log = self.log_after_power_failure("{at: 11s, disk: {node: n1, fault: flip_bit, file: data/history/1-*}}")
+        self.assertIn("is damaged; its events are copied again", log)
+
+    def test_a_failed_sync_damages_no_history(self):
+        log = self.log_after_power_failure("{at: 5s, disk: {node: n1, fault: io_error, file: data/history}, for: 7s}")
+        self.assertIn("history/1-30: cannot be synced", log)
+        self.assertNotIn("is damaged", log)
 
     def test_a_joiner_whose_clock_is_behind_recovers_from_each_lost_disk(self):
         lost = "{{at: {0}s, disk: {{node: n3, fault: corrupt}}}}, {{at: {0}s, power_off: n3, for: 3s}}".format
