@@ -41,7 +41,7 @@ class DataDirectory {
   [[nodiscard]] std::uint64_t last_boot() const { return last_boot_; }
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   void save() const { net::write_group_file(path_ / "group.json", file); }
-  // For the history and peers.seen. A durable member ends if it cannot write them; a volatile one would lose more so.
+  // For the history and peers.seen. A durable member ends if it cannot write them; a volatile one goes on.
   [[nodiscard]] net::OnFailedWrite on_failed_write() const;
 
   // The group has given the member's place away. The node is a newcomer again, and its store will be set aside.
