@@ -22,7 +22,9 @@ if(ALL_COMMANDS)
   folder(export USES tools/trace/read tools/report)
   folder(view USES tools/trace/read tools/page)
   folder(history USES sim/workload tools/base)
-  folder(maelstrom USES sim/search sim/process/debug tools/history tools/runner)
+  folder(hosted HOT LINKS ${CMAKE_DL_LIBS} USES sim/scenario/write sim/process/computer)
+  target_include_directories(bellwether_tools_hosted PRIVATE ${PROJECT_SOURCE_DIR}/net/include)
+  folder(maelstrom USES sim/search sim/process/debug tools/hosted tools/history tools/runner)
   folder(coverage HOT USES sim/hunt)
   folder(fuzz USES sim/scenario/write tools/coverage tools/maelstrom)
   folder(check USES tools/fuzz)
@@ -52,6 +54,11 @@ set_source_files_properties(page/pages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION
 set(records ${CMAKE_CURRENT_SOURCE_DIR}/trace/records.json)
 set_source_files_properties(trace/records_json.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS RECORDS="${records}" OBJECT_DEPENDS "${records}")
+
+# The files of `init --node`.
+file(GLOB project_files examples/nodes/* ../net/include/bellwether/node.hpp)
+set_source_files_properties(cli/node_project.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+  COMPILE_DEFINITIONS ROOT="${PROJECT_SOURCE_DIR}" OBJECT_DEPENDS "${project_files}")
 
 # For --version. The log of HEAD changes with each commit and checkout.
 execute_process(COMMAND git --git-dir=.git rev-parse --git-path logs/HEAD --short=12 HEAD

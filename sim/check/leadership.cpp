@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/scenario/servers.hpp"
-
 namespace sim {
 
 using core::Kind;
@@ -11,8 +9,7 @@ using core::Member;
 
 // A server that tells when it follows leads until then.
 Leadership::Leadership(const Scenario& scenario)
-    : fenced_{scenario.group.quorum == core::Quorum::majority &&
-              (!scenario.servers || !scenario.servers->observe.knows_followers())},
+    : fenced_{scenario.group.quorum == core::Quorum::majority && !scenario.observe.knows_followers()},
       nodes_(scenario.group.size()) {}
 
 bool Leadership::on(const core::Record& record) {

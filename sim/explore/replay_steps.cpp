@@ -29,7 +29,9 @@ class StepReplay {
       : scenario_{scenario},
         model_{scenario.group, unlimited(), seed, Remember::no},
         sinks_{joined(sinks, &violation_seen_)},
-        recorder_{scenario, timeline_, sinks_} {}
+        recorder_{scenario, timeline_, sinks_} {
+    recorder_.begin_command(seed);
+  }
   StepReplay(const StepReplay&) = delete;
   StepReplay& operator=(const StepReplay&) = delete;
 

@@ -140,7 +140,7 @@ Shrunk shrink(Scenario failing, TestOracle& oracle, Effort effort) {
   search.allow_more();
   const bool minimal = leave_out_last(search);
   if (node_traits(search.best()).serve_requests) round_end(search);
-  if (node_traits(search.best()).are_processes) {
+  if (node_traits(search.best()).make_calls) {
     search.allow_more();
     narrow_switches(search);
   }

@@ -80,7 +80,8 @@ std::vector<core::MemberInfo> plain_members(std::size_t count) {
 void expect_no_more(ShrinkSearch& search) {
   if (send_limit_of(search.best())) return;  // without it, a run might not end
   search.begin("what is expected");
-  const Expect standard = format::default_expect(search.best().group.timing);
+  Expect standard = format::default_expect(search.best().group.timing);
+  standard.command = search.best().expect.command;
   change(search, [&](Scenario& scenario) { scenario.expect = standard; });
   reset_each_key(search, format::expect_keys, standard,
                  [](Scenario& scenario) { return std::array{&scenario.expect}; });

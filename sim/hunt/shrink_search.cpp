@@ -11,7 +11,8 @@ constexpr std::uint64_t kProgramWork = 16'000;  // of a run of programs; so ther
 
 // Rough cost of a replay: heartbeats between all pairs of nodes, and a constant for the start.
 std::uint64_t work_of(const Scenario& scenario) {
-  if (node_traits(scenario).are_processes) return kProgramWork;
+  if (node_traits(scenario).make_calls) return kProgramWork;
+  if (node_traits(scenario).are_processes || !scenario.expect.command.empty()) return kProgramWork / 4;
   const std::uint64_t nodes = scenario.group.size();
   return 10 + nodes * nodes * static_cast<std::uint64_t>(scenario.duration.ns / 1'000'000'000);
 }

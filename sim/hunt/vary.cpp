@@ -95,6 +95,7 @@ Expect general(const Scenario& scenario) {
   out.tolerated = given.tolerated;
   out.tolerated.insert(out.tolerated.end(), given.violations.begin(), given.violations.end());
   out.settle = given.settle;
+  out.command = given.command;
   out.available_within = given.available_within;
   if (node_traits(scenario).have_roles) return out;  // `liveness` and `bully` ask for what follows
   out.delivered_all = given.delivered_all;
@@ -139,7 +140,7 @@ bool expect_no_output(Scenario& scenario) {
 void draw_races(Random& random, TestLoad& test) {
   if (random.one_in(2)) return;
   test.burst = static_cast<std::uint32_t>(random.between(2, 4));
-  if (test.threads != ThreadSwitches{}) return;
+  if (test.threads != ThreadSwitches{} || test.in_process) return;
   test.threads.share_ppm = random.pick(std::array{20'000U, 50'000U, 200'000U});
   test.threads.stall = Duration::ms(random.pick(std::array{1, 10}));
   test.threads.from = test.ready_by;  // else the setup would last into the faults

@@ -5,9 +5,8 @@
 namespace sim {
 
 LineRules::LineRules(const Scenario& scenario) : group_{scenario.group} {
-  for (const std::string& text : scenario.servers->observe.never) never_.emplace_back("observe.never", text, group_);
-  for (const std::string& text : scenario.servers->observe.sometimes)
-    sometimes_.emplace_back("observe.sometimes", text, group_);
+  for (const std::string& text : scenario.observe.never) never_.emplace_back("observe.never", text, group_);
+  for (const std::string& text : scenario.observe.sometimes) sometimes_.emplace_back("observe.sometimes", text, group_);
 }
 
 void LineRules::on_line(Member node, const std::string& line, core::Effects& out) {

@@ -6,13 +6,13 @@
 #include "core/node/effects.hpp"
 #include "sim/check/rule_account.hpp"
 #include "sim/observe/pattern.hpp"
-#include "sim/scenario/servers.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace sim {
 
 class LineRules {
  public:
-  // Throws BadInput. REQUIRES: the scenario has servers, and outlives this.
+  // Throws BadInput. REQUIRES: the scenario outlives this.
   explicit LineRules(const Scenario& scenario);
 
   void on_line(Member node, const std::string& line, core::Effects& out);

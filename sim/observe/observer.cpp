@@ -5,6 +5,7 @@
 #include "core/base/bad_input.hpp"
 #include "sim/check/names.hpp"
 #include "sim/check/verdict.hpp"
+#include "sim/scenario/servers.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "sim/text/excerpt.hpp"
 
@@ -40,23 +41,19 @@ Member node_called(const std::string& text, const core::Config& group) {
 
 Observer::Observer(const Scenario& scenario)
     : scenario_{scenario},
-      leader_{"observe.leader", scenario.servers->observe.leader, scenario.group, {"epoch", "leader"}},
-      follower_{"observe.follower", scenario.servers->observe.follower, scenario.group},
-      deliver_{"observe.deliver", scenario.servers->observe.deliver, scenario.group, {"seq", "event", "text"}},
+      leader_{"observe.leader", scenario.observe.leader, scenario.group, {"epoch", "leader"}},
+      follower_{"observe.follower", scenario.observe.follower, scenario.group},
+      deliver_{"observe.deliver", scenario.observe.deliver, scenario.group, {"seq", "event", "text"}},
       deliveries_{scenario.group.size()},
       line_rules_{scenario},
-      knows_followers_{scenario.servers->observe.knows_followers()} {
+      knows_followers_{scenario.observe.knows_followers()} {
   if (deliver_.given() && !deliver_.has_group("event") && !deliver_.has_group("text"))
     throw tools::BadInput(deliver_.description() +
                           " does not capture what is delivered; add a group such as (?<event>.*)");
-  for (const auto& [name, from, until] : scenario.servers->observe.exclusive)
+  for (const auto& [name, from, until] : scenario.observe.exclusive)
     states_.push_back({name,
                        {"observe.exclusive." + name + ".from", from, scenario.group},
                        {"observe.exclusive." + name + ".until", until, scenario.group}});
-}
-
-bool Observer::judges() const {
-  return leader_.given() || deliver_.given() || !states_.empty() || !scenario_.servers->observe.never.empty();
 }
 
 std::vector<RuleAccount> Observer::accounts() const {
@@ -168,7 +165,7 @@ std::optional<std::pair<Member, Member>> Observer::rivals() const {
 
 core::Instant Observer::next_timer() const {
   const auto both = rivals();
-  return both ? leaders_.at(both->second).runs_since + scenario_.servers->observe.handover + Duration{1}
+  return both ? leaders_.at(both->second).runs_since + scenario_.observe.handover + Duration{1}
               : core::Instant::never();
 }
 
@@ -183,7 +180,7 @@ void Observer::on_timer(core::Instant now, core::Effects& out) {
            {.text = "two-leaders",
             .detail =
                 name_of(first) + " and " + name_of(second) + " both lead from " + in_seconds(newer.runs_since) +
-                " on; a handover may take " + in_seconds(scenario_.servers->observe.handover) +
+                " on; a handover may take " + in_seconds(scenario_.observe.handover) +
                 (has_epoch ? ". If an old leader may linger, as in Raft, capture its term with (?<epoch>\\d+)" : "")},
            out);
   }
@@ -219,15 +216,16 @@ std::vector<std::string> Observer::notes() const {
 
 void Observer::end(core::Effects& out) const {
   std::vector<const Pattern*> patterns{&leader_, &follower_, &deliver_};
+  if (scenario_.observe.implied_roles) patterns = {&deliver_};
   for (const State& state : states_) patterns.insert(patterns.end(), {&state.from, &state.until});
   for (const Pattern* pattern : patterns)
     if (pattern->given() && pattern->matched_lines() == 0)
       report(
           0,
           {.text = "pattern-unmatched",
-           .detail =
-               pattern->description() + " matches nothing in " + counted(lines_, "line") +
-               " of output, so it has judged nothing; --store DIR keeps the output, and `observe.files` adds log files",
+           .detail = pattern->description() + " matches nothing in " + counted(lines_, "line") +
+                     " of output, so it has judged nothing; --store DIR keeps the output, " +
+                     (scenario_.servers ? "and `observe.files` adds log files" : "of which patterns read only stderr"),
            .fact = pattern->description()},
           out);
 }

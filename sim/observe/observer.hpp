@@ -1,5 +1,5 @@
-// Reads the output of servers by the patterns under `observe`. It makes records for the judge, and itself judges what
-// has no record: exclusive states, and leaders without epochs.
+// Reads the output of programs and servers by the patterns under `observe`. It makes records for the judge, and itself
+// judges what has no record: exclusive states, and leaders without epochs.
 #pragma once
 
 #include <map>
@@ -10,13 +10,13 @@
 #include "sim/observe/deliveries.hpp"
 #include "sim/observe/line_rules.hpp"
 #include "sim/observe/pattern.hpp"
-#include "sim/scenario/servers.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace sim {
 
 class Observer {
  public:
-  // Throws BadInput if a pattern is wrong. REQUIRES: the scenario has servers, and outlives this.
+  // Throws BadInput if a pattern is wrong. REQUIRES: the scenario outlives this.
   explicit Observer(const Scenario& scenario);
 
   // Times are true ones, not those of the node's clock.
@@ -32,8 +32,6 @@ class Observer {
 
   // Of the rules that the patterns capture enough for. Whether they have failed is left to the judge.
   [[nodiscard]] std::vector<RuleAccount> accounts() const;
-  // Some rule is checked by the patterns.
-  [[nodiscard]] bool judges() const;
 
  private:
   struct Holder {

@@ -8,7 +8,7 @@
 namespace sim {
 
 Readiness::Readiness(const Scenario& scenario)
-    : scenario_{scenario}, ready_{"observe.ready", scenario.servers->observe.ready, scenario.group} {
+    : scenario_{scenario}, ready_{"observe.ready", scenario.observe.ready, scenario.group} {
   for (const ServerSetup& setup : scenario.servers->nodes) {
     Node& node = nodes_.emplace_back();
     if (!awaits_readiness(scenario)) node.started = {};

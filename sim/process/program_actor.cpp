@@ -15,8 +15,6 @@
 namespace tools {
 namespace {
 
-// A message to itself does not come in the same instant: a program that answers itself for ever would stop the time.
-constexpr core::Duration kToItself = core::Duration::us(10);
 // Lines of clients count from 1.
 constexpr std::uint64_t kFirstId = 1'000'000'000;
 constexpr std::size_t kMaxQuoted = 300;
@@ -91,15 +89,8 @@ void ProgramActor::run(core::Instant now, core::Effects& out) {
   if (output_.on_step) output_.on_step();
   if (output_.stopped) return out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
   const std::vector<std::string> lines = process_->run(now);
-  for (const VirtualProcess::LogLine& line : process_->take_log()) {
-    output_.logged += line.text.size() + ProgramOutput::kEachLogLine;
-    if (output_.logged > ProgramOutput::kMostLog) {
-      output_.warn("the programs have written 64 MB to stderr; the rest is left out");
-      break;
-    }
-    output_.add_log({self_, line.at, as_utf8(line.text)});
-    out.fact(core::Record{.kind = core::Kind::log, .node = self_}, core::Details{.text = output_.log.back().text});
-  }
+  for (const VirtualProcess::LogLine& line : process_->take_log())
+    record_log({self_, line.at, line.text}, output_, out);
   for (const std::string& line : lines) {
     core::Hasher text;
     text.text(line);
@@ -111,7 +102,7 @@ void ProgramActor::run(core::Instant now, core::Effects& out) {
   if (const auto end = process_->ended())
     report_end(now, *end, out);
   else if (!lines.empty() && output_.is_storm(now))
-    report_storm(now, out);
+    stop("message-storm", stop_storm(now, last_line_, output_), out);
 }
 
 // Clients and services also get what is wrong with a line: they tell. So what is for them is not read here.
@@ -142,15 +133,23 @@ void ProgramActor::report_end(core::Instant now, const VirtualProcess::End& end,
   stop("program-ended", how + (said.empty() ? "; it wrote nothing to stderr" : "; the end of its stderr:" + said), out);
 }
 
-void ProgramActor::report_storm(core::Instant now, core::Effects& out) const {
-  output_.stopped = true;
-  const bool large = output_.bytes_in_second > ProgramOutput::kStormBytes;
-  stop("message-storm",
-       "and the others printed " + (large ? "128 MB" : std::to_string(ProgramOutput::kStorm) + " lines") +
-           " within a second, and were stopped at " + sim::in_seconds(now) +
-           ". Do they pass on what they have seen before, or answer answers? " + "The last line for this node was " +
-           cut(last_line_, kMaxQuoted),
-       out);
+std::string stop_storm(core::Instant now, std::string_view last_input, ProgramOutput& output) {
+  output.stopped = true;
+  const bool large = output.bytes_in_second > ProgramOutput::kStormBytes;
+  return "and the others printed " + (large ? "128 MB" : std::to_string(ProgramOutput::kStorm) + " lines") +
+         " within a second, and were stopped at " + sim::in_seconds(now) +
+         ". Do they pass on what they have seen before, or answer answers? " + "The last line for this node was " +
+         cut(std::string{last_input}, kMaxQuoted);
+}
+
+void record_log(ProgramOutput::LogLine line, ProgramOutput& output, core::Effects& out) {
+  output.logged += line.text.size() + ProgramOutput::kEachLogLine;
+  if (output.logged > ProgramOutput::kMostLog)
+    return output.warn("the programs have written 64 MB to stderr; the rest is left out");
+  line.text = as_utf8(line.text);
+  out.fact(core::Record{.kind = core::Kind::log, .node = line.node}, core::Details{.text = line.text});
+  if (output.observe) output.observe(line.node, line.text, out);
+  output.add_log(std::move(line));
 }
 
 void ProgramActor::stop(const std::string& rule, const std::string& detail, core::Effects& out) const {

@@ -13,6 +13,9 @@
 
 namespace tools {
 
+// A message to itself does not come in the same instant: a program that answers itself for ever would stop the time.
+constexpr core::Duration kToItself = core::Duration::us(10);
+
 class ProgramActor final : public sim::Actor {
  public:
   // `options.started` is set by start(), which throws BadInput if there is no such program.
@@ -41,7 +44,6 @@ class ProgramActor final : public sim::Actor {
   void run(core::Instant now, core::Effects& out);
   void pass_on(const std::string& line, core::Instant now, core::Effects& out);
   void report_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out) const;
-  void report_storm(core::Instant now, core::Effects& out) const;
   // `rule`: that it has violated.
   void stop(const std::string& rule, const std::string& detail, core::Effects& out) const;
 
@@ -55,6 +57,11 @@ class ProgramActor final : public sim::Actor {
   std::deque<core::ProgramMessage> own_messages_;  // that it has sent to itself
   core::Instant own_due_ = core::Instant::never();
 };
+
+// Stops all programs. Returns why, as a clause that follows a node's name.
+std::string stop_storm(core::Instant now, std::string_view last_input, ProgramOutput& output);
+
+void record_log(ProgramOutput::LogLine line, ProgramOutput& output, core::Effects& out);
 
 // The node has violated a rule, and goes down.
 void stop_node(core::Member node, const std::string& rule, const std::string& detail, core::Effects& out);

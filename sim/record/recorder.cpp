@@ -1,6 +1,7 @@
 #include "sim/record/recorder.hpp"
 
 #include <utility>
+#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 
 namespace sim {
@@ -15,7 +16,8 @@ std::string_view type_of(const core::Record& record) {
 
 Recorder::Recorder(const Scenario& scenario, const Timeline& timeline, std::span<core::RecordSink* const> sinks,
                    WithDigest digest)
-    : timeline_{timeline},
+    : scenario_{scenario},
+      timeline_{timeline},
       judge_{scenario},
       digest_{digest},
       are_slow_{node_traits(scenario).are_processes || !scenario.steps.empty()} {
@@ -36,6 +38,12 @@ void Recorder::add_sink(core::RecordSink& sink) {
   if (!sink.needs_messages()) return other_sinks_.push_back(&sink);
   message_sinks_.push_back(&sink);
   is_read_.fill(true);
+}
+
+void Recorder::begin_command(std::uint64_t seed, const std::string& directory) {
+  if (scenario_.expect.command.empty() || !scenario_.command_launcher) return;
+  command_ = scenario_.command_launcher->begin(scenario_, seed, directory);
+  add_sink(*command_);
 }
 
 void Recorder::tell_time() {
@@ -113,12 +121,17 @@ TriggeredFault Recorder::take_triggered() {
 
 Outcome Recorder::end(std::uint64_t events, const std::vector<std::string>& fault_problems,
                       const std::vector<core::EventId>& planned) {
+  const std::optional<core::Details> complaint = command_ ? command_->judge() : std::nullopt;
+  if (complaint) on({.kind = core::Kind::violation, .node = 0, .more = &*complaint});
   for (const core::Kind kind : {core::Kind::send, core::Kind::recv})
     judge_.add_count(kind, unread_[static_cast<std::size_t>(kind)]);
   judge_.end(timeline_.now(), violations_);
   write_violations();
   Outcome outcome;
   outcome.judgement = judge_.judgement(fault_problems, planned);
+  if (command_ && !complaint) outcome.judgement.rules.push_back({kCommandRule, 1});
+  if (!command_ && !scenario_.expect.command.empty())
+    outcome.judgement.notes.push_back(untested("expect.command, which cannot be started here; use `bellwether run`"));
   outcome.digest = hasher_.digest();
   outcome.counts = counts_;
   outcome.events = events;

@@ -13,6 +13,7 @@
 #include "sim/record/outcome.hpp"
 #include "sim/record/record_digest.hpp"
 #include "sim/record/timeline.hpp"
+#include "sim/record/trace_command.hpp"
 
 namespace sim {
 
@@ -37,6 +38,9 @@ class Recorder final : public core::RecordSink {
 
   // One more, from now on. REQUIRES: it lives as long as records come.
   void add_sink(core::RecordSink& sink);
+
+  // Before the first record. end() then runs the scenario's `expect.command`, if it has one.
+  void begin_command(std::uint64_t seed, const std::string& directory = "");
 
   // For When::file. Whoever records calls sets it first.
   using FileMatcher = bool(std::string pattern, const std::string& file);
@@ -96,7 +100,9 @@ class Recorder final : public core::RecordSink {
   [[nodiscard]] bool fits(const When& when, const core::Record& record) const;
   void trigger(const core::Record& record);
 
+  const Scenario& scenario_;
   const Timeline& timeline_;
+  std::unique_ptr<TraceCommand> command_;
   std::vector<core::RecordSink*> sinks_;
   std::vector<core::RecordSink*> message_sinks_;  // those that need records about messages
   std::vector<core::RecordSink*> other_sinks_;

@@ -1,6 +1,7 @@
 // Command lines of programs.
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,5 +13,7 @@ namespace sim {
 // The words of a command line, at least one. Blanks part them, unless they are in quotes or behind a backslash, as in a
 // shell. Nothing else has a meaning: no variable, no pattern.
 Parsed<std::vector<std::string>> parse_command(std::string_view text);
+
+inline constexpr std::array kScriptEndings{".py", ".sh", ".js", ".mjs", ".rb", ".pl", ".awk", ".jq"};
 
 }  // namespace sim

@@ -1,6 +1,7 @@
 // expect: what must hold.
 #include <algorithm>
 
+#include "sim/scenario/command_words.hpp"
 #include "sim/scenario/format_expect.hpp"
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/format_messages.hpp"
@@ -15,7 +16,7 @@ namespace {
 Words known_rules(const Context& context) {
   Words names = invariant_names();
   for (const InvariantRule& rule : test_rules())
-    if (context.programs || rule.name == kMissedFault) names.push_back(rule.name);
+    if (context.programs || rule.name == kMissedFault || rule.name == kCommandRule) names.push_back(rule.name);
   return names;
 }
 
@@ -150,7 +151,8 @@ void decode_expect(const yaml::Node* node, Context& context) {
   format::outcome_keys(expect, reader);
   format::trace_keys(expect, reader);
   check_counts(fields, expect, context.problems);
-  fields.find("command");  // see decode_servers()
+  if (const yaml::Node* command = fields.find("command"))
+    if (read(*command, "command", parse_command, context.problems)) expect.command = command->text;
   fields.finish();
 }
 

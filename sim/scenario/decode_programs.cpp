@@ -10,6 +10,7 @@
 #include "sim/scenario/key_reader.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/program_names.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/start_date.hpp"
@@ -22,7 +23,8 @@ struct Refused {
   std::string_view key, why;
 };
 constexpr std::string_view kOnlyTest = "programs get nothing but the requests of their test; leave this item out";
-constexpr std::string_view kNoLeader = "which program leads, if any, is not known here; leave this out";
+constexpr std::string_view kNoLeader =
+    "which program leads, if any, is not known here; add `observe: {leader: PATTERN}`";
 constexpr std::string_view kNoEvents = "programs deliver no events; the rules of the test say what must hold";
 
 void refuse(const yaml::Node& map, const auto& keys, Problems& problems) {
@@ -58,7 +60,7 @@ void check_expect(const yaml::Node& root, const Scenario& scenario, Problems& pr
   std::vector<Refused> refused{{"acked_within", kNoEvents}, {"completed", kNoEvents}, {"order", kNoEvents}};
   for (const char* key : {"suspected_within", "false_suspicions"})
     refused.push_back({key, "only built-in nodes record whom they suspect; leave this out"});
-  if (!observes_leaders(scenario))
+  if (!may_tell_leaders(scenario))
     for (const char* key : {"final_leader", "leader_at", "leader_within", "leader_changes"})
       refused.push_back({key, no_leader});
   if (!judges_order(*scenario.test) && !observes_deliveries(scenario)) refused.push_back({"delivered", no_events});
@@ -83,11 +85,10 @@ const yaml::Node* find_word(const yaml::Node& node, std::string_view word) {
 void check_fault(const Fault& fault, const yaml::Node& item, const Scenario& scenario, Problems& problems) {
   for (const char* word : {"leader", "followers", "follower"})
     if (const yaml::Node* found = find_word(item, word);
-        found != nullptr && !observes_leaders(scenario) && !core::member_named(scenario.group, word))
+        found != nullptr && !may_tell_leaders(scenario) && !core::member_named(scenario.group, word))
       problems.add(*found, std::string{word} +
                                ": which program leads, if any, is not known here; name a node, or say "
-                               "random, highest or minority" +
-                               (scenario.servers ? ", or add `observe: {leader: PATTERN}`" : ""));
+                               "random, highest or minority, or add `observe: {leader: PATTERN}`");
   const FaultType& type = type_of(fault.action);
   const auto refuse_for = [&](std::string_view why) {
     problems.add(value_in(item, type.key), type.key + (": " + std::string{why}));
@@ -158,6 +159,18 @@ void decode_test(Fields& fields, Context& context) {
   context.scenario.test = std::move(load);
 }
 
+void add_test_without_clients(const yaml::Node* program, Context& context) {
+  Scenario& scenario = context.scenario;
+  if (scenario.test || !scenario.events.empty()) return;
+  if ((program != nullptr) == (scenario.servers != nullptr)) return;  // built-in nodes, or an adapter
+  const bool is_judged = scenario.observe.judges() || !scenario.expect.command.empty();
+  if (program != nullptr && !is_judged &&
+      !may_be_compiled_node((program->items.empty() ? *program : program->items.front()).text))
+    return;
+  scenario.test.emplace().test.clear();
+  scenario.test->stop = scenario.duration - std::min(scenario.expect.settle, scenario.duration / 4);  // for `fuzz`
+}
+
 void decode_date(Fields& fields, Context& context) {
   std::string date;
   format::date_key(date, KeyReader{fields, context});
@@ -203,7 +216,8 @@ void check_programs(const yaml::Node& root, Context& context) {
   Scenario& scenario = context.scenario;
   if (!scenario.test)
     return context.problems.add(value_in(root, "program"),
-                                "program: there is no test; add one to the workload, as in {test: broadcast}");
+                                "program: there is no test; add one to the workload, as in {test: broadcast}" +
+                                    std::string{scenario.servers ? "" : ", or rules under `observe`"});
   expect_what_test_implies(scenario);
   for (const yaml::Node& item : value_in(root, "workload").items)
     if (&value_in(item, "test") != &item && &value_in(item, "stop") == &item && context.problems.none())
@@ -213,7 +227,7 @@ void check_programs(const yaml::Node& root, Context& context) {
   check_expect(root, scenario, context.problems);
   for (std::size_t i = 0; i < scenario.faults.size(); ++i)
     check_fault(scenario.faults[i], *context.items.faults[i], scenario, context.problems);
-  if (has_clients(scenario)) check_names(root, context);
+  if (has_clients(scenario) || !scenario.servers) check_names(root, context);
 }
 
 }  // namespace sim

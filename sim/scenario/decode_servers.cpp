@@ -1,4 +1,4 @@
-// server, the keys that go with it, observe and expect.command: the nodes are computers that run servers.
+// server, and the keys that go with it: the nodes are computers that run servers.
 #include <algorithm>
 #include <set>
 
@@ -81,34 +81,6 @@ ServerSetup decode_setup(const yaml::Node& map, ServerSetup setup, Context& cont
   return setup;
 }
 
-void decode_exclusive(const yaml::Node& map, Observe& observe, Context& context) {
-  if (!map.map())
-    context.problems.add(
-        map, "exclusive: expected states, as in {green: {from: GREEN, until: RED}}, not " + kind_in_words(map));
-  for (std::size_t i = 0; i < map.keys.size(); ++i) {
-    Observe::Exclusive& state = observe.exclusive.emplace_back();
-    state.name = map.keys[i].text;
-    Fields fields(map.items[i], "observe.exclusive." + state.name, context.problems);
-    format::kExclusiveKeys(state, KeyReader{fields, context});
-    fields.finish();
-  }
-}
-
-Observe decode_observe(const yaml::Node& node, Context& context) {
-  Observe observe;
-  Fields fields(node, "observe", context.problems);
-  format::kObserveKeys(observe, KeyReader{fields, context});
-  if (const yaml::Node* exclusive = fields.find("exclusive")) decode_exclusive(*exclusive, observe, context);
-  fields.finish();
-  if (!observe.follower.empty() && observe.leader.empty())
-    context.problems.add(fields.key("follower"), "follower: this ends a leadership; add a pattern for `leader`");
-  if (!observe.deliver.empty() && context.scenario.test && judges_order(*context.scenario.test))
-    context.problems.add(
-        fields.key("deliver"),
-        "deliver: in the test total-order, `program` reports the deliveries; leave one of the two out");
-  return observe;
-}
-
 void refuse_server_keys(const yaml::Node& root, Problems& problems) {
   const auto refuse_in = [&](const yaml::Node& map, const std::string& key) {
     if (given_in(map, key) != nullptr)
@@ -116,7 +88,6 @@ void refuse_server_keys(const yaml::Node& root, Problems& problems) {
   };
   for (const char* key : format::own_server_keys()) refuse_in(root, key);
   for (const char* key : format::names_in(format::kServerKeys, Servers{})) refuse_in(root, key);
-  refuse_in(root, "observe");
   for (const yaml::Node& fault : value_in(root, "faults").items) {
     for (const FaultType& type : fault_types()) {
       const yaml::Node* value = type.played_by == PlayedBy::servers ? given_in(fault, type.key) : nullptr;
@@ -127,7 +98,6 @@ void refuse_server_keys(const yaml::Node& root, Problems& problems) {
         problems.add(*value, type.key + (": " + std::string{type.refusal}));
     }
   }
-  if (const yaml::Node* expect = given_in(root, "expect")) refuse_in(*expect, "command");
   for (const yaml::Node& node : value_in(root, "nodes").items)
     for (const char* key : format::own_server_keys()) refuse_in(node, key);
 }
@@ -160,15 +130,11 @@ void decode_servers(const yaml::Node& root, Fields& fields, Context& context) {
   Servers servers;
   for (const char* key : format::own_server_keys()) fields.find(key);
   format::kServerKeys(servers, KeyReader{fields, context});
-  const yaml::Node* observe = fields.find("observe");
   if (!runs_servers(root)) return refuse_server_keys(root, context.problems);
 
   servers.nodes = decode_setups(root, context);
   if (!servers.removal.empty()) decode_commands(fields.value("removal"), "removal", context.problems);
   if (!servers.tested.empty()) decode_commands(fields.value("tested"), "tested", context.problems);
-  if (observe != nullptr) servers.observe = decode_observe(*observe, context);
-  if (const yaml::Node* command = given_in(value_in(root, "expect"), "command"))
-    if (read(*command, "command", parse_command, context.problems)) servers.command = command->text;
   Scenario& scenario = context.scenario;
   if (const yaml::Node* program = given_in(root, "program"); program != nullptr && program->map() && scenario.test)
     servers.requests = decode_request_commands(*program, scenario.test->test, context.problems);
@@ -177,9 +143,6 @@ void decode_servers(const yaml::Node& root, Fields& fields, Context& context) {
     context.problems.add(fields.key("workload"),
                          "workload: a test needs an adapter that passes its requests to the server; add one, as in "
                          "`program: python3 adapter.py`");
-  if (scenario.test || fields.has("program") || !scenario.events.empty()) return;
-  scenario.test.emplace().test.clear();
-  scenario.test->stop = scenario.duration - std::min(scenario.expect.settle, scenario.duration / 4);  // for `fuzz`
 }
 
 }  // namespace sim

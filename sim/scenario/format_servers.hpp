@@ -57,12 +57,12 @@ inline constexpr auto kObserveKeys = [](auto&& observe, auto&& key) {
        "recur, and may capture `(?<seq>...)`.",
        "delivered"});
   key("ready", observe.ready, Text{},
-      {"Clients and drawn faults wait until each node has printed such a line.", "accepting connections"});
+      {"With server: clients and drawn faults wait until each node has printed such a line.", "accepting connections"});
   key("never", observe.never, Texts{}, {"Such a line fails the run.", "PANIC"});
   key("sometimes", observe.sometimes, Texts{},
       {"A search or a range of seeds says in how many runs such a line was printed.", "[took a snapshot]"});
   key("files", observe.files, Texts{},
-      {"Log files of the node, which are read like stdout.", "[server.log, logs/*.log]"});
+      {"With server: log files of the node, which are read like stdout.", "[server.log, logs/*.log]"});
 };
 
 inline constexpr auto kExclusiveKeys = [](auto&& state, auto&& key) {

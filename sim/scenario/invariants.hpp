@@ -35,6 +35,7 @@ const std::vector<InvariantRule>& test_rules();
 // `signature`: the name of a rule, or `expect NAME`.
 bool failure_is(std::string_view signature, unsigned any_trait);
 
+constexpr const char* kCommandRule = "command";
 constexpr const char* kPatternUnmatched = "pattern-unmatched";
 // A rule of tests that stands for the expectation `faults`, so that it can be tolerated.
 constexpr const char* kMissedFault = "missed-fault";

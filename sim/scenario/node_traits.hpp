@@ -10,9 +10,10 @@ namespace sim {
 struct NodeTraits {
   // They record roles, epochs and leaders, so all invariants apply to them.
   bool have_roles;
-  // They are real processes: a run takes long, may leave files, may fail to be reproducible, and needs an operating
-  // system.
+  // They are users' code: a run may leave files, may fail to be reproducible, and needs an operating system.
   bool are_processes;
+  // They have threads and files, and their system calls are simulated. So a run takes long.
+  bool make_calls;
   // Their state is that of the simulated disk, so an old copy of it can come back.
   bool use_simulated_disk;
   // A random scenario may duplicate their messages.
@@ -29,6 +30,7 @@ struct NodeTraits {
 
 constexpr NodeTraits kBuiltInNodes{.have_roles = true,
                                    .are_processes = false,
+                                   .make_calls = false,
                                    .use_simulated_disk = true,
                                    .tolerate_duplicates = true,
                                    .serve_requests = false,
@@ -39,6 +41,7 @@ constexpr NodeTraits kBuiltInNodes{.have_roles = true,
 
 constexpr NodeTraits kProgramNodes{.have_roles = false,
                                    .are_processes = true,
+                                   .make_calls = true,
                                    .use_simulated_disk = false,
                                    .tolerate_duplicates = false,  // Maelstrom has no duplicates
                                    .serve_requests = true,
@@ -55,9 +58,23 @@ constexpr NodeTraits kServerNodes = [] {
   return traits;
 }();
 
-inline const NodeTraits& node_traits(const Scenario& scenario) {
+inline NodeTraits node_traits(const Scenario& scenario) {
   if (scenario.servers) return kServerNodes;
-  return scenario.test ? kProgramNodes : kBuiltInNodes;
+  if (!scenario.test) return kBuiltInNodes;
+  NodeTraits traits = kProgramNodes;
+  traits.are_observed = scenario.observe.judges() || !scenario.expect.command.empty();
+  traits.make_calls = !scenario.test->in_process;
+  return traits;
+}
+
+inline bool observes_leaders(const Scenario& scenario) {
+  return !scenario.observe.leader.empty();
+}
+inline bool knows_leaders(const Scenario& scenario) {
+  return node_traits(scenario).have_roles || observes_leaders(scenario);
+}
+inline bool observes_deliveries(const Scenario& scenario) {
+  return !scenario.observe.deliver.empty();
 }
 
 }  // namespace sim

@@ -41,6 +41,8 @@ void decode_dispatch(const yaml::Node& node, Context& context);  // `dispatch` i
 void decode_lights(const yaml::Node& node, Context& context);    // `lights` in an item of the workload
 void find_founders(Context& context);        // which nodes are there from the start; after the workload
 bool runs_programs(const yaml::Node& root);  // by the names of its keys
+void decode_observe(const yaml::Node& node, Context& context);               // after the servers
+void add_test_without_clients(const yaml::Node* program, Context& context);  // if the workload has none
 bool runs_servers(const yaml::Node& root);
 void decode_servers(const yaml::Node& root, Fields& fields, Context& context);  // after the workload
 void decode_program(const yaml::Node& node, Context& context);

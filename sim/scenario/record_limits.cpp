@@ -6,6 +6,7 @@
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/warnings.hpp"
 
@@ -92,7 +93,7 @@ Limit program_limit(const Scenario& scenario, Kind kind) {
   constexpr std::array always{Kind::start, Kind::restart, Kind::crash, Kind::pause, Kind::resume,   Kind::send,
                               Kind::recv,  Kind::drop,    Kind::fault, Kind::heal,  Kind::violation};
   if (!node_traits(scenario).serve_requests) return none_if(contains(said, kind), "the nodes are no programs");
-  if ((kind == Kind::role && observes_leaders(scenario)) || (kind == Kind::deliver && observes_deliveries(scenario)))
+  if ((kind == Kind::role && may_tell_leaders(scenario)) || (kind == Kind::deliver && observes_deliveries(scenario)))
     return {};
   const bool possible =
       contains(always, kind) || contains(said, kind) || (judges_order(*scenario.test) && contains(events, kind));

@@ -16,6 +16,7 @@
 #include "core/group/config.hpp"
 #include "core/message/type.hpp"
 #include "core/trace/record.hpp"
+#include "sim/scenario/observe.hpp"
 #include "sim/scenario/step.hpp"
 
 namespace sim {
@@ -266,7 +267,7 @@ struct ThreadSwitches {
 struct TestLoad {
   std::vector<std::string> program;                 // their command lines: one for all, or one for each node
   std::shared_ptr<const ProgramLauncher> launcher;  // starts them
-  std::string test = "broadcast";                   // what the clients do; "": servers without clients
+  std::string test = "broadcast";                   // what the clients do; "": there are none
   Duration interval = Duration::ms(200);            // mean time between two operations, of all clients together
   Duration start, stop;
   std::uint32_t concurrency = 0;                          // clients; 0: one for each node
@@ -282,6 +283,7 @@ struct TestLoad {
   std::string date{};              // at the start: see start_date.hpp; "": the default
   Duration ready_by{};             // searches strike no earlier; no file says it: see probe_programs()
   bool no_program_seed = false;    // the file says `program_seed: 0`, so searches add none
+  bool in_process = false;         // the programs are shared objects; set with `launcher`
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were
@@ -349,11 +351,13 @@ struct Expect {
   std::optional<Duration> suspected_within{};
   using MessageCounts = std::vector<std::pair<std::string, std::uint64_t>>;  // by type
   MessageCounts sent_at_most{};
+  std::string command{};  // judges the trace; "": none
 };
 
 // What a sync makes durable of the files of programs: see sim/process/disk/journal.hpp.
 enum class DiskModel : std::uint8_t { posix, ext4 };
 
+class CommandLauncher;  // sim/record/trace_command.hpp
 class EventContent;  // sim/world/workload.hpp
 struct Servers;      // sim/scenario/servers.hpp
 
@@ -387,6 +391,8 @@ struct Scenario : ScenarioSource {
   std::shared_ptr<const EventContent> event_content{};  // null: events are dots, as many as their `size`
   std::shared_ptr<const Servers> servers{};             // if set, so is `test`, and the nodes are computers
   DiskModel disk_model = DiskModel::posix;
+  Observe observe{};
+  std::shared_ptr<const CommandLauncher> command_launcher{};  // null: `expect.command` is not run
 };
 
 // The load number of reports of waiting cars: after those of `workload` and `events`.

@@ -11,7 +11,7 @@ bool has_setup(const Servers& servers) {
 bool awaits_readiness(const Scenario& scenario) {
   const auto prepares = [](const ServerSetup& node) { return !node.setup.empty() || !node.after.empty(); };
   return scenario.servers &&
-         (!scenario.servers->observe.ready.empty() || std::ranges::any_of(scenario.servers->nodes, prepares));
+         (!scenario.observe.ready.empty() || std::ranges::any_of(scenario.servers->nodes, prepares));
 }
 
 std::string address_text(std::uint32_t address) {

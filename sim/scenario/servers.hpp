@@ -1,4 +1,4 @@
-// The part of a scenario that makes its nodes computers: what runs on them, and how their output is read.
+// The part of a scenario that makes its nodes computers, and says what runs on them.
 #pragma once
 
 #include <cstdint>
@@ -22,23 +22,6 @@ struct ServerSetup {
   std::vector<std::string> after{};  // the nodes that must be ready before this one begins
 };
 
-// Regular expressions for lines of output; "": none.
-struct Observe {
-  struct Exclusive {
-    std::string name, from, until;
-  };
-  std::string leader, follower, deliver;
-  Duration handover = Duration::s(1);  // how long two leaders without epochs may overlap
-  std::vector<Exclusive> exclusive;
-  std::string ready{};
-  std::vector<std::string> never{}, sometimes{};
-  std::vector<std::string> files{};  // patterns of paths, as a shell has them
-
-  [[nodiscard]] bool names_leader() const { return leader.find("<leader>") != std::string::npos; }
-  // It is known when a leadership ends.
-  [[nodiscard]] bool knows_followers() const { return !follower.empty() || names_leader(); }
-};
-
 struct Servers {
   static constexpr std::size_t kMostNodes = 250;  // they share one subnet
 
@@ -46,8 +29,6 @@ struct Servers {
   bool shared_localhost = false;   // 127.0.0.1 leads to the node that has the port
   std::string removal;             // the command for the fault `remove`; "": there is no such fault
   std::string here;                // the directory that {here} means; "": that of the file
-  Observe observe;
-  std::string command;  // `expect.command`; "": none
   std::optional<Duration> restart_after{};
   NamedTexts requests{};  // `program` as a command line for each type of request
   std::string tested{};   // what {program} means without --program
@@ -82,15 +63,5 @@ constexpr std::uint32_t address_of(Member member) {
   return 0x0A000001U + member;
 }
 std::string address_text(std::uint32_t address);
-
-inline bool observes_leaders(const Scenario& scenario) {
-  return scenario.servers && !scenario.servers->observe.leader.empty();
-}
-inline bool knows_leaders(const Scenario& scenario) {
-  return node_traits(scenario).have_roles || observes_leaders(scenario);
-}
-inline bool observes_deliveries(const Scenario& scenario) {
-  return scenario.servers && !scenario.servers->observe.deliver.empty();
-}
 
 }  // namespace sim

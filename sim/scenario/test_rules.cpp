@@ -19,7 +19,7 @@ const std::vector<InvariantRule>& test_rules() {
       {"not-a-number", "What a pattern captures as `epoch` or `seq` is a whole number."},
       {"two-leaders", "Without epochs: no two running nodes both lead for longer than `observe.handover`.", kOfNoNode},
       {"exclusive", "At most one node at a time is in each state under `observe.exclusive`.", kShownByLine},
-      {"command", "The command under `expect` ends with exit code 0.", kOmission | kOfNoNode},
+      {kCommandRule, "The command under `expect` ends with exit code 0.", kOmission | kOfNoNode},
       {"message-storm", "All programs together print fewer than 100000 lines, and 128 MB, in a second."},
       {"runaway",
        "The nodes send no more messages than `expect.at_most` allows, if that is 10000 or more; the run ends there. "

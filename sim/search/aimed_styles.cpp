@@ -63,7 +63,7 @@ void draw_chase(Draft& draft) {
   const Moment& message = draft.rare(draft.search.probe.messages);
   When when = rare_message(draft, message, draft.random.one_in(4));
   if (observes_leaders(draft.out)) {
-    when = {.kind = core::Kind::log, .plus = {}, .after = draft.begin, .log = draft.out.servers->observe.leader};
+    when = {.kind = core::Kind::log, .plus = {}, .after = draft.begin, .log = draft.out.observe.leader};
     draft.add(At{draft.begin}, Isolate{current_leader()}, draft.timeout * 4);
   }
   const Duration latency = mean_of(draft.out.network.latency);

@@ -62,7 +62,7 @@ unsigned needs_met(const ProgramSearch& search) {
                                    {kTimedFaults, allows(kAtAnyTime)},
                                    {kMessages, talk},
                                    {kDatagrams, std::ranges::any_of(probe.messages, is_datagram)},
-                                   {kElections, talk && (!node_traits(given).are_observed || observes_leaders(given))},
+                                   {kElections, talk && (!node_traits(given).use_sockets || observes_leaders(given))},
                                    {kAnswers, !probe.answers.empty()},
                                    {kLines, !probe.lines.empty()},
                                    {kCalls, !probe.calls.empty()},
@@ -105,7 +105,7 @@ void begin_draft(Draft& draft, const Style& style) {
   if (!out.servers)  // some wait in vain, and the load must go on
     out.test->concurrency = std::max(out.test->concurrency, static_cast<std::uint32_t>(draft.nodes()) * 4);
   if (draft.allows(FaultKind::power_off) && !out.disk_latency && !random.one_in(4) &&
-      out.group.storage == core::Storage::durable)
+      out.group.storage == core::Storage::durable && node_traits(out).make_calls)
     out.disk_latency = {Latency::Shape::uniform, Duration::ms(1), random.ms(2, 10)};
   if (draft.allows(FaultKind::torn_write) && random.one_in(2))
     draft.add(At{}, DiskFault{DiskFault::What::torn_write, everybody()});
@@ -122,8 +122,7 @@ void end_draft(Draft& draft) {
   draft.add(At{draft.until}, Calm{everybody()});
   out.test->stop = draft.until + draft.random.span(draft.timeout * 26 / 10, draft.timeout * 3);
   const bool judged_at_end = reads_at_end(out.test->test) || out.expect.delivered_all || out.expect.final_leader ||
-                             out.expect.leader_within || draft.has_fixed_load() ||
-                             (out.servers && !out.servers->command.empty());
+                             out.expect.leader_within || draft.has_fixed_load() || !out.expect.command.empty();
   const Duration rest = given.file.empty() ? out.expect.settle : given.duration - given.test->stop;
   out.duration = out.test->stop + (judged_at_end ? rest : Duration::s(1));
   if (has_clients(out) && out.events.empty()) draw_races(draft.random, *out.test);
@@ -164,7 +163,7 @@ Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   out.name = (out.file.empty() ? out.test->test : search.given.name) + "-" + std::to_string(seed);
   out.description = std::string{"Drawn in the style "} + style.name + ".";
   if (std::ranges::count(out.expect.tolerated, kMissedFault) == 0) out.expect.tolerated.emplace_back(kMissedFault);
-  const bool can_share = !out.servers || has_setup(*out.servers);
+  const bool can_share = out.servers ? has_setup(*out.servers) : node_traits(out).make_calls;
   if (can_share && !out.test->no_program_seed) out.test->program_seed = 1 + (seed / kSeedsWithSameStarts);
   if (!simulates_files(out)) out.disk_latency.reset();
   core::seal(out.group);

@@ -48,6 +48,7 @@ class ProgramNodes final : public Nodes {
   Devices& devices() override { return outside_; }
   Hardware& hardware() override { return programs_->hardware(); }
   [[nodiscard]] bool done() const override { return programs_->done(); }
+  [[nodiscard]] std::string directory() const override { return programs_->directory(); }
   void end() override {
     outside_.end();
     programs_->end();

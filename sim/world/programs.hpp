@@ -19,6 +19,7 @@ class Programs {
   virtual Outside& outside() = 0;               // lives as long as this
   virtual Hardware& hardware() = 0;             // likewise
   [[nodiscard]] virtual bool done() const = 0;  // see Nodes
+  [[nodiscard]] virtual std::string directory() const { return ""; }  // likewise
   // The time is over, and the outside has ended: records what can be known only now.
   virtual void end() = 0;
   // The run is over, and all processes are gone.

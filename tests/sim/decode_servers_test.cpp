@@ -28,8 +28,8 @@ expect: {command: ./check.py}
   CHECK_FALSE(has_clients(scenario));
   const sim::Scenario again = good(tools::scenario_yaml(scenario, ""));
   CHECK(tools::scenario_json(again) == tools::scenario_json(scenario));
-  CHECK((again.servers->shared_localhost && again.servers->command == "./check.py" && can_lose_writes(again)));
-  CHECK(again.servers->observe.exclusive.at(0).until == "R");
+  CHECK((again.servers->shared_localhost && again.expect.command == "./check.py" && can_lose_writes(again)));
+  CHECK(again.observe.exclusive.at(0).until == "R");
 }
 
 TEST_CASE("placeholders are replaced, and other braces stay") {

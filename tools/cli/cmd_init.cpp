@@ -6,6 +6,7 @@
 #include "tools/base/style.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
+#include "tools/cli/node_project.hpp"
 
 namespace tools {
 namespace {
@@ -68,14 +69,28 @@ std::string server_line(const std::vector<std::string>& words) {
 
 void add_init(CLI::App& command, Invocation& /*invocation*/) {
   const auto words = std::make_shared<std::vector<std::string>>();
-  command.add_option("SERVER", *words,
-                     "After --: the command that starts your server (default: the built-in protocol)");
+  const auto directory = std::make_shared<std::string>();
+  const auto example = std::make_shared<std::string>("bully");
+  CLI::Option* const server = command.add_option(
+      "SERVER", *words, "After --: the command that starts your server (default: the built-in protocol)");
+  CLI::Option* const node =
+      command.add_option("--node", *directory, "Write a project with a node in C++ into this directory");
+  node->type_name("DIR")->excludes(server);
+  command.add_option("--example", *example, "That node: bully, sequencer or raft (default: bully)")
+      ->type_name("NAME")
+      ->needs(node);
   command.footer(
       "Examples:\n"
       "  bellwether init > first.yaml\n"
       "  bellwether init -- python3 node.py {name} {others:{name}} > mine.yaml\n"
-      "Exit codes: 0 printed, 2 bad usage.");
-  command.callback([words] {
+      "  bellwether init --node my-raft --example raft\n"
+      "Exit codes: 0 written, 2 bad usage.");
+  command.callback([=] {
+    if (*node) {
+      write_node_project(*directory, *example);
+      std::cout << "Next: cd " << shell_word(*directory) << " && make && bellwether run " << *example << ".yaml\n";
+      return;
+    }
     if (words->empty()) {
       std::cout << kBuiltInStarter;
       return;

@@ -6,6 +6,7 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/live/live_job.hpp"
+#include "tools/maelstrom/test_programs.hpp"
 
 namespace tools {
 
@@ -36,9 +37,10 @@ void add_live(CLI::App& command, Invocation& invocation) {
       "  bellwether live scenarios/live/flapping.yaml --keep saved            keeps recordings for `replay`\n"
       "Exit codes: 0 all passed, 1 an invariant or expectation failed, 2 bad usage or input, 130 interrupted.");
   command.callback([options, &invocation] {
-    const std::vector<sim::Scenario> scenarios = load_to_run(*options);
+    std::vector<sim::Scenario> scenarios = load_to_run(*options);
     refuse_tests(scenarios, "live");
     check_playable(scenarios);
+    attach_programs(scenarios, "", {.mode = Mode::live});
     invocation.exit_code = run_scenarios(scenarios, *options, live_runner(*options));
   });
 }

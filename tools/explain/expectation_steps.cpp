@@ -54,4 +54,20 @@ std::vector<ExplanationThread> threads_of(const sim::Evidence& evidence, const C
   return threads;
 }
 
+std::vector<core::EventId> events_named_in(const std::string& text, const CausalGraph& graph,
+                                           const sim::Scenario& scenario) {
+  constexpr std::size_t kMost = 3;
+  std::string words = ' ' + text + ' ';
+  std::ranges::replace_if(
+      words, [](char one) { return std::string_view{"\n,.;'\"()[]"}.find(one) != std::string_view::npos; }, ' ');
+  std::vector<core::EventId> events;
+  for (RecordIndex index = 0; index < graph.size() && events.size() < kMost; ++index) {
+    const core::Record& record = graph.at(index);
+    if (record.kind == core::Kind::submit &&
+        words.find(' ' + sim::Names{scenario.group}.of(record.id) + ' ') != std::string::npos)
+      events.push_back(record.id);
+  }
+  return events;
+}
+
 }  // namespace tools

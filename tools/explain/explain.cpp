@@ -6,6 +6,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/check/names.hpp"
+#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/explain/branches.hpp"
 #include "tools/explain/expectation_steps.hpp"
@@ -70,13 +71,17 @@ Branch losses_before(const CausalGraph& graph, RecordIndex violation) {
 Explanation explained(const CausalGraph& graph, RecordIndex violation, const sim::Scenario& scenario) {
   const core::Record& record = graph.at(violation);
   Explanation out{record.more->text, happened_at(record), rule_of(record.more->text), record.more->detail, {}, false};
+  out.declared = declares(scenario.expect, out.invariant);
+  if (out.invariant == sim::kCommandRule && node_traits(scenario).have_roles) {
+    out.threads = threads_of({.events = events_named_in(out.breach, graph, scenario)}, graph, scenario);
+    return out;
+  }
   const StepText text{graph, scenario};
   if (auto thread = thread_of_requests(graph, violation, scenario)) out.threads.push_back(std::move(*thread));
   for (const Branch& branch : branches_to(graph, violation, scenario))
     out.threads.push_back(thread_for(branch, graph, text, node_traits(scenario).serve_requests));
   if (const Branch losses = losses_before(graph, violation); !losses.records.empty())
     out.threads.push_back({losses.title, all_steps(losses, graph, text)});
-  out.declared = declares(scenario.expect, out.invariant);
   return out;
 }
 
@@ -121,7 +126,7 @@ std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& 
     if (expectation.held) continue;
     out.push_back(without_threads("expect " + expectation.name, std::min(expectation.evidence.at, outcome.end),
                                   expectation.detail));
-    if (!node_traits(scenario).are_observed) out.back().threads = threads_of(expectation.evidence, graph, scenario);
+    if (!node_traits(scenario).use_sockets) out.back().threads = threads_of(expectation.evidence, graph, scenario);
     if (node_traits(scenario).are_observed && expectation.name == "leader_within")
       out.back().at = leader_overdue_at(scenario, outcome);
     if (node_traits(scenario).are_observed && expectation.name != "faults")

@@ -52,8 +52,8 @@ bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller,
 
 void tolerate_as_before(const sim::Scenario& given, const sim::Failure& failure, sim::Expect& expect) {
   std::vector<std::string> rules = given.expect.tolerated;
-  if (observes_leaders(given) || observes_deliveries(given) ||
-      (node_traits(given).are_observed && !given.servers->observe.exclusive.empty()))
+  if ((observes_leaders(given) && !given.observe.implied_roles) || observes_deliveries(given) ||
+      !given.observe.exclusive.empty())
     rules.emplace_back(sim::kPatternUnmatched);
   if (awaits_readiness(given) && failure.at.ns < given.test->ready_by.ns) rules.emplace_back("never-ready");
   for (const std::string& rule : rules)

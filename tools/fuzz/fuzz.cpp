@@ -206,7 +206,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
   if (options.time && choice.may_be_ignored) choice = {};
   const Plan plan = plan_of(options, base);
-  attach_programs(files, options.tested);
+  attach_programs(files, options.tested, {.failures = options.out});
   const Shard shard = checked_shard(choice, options);
   const ResultFolder folder(options.out);
   catch_interrupts();

@@ -60,6 +60,7 @@ std::string command_from(const fs::path& file, const std::string& command) {
 }
 
 void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
+  if (std::string& command = scenario.expect.command; !command.empty()) command = command_from(file, command);
   if (!scenario.test) return;
   if (!scenario.servers) {
     for (std::string& command : scenario.test->program) command = command_from(file, command);
@@ -73,7 +74,6 @@ void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
   if (!servers.tested.empty()) servers.tested = server_command_from(file, servers.tested, servers.here);
   servers.here = path_from(fs::absolute(file).lexically_normal().parent_path(), servers.here, false);
   if (servers.here == ".") servers.here.clear();
-  if (!servers.command.empty()) servers.command = command_from(file, servers.command);
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }
 

@@ -42,10 +42,16 @@ void check_fails_again(const std::string& text, const std::string& path, const S
   const sim::Failure& failure = result.after;
   auto decoded = sim::decode(text, path);
   auto* const scenario = std::get_if<sim::Scenario>(&decoded);
+  if (scenario != nullptr) {
+    scenario->expect.command = result.shrunk.scenario.expect.command;
+    scenario->command_launcher = result.shrunk.scenario.command_launcher;
+  }
   if (scenario != nullptr && scenario->test) {
     const sim::TestLoad& given = *result.shrunk.scenario.test;
     scenario->test->program = given.program;  // with whole paths
     scenario->test->launcher = given.launcher;
+    scenario->test->in_process = given.in_process;
+    scenario->observe = result.shrunk.scenario.observe;
     scenario->servers = result.shrunk.scenario.servers;
     for (std::size_t i = 0; i < scenario->faults.size(); ++i)
       if (is_use(scenario->faults[i].action)) scenario->faults[i].action = result.shrunk.scenario.faults.at(i).action;

@@ -49,7 +49,9 @@ class LiveRun {
         workload_{scenario_, options.seed, future_, network_, cluster_, nullptr},
         membership_{scenario_, options.seed, future_, cluster_, nullptr},
         traffic_{scenario_, options.seed, future_, cluster_},
-        clients_{scenario_, options.seed, ports_.addresses()} {}
+        clients_{scenario_, options.seed, ports_.addresses()} {
+    recorder_.begin_command(options.seed);
+  }
 
   sim::Outcome run() {
     faults_.schedule();

@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 // A word that names a file becomes its whole path, since each node works in a folder of its own. A program without a
 // slash is found as a shell finds it.
 std::string whole_path(const std::string& word, bool program, const fs::path& folder) {
-  if (word.starts_with('/') || (program && word.find('/') == std::string::npos)) return word;
+  if (word.starts_with('/') || (program && word.find('/') == std::string::npos && !word.ends_with(".so"))) return word;
   std::error_code error;  // it may be any text
   if (const fs::path file = folder / word; fs::is_regular_file(file, error))
     return fs::absolute(file).lexically_normal();
@@ -144,7 +144,7 @@ void complete_servers(sim::Scenario& scenario, const std::string& program) {
         servers.templates[command] = complete.command(written.front(), member);
     written.pop_front();
   });
-  if (!servers.command.empty()) servers.command = complete.with_real_paths(servers.command);
+  if (!scenario.expect.command.empty()) scenario.expect.command = complete.with_real_paths(scenario.expect.command);
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
 }
 
@@ -152,12 +152,18 @@ void complete_servers(sim::Scenario& scenario, const std::string& program) {
 
 void complete_commands(sim::Scenario& scenario, const std::string& program) {
   if (scenario.servers) return complete_servers(scenario, program);
+  const fs::path beside = fs::path(scenario.file).parent_path();
+  if (std::string& command = scenario.expect.command; !command.empty())
+    command = with_words(command, [&](const std::string& word, bool is_program) {
+      const fs::path here = fs::absolute(beside / ".").lexically_normal().parent_path();
+      return whole_path(sim::replaced(word, sim::kHerePlaceholder, here.native()), is_program, beside);
+    });
+  if (!scenario.test) return;
   std::vector<std::string>& commands = scenario.test->program;
   if (!program.empty()) commands = {program};
   if (commands.empty())
     throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
-  for (std::string& command : commands)
-    command = with_whole_paths(command, program.empty() ? fs::path(scenario.file).parent_path() : fs::path());
+  for (std::string& command : commands) command = with_whole_paths(command, program.empty() ? beside : fs::path());
 }
 
 }  // namespace tools

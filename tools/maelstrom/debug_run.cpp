@@ -90,6 +90,8 @@ std::optional<FirstViolation> first_failure(const sim::Scenario& scenario) {
 sim::Scenario with_programs(const sim::Scenario& scenario, const DebugOptions& options, const TestOptions& test) {
   std::vector<sim::Scenario> one{scenario};
   attach_programs(one, options.tested, test);
+  if (one.front().test->in_process)
+    wrong_usage("debug shows threads, and a shared object has none; use `gdb --args bellwether run FILE`");
   return one.front();
 }
 

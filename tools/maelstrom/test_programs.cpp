@@ -29,6 +29,8 @@
 #include "tools/base/run_folder.hpp"
 #include "tools/base/style.hpp"
 #include "tools/base/terminal.hpp"
+#include "tools/hosted/hosted_nodes.hpp"
+#include "tools/hosted/node_binary.hpp"
 #include "tools/maelstrom/commands.hpp"
 #include "tools/maelstrom/judging_command.hpp"
 #include "tools/maelstrom/no_clients.hpp"
@@ -110,6 +112,7 @@ class TestPrograms final : public sim::Programs {
   TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options,
                const sim::RunParts& parts, program::Zygotes* zygotes, SetupResults setups)
       : plan_{plan},
+        has_workload_{has_clients(scenario)},
         ends_with_reads_{options.ends_with_reads},
         check_{checker_for(scenario, plan.node_names, options.availability)} {
     output_.on_step = [] {
@@ -125,12 +128,12 @@ class TestPrograms final : public sim::Programs {
       };
     }
     const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes, std::move(setups)};
-    computers_ = make_computers(run);
+    computers_ = scenario.test->in_process ? make_hosted_nodes(run, options.failures) : make_computers(run);
     if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
-    if (scenario.servers && !scenario.servers->command.empty()) command_.emplace(run);
-    if (!has_clients(scenario)) return;
+    if (!has_clients(scenario) && scenario.servers) return;
     clients_.emplace(plan, seed, [this](const std::string& workload, const History& history) {
-      return contradictions_ = check_(workload, history);
+      if (has_workload_) contradictions_ = check_(workload, history);
+      return contradictions_;
     });
     clients_->wait_for([this] { return computers_->ready_at() != core::Instant::never(); });
     output_.on_end = [this](core::Member node) { clients_->on_end(node); };
@@ -152,15 +155,13 @@ class TestPrograms final : public sim::Programs {
   sim::Hardware& hardware() override { return *computers_; }
 
   [[nodiscard]] bool done() const override { return ends_with_reads_ && clients_->has_read_all(); }
+  [[nodiscard]] std::string directory() const override { return folder_.path(); }
 
   void end() override {
     if (stop_for_debugger_) stop_for_debugger_();
     notes_ = computers_->end();
     rules_ = computers_->accounts();
-    if (clients_ && !plan_.judges_order()) rules_.push_back(workload_account());
-    if (!command_) return;
-    command_->judge();
-    rules_.push_back({"command", 1});
+    if (has_workload_ && !plan_.judges_order()) rules_.push_back(workload_account());
   }
 
   sim::ProgramReport report() override {
@@ -201,6 +202,7 @@ class TestPrograms final : public sim::Programs {
 
   TestPlan plan_;
   std::unique_ptr<StoredRun> store_;
+  bool has_workload_;
   bool ends_with_reads_;
   HistoryChecker check_;
   std::vector<Contradiction> contradictions_;  // that it has found
@@ -210,7 +212,6 @@ class TestPrograms final : public sim::Programs {
   ProgramOutput output_;
   std::unique_ptr<Computers> computers_;
   std::function<void()> stop_for_debugger_;
-  std::optional<JudgingCommand> command_;
   std::vector<std::string> notes_;
   std::vector<sim::RuleAccount> rules_;
 };
@@ -236,12 +237,17 @@ class TestLauncher final : public sim::ProgramLauncher {
   mutable SharedSetups setups_;
 };
 
-void attach(sim::Scenario& scenario, const std::string& program) {
-  if (!scenario.test) throw BadInput("has no test for the program; add one to its workload, as in {test: broadcast}");
+void attach(sim::Scenario& scenario, const std::string& program, const TestOptions& options) {
+  constexpr const char* kNoTest = "has no test for the program; add one to its workload, as in {test: broadcast}";
+  if (!scenario.test && !program.empty()) throw BadInput(kNoTest);
   if (const std::string problem = has_clients(scenario) ? plan_of(scenario).problem() : ""; !problem.empty())
     throw BadInput(problem);
   complete_commands(scenario, program);
-  if (scenario.servers) check_servers(scenario);
+  if (!scenario.expect.command.empty()) attach_command(scenario, options.mode);
+  if (!scenario.test) return;
+  scenario.servers ? check_servers(scenario) : inspect_programs(scenario);
+  if (!has_clients(scenario) && !node_traits(scenario).are_observed) throw BadInput(kNoTest);
+  scenario.test->launcher = std::make_shared<TestLauncher>(options);
 }
 
 }  // namespace
@@ -268,6 +274,10 @@ TestPlan plan_of(const sim::Scenario& scenario) {
   }
   if (const auto* servers = scenario.servers.get(); servers != nullptr && !servers->requests.empty())
     plan.lacks_cas = std::ranges::count(servers->requests, "cas", &sim::NamedTexts::value_type::first) == 0;
+  if (!has_clients(scenario) && !scenario.servers) {  // programs get `init` all the same
+    plan.workload = "echo";
+    plan.interval = core::Duration::forever();
+  }
   if (plan.concurrency == 0) plan.concurrency = static_cast<std::uint32_t>(plan.node_names.size());
   return plan;
 }
@@ -279,19 +289,18 @@ std::string command_line(const std::vector<std::string>& words) {
 }
 
 void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const TestOptions& options) {
-  bool any = false;
   for (sim::Scenario& scenario : scenarios) {
-    if (!scenario.test && program.empty()) continue;
-    any = true;
     try {
-      attach(scenario, program);
-      scenario.test->launcher = std::make_shared<TestLauncher>(options);
+      attach(scenario, program, options);
     } catch (const BadInput& problem) {
       throw BadInput((scenario.file.empty() ? "bellwether" : scenario.file) + ": " + problem.what());
     }
   }
-  if (!any) return;
-  if (!options.store.empty()) make_store(options.store);
+  const auto any = [&](bool sim::NodeTraits::*trait) {
+    return std::ranges::any_of(scenarios, trait, sim::node_traits);
+  };
+  if (any(&sim::NodeTraits::are_processes) && !options.store.empty()) make_store(options.store);
+  if (!any(&sim::NodeTraits::make_calls)) return;
   if (const std::string problem = virtual_time_problem(); !problem.empty()) throw BadInput("bellwether: " + problem);
 }
 

@@ -6,6 +6,7 @@
 
 #include "sim/scenario/scenario.hpp"
 #include "sim/workload/plan.hpp"
+#include "tools/base/mode.hpp"
 
 namespace tools {
 
@@ -26,11 +27,13 @@ struct TestOptions {
   bool fresh_clients = true;        // see TestPlan
   std::string calls_of{};           // the node whose system calls are printed; "": none
   std::shared_ptr<const Breakpoint> breakpoint{};
+  std::string failures{};  // the folder for a scenario whose node ends this process; "": a temporary one
+  Mode mode = Mode::sim;
 };
 
-// Gives each scenario with a test what starts its programs, for whoever replays it. `program`: a command line in place
-// of those in the files; "": none. Relative paths become whole ones: those in a file count from its folder, those in
-// `program` from the present one. Throws BadInput.
+// Gives each scenario what starts its programs and its `expect.command`, for whoever replays it. `program`: a command
+// line in place of those in the files; "": none. Relative paths become whole ones: those in a file count from its
+// folder, those in `program` from the present one. Throws BadInput.
 void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program = "",
                      const TestOptions& options = {});
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/invariants.hpp"
 
 namespace tools {
 namespace {
@@ -44,9 +45,11 @@ std::string held_text(const std::vector<sim::RuleAccount>& rules, const Style& s
 }
 
 std::string held_summary(const std::vector<sim::RuleAccount>& rules, const Style& style) {
-  const auto invariants = static_cast<std::size_t>(std::ranges::count_if(rules, is_held_invariant));
+  const auto is_counted = [](const auto& rule) { return is_held_invariant(rule) && rule.name != sim::kCommandRule; };
+  const auto invariants = static_cast<std::size_t>(std::ranges::count_if(rules, is_counted));
   const std::string met = names_of(rules, [](const sim::RuleAccount& rule) {
-    return rule.status() == Status::held && rule.is_expectation() && rule.name != "expect faults";
+    return rule.status() == Status::held && (rule.is_expectation() || rule.name == sim::kCommandRule) &&
+           rule.name != "expect faults";
   });
   return "  " + style.mark(true) + " " + sim::counted(invariants, "invariant") + " held" +
          (met.empty() ? "" : "; as expected: " + met) + "\n";

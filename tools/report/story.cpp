@@ -48,10 +48,10 @@ std::string Story::text(const Result& result, const Style& style, const std::str
 
 std::string Story::title(const Result& result, const Style& style) const {
   const core::Config& group = scenario_.group;
-  const std::string rules = scenario_.servers && !has_clients(scenario_) ? " with servers"
-                            : scenario_.test
-                                ? ", test " + scenario_.test->test
-                                : ", quorum of " + std::to_string(group.quorum_of(core::founders_of(group).count()));
+  const std::string rules =
+      scenario_.test && !has_clients(scenario_) ? (scenario_.servers ? " with servers" : " with programs")
+      : scenario_.test                          ? ", test " + scenario_.test->test
+                       : ", quorum of " + std::to_string(group.quorum_of(core::founders_of(group).count()));
   std::string out = style.bold(inert_text(with_variant(scenario_.name, scenario_), Keep::nothing)) + " · seed " +
                     std::to_string(result.job.seed) + " · " + sim::counted(group.size(), "node") + rules + " · " +
                     sim::show(scenario_.duration) + (result.job.mode == Mode::sim ? " of virtual time\n" : ", live\n");

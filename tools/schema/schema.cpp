@@ -45,7 +45,7 @@ Json observe() {
            value("States in which at most one node may be at a time, each with the patterns `from` and `until`.",
                  {{"type", "object"}, {"additionalProperties", state.schema("One state.")}},
                  "{green: {from: to GREEN, until: to RED}}"));
-  return keys.schema("With server: regular expressions that turn lines of output into records.");
+  return keys.schema("For programs and servers: regular expressions that turn lines of output into records.");
 }
 
 Json nodes() {
@@ -236,8 +236,8 @@ Json expect() {
   format::rule_keys(sim::Expect{}, keys);
   format::outcome_keys(sim::Expect{}, keys);
   keys.also("delivered", array_of(kSomeName, 1));
-  keys.add("command", value("With server: a command that judges the run by its exit code. It gets the trace and the "
-                            "directory of each node as arguments.",
+  keys.add("command", value("A command that judges the run by its exit code. It gets the trace and the "
+                            "name of each node as arguments.",
                             schema_of(format::Text{}), "./check.py"));
   format::trace_keys(sim::Expect{}, keys);
   return keys.schema("What must hold.");

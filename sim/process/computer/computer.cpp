@@ -12,12 +12,6 @@ int first_id_of(std::uint64_t seed, core::Member self) {
 
 }  // namespace
 
-void Site::schedule_observer() {
-  const core::Instant due = observer.next_timer();
-  if (std::exchange(observer_due, due) != due && due != core::Instant::never())
-    run.parts.timeline.push({std::max(due, now()), sim::Due::Kind::kernel, 0});
-}
-
 Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
     : site_{site},
       self_{self},

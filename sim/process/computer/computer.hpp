@@ -2,7 +2,7 @@
 #pragma once
 
 #include "sim/observe/fault_patterns.hpp"
-#include "sim/observe/observer.hpp"
+#include "sim/observe/observation.hpp"
 #include "sim/observe/readiness.hpp"
 #include "sim/process/computer/computers.hpp"
 #include "sim/process/computer/server_plan.hpp"
@@ -20,7 +20,7 @@ class ServerActor;
 struct Site {
   ComputerRun run;
   sim::sockets::Lan lan;
-  sim::Observer observer;
+  sim::Observation observer;
   sim::Readiness readiness;
   sim::FaultPatterns& fault_patterns;
   std::size_t printed = 0;                           // bytes, by all servers
@@ -31,10 +31,8 @@ struct Site {
   std::uint64_t checked_outputs = 0;    // by `prints`
   bool missed_output = false;
   std::map<core::Member, std::vector<std::string>> first_input{};  // given at 0 s, and so at each start
-  core::Instant observer_due = core::Instant::never();
 
   [[nodiscard]] core::Instant now() const { return run.parts.timeline.now(); }
-  void schedule_observer();
   // For a node that starts now. Null: it runs its setup itself, if it needs one.
   [[nodiscard]] const SetupResult* setup_at_start(core::Member node) const {
     return now() == core::Instant{} && run.setups.contains(node) ? run.setups.at(node).get() : nullptr;

@@ -2,6 +2,7 @@
 
 #include <deque>
 
+#include "sim/process/computer/program_computers.hpp"
 #include "sim/process/computer/server_actor.hpp"
 #include "sim/process/disk/file_damage.hpp"
 #include "sim/process/tracee/open_files.hpp"
@@ -10,10 +11,6 @@
 
 namespace tools {
 namespace {
-
-core::Rng random_for(std::uint64_t seed, const sim::NodeStart& start) {
-  return core::Rng::stream(seed, core::Purpose::node, {start.member, start.incarnation});
-}
 
 // A note for each `io_error` that has had no effect. `disk_of`: gives that of one of the nodes.
 std::vector<std::string> notes_on_errors(const sim::Scenario& scenario, auto& nodes, const auto& disk_of) {
@@ -31,10 +28,9 @@ std::vector<std::string> notes_on_errors(const sim::Scenario& scenario, auto& no
 }
 
 // For programs that talk only through stdin and stdout.
-class Directories final : public Computers {
+class Directories final : public ProgramComputers {
  public:
-  explicit Directories(ComputerRun run) : run_{std::move(run)}, patterns_{run_.scenario} {
-    run_.parts.recorder.match_lines_by(patterns_);
+  explicit Directories(ComputerRun run) : ProgramComputers{run}, run_{std::move(run)} {
     for (core::Member member = 0; member < run_.scenario.group.size(); ++member) {
       const std::string number = std::to_string(member + 1);
       directories_.emplace_back(run_.scenario, run_.directory / number, run_.directory / ("." + number),
@@ -63,18 +59,30 @@ class Directories final : public Computers {
   void on_crash(core::Member member, sim::Disk::OnCrash writes, bool power_off) override {
     const auto losses = directories_[member].on_crash(writes, power_off, run_.parts.timeline.now());
     if (disks_.contains(member)) disks_.at(member).records().on_crash(losses);
+    ProgramComputers::on_crash(member, writes, power_off);
   }
   bool damage_file(core::Member member, const sim::DiskFault& fault) override {
     return program::damage_file(directories_[member], disks_.at(member).records(), fault);
   }
-  void on_due(const sim::Due& due) override { disks_.at(due.node()).records().on_due(due); }
+  void on_due(const sim::Due& due) override {
+    if (disks_.contains(due.node())) disks_.at(due.node()).records().on_due(due);
+    ProgramComputers::on_due(due);
+  }
   void keep_old_copy(core::Member member) override { directories_[member].keep_old_copy(); }
-  std::vector<std::string> end() override { return notes_on_errors(run_.scenario, disks_, std::identity{}); }
+  std::vector<std::string> end() override {
+    for (std::size_t i = 0; i < directories_.size() && !run_.scenario.expect.command.empty(); ++i) {
+      std::error_code name_is_taken;
+      std::filesystem::create_symlink(directories_[i].path(), run_.directory / run_.scenario.group.members[i].name,
+                                      name_is_taken);
+    }
+    std::vector<std::string> notes = notes_on_errors(run_.scenario, disks_, std::identity{});
+    std::ranges::copy(ProgramComputers::end(), std::back_inserter(notes));
+    return notes;
+  }
   NodeFiles files_of(core::Member member) override { return {directories_[member].path(), {}}; }
 
  private:
   ComputerRun run_;
-  sim::FaultPatterns patterns_;
   std::deque<program::NodeDirectory> directories_;
   std::map<core::Member, program::DiskLayer> disks_;
 };
@@ -91,7 +99,7 @@ class ServerComputers final : public Computers {
       : patterns_{run.scenario},
         site_{run,
               {subnet_of(run.scenario), run.seed, run.parts.timeline, run.parts.network, run.parts.recorder},
-              sim::Observer{run.scenario},
+              {run.scenario, run.parts.timeline, run.parts.recorder},
               sim::Readiness{run.scenario},
               patterns_} {
     run.parts.recorder.match_lines_by(patterns_);
@@ -119,13 +127,9 @@ class ServerComputers final : public Computers {
     computer.settle();
     computer.disk().records().on_crash(computer.directory().on_crash(writes, power_off, now()));
     site_.observer.on_crash(member);
-    site_.schedule_observer();
   }
 
-  void on_pause(core::Member member, bool paused) override {
-    site_.observer.on_pause(now(), member, paused);
-    site_.schedule_observer();
-  }
+  void on_pause(core::Member member, bool paused) override { site_.observer.on_pause(member, paused); }
   void keep_old_copy(core::Member member) override { computers_.at(member).directory().keep_old_copy(); }
   bool damage_file(core::Member member, const sim::DiskFault& fault) override {
     return program::damage_file(computers_.at(member).directory(), computers_.at(member).disk().records(), fault);
@@ -135,30 +139,25 @@ class ServerComputers final : public Computers {
     computers_.at(due.node()).disk().records().on_due(due);
     site_.lan.on_due(due);
     computers_.at(due.node()).settle();
-    if (site_.observer_due > now()) return;
-    core::Effects found;
-    site_.observer.on_timer(now(), found);
-    record(found);
-    site_.schedule_observer();
+    site_.observer.on_due();
   }
 
   std::vector<std::string> end() override {
     core::Effects found;
     for (const auto& [member, actor] : site_.running) actor->end(found);
     site_.readiness.end(found);
-    site_.observer.end(found);
-    record(found);
+    for (const core::Record& one : found.facts()) site_.run.parts.recorder.on(one);
     if (const std::string remark = site_.lan.localhost_remark(); !remark.empty()) site_.run.output.warn(remark);
 
     const sim::Scenario& scenario = site_.run.scenario;
     std::vector<std::string> notes = notes_on_errors(scenario, computers_, &program::Computer::disk);
-    if (!site_.observer.judges() && !has_clients(scenario) && scenario.servers->command.empty() &&
+    if (!scenario.observe.judges() && !has_clients(scenario) && scenario.expect.command.empty() &&
         site_.checked_outputs == 0)
       notes.push_back(sim::untested(
           "anything but that the servers keep running; add a test, rules under `observe`, or `expect.command`"));
-    std::ranges::copy(site_.observer.notes(), std::back_inserter(notes));
+    std::ranges::copy(site_.observer.end(), std::back_inserter(notes));
     std::ranges::copy(site_.notes, std::back_inserter(notes));
-    const std::vector<std::string>& files = scenario.servers->observe.files;
+    const std::vector<std::string>& files = scenario.observe.files;
     for (std::size_t i = 0; i < files.size(); ++i)
       if (!site_.found_files.contains(i))
         notes.push_back(
@@ -189,9 +188,6 @@ class ServerComputers final : public Computers {
 
  private:
   [[nodiscard]] core::Instant now() const { return site_.now(); }
-  void record(const core::Effects& found) const {
-    for (const core::Record& one : found.facts()) site_.run.parts.recorder.on(one);
-  }
 
   sim::FaultPatterns patterns_;
   program::Site site_;

@@ -57,6 +57,10 @@ struct ComputerRun {
   SetupResults setups{};                // in place of the first setup of these nodes
 };
 
+inline core::Rng random_for(std::uint64_t seed, const sim::NodeStart& start) {
+  return core::Rng::stream(seed, core::Purpose::node, {start.member, start.incarnation});
+}
+
 // Throws BadInput. REQUIRES: the scenario has a test; all that `run` refers to outlives the computers.
 std::unique_ptr<Computers> make_computers(const ComputerRun& run);
 

@@ -78,13 +78,12 @@ bool NodePrograms::log(const std::vector<std::string>& lines, core::Effects& out
     std::string line = plain_text(printed);
     out.fact({.kind = core::Kind::log, .node = self}, core::Details{.text = line});
     if (!computer.directory().needs_setup()) {
-      observed |= site.observer.on_line(site.now(), self, line, out);
+      observed |= site.observer.on_line(self, line, out);
       site.readiness.on_line(site.now(), self, line);
     }
     site.run.output.advise_on(line);
     site.run.output.add_log({self, site.now(), std::move(line)});
   }
-  if (observed) site.schedule_observer();
   return observed;
 }
 

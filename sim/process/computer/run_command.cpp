@@ -70,7 +70,7 @@ CommandResult run_command(const std::vector<std::string>& words, const std::file
   for (const auto end = std::chrono::steady_clock::now() + std::chrono::minutes{1};
        std::chrono::steady_clock::now() < end; meanwhile()) {
     pollfd readable{reader.get(), POLLIN, 0};
-    poll(&readable, 1, 10);
+    poll(&readable, 1, 2);
     const std::optional<int> code = child.code();
     const ssize_t size = read(reader.get(), buffer.data(), buffer.size());
     if (size > 0 && output.size() < kMostOutput) output.append(buffer, 0, static_cast<std::size_t>(size));

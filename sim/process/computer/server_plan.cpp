@@ -155,7 +155,7 @@ ServerPlan server_plan(const sim::Scenario& scenario, core::Member member) {
   for (const auto& [type, line] : servers.requests) plan.requests[type] = command_for(scenario, member, line);
   if (has_clients(scenario) && plan.requests.empty())
     plan.adapter = command_for(scenario, member, program_of(scenario, member));
-  for (const std::string& file : servers.observe.files) plan.log_files.push_back(expand(file));
+  for (const std::string& file : scenario.observe.files) plan.log_files.push_back(expand(file));
   for (const auto& [key, value] : variables_of(scenario, member)) plan.environment.emplace_back(key + "=") += value;
   for (const auto& [file, text] : node.files) plan.files.written.emplace_back(expand(file), expand(text));
   std::vector<std::string> copies = node.copy;

@@ -4,6 +4,7 @@
 #include "sim/scenario/format_group.hpp"
 #include "sim/scenario/format_network.hpp"
 #include "sim/scenario/format_nodes.hpp"
+#include "sim/scenario/format_servers.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/json/key_writer.hpp"
@@ -107,6 +108,16 @@ Json expect(const KeyWriter& write) {
   const sim::Expect& expect = write.scenario.expect;
   Json json{{"invariants", expect.all_invariants ? Json("all") : Json(expect.invariants)}};
   json.update(write.keys(format::expect_keys, expect, format::default_expect(write.scenario.group.timing)));
+  if (!expect.command.empty()) json["command"] = expect.command;
+  return json;
+}
+
+// A saved file has no implied patterns, since its program may change.
+Json observe_json(sim::Observe observe, const KeyWriter& write) {
+  if (observe.implied_roles && !write.with_defaults) observe.leader = observe.follower = "";
+  Json json = write.keys(format::kObserveKeys, observe);
+  for (const sim::Observe::Exclusive& state : observe.exclusive)
+    json["exclusive"][state.name] = write.keys(format::kExclusiveKeys, state);
   return json;
 }
 
@@ -141,6 +152,7 @@ Json whole_file(const KeyWriter& write) {
     json["steps"] = list_of(scenario.steps, [&](const auto& step) { return step_json(step, scenario); });
   json["expect"] = expect(write);
   if (scenario.servers) add_servers_json(*scenario.servers, write, json);
+  if (Json observe = observe_json(scenario.observe, write); !observe.empty()) json["observe"] = std::move(observe);
   return json;
 }
 

@@ -31,13 +31,6 @@ Json setup_json(const sim::ServerSetup& node, const KeyWriter& write) {
   return json;
 }
 
-Json observe_json(const sim::Observe& observe, const KeyWriter& write) {
-  Json json = write.keys(sim::format::kObserveKeys, observe);
-  for (const sim::Observe::Exclusive& state : observe.exclusive)
-    json["exclusive"][state.name] = write.keys(sim::format::kExclusiveKeys, state);
-  return json;
-}
-
 }  // namespace
 
 void add_servers_json(const sim::Servers& servers, const KeyWriter& write, Json& scenario) {
@@ -53,8 +46,6 @@ void add_servers_json(const sim::Servers& servers, const KeyWriter& write, Json&
   }
   if (!servers.requests.empty()) scenario["program"] = setup_json(servers.requests);
   scenario.update(write.keys(sim::format::kServerKeys, servers));
-  if (Json observe = observe_json(servers.observe, write); !observe.empty()) scenario["observe"] = std::move(observe);
-  if (!servers.command.empty()) scenario["expect"]["command"] = servers.command;
 }
 
 }  // namespace tools

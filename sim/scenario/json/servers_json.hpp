@@ -7,7 +7,7 @@
 
 namespace tools {
 
-// What all nodes have in common stands once, the rest with each node. REQUIRES: `scenario` has `nodes` and `expect`.
+// What all nodes have in common stands once, the rest with each node. REQUIRES: `scenario` has `nodes`.
 void add_servers_json(const sim::Servers& servers, const KeyWriter& write, Json& scenario);
 
 }  // namespace tools

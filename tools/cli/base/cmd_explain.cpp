@@ -35,7 +35,8 @@ ExitCode explain_failure(const ExplainOptions& options, const Parts& parts) {
   RunOptions run;
   run.tested = options.tested;
   parts.attach_programs(scenarios, run);
-  if (sim::node_traits(scenarios.front()).are_processes) catch_interrupts();  // else they leave their files behind
+  if (sim::node_traits(scenarios.front()).are_processes || scenarios.front().command_launcher)
+    catch_interrupts();  // else they leave their files behind
   const Job job{&scenarios.front(), options.seed.value_or(scenarios.front().seed), Mode::sim, options.tested};
   std::vector<Explanation> explanations = explain(*job.scenario, job.seed);
   const auto failure = std::ranges::find(explanations, false, &Explanation::declared);

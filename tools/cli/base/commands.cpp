@@ -15,7 +15,7 @@ constexpr const char* kOther = "Other commands";
 // tools/cli/later_commands.hpp.
 constexpr Command kCommands[] = {
     {kSimulate, "run", "Run scenarios in virtual time: the built-in protocol, programs or servers", add_run},
-    {kSimulate, "init", "Print a scenario to begin with, for your server or the built-in protocol"},
+    {kSimulate, "init", "Write a scenario to begin with, or a project with a node in C++"},
     {kSimulate, "validate", "Check scenario files without running them", add_validate},
     {kSimulate, "schema", "Print the JSON Schema of scenario files"},
     {kSimulate, "compare", "Compare two sets of results, with confidence intervals"},

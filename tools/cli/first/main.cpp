@@ -7,7 +7,9 @@
 namespace {
 
 void refuse_programs(std::vector<sim::Scenario>& scenarios, const tools::RunOptions& options) {
-  const auto has_programs = [](const sim::Scenario& one) { return sim::node_traits(one).are_processes; };
+  const auto has_programs = [](const sim::Scenario& one) {
+    return sim::node_traits(one).are_processes || !one.expect.command.empty();
+  };
   if (!options.tested.empty() || std::ranges::any_of(scenarios, has_programs))
     throw tools::NotBuilt("what tests programs");
 }

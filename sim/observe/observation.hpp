@@ -1,0 +1,32 @@
+// An Observer within a run: it gets its timer from the timeline, and what it finds there goes to the recorder.
+#pragma once
+
+#include "sim/observe/observer.hpp"
+#include "sim/record/recorder.hpp"
+
+namespace sim {
+
+class Observation {
+ public:
+  // Throws BadInput. REQUIRES: all three outlive this.
+  Observation(const Scenario& scenario, Timeline& timeline, Recorder& recorder)
+      : observer_{scenario}, timeline_{timeline}, recorder_{recorder} {}
+
+  bool on_line(Member node, const std::string& line, core::Effects& out);  // see Observer
+  void on_crash(Member node);
+  void on_pause(Member node, bool paused);
+  void on_due();                   // at each Due::Kind::kernel
+  std::vector<std::string> end();  // returns notes for the verdict
+  [[nodiscard]] std::vector<RuleAccount> accounts() const { return observer_.accounts(); }
+
+ private:
+  void schedule();
+  void record(const core::Effects& found);
+
+  Observer observer_;
+  Timeline& timeline_;
+  Recorder& recorder_;
+  core::Instant due_ = core::Instant::never();
+};
+
+}  // namespace sim

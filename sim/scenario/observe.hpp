@@ -1,0 +1,33 @@
+// `observe`: how the output of programs and servers is read.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+
+namespace sim {
+
+// Regular expressions for lines of output; "": none.
+struct Observe {
+  struct Exclusive {
+    std::string name, from, until;
+  };
+  std::string leader, follower, deliver;
+  core::Duration handover = core::Duration::s(1);  // how long two leaders without epochs may overlap
+  std::vector<Exclusive> exclusive;
+  std::string ready{};
+  std::vector<std::string> never{}, sometimes{};
+  std::vector<std::string> files{};  // patterns of paths, as a shell has them
+  bool implied_roles = false;  // `leader` and `follower` are not from the file, but those of <bellwether/node.hpp>
+
+  // Some rule is checked by the patterns.
+  [[nodiscard]] bool judges() const {
+    return !leader.empty() || !deliver.empty() || !exclusive.empty() || !never.empty();
+  }
+  [[nodiscard]] bool names_leader() const { return leader.find("<leader>") != std::string::npos; }
+  // It is known when a leadership ends.
+  [[nodiscard]] bool knows_followers() const { return !follower.empty() || names_leader(); }
+};
+
+}  // namespace sim

@@ -1,0 +1,35 @@
+#include "sim/scenario/program_leaders.hpp"
+
+#include <algorithm>
+
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/faults.hpp"
+#include "sim/scenario/node_traits.hpp"
+
+namespace sim {
+
+bool may_be_compiled_node(const std::string& command) {
+  const auto words = parse_command(command).value;
+  if (!words) return false;
+  const std::string& path = words->front();
+  const auto has_ending = [&](const char* ending) { return path.ends_with(ending); };
+  return has_ending(".so") || (path.find('/') != std::string::npos && std::ranges::none_of(kScriptEndings, has_ending));
+}
+
+bool may_tell_leaders(const Scenario& scenario) {
+  return observes_leaders(scenario) ||
+         (!scenario.servers && std::ranges::all_of(scenario.test->program, may_be_compiled_node));
+}
+
+bool asks_for_leaders(const Scenario& scenario) {
+  const auto is_role = [](const Atom& atom) {
+    return atom.who == Atom::Who::leader || atom.who == Atom::Who::follower || atom.who == Atom::Who::followers;
+  };
+  for (Fault fault : scenario.faults)
+    for (const Target* target : targets_of(fault.action))
+      if (std::ranges::any_of(*target, is_role)) return true;
+  const Expect& expect = scenario.expect;
+  return expect.final_leader || expect.leader_within || expect.leader_changes || !expect.leader_at.empty();
+}
+
+}  // namespace sim
