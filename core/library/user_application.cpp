@@ -4,12 +4,21 @@
 #include <utility>
 
 #include "core/app/applications.hpp"
+#include "core/group/names.hpp"
 
 namespace core {
 
-UserApplication::UserApplication(bellwether::AppFactory factory) : factory_{std::move(factory)}, app_{make()} {}
+bellwether::EventMetadata metadata_of(const Config& group, const Event& event) {
+  bellwether::EventMetadata metadata{name_of(group, event.id)};
+  metadata.origin = metadata.id.substr(0, metadata.id.rfind(':'));
+  for (const EventId cause : event.depends_on) metadata.causes.push_back(name_of(group, cause));
+  return metadata;
+}
 
-UserApplication::UserApplication(const UserApplication& other) : UserApplication{other.factory_} {
+UserApplication::UserApplication(const Config& group, bellwether::AppFactory factory)
+    : group_{group}, factory_{std::move(factory)}, app_{make()} {}
+
+UserApplication::UserApplication(const UserApplication& other) : UserApplication{other.group_, other.factory_} {
   if (!app_->restore(other.save()))
     throw std::logic_error("the application's restore() refuses what its save() returns");
 }
@@ -23,7 +32,8 @@ std::unique_ptr<bellwether::Application> UserApplication::make() const {
 
 void UserApplication::apply(const Event& event, AppOutput& out) {
   if (is_of_live_group(event.type)) return;
-  if (auto result = app_->execute({event.type, event.payload})) out.reply(event, std::move(*result));
+  if (auto result = app_->execute_with_metadata({event.type, event.payload}, metadata_of(group_, event)))
+    out.reply(event, std::move(*result));
 }
 
 bool UserApplication::restore(std::string_view bytes) {
@@ -33,8 +43,8 @@ bool UserApplication::restore(std::string_view bytes) {
   return true;
 }
 
-void UserPlan::add_to(Applications& apps, const Config& /*config*/, Member /*self*/) const {
-  if (factory) apps.add(std::make_unique<UserApplication>(factory));
+void UserPlan::add_to(Applications& apps, const Config& config, Member /*self*/) const {
+  if (factory) apps.add(std::make_unique<UserApplication>(config, factory));
 }
 
 }  // namespace core

@@ -8,12 +8,14 @@
 
 namespace core {
 
+bellwether::EventMetadata metadata_of(const Config& group, const Event& event);
+
 class UserApplication : public Application {
  public:
   static constexpr std::string_view kName = "user";
 
-  // Throws std::invalid_argument if the factory makes nothing.
-  explicit UserApplication(bellwether::AppFactory factory);
+  // Throws std::invalid_argument if the factory makes nothing. REQUIRES: the group outlives this.
+  UserApplication(const Config& group, bellwether::AppFactory factory);
   UserApplication(const UserApplication& other);  // by save() and restore()
   UserApplication& operator=(const UserApplication&) = delete;
   ~UserApplication() override = default;
@@ -30,6 +32,7 @@ class UserApplication : public Application {
  private:
   [[nodiscard]] std::unique_ptr<bellwether::Application> make() const;
 
+  const Config& group_;
   bellwether::AppFactory factory_;
   std::unique_ptr<bellwether::Application> app_;
 };

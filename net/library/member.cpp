@@ -9,11 +9,12 @@ namespace bellwether {
 namespace {
 
 // Empty: nothing.
-std::string wrong_in(const Event& event) {
+std::string wrong_in(const Event& event, const std::vector<std::string>& causes) {
   if (event.type.size() > net::kMaxText) return "its type has more than " + std::to_string(net::kMaxText) + " bytes";
   if (core::is_of_live_group(event.type)) return "its type is the group's own";
   if (event.payload.size() > net::kMaxPayload)
     return "its payload has more than " + std::to_string(net::kMaxPayload) + " bytes";
+  if (causes.size() > net::kMaxCauses) return "it has more than " + std::to_string(net::kMaxCauses) + " causes";
   return "";
 }
 
@@ -32,15 +33,25 @@ Member::~Member() {
 }
 
 void Member::submit(Event event, std::function<void(const Decision&)> on_decision) {
-  const std::string wrong = wrong_in(event);
-  if (wrong.empty()) return host_->submit({std::move(event), std::move(on_decision)});
-  if (on_decision) on_decision({Decision::Outcome::rejected, 0, wrong});
+  submit_after({}, std::move(event), std::move(on_decision));
 }
 
 std::future<Decision> Member::submit(Event event) {
+  return submit_after({}, std::move(event));
+}
+
+void Member::submit_after(std::vector<std::string> causes, Event event,
+                          std::function<void(const Decision&)> on_decision) {
+  const std::string wrong = wrong_in(event, causes);
+  if (wrong.empty()) return host_->submit({std::move(event), std::move(causes), std::move(on_decision)});
+  if (on_decision) on_decision({Decision::Outcome::rejected, 0, wrong});
+}
+
+std::future<Decision> Member::submit_after(std::vector<std::string> causes, Event event) {
   const auto promise = std::make_shared<std::promise<Decision>>();
   std::future<Decision> future = promise->get_future();
-  submit(std::move(event), [promise](const Decision& decision) { promise->set_value(decision); });
+  submit_after(std::move(causes), std::move(event),
+               [promise](const Decision& decision) { promise->set_value(decision); });
   return future;
 }
 

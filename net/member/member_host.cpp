@@ -157,7 +157,7 @@ void MemberHost::run_tasks() {
 }
 
 void MemberHost::submit(tools::OwnEvent event) {
-  const std::size_t bytes = event.event.payload.size();
+  const std::size_t bytes = event.event.payload.size() + event.causes.size() * sizeof(core::EventId);
   const std::size_t events_before = waiting_events_++, bytes_before = waiting_bytes_.fetch_add(bytes);
   event.on_decision = [this, bytes, then = std::move(event.on_decision)](const Decision& decision) {
     --waiting_events_, waiting_bytes_ -= bytes;
@@ -176,7 +176,7 @@ void MemberHost::leave() {
 
 void MemberHost::pass_on_requests() {
   if (engine() == nullptr) return;
-  submissions_.submit_to(*engine());
+  submissions_.submit_to(*life_->session);
   if (std::exchange(leave_wanted_, false)) engine()->step(net::Leave{});
 }
 
@@ -197,7 +197,7 @@ void MemberHost::inspect(const std::function<void(const Application&)>& reader) 
     const auto& plan = std::as_const(setup_).options.settings.apps.of<core::UserPlan>();
     const core::Application* const app =
         engine() == nullptr ? nullptr : engine()->node().application(core::UserPlan::kName);
-    if (app == nullptr) return reader(core::UserApplication{plan.factory}.instance());
+    if (app == nullptr) return reader(core::UserApplication{setup_.options.settings, plan.factory}.instance());
     reader(static_cast<const core::UserApplication*>(app)->instance());
   });
 }

@@ -31,7 +31,8 @@ class Session {
   virtual void begin() = 0;
   // Null until the node has a place in a group.
   [[nodiscard]] virtual net::Engine* engine() = 0;
-  // REQUIRES for these two: there is an engine.
+  // REQUIRES for these three: there is an engine.
+  [[nodiscard]] virtual const core::Config& config() const = 0;
   [[nodiscard]] virtual core::Member self() const = 0;
   [[nodiscard]] virtual std::string name_of(core::Member member) const = 0;
   // The member is about to stop: clients are to go elsewhere.

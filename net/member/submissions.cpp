@@ -2,7 +2,27 @@
 
 #include <utility>
 
+#include "core/group/names.hpp"
+#include "core/node/causes.hpp"
+
 namespace tools {
+namespace {
+
+// Returns what is wrong with a cause; empty: nothing.
+std::string add_causes(Session& session, const std::vector<std::string>& causes, core::Submission& submission) {
+  for (const std::string& cause : causes) {
+    const std::optional<core::EventId> id = core::event_named(session.config(), cause);
+    if (!id || id->number == 0 || id->number >= core::kCounterLimit || id->internal() || id->of_client())
+      return "cause \"" + cause + "\": is not the id of an event of a member";
+    const core::CauseReport report =
+        core::check_causes(session.engine()->node().parts(), session.config(), session.self(), {&*id, 1});
+    if (report.state == core::CauseReport::State::impossible) return "cause \"" + cause + "\": " + report.reason;
+    submission.depends_on.push_back(*id);
+  }
+  return "";
+}
+
+}  // namespace
 
 using Outcome = bellwether::Decision::Outcome;
 
@@ -12,15 +32,20 @@ bool is_decided(const core::Node& node, core::EventId own) {
   return pending.empty() || own.number < pending.front()->id.number;
 }
 
-void OwnSubmissions::submit_to(net::Engine& engine) {
+void OwnSubmissions::submit_to(Session& session) {
+  net::Engine& engine = *session.engine();
   while (!queued_.empty()) {
     const bellwether::Event& event = queued_.front().event;
-    const core::EventId id = engine.step(core::Submission{{}, event.type, event.payload});
+    core::Submission submission{{}, event.type, event.payload};
+    const std::string wrong = add_causes(session, queued_.front().causes, submission);
+    const core::EventId id = wrong.empty() ? engine.step(std::move(submission)) : core::EventId{};
     OwnEvent own = std::move(queued_.front());
     queued_.pop_front();
     const core::Participation& node = engine.node().parts().participation;
     if (id.number != 0)
       undecided_.emplace(id, std::move(own));
+    else if (!wrong.empty())
+      own.on_decision({Outcome::rejected, 0, wrong});
     else
       own.on_decision(
           {Outcome::rejected, 0, node.retiring() || node.leaving() || engine.stopped() ? "stopping" : "overloaded"});

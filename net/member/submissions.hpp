@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "net/api/event_results.hpp"
-#include "net/runtime/engine.hpp"
+#include "net/member/session.hpp"
 
 namespace tools {
 
@@ -17,14 +17,15 @@ bool is_decided(const core::Node& node, core::EventId own);
 
 struct OwnEvent {
   bellwether::Event event;
+  std::vector<std::string> causes;
   std::function<void(const bellwether::Decision&)> on_decision;
 };
 
 class OwnSubmissions {
  public:
   void add(OwnEvent event) { queued_.push_back(std::move(event)); }
-  // Gives the engine all that were added.
-  void submit_to(net::Engine& engine);
+  // Gives the session's engine all that were added. REQUIRES: it has one.
+  void submit_to(Session& session);
   void on_record(const core::Node& node, const core::Record& record);
   // Events that a snapshot covers get no `ack`. To be called after all records of that snapshot.
   void acknowledge_covered();

@@ -27,6 +27,7 @@ class TransportSession final : public Session,
 
   void begin() override;
   [[nodiscard]] net::Engine* engine() override { return &live_.engine; }
+  [[nodiscard]] const core::Config& config() const override { return config_; }
   [[nodiscard]] core::Member self() const override { return self_; }
   [[nodiscard]] std::string name_of(core::Member member) const override { return config_.members[member].name; }
 

@@ -14,7 +14,8 @@ core::Digest digest_of(std::string_view bytes, std::string_view type = "", std::
   return hasher.digest();
 }
 
-// In quotes, all of it printable. Of many bytes the first and the last ones.
+}  // namespace
+
 std::string shown(std::string_view bytes) {
   constexpr std::size_t kEachEnd = 60;
   if (bytes.size() > 2 * kEachEnd)
@@ -32,11 +33,10 @@ std::string shown(std::string_view bytes) {
   return text + '"';
 }
 
-}  // namespace
-
 class ReplicaCheck::Replica final : public core::UserApplication {
  public:
-  Replica(ReplicaCheck& check, core::Member self) : UserApplication{check.factory_}, check_{check}, self_{self} {}
+  Replica(ReplicaCheck& check, core::Member self)
+      : UserApplication{check.group_, check.factory_}, check_{check}, self_{self} {}
 
   [[nodiscard]] std::unique_ptr<Application> clone() const override { return std::make_unique<Replica>(*this); }
   void apply(const core::Event& event, core::AppOutput& out) override {
@@ -69,7 +69,7 @@ std::unique_ptr<core::Application> ReplicaCheck::make_replica(core::Member self)
 void ReplicaCheck::on_start(core::Member member, const std::string& state) {
   if (!initial_) {
     initial_ = {member, digest_of(state), shown(state)};
-    core::UserApplication fresh{factory_};
+    core::UserApplication fresh{group_, factory_};
     require_restorable(member, state, fresh);
   }
   if (initial_->digest == digest_of(state)) return;
@@ -110,7 +110,7 @@ void ReplicaCheck::on_reply(core::Member member, const std::string& before, cons
 // Any state may become a snapshot, and a member may begin from that. So each is tried, also where the run takes none.
 void ReplicaCheck::apply_to_restored(core::Member member, const std::string& before, const core::Event& event,
                                      const std::string& after, const std::string& reply) const {
-  core::UserApplication restored{factory_};
+  core::UserApplication restored{group_, factory_};
   require_restorable(member, before, restored);
   core::AppOutput output;
   restored.apply(event, output);

@@ -19,6 +19,9 @@ struct ApplicationFailure {
   std::string name, detail;
 };
 
+// In quotes, all of it printable. Of many bytes the first and the last ones.
+std::string shown(std::string_view bytes);
+
 class ReplicaCheck final : public core::RecordSink {
  public:
   // REQUIRES: the group outlives this.

@@ -31,7 +31,7 @@ struct Files final : sim::FileReader {
 class Runs {
  public:
   explicit Runs(const sim::ApplicationTest& test) : test_{test} {
-    static_cast<void>(core::UserApplication{test.app});  // a bad factory is an error of the caller, not a verdict
+    static_cast<void>(core::UserApplication{{}, test.app});  // a bad factory is an error of the caller, not a verdict
   }
 
   // A random scenario may have a fault that finds no target; a written one fails by that.

@@ -295,3 +295,64 @@ TEST_CASE("Member: a reply reaches the submitter, in the program and at the memb
   group.io.run();
   CHECK(line.ends_with(R"("result":[97,98,255]})"));
 }
+
+namespace {
+
+// A line for the metadata of each event. Replies with all lines.
+struct Journal final : bellwether::Application {
+  void apply(const bellwether::Event& /*event*/) override {
+    lines += event_metadata().id + " from " + event_metadata().origin;
+    for (const std::string& cause : event_metadata().causes) lines += " after " + cause;
+    lines += "\n";
+    reply(lines);
+  }
+  [[nodiscard]] std::string save() const override { return lines; }
+  bool restore(std::string_view bytes) override {
+    lines = bytes;
+    return true;
+  }
+
+  std::string lines;
+};
+
+std::string lines_of(std::future<Decision> future) {
+  return decided(future).result.value();
+}
+
+}  // namespace
+
+TEST_CASE("Member: an event waits for its cause, and a bad cause is named") {
+  Group group;
+  for (std::size_t i = 0; i < 3; ++i)
+    group.members[i].emplace(group.with_transport(i), make<Journal>, group.network.transport(i));
+  REQUIRE(decided(group[1].submit({"hello"})));
+  std::future<Decision> reply = group[1].submit_after({"a:1", "b:1"}, {"reply"});
+  CHECK(reply.wait_for(100ms) == std::future_status::timeout);
+  group[0].submit({"question"}, {});
+  CHECK(lines_of(std::move(reply)) == "b:1 from b\na:1 from a\nb:2 from b after a:1 after b:1\n");
+
+  for (const std::string cause : {"", "a", "a:0", "z:1", "c1:1", "@1:1", "b:3", "a:18446744073709551615"}) {
+    const Decision decision = decided(group[1].submit_after({"a:1", cause}, {"reply"}));
+    CHECK(decision.outcome == Outcome::rejected);
+    CHECK_THAT(decision.reason, Catch::StartsWith("cause \"" + cause + "\": "));
+  }
+  const std::vector<std::string> many(1'001, "a:1");
+  CHECK(decided(group[1].submit_after(many, {"reply"})).reason == "it has more than 1000 causes");
+}
+
+TEST_CASE("Member: ids, origins and causes are the same after a join, a leave and a restart") {
+  Group group;
+  const auto start = [&](std::size_t i, std::size_t expect) -> Member& {
+    MemberOptions options = group.with_sockets(i, expect);
+    options.snapshot_every = 0;  // each start applies all events
+    return group.members[i].emplace(options, make<Journal>);
+  };
+  REQUIRE(decided(start(0, 1).submit({"question"})));
+  const std::string lines = lines_of(start(1, 0).submit_after({"a:1"}, {"reply"}));
+  CHECK(lines == "a:1 from a\nplace-1:1 from place-1 after a:1\n");
+  wait_until([&] { return group[1].status().voters.size() == 2; });
+  group[1].leave();
+  REQUIRE(group[1].wait() == bellwether::Ending::left);
+  group.kill(0);
+  CHECK_THAT(lines_of(start(0, 0).submit_after({"a:1"}, {"reply"})), Catch::StartsWith(lines));
+}

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace bellwether {
 
@@ -15,6 +16,13 @@ namespace bellwether {
 struct Event {
   std::string type;       // at most 64 bytes
   std::string payload{};  // at most 1 MiB
+};
+
+// What the group knows of an event. It is the same at all members, at all times.
+struct EventMetadata {
+  std::string id{};                   // "n1:7", the seventh event of its origin
+  std::string origin{};               // "n1", its submitter; "n1~2" after that has lost its memory or was replaced
+  std::vector<std::string> causes{};  // the ids that it was submitted after; they precede it in the order
 };
 
 // All that an application does must follow from its events: it reads no clock, draws no random number, does no I/O,
@@ -34,7 +42,9 @@ class Application {
   virtual bool restore(std::string_view bytes) = 0;
 
   // Calls apply(), and returns what that has given to reply(). For tests; the library calls it too.
-  std::optional<std::string> execute(const Event& event) {
+  std::optional<std::string> execute(const Event& event) { return execute_with_metadata(event, {}); }
+  std::optional<std::string> execute_with_metadata(const Event& event, EventMetadata metadata) {
+    event_metadata_ = std::move(metadata);
     reply_.reset();
     apply(event);
     return std::exchange(reply_, std::nullopt);
@@ -44,8 +54,11 @@ class Application {
   // For apply(): the result of its event, which reaches whoever has submitted it. The last call counts. Like the state,
   // it must be the same at all members.
   void reply(std::string result) { reply_ = std::move(result); }
+  // For apply(): the id, origin and causes of its event.
+  [[nodiscard]] const EventMetadata& event_metadata() const { return event_metadata_; }
 
  private:
+  EventMetadata event_metadata_;
   std::optional<std::string> reply_;
 };
 

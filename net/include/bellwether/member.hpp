@@ -113,6 +113,11 @@ class Member {
   // stopped or the event is refused.
   void submit(Event event, std::function<void(const Decision&)> on_decision);
   std::future<Decision> submit(Event event);
+  // The same for an event that is applied after its causes or not at all. `causes`: at most 1,000 EventMetadata::id.
+  // A cause that cannot come rejects the event. For one that may still come, the leader holds the event, and this
+  // member's later ones, for up to five seconds.
+  void submit_after(std::vector<std::string> causes, Event event, std::function<void(const Decision&)> on_decision);
+  std::future<Decision> submit_after(std::vector<std::string> causes, Event event);
 
   // Calls `reader` with this member's instance, between two events, and returns its result. Other members may be ahead.
   // To see all that was applied anywhere before, first wait for the decision on an event of your own.
