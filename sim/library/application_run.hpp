@@ -11,13 +11,17 @@ struct ApplicationTest {
   const bellwether::AppFactory& app;
   const bellwether::EventSource& events;
   const bellwether::StateInvariant& invariant;
+  bellwether::HistoryTest history{{}, {}};
+
+  [[nodiscard]] bool needs_history() const { return history.source || history.property; }
 };
 
 struct ApplicationRun {
   std::optional<Failure> failure;
-  std::optional<Outcome> outcome;  // none: the application has ended the run
+  std::optional<Outcome> outcome;  // none: the application or its property has failed
   std::uint64_t applied = 0;
   bool changed_state = false;
+  bellwether::RunHistory history;  // empty unless the test needs it
 };
 
 // With the scenario's own seed.

@@ -1,6 +1,7 @@
 #include <bellwether/simulate.hpp>
 #include <fstream>
 #include <ostream>
+#include <sstream>
 #include <stdexcept>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "sim/check/names.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/library/application_run.hpp"
+#include "sim/library/history_recorder.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/text_check.hpp"
@@ -48,7 +50,7 @@ class Runs {
     if (run.failure) {
       fail(run.failure->signature, "at " + sim::in_seconds(run.failure->at) + ": " + run.failure->detail);
       if (!run.outcome && run.failure->signature != "check")
-        verdict_.shrunk = tools::scenario_yaml(sim::shrink_for_application(scenario, *run.failure, test_));
+        add_shrunk(sim::shrink_for_application(scenario, *run.failure, test_));
     } else if (run.outcome && origin == Origin::written) {
       judge_expectations(*run.outcome);
     }
@@ -57,6 +59,8 @@ class Runs {
 
   Verdict end() {
     if (verdict_.passed() && !changed_) verdict_.notes.push_back(sim::untested(why_unchanged()));
+    if (verdict_.passed() && test_.history.property && verdict_.applied == 0)
+      verdict_.notes.push_back(sim::untested("the property saw no delivered event"));
     return std::move(verdict_);
   }
 
@@ -66,10 +70,23 @@ class Runs {
     verdict_.detail = std::move(detail);
   }
 
+  void add_shrunk(const sim::Scenario& shrunk) {
+    verdict_.shrunk = tools::scenario_yaml(shrunk);
+    if (!test_.needs_history()) return;
+    const sim::ApplicationRun run = sim::run_application(shrunk, test_);
+    if (!run.failure) return;  // the user's functions are not deterministic
+    verdict_.detail += "\nshrunk to " + sim::counted(run.history.events.size(), "event") + " and " +
+                       sim::counted(shrunk.faults.size(), "fault") + ": " + run.failure->detail + "\n" +
+                       sim::history_text(run.history) + "in this scenario:";
+    std::istringstream lines{verdict_.shrunk};
+    for (std::string line; std::getline(lines, line);)
+      if (!line.empty()) verdict_.detail += "\n  " + line;
+  }
+
   [[nodiscard]] std::string why_unchanged() const {
     if (verdict_.applied == 0) return "no event was applied; the scenario needs a `workload`";
-    return test_.events ? "no event has changed the state; does save() return all of it?"
-                        : "no event has changed the state; give an EventSource";
+    return test_.events || test_.history.source ? "no event has changed the state; does save() return all of it?"
+                                                : "no event has changed the state; give an EventSource";
   }
 
   void judge_expectations(const sim::Outcome& outcome) {
@@ -95,6 +112,12 @@ std::vector<sim::Scenario> variants_in(std::string_view yaml, const std::string&
   return std::get<std::vector<sim::Scenario>>(std::move(decoded));
 }
 
+std::vector<sim::Scenario> variants_in_file(const std::string& path) {
+  const sim::Parsed<std::string> text = Files{}.read(path);
+  if (!text.value) throw std::invalid_argument(text.problem);
+  return variants_in(*text.value, path);
+}
+
 Verdict simulate_all(const std::vector<sim::Scenario>& variants, std::uint64_t seed, const sim::ApplicationTest& test) {
   Runs runs{test};
   for (const sim::Scenario& scenario : variants) {
@@ -105,15 +128,29 @@ Verdict simulate_all(const std::vector<sim::Scenario>& variants, std::uint64_t s
   return runs.end();
 }
 
-// The user's application takes the place of the built-in ones.
-sim::Scenario random_scenario(std::uint64_t seed) {
+// The user's application takes the place of the built-in ones, and the user's causes that of random ones.
+sim::Scenario random_scenario(std::uint64_t seed, const sim::ApplicationTest& test) {
   sim::Scenario scenario = sim::swarm(seed);
   scenario.group.apps = {};
   scenario.dispatch.reset();
   scenario.lights.reset();
   scenario.expect.completed_all = false;
   for (sim::SubmitLoad& load : scenario.workload) load.kv_keys = 0;
+  if (!test.history.source) return scenario;
+  for (sim::SubmitLoad& load : scenario.workload) load.chain = 1;
+  for (sim::PlannedEvent& event : scenario.events) event.after.clear();
   return scenario;
+}
+
+Verdict simulate_random(const RandomScenarios& scenarios, const sim::ApplicationTest& test) {
+  if (scenarios.runs == 0)
+    throw std::invalid_argument("bellwether: RandomScenarios::runs is 0; nothing would be tested");
+  Runs runs{test};
+  for (std::uint64_t run = 0; run < scenarios.runs; ++run) {
+    const std::uint64_t seed = scenarios.first_seed + run;
+    if (!runs.run(random_scenario(seed, test), seed, Runs::Origin::random)) break;
+  }
+  return runs.end();
 }
 
 }  // namespace
@@ -125,21 +162,27 @@ Verdict simulate(std::string_view yaml, std::uint64_t seed, const AppFactory& ap
 
 Verdict simulate_file(const std::string& path, std::uint64_t seed, const AppFactory& app, const EventSource& events,
                       const StateInvariant& invariant) {
-  const sim::Parsed<std::string> text = Files{}.read(path);
-  if (!text.value) throw std::invalid_argument(text.problem);
-  return simulate_all(variants_in(*text.value, path), seed, {app, events, invariant});
+  return simulate_all(variants_in_file(path), seed, {app, events, invariant});
 }
 
 Verdict simulate(const RandomScenarios& scenarios, const AppFactory& app, const EventSource& events,
                  const StateInvariant& invariant) {
-  if (scenarios.runs == 0)
-    throw std::invalid_argument("bellwether: RandomScenarios::runs is 0; nothing would be tested");
-  Runs runs{{app, events, invariant}};
-  for (std::uint64_t run = 0; run < scenarios.runs; ++run) {
-    const std::uint64_t seed = scenarios.first_seed + run;
-    if (!runs.run(random_scenario(seed), seed, Runs::Origin::random)) break;
-  }
-  return runs.end();
+  return simulate_random(scenarios, {app, events, invariant});
+}
+
+Verdict simulate(std::string_view yaml, std::uint64_t seed, const AppFactory& app, const HistoryTest& test,
+                 const StateInvariant& invariant) {
+  return simulate_all(variants_in(yaml, "scenario.yaml"), seed, {app, {}, invariant, test});
+}
+
+Verdict simulate(const RandomScenarios& scenarios, const AppFactory& app, const HistoryTest& test,
+                 const StateInvariant& invariant) {
+  return simulate_random(scenarios, {app, {}, invariant, test});
+}
+
+Verdict simulate_file_with(const std::string& path, std::uint64_t seed, const AppFactory& app, const HistoryTest& test,
+                           const StateInvariant& invariant) {
+  return simulate_all(variants_in_file(path), seed, {app, {}, invariant, test});
 }
 
 std::ostream& operator<<(std::ostream& out, const Verdict& verdict) {
