@@ -7,6 +7,7 @@
 #endif
 
 #include <bellwether/simulate.hpp>
+#include <map>
 
 #include "counter.hpp"
 
@@ -14,6 +15,20 @@ namespace {
 
 bellwether::Event random_addition(std::uint64_t random) {
   return {"add", std::to_string(random % 100)};
+}
+
+bellwether::EventWithCauses increment(const bellwether::EventSourceContext& /*context*/) {
+  return {"add", "1"};
+}
+
+std::string origins_keep_their_order(const bellwether::RunHistory& history) {
+  std::map<std::string, std::uint64_t> last;
+  for (const bellwether::RecordedEvent& event : history.events) {
+    if (!event.delivered()) continue;
+    if (event.seq() < last[event.origin]) return event.id + " overtakes an earlier event of its origin";
+    last[event.origin] = event.seq();
+  }
+  return "";
 }
 
 }  // namespace
@@ -33,4 +48,8 @@ expect: {delivered: all}
 
 TEST_CASE("the counter survives random faults") {
   REQUIRE(bellwether::simulate({.runs = 50}, bellwether::make<Counter>, random_addition));
+}
+
+TEST_CASE("each origin's events keep their order") {
+  REQUIRE(bellwether::simulate({.runs = 20}, bellwether::make<Counter>, {increment, origins_keep_their_order}));
 }
