@@ -42,16 +42,19 @@ void LargeMessages::send(const Context& c, Member to, Encoded message, After aft
 void LargeMessages::begin(const Context& c, Member to, Outgoing& outgoing) {
   outgoing.number = std::max(outgoing.number + 1, static_cast<std::uint64_t>(c.now.ns));
   outgoing.offset = 0;
+  outgoing.next = 0;
+  outgoing.timed = 0;
   outgoing.begun = c.now;
   outgoing.gone_back = false;
   outgoing.repeat.restart(c.now, std::max(c.config.timing.heartbeat_interval, outgoing.round_trip * 2));
-  go_back(c, to, outgoing);
+  fill_window(c, to, outgoing);
 }
 
-// Sends what has not arrived, as if for the first time.
+// Sends again what has not arrived. Nothing is timed until that has, since an answer may be to the first copy.
 void LargeMessages::go_back(const Context& c, Member to, Outgoing& outgoing) {
+  outgoing.timed = std::min(std::max(outgoing.timed, outgoing.next), outgoing.offset + outgoing.window * 4);
+  outgoing.timed_from = Instant::never();
   outgoing.next = outgoing.offset;
-  outgoing.timed = 0;
   fill_window(c, to, outgoing);
 }
 
@@ -87,6 +90,7 @@ void LargeMessages::on_ack(const Context& c, Member from, const FragmentAck& m) 
   outgoing.offset = m.received;
   if (restarted) return go_back(c, from, outgoing);
   outgoing.next = std::max(outgoing.next, m.received);
+  if (outgoing.timed_from == Instant::never() && m.received >= outgoing.timed) outgoing.timed = 0;
   // A wait that has grown stays until a fragment was timed: else one that is too short would never be corrected.
   const bool timed = outgoing.timed > 0 && m.received >= outgoing.timed;
   if (timed) on_timed(c, outgoing);
@@ -137,7 +141,6 @@ void LargeMessages::on_heartbeat(const Context& c, const FailureDetector& links)
       outgoing.window = std::max<std::uint64_t>(outgoing.window / 2, kLeast);
       outgoing.repeat.again(c.now);
       go_back(c, to, outgoing);
-      outgoing.timed = 0;  // the next answer may be to the first copy
     }
   }
 }

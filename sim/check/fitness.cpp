@@ -67,7 +67,14 @@ Duration Fitness::transfer_time(Member leader) const {
   std::uint64_t bandwidth = scenario_.network.bits_per_second;
   if (largest_event_ > kLarge && troubled_.has(leader))
     bandwidth = std::min(bandwidth, worst_link_of(leader).bits_per_second);
-  return Duration::us(static_cast<std::int64_t>(largest_event_ * 8'000'000 / bandwidth)) * 4;
+  // Only two fragments are under way at a time, so to a distant member each piece takes a round trip.
+  Duration distance;
+  for (Member peer = 0; largest_event_ > kLarge && leader != core::kNobody && peer < scenario_.group.size(); ++peer)
+    if (peer != leader && !troubled_.has(peer))
+      distance = std::max(distance, conditions_.median_round_trip(leader, peer));
+  const bool is_distant = distance > scenario_.group.timing.heartbeat_interval && !troubled_.has(leader);
+  const auto pieces = static_cast<std::int64_t>(is_distant ? largest_event_ / (32 << 10) : 0);
+  return Duration::us(static_cast<std::int64_t>(largest_event_ * 8'000'000 / bandwidth)) * 4 + distance * pieces;
 }
 
 Duration Fitness::fetching_time(Member member) const {
