@@ -90,7 +90,7 @@ void expect_no_more(ShrinkSearch& search) {
 
 void simplify_group(ShrinkSearch& search) {
   search.begin("settings");
-  if (node_traits(search.best()).have_roles && !plain(search.best()))
+  if (!node_traits(search.best()).make_calls && !plain(search.best()))
     search.adopt_equal(with_plain_members(search.best()));
   change(search, [](Scenario& scenario) { scenario.seed = 1; });
   change(search, [](Scenario& scenario) { scenario.own_settings.clear(); });

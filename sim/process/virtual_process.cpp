@@ -286,7 +286,8 @@ std::vector<std::string> VirtualProcess::warnings() const {
   std::vector<std::string> all;
   if (host_->keeps_warnings) all = machine.warnings->texts();
   if (ended() || program_->on_terminal) return all;
-  if (program_->streams.is_silent() && (!machine.is_server() || waits_for_input()))
+  const bool is_idle = waits_for_input() || (!machine.is_server() && next_wakeup() == core::Instant::never());
+  if (program_->streams.is_silent() && is_idle)
     all.push_back(machine.name + " has read its input and printed nothing: does it flush its stdout?");
   if (const std::string& text = program_->streams.unfinished_line(); !text.empty())
     all.push_back(machine.name + " has printed text without a line end, so nobody gets it: " + cut(text, 80));

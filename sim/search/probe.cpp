@@ -185,7 +185,8 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   run.faults.push_back({.trigger = At{isolation}, .action = Isolate{everybody()}, .lasts = restart - isolation});
   if (const auto stop = gentlest_stop(kinds))
     run.faults.push_back({.trigger = At{restart}, .action = *stop, .lasts = Duration::ms(500)});
-  if (kinds.lower_bound(FaultKind::crash) != kinds.end())  // calls are recorded only while a fault waits for one
+  // Calls are recorded only while a fault waits for one.
+  if (node_traits(given).make_calls && kinds.lower_bound(FaultKind::crash) != kinds.end())
     run.faults.push_back(
         {.trigger = When{.kind = Kind::call, .nth = UINT64_MAX, .plus = {}}, .action = HealAll{}, .lasts = {}});
   core::seal(run.group);

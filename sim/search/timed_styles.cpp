@@ -104,10 +104,14 @@ void draw_slow_network(Draft& draft) {
   const Duration timeout = recovers ? std::min(draft.timeout, Duration::ms(400)) : draft.timeout;
   if (random.one_in(4)) network.loss_ppm = random.ppm(30'000);
   if (random.below(5) < 2) return;
-  network.latency = {
-      Latency::Shape::exponential, std::min(random.span(timeout / 10, timeout / 4), Duration::ms(400)), {}};
-  if (random.one_in(3)) network.latency = {Latency::Shape::lognormal, network.latency.a / 20, timeout * 2};
-  network.reorder_ppm = 1'000'000;
+  Latency latency{Latency::Shape::exponential, std::min(random.span(timeout / 10, timeout / 4), Duration::ms(400)), {}};
+  if (random.one_in(3)) latency = {Latency::Shape::lognormal, latency.a / 20, timeout * 2};
+  LinkPatch slow;
+  slow.latency = latency;
+  slow.reorder_ppm = 1'000'000;
+  // No timeout can promise a leader at a given moment on such links. As a fault, they end with the others.
+  if (draft.out.expect.final_leader) return draft.add(At{}, LinkFault{everybody(), everybody(), slow});
+  slow.apply_to(network);
 }
 
 // Of any nodes, even all.

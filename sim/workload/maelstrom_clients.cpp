@@ -127,7 +127,8 @@ void MaelstromClients::ask(core::Instant now, Output& out) {
 
 core::Instant MaelstromClients::next_ask() const {
   if (!begun_) return next_operation_;
-  if (free_clients().empty()) return core::Instant::never();
+  if (std::ranges::none_of(clients_, [this](const Client& client) { return is_free(client); }))
+    return core::Instant::never();
   const auto planned = next_planned();
   const core::Instant planned_at = planned == planned_.end() ? core::Instant::never() : planned->at;
   const core::Instant of_test = plan_.requests.empty() ? next_operation_ : std::max(next_operation_, planned_at);
@@ -139,11 +140,12 @@ core::Instant MaelstromClients::next_ask() const {
 std::vector<std::size_t> MaelstromClients::free_clients() const {
   std::vector<std::size_t> free;
   for (std::size_t i = 0; i < clients_.size(); ++i)
-    if (!clients_[i].busy && !clients_[i].done && setup_.ready(clients_[i].node)) free.push_back(i);
+    if (is_free(clients_[i])) free.push_back(i);
   return free;
 }
 
 std::vector<PlannedRequest>::const_iterator MaelstromClients::next_planned() const {
+  if (planned_.empty()) return planned_.end();
   const std::vector<std::size_t> free = free_clients();
   return std::find_if(planned_.begin(), planned_.end(), [&](const PlannedRequest& request) {
     return std::any_of(free.begin(), free.end(), [&](std::size_t i) { return clients_[i].node == request.node; });

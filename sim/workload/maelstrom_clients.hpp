@@ -73,6 +73,9 @@ class MaelstromClients final : public sim::Outside {
   void ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out);
   void ask_planned(core::Instant now, Output& out);
   [[nodiscard]] core::Instant next_ask() const;
+  [[nodiscard]] bool is_free(const Client& client) const {
+    return !client.busy && !client.done && setup_.ready(client.node);
+  }
   [[nodiscard]] std::vector<std::size_t> free_clients() const;
   // The first request in planned_ whose node has a free client.
   [[nodiscard]] std::vector<PlannedRequest>::const_iterator next_planned() const;

@@ -126,7 +126,9 @@ std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& 
     if (expectation.held) continue;
     out.push_back(without_threads("expect " + expectation.name, std::min(expectation.evidence.at, outcome.end),
                                   expectation.detail));
-    if (!node_traits(scenario).use_sockets) out.back().threads = threads_of(expectation.evidence, graph, scenario);
+    const bool names_events = !expectation.evidence.events.empty();
+    if (!node_traits(scenario).are_observed || names_events)
+      out.back().threads = threads_of(expectation.evidence, graph, scenario);
     if (node_traits(scenario).are_observed && expectation.name == "leader_within")
       out.back().at = leader_overdue_at(scenario, outcome);
     if (node_traits(scenario).are_observed && expectation.name != "faults")

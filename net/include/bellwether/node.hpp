@@ -177,7 +177,7 @@ class Writer {
   void open(char bracket) { text_ += bracket; }
   void close(char bracket) {
     if (text_.back() == ',') text_.pop_back();
-    raw({&bracket, 1});
+    text_ += {bracket, ','};
   }
   std::string take() {
     text_.pop_back();
@@ -188,8 +188,11 @@ class Writer {
   void raw(std::string_view part) { text_.append(part).push_back(','); }
   void quoted(std::string_view text) {
     constexpr std::string_view kHex = "0123456789abcdef";
+    const auto is_plain = [](unsigned char one) { return one >= ' ' && one != '"' && one != '\\'; };
+    const auto plain = static_cast<std::size_t>(std::ranges::find_if_not(text, is_plain) - text.begin());
     text_ += '"';
-    for (const char one : text) {
+    text_ += text.substr(0, plain);
+    for (const char one : text.substr(plain)) {
       const auto code = static_cast<unsigned char>(one);
       if (one == '"' || one == '\\') text_ += '\\';
       if (code < ' ')
@@ -197,7 +200,7 @@ class Writer {
       else
         text_ += one;
     }
-    raw("\"");
+    text_ += "\",";
   }
 
   std::string text_;

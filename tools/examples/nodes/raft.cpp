@@ -1,5 +1,5 @@
-// Raft (Ongaro and Ousterhout, 2014) as a key-value store, with its term, vote and log on disk. It has no snapshots and
-// no changes of membership, and reads go through the log.
+// Raft (Ongaro and Ousterhout, 2014) as a key-value store, with its term, vote and log on disk. Reads go through the
+// log. It has no snapshots, no changes of membership, and no sessions: a duplicated request is applied twice.
 #include <bellwether/node.hpp>
 #include <set>
 
@@ -53,7 +53,7 @@ class Raft : public Node {
   }
 
   void on_message(NodeId /*from*/, const Request& request) {
-    if (leader_ != self() || std::ranges::count(entries_, request, &Entry::request) > 0) return;
+    if (leader_ != self()) return;
     put(last_index() + 1, {term_, request});
     replicate();
     advance_commit();
