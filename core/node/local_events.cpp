@@ -1,5 +1,6 @@
 #include "core/node/local_events.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <utility>
 
@@ -60,7 +61,9 @@ void LocalEvents::on_heard_again(const Context& c) {
 // might never be empty again. A large event is not repeated while it, or the answer to it, is on its way.
 void LocalEvents::on_timer(const Context& c, Member next_hop) {
   if (outbox_.empty()) return outbox_.repeat.stop();
-  const bool large = c.large.awaits_answer(next_hop, c.now);
+  const auto is_large_event = [](const EventRef& event) { return is_large(*event); };
+  const bool large = c.large.is_sending(next_hop) ||
+                     (c.large.awaits_answer(next_hop, c.now) && std::ranges::any_of(outbox_.pending(), is_large_event));
   if (large && is_large(*outbox_.pending().front())) {
     outbox_.repeat.restart(c.now, outbox_.repeat.wait);
     return c.timers.set(Timer::submit, outbox_.repeat.due);

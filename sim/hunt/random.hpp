@@ -1,6 +1,7 @@
 // Random values in the forms that random scenarios need.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 
@@ -22,8 +23,9 @@ class Random {
   std::uint32_t ppm(std::uint32_t most) { return static_cast<std::uint32_t>(below(most + std::uint64_t{1})); }
   // Whole milliseconds, both included.
   core::Duration ms(std::int64_t least, std::int64_t most) { return core::Duration::ms(between(least, most)); }
+  // `most` often follows from a timer, which may be shorter than `least`.
   core::Duration span(core::Duration least, core::Duration most) {
-    return ms(least.ns / 1'000'000, most.ns / 1'000'000);
+    return ms(least.ns / 1'000'000, std::max(least, most).ns / 1'000'000);
   }
   template <class T, std::size_t n>
   T pick(const std::array<T, n>& choices) {

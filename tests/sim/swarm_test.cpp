@@ -275,3 +275,9 @@ TEST_CASE("a quarter has emergency dispatch, and most of these must complete all
   CHECK(completed > with / 2);
   CHECK(away > with / 6);
 }
+
+TEST_CASE("a timer of less than 10 ms gives no negative latency") {
+  const sim::Scenario scenario = sim::swarm(880'037'278);
+  REQUIRE(scenario.group.timing.answer_timeout < core::Duration::ms(10));
+  CHECK(std::get<sim::LinkFault>(scenario.faults.front().action).patch.latency->b > core::Duration{});
+}
