@@ -43,7 +43,9 @@ LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const core::Conf
     if (component.members.has(leader)) highest = component.highest;
   }
   const bool held = names_right(wanted, leader, leader, highest);
-  return {held, Names{group}.of(leader) + " leads", held ? "" : wrong_leader(wanted, leader, group)};
+  const Member meant = wanted.who == Expect::FinalLeader::Who::highest ? highest : wanted.member;
+  const std::string instead = held || meant == kNobody || leader == kNobody ? "" : ", not " + Names{group}.of(meant);
+  return {held, Names{group}.of(leader) + " leads" + instead, held ? "" : wrong_leader(wanted, leader, group)};
 }
 
 }  // namespace

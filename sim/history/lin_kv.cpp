@@ -103,6 +103,16 @@ class KvChecker {
     return last;
   }
 
+  // The place of the last read that had seen another value when the operation began.
+  static std::optional<std::size_t> other_read_before(const KeyHistory& of_key, const RegisterOperation& operation) {
+    for (std::size_t i = of_key.operations.size(); i-- > 0;) {
+      const RegisterOperation& each = of_key.operations[i];
+      if (each.type == RegisterOperation::Type::read && each.end < operation.begin && each.from != operation.from)
+        return of_key.places[i];
+    }
+    return std::nullopt;
+  }
+
   // Something can have written the value after `since` and before `until`.
   static bool written_between(const KeyHistory& of_key, std::uint32_t value, core::Instant since, core::Instant until) {
     return std::any_of(of_key.operations.begin(), of_key.operations.end(), [&](const RegisterOperation& each) {
@@ -130,6 +140,9 @@ class KvChecker {
     } else {
       reason = "but no order of the operations before explains that: those that were answered leave " +
                any_of(result.possible);
+      if (const auto read = other_read_before(of_key, wrong);
+          read && overwritten && wrong.from == of_key.operations[last].to)
+        operations.push_back(*read);
     }
     found_.add("not-linearizable", describe(key, of_key.places[result.operation], wrong) + ", " + reason,
                std::move(operations));

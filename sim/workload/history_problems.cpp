@@ -14,9 +14,11 @@ namespace {
 
 // `which`: "no operation succeeded, so the test says nothing".
 sim::Outside::Problem nothing_answered(const std::string& which, const Operation& first) {
+  const bool unsupported = first.answer.is_object() && first.answer.value("code", Json()) == 10;
   return {.rule = "nothing-answered",
           .detail = which + "; the first one, " + body_text(first.request) + " at " + sim::in_seconds(first.begin) +
-                    ", got " + (first.answer.is_null() ? "no answer" : body_text(first.answer)),
+                    ", got " + (first.answer.is_null() ? "no answer" : body_text(first.answer)) +
+                    (unsupported ? ". If that is intended, set `expect: {tolerated: [nothing-answered]}`" : ""),
           .node = first.node,
           .requests = {core::EventId::asked_by(first.client, first.msg_id)}};
 }

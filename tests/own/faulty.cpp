@@ -33,6 +33,8 @@ const All kAll{{INT64_MIN, UINT64_MAX, 1.5e-300, 3ms},
                {true, false},
                {R"([{"]":null},1])"}};
 
+int restarts = 0;
+
 struct Faulty : Node {
   void on_start() override {
     log("starts with ", random(1000), ' ', arguments());
@@ -51,6 +53,7 @@ struct Faulty : Node {
   void on_request(const Request& request) override { reply(request, "echo", request.get<Json>("echo")); }
 
   void make_mistake(const std::string& name) {
+    if (name == "global") ++restarts;
     if (name == "null") *nowhere = 1;
     if (name == "abort") std::abort();
     if (name == "terminate") std::terminate();

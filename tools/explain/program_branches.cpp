@@ -121,6 +121,25 @@ class ProgramBranches {
     return branch;
   }
 
+  // Before the evidence, or else before the last line of a node that a command names. Of repeated ones, only the
+  // newest.
+  [[nodiscard]] Branch last_messages(const std::vector<RecordIndex>& evidence) const {
+    constexpr std::size_t kMost = 20;
+    const auto is_line = [&](const Record& r) {
+      return r.kind == Kind::log &&
+             graph_.at(violation_).more->detail.find(scenario_.group.members[r.node].name) != std::string::npos;
+    };
+    const bool of_command = graph_.at(violation_).more->text == sim::kCommandRule;
+    const RecordIndex until = !evidence.empty() ? evidence.back() : of_command ? graph_.last(is_line, end_) : end_;
+    Branch branch{"The last messages that arrived", kNoRecord, {}};
+    std::set<std::tuple<core::Member, core::Member, std::string>> seen;
+    for (RecordIndex index = std::min(until, end_); index-- > 0 && seen.size() < kMost;)
+      if (const Record& r = graph_.at(index);
+          r.kind == Kind::recv && r.more != nullptr && seen.emplace(r.peer, r.node, r.more->fact).second)
+        branch.records.insert(index);
+    return branch;
+  }
+
  private:
   // Of the nodes that lead.
   [[nodiscard]] std::vector<RecordIndex> claims() const {
@@ -147,6 +166,8 @@ std::vector<Branch> program_branches(const CausalGraph& graph, RecordIndex viola
   const ProgramBranches finder{graph, violation, at, scenario};
   std::vector<Branch> branches{finder.disturbances(), finder.message_faults()};
   const std::vector<RecordIndex> evidence = finder.evidence();
+  if (!node_traits(scenario).use_sockets && violation != kNoRecord && graph.at(violation).more->requests.empty())
+    branches.push_back(finder.last_messages(evidence));
   std::map<core::Member, RecordIndex> told_until;
   for (const RecordIndex index : evidence)
     branches.push_back(finder.before(index, std::exchange(told_until[graph.at(index).node], index)));

@@ -5,15 +5,13 @@
 #include <set>
 
 #include "sim/check/names.hpp"
-#include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
 #include "tools/explain/step_text.hpp"
 
 namespace tools {
 namespace {
 
-constexpr std::size_t kMostOfAKind = 4;   // of lost messages, faults and so on
-constexpr std::size_t kMostQuoted = 120;  // characters of JSON
+constexpr std::size_t kMostOfAKind = 4;  // of lost messages, faults and so on
 
 class RequestSteps {
  public:
@@ -59,11 +57,7 @@ class RequestSteps {
   }
 
   [[nodiscard]] ExplanationStep step_of(RecordIndex index) const {
-    const core::Record& record = graph_.at(index);
-    const bool has_body =
-        core::is_about_message(record.kind) && record.more != nullptr && !node_traits(scenario_).use_sockets;
-    const std::string body = has_body ? "; it is " + cut(record.more->fact, kMostQuoted) : "";
-    return {record.at, StepText{graph_, scenario_}.of(index) + body, false, index};
+    return {graph_.at(index).at, StepText{graph_, scenario_}.of(index), false, index};
   }
 
   // From the answer backwards: the last message that its node got, the last one that the sender had got, and so on.

@@ -4,6 +4,7 @@
 
 #include "core/json/json.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/text/excerpt.hpp"
 #include "tools/explain/causes.hpp"
 
 namespace tools {
@@ -19,9 +20,12 @@ std::string StepText::of(RecordIndex index) const {
   const RecordIndex sent = graph_.sent(index);
   if (record.kind == Kind::recv && record.type == core::MessageType::promise && sent != kNoRecord)
     fields["promised"] = graph_.at(sent).epoch;
-  return record_text(fields) + (node_traits(scenario_).serve_requests && graph_.is_duplicate(index)
-                                    ? ", a duplicate made by the network"
-                                    : "");
+  std::string text = record_text(fields);
+  if (!node_traits(scenario_).serve_requests) return text;
+  if (graph_.is_duplicate(index)) text += ", a duplicate made by the network";
+  if (core::is_about_message(record.kind) && record.more != nullptr && !node_traits(scenario_).use_sockets)
+    text += "; it is " + cut(record.more->fact, kMostQuoted);
+  return text;
 }
 
 std::string StepText::of(const std::vector<RecordIndex>& records) const {

@@ -11,6 +11,8 @@
 
 namespace tools {
 
+constexpr std::size_t kMostQuoted = 120;  // characters of JSON
+
 class StepText {
  public:
   // REQUIRES: all arguments outlive it.

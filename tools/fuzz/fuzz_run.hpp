@@ -48,7 +48,7 @@ struct FuzzRun {
 // The signature of a run that gives another digest when it is repeated.
 constexpr const char* kNotDeterministic = "determinism";
 // The note of a run that says nothing about its programs.
-constexpr const char* kTooFewAnswers = "not tested: in some runs the faults left too few answers to judge";
+constexpr const char* kTooFewAnswers = "not tested: in some runs the faults left too few answers or lines to judge";
 
 // The scenario of a run: a random one for this seed, one of the search in programs, or a variation of the given one.
 sim::Scenario scenario_of(const sim::ProgramSearch* search, std::uint64_t seed);

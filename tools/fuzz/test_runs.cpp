@@ -60,7 +60,8 @@ bool may_need_time(const sim::Scenario& scenario, const sim::Failure& failure) {
 // Whether all is delivered shows only after a long idle end, so two of three runs of programs are judged without it.
 std::optional<Drawn> without_idle_end(Drawn drawn, std::uint64_t seed) {
   sim::Scenario& scenario = drawn.scenario;
-  if (node_traits(scenario).use_sockets || !judges_order(*scenario.test) || core::mix64(seed) % 3 == 0)
+  if (node_traits(scenario).use_sockets || !node_traits(scenario).make_calls || !judges_order(*scenario.test) ||
+      core::mix64(seed) % 3 == 0)
     return std::nullopt;
   scenario.duration = std::min(scenario.duration, scenario.test->stop + core::Duration::s(1));
   scenario.expect.delivered_all = false;

@@ -15,6 +15,10 @@ std::vector<std::string> command_of(const sim::TestLoad& test, core::Member node
   return sim::parse_command(test.program[test.program.size() > 1 ? node : 0]).value.value();
 }
 
+std::string text_of(const bellwether::abi::Item& input) {
+  return input.kind == bellwether::abi::Kind::timer ? "a timer" : cut(input.text.copy(), 300);
+}
+
 bool is_utf8(const std::string& text) {
   return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; }) || as_utf8(text) == text;
 }
@@ -75,7 +79,7 @@ void HostedActor::step(core::Instant now, const Item& input, core::Effects& out)
     if (!end || output.kind == Kind::log) carry_out(now, std::move(output), out);
   ended_ = end || all.is_storm(now);
   if (end) return report_end(*end, input, out);
-  if (ended_) stop_node(self_, "message-storm", name_of(self_) + " " + stop_storm(now, input.text.view(), all), out);
+  if (ended_) stop_node(self_, "message-storm", name_of(self_) + " " + stop_storm(now, text_of(input), all), out);
 }
 
 std::optional<std::string> HostedActor::call_handler(core::Instant now, const Item& input) {
@@ -118,7 +122,7 @@ void HostedActor::carry_out(core::Instant now, Output output, core::Effects& out
 }
 
 void HostedActor::report_end(const std::string& why, const Item& input, core::Effects& out) {
-  std::string occasion = input.kind == Kind::timer ? "a timer" : cut(input.text.copy(), 300);
+  std::string occasion = text_of(input);
   if (input.kind == Kind::message) occasion += " from " + name_of(static_cast<core::Member>(input.peer));
   core::Details details{
       .text = "program-ended", .detail = name_of(self_) + " " + why + "\n  It was handling " + occasion, .fact = why};

@@ -7,6 +7,7 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/hosted/hosted_actor.hpp"
+#include "tools/hosted/node_binary.hpp"
 
 namespace tools {
 namespace {
@@ -53,6 +54,10 @@ class HostedNodes final : public ProgramComputers {
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())
       notes.push_back(sim::untested(list_text(names) +
                                     ", since a shared object has no files, threads or date; build it as a program"));
+    if (globals_have_changed())
+      run_.output.warn(
+          "a node has written to a global or static variable, which all nodes and runs share; unless it is a constant, "
+          "results may not be repeatable. Make it a member, or build the node as a program");
     return notes;
   }
 

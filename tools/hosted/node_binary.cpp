@@ -1,10 +1,15 @@
 #include "tools/hosted/node_binary.hpp"
 
 #include <dlfcn.h>
+#include <link.h>
 
+#include <bit>
 #include <filesystem>
 #include <fstream>
+#include <map>
+#include <mutex>
 #include <set>
+#include <span>
 #include <sstream>
 
 #include "core/base/bad_input.hpp"
@@ -31,7 +36,31 @@ std::string leader_pattern_of(const std::string& path) {
   return plain ? "^I lead$" : "";
 }
 
+std::mutex segments_mutex;
+std::map<const char*, std::string> first_contents;  // of writable segments, by their address
+
+void remember_globals(std::string path) {
+  const auto visit = [](dl_phdr_info* object, std::size_t /*size*/, void* wanted) {
+    if (*static_cast<std::string*>(wanted) != object->dlpi_name) return 0;
+    for (const auto& segment : std::span{object->dlpi_phdr, object->dlpi_phnum}) {
+      const auto* begin = std::bit_cast<const char*>(object->dlpi_addr + segment.p_vaddr);
+      if (segment.p_type == PT_LOAD && (segment.p_flags & PF_W) != 0)
+        first_contents.try_emplace(begin, begin, segment.p_memsz);
+    }
+    return 1;
+  };
+  const std::scoped_lock lock{segments_mutex};
+  dl_iterate_phdr(visit, &path);
+}
+
 }  // namespace
+
+bool globals_have_changed() {
+  const std::scoped_lock lock{segments_mutex};
+  return std::ranges::any_of(first_contents, [](const auto& segment) {
+    return std::string_view{segment.first, segment.second.size()} != segment.second;
+  });
+}
 
 const bellwether::abi::Entry& load_node(const std::string& path) {
   void* const object = dlopen(path.c_str(), RTLD_NOW);
@@ -49,7 +78,10 @@ void inspect_programs(sim::Scenario& scenario) {
   for (const std::string& path : paths) {
     if (path.ends_with(".so") != scenario.test->in_process)
       throw BadInput("program: either all nodes are shared objects, or none; build the others in the same way");
-    if (scenario.test->in_process) load_node(path);
+    if (scenario.test->in_process) {
+      load_node(path);
+      remember_globals(path);
+    }
     if (observes_leaders(scenario)) continue;
     observe.leader = leader_pattern_of(path);
     observe.implied_roles = observes_leaders(scenario);

@@ -238,15 +238,16 @@ class TestLauncher final : public sim::ProgramLauncher {
 };
 
 void attach(sim::Scenario& scenario, const std::string& program, const TestOptions& options) {
-  constexpr const char* kNoTest = "has no test for the program; add one to its workload, as in {test: broadcast}";
-  if (!scenario.test && !program.empty()) throw BadInput(kNoTest);
+  const std::string no_test = "has no test for the program; add one to its workload, as in {test: broadcast}";
+  if (!scenario.test && !program.empty()) throw BadInput(no_test);
   if (const std::string problem = has_clients(scenario) ? plan_of(scenario).problem() : ""; !problem.empty())
     throw BadInput(problem);
   complete_commands(scenario, program);
   if (!scenario.expect.command.empty()) attach_command(scenario, options.mode);
   if (!scenario.test) return;
   scenario.servers ? check_servers(scenario) : inspect_programs(scenario);
-  if (!has_clients(scenario) && !node_traits(scenario).are_observed) throw BadInput(kNoTest);
+  if (!has_clients(scenario) && !node_traits(scenario).are_observed)
+    throw BadInput(no_test + ", or rules under `observe`, or `expect.command`");
   scenario.test->launcher = std::make_shared<TestLauncher>(options);
 }
 

@@ -13,6 +13,7 @@
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/status_line.hpp"
 #include "tools/base/terminal.hpp"
+#include "tools/maelstrom/judging_command.hpp"
 #include "tools/replay/replay_report.hpp"
 
 namespace tools {
@@ -95,6 +96,7 @@ void replay_group(const std::vector<RecordedRun>& runs, const std::string& folde
   OutputFile file(group.out);
   file.write(scenario_yaml(scenario, comment_on(runs, group.rebuilt.has_messages)));
   file.commit();
+  if (!scenario.expect.command.empty()) attach_command(scenario, Mode::sim);
   RunSummarySink summary(scenario.group.size());
   std::vector<core::RecordSink*> sinks{&summary};
   group.result = run_job({&scenario, scenario.seed}, sinks);

@@ -66,7 +66,8 @@ Json program() {
   const Json command = schema_of(format::Text{});
   return value(
       "The nodes are programs of yours: a command line for all, or a list with one for each node. Relative paths count "
-      "from the folder of this file. The workload then has a `test`. With `server` it is the adapter, which may also "
+      "from the folder of this file. One that ends in .so is a node in C++. With `server` it is the adapter, which may "
+      "also "
       "be a map with a command line for each type of request.",
       {{"anyOf", {command, array_of(command, 1, 10'000), {{"type", "object"}, {"additionalProperties", command}}}}},
       "python3 mine.py, ./mine --fast");
