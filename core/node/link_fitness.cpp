@@ -257,6 +257,9 @@ std::optional<Challenge> LinkFitness::on_probe_ack(const Context& c, Member from
     return std::nullopt;
   }
   if (demand.probes == 1) {
+    // Beside a leader whose pace may be due to loss, it would pass, and then claim in vain again.
+    const bool too_far = time > claim_timeout(c.config.timing) && time <= slow_pace(c.config);
+    if (unfit_ && too_far && challenge_ == Challenge::match) return std::nullopt;
     begin_full_trial(c, demand.limit, time);
     return std::nullopt;
   }
