@@ -25,6 +25,13 @@ void ElectionTimes::on_change(const QuorumChange& change, Instant at) {
     if (change.formed || turns_slow || (comes_or_goes ? !fails_often(node, at) : change.lost.has(node)))
       allow_replacement(node, at);
   });
+  // A leader that fails just as it steps down has told nobody, so its followers still have to notice.
+  change.left.minus(quorum_.candidates()).each([&](std::size_t i) {
+    const auto follows = [&](std::size_t member) {
+      return quorum_.sources().leadership.followed_by(static_cast<Member>(member)) == i;
+    };
+    if (quorum_.members().any(follows) && !fails_often(static_cast<Member>(i), at)) allow_election(at);
+  });
   // Once the slow nodes are well again, at most an election is left.
   slow_ = slow_.minus(quorum_.members());
   if (slow_.count() == 0) slow_node_until_ = std::min(slow_node_until_, at + quorum_.limits().of_election());

@@ -5,6 +5,8 @@
 namespace sim {
 namespace {
 
+constexpr std::uint64_t kLarge = 64'000;  // bytes
+
 std::uint64_t largest_event(const Scenario& scenario) {
   std::uint64_t largest = 0;
   for (const PlannedEvent& event : scenario.events) largest = std::max<std::uint64_t>(largest, event.size);
@@ -31,7 +33,9 @@ void Fitness::on_state(const core::Record& record) {
     ticked_ = record.at;
   }
   delivered_ = std::max(delivered_, record.seq);
-  if (record.seq <= before_tick_) lagged_[record.node] = record.at;
+  // A large named event has filled the links until now, also if no other node had it earlier.
+  const bool was_large = largest_event_ > kLarge && Volume::of(record).bytes > kLarge;
+  if (record.seq <= before_tick_ || was_large) lagged_[record.node] = record.at;
 }
 
 EventIndex Fitness::deliverable(Member member, core::Instant by, EventIndex last) const {
@@ -63,7 +67,6 @@ core::Instant Fitness::lagged_at(Member member, core::Instant settled, core::Ins
 }
 
 Duration Fitness::transfer_time(Member leader) const {
-  constexpr std::uint64_t kLarge = 64'000;
   std::uint64_t bandwidth = scenario_.network.bits_per_second;
   if (largest_event_ > kLarge && troubled_.has(leader))
     bandwidth = std::min(bandwidth, worst_link_of(leader).bits_per_second);

@@ -42,6 +42,13 @@ TEST_CASE("history: a register, with and without keys") {
   CHECK(Judged{keyed + operation("read", R"(["x", null])", R"(["x", null])"), "lin-kv"}.code == 1);
 }
 
+TEST_CASE("history: a read of an old value is shown with the read that has seen a newer one") {
+  const std::string writes = operation("write", "1", "1") + entry(7, "invoke", "write", "2");
+  const std::string reads =
+      entry(8, "invoke", "read", "null") + entry(8, "ok", "read", "2") + operation("read", "null", "1");
+  CHECK(has(Judged{writes + reads, "lin-kv"}.read("out"), "process 8"));
+}
+
 TEST_CASE("history: fail had no effect, info may have one, and a named refusal is an answer") {
   const std::string read = operation("read", "null", "1");
   CHECK(Judged{operation("write", "1", "1", "fail") + read, "lin-kv"}.code == 1);
