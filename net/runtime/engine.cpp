@@ -2,6 +2,7 @@
 
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <span>
 #include <utility>
 
 namespace net {
@@ -14,6 +15,8 @@ Engine::Engine(asio::io_context& io, const Options& options, core::PersistentSta
     : io_{io},
       codec_{options.config, options.group},
       form_{options.form},
+      in_order_{options.in_order},
+      snapshots_wait_{options.snapshots_wait},
       dependencies_{dependencies},
       node_{options.config, options.self, std::move(durable), options.rng},
       self_{options.self},
@@ -65,7 +68,7 @@ void Engine::send_early() {
       next_.effects.messages()[effect.index].number = number_++;
       next_.numbered = effect.index + 1;
     }
-    if (effect.after != core::After::nothing) continue;
+    if (waits(effect)) continue;
     any = true;
     if (sends)
       dependencies_.transport.send(effect.to, next_.effects.messages()[effect.index], written(next_, effect.index));
@@ -79,19 +82,35 @@ void Engine::begin_batch() {
   executing_.effects.clear();
   executing_.written.clear();
   executing_.early = executing_.numbered = 0;
+  executing_.handed = executing_.stored = 0;
   std::swap(executing_, next_);
   if (dependencies_.observer != nullptr) dependencies_.observer->begin_outputs();
-  if (!disk_ || executing_.effects.persists().empty()) return finish_batch();
+  write_part();
+}
+
+// A part is the rest of the batch, up to a snapshot that waits.
+void Engine::write_part() {
+  const std::span persists{executing_.effects.persists()};
+  const std::size_t first = executing_.stored;
+  std::size_t end = executing_.handed;
+  for (; end < executing_.effects.list().size(); ++end) {
+    if (executing_.effects.list()[end].kind != core::Effect::Kind::persist) continue;
+    const bool is_snapshot = std::holds_alternative<core::SnapshotTaken>(persists[executing_.stored]);
+    if (is_snapshot && snapshots_wait_ && end > executing_.handed) break;
+    ++executing_.stored;
+  }
+  if (!disk_ || executing_.stored == first) return finish_part(end);
   writing_ = true;
-  disk_->write(executing_.effects.persists(), lifetime_.guard([this] {
+  disk_->write(persists.subspan(first, executing_.stored - first), lifetime_.guard([this, end] {
     writing_ = false;
-    if (!stopped_) finish_batch();
+    if (!stopped_) finish_part(end);
   }));
 }
 
-void Engine::finish_batch() {
-  hand_over_all();
-  if (dependencies_.observer != nullptr) dependencies_.observer->flush();
+void Engine::finish_part(std::size_t end) {
+  if (dependencies_.observer != nullptr && executing_.handed == 0) show_outputs(*dependencies_.observer);
+  hand_over_until(end);
+  if (!stopped_ && end < executing_.effects.list().size()) return write_part();
   send_commands();
   dependencies_.transport.flush();
   if (stopped_) return stop();
@@ -99,28 +118,36 @@ void Engine::finish_batch() {
   if (!next_.effects.list().empty()) schedule();
 }
 
+// Before they are handed over, so that the recording of a process that is killed meanwhile has the batch.
+void Engine::show_outputs(EngineObserver& observer) {
+  using Kind = core::Effect::Kind;
+  core::Effects& effects = executing_.effects;
+  for (const core::Effect& effect : effects.list()) {
+    if (effect.kind == Kind::send)
+      observer.on_send(effect.to, effects.messages()[effect.index], written(executing_, effect.index));
+    if (effect.kind == Kind::command) observer.on_command(effects.commands()[effect.index]);
+    if (effect.kind == Kind::persist) observer.on_persist(effects.persists()[effect.index]);
+    if (effect.kind != Kind::fact) continue;
+    observer.on_record(effects.facts()[effect.index]);
+    if (effects.facts()[effect.index].kind == core::Kind::crash) break;
+  }
+  observer.flush();
+}
+
 // Hands over records and messages in their order. Messages are only queued: they leave with the transport's flush().
-void Engine::hand_over_all() {
-  for (const core::Effect& effect : executing_.effects.list()) {
-    if (stopped_) return;
+void Engine::hand_over_until(std::size_t end) {
+  for (; executing_.handed < end && !stopped_; ++executing_.handed) {
+    const core::Effect& effect = executing_.effects.list()[executing_.handed];
     if (effect.kind == core::Effect::Kind::send) send(effect);
     if (effect.kind == core::Effect::Kind::fact) hand_over(effect);
-    if (effect.kind == core::Effect::Kind::command) hand_over(executing_.effects.commands()[effect.index]);
-    if (effect.kind == core::Effect::Kind::persist && dependencies_.observer != nullptr)
-      dependencies_.observer->on_persist(executing_.effects.persists()[effect.index]);
+    if (effect.kind == core::Effect::Kind::command) ++commands_;
   }
 }
 
 void Engine::hand_over(const core::Effect& fact) {
   const core::Record& record = executing_.effects.facts()[fact.index];
-  if (dependencies_.observer != nullptr) dependencies_.observer->on_record(record);
-  if (fact.after == core::After::writes) dependencies_.records.on(record);
+  if (waits(fact)) dependencies_.records.on(record);
   if (record.kind == core::Kind::crash) stopped_ = true;
-}
-
-void Engine::hand_over(const core::DeviceCommand& command) {
-  if (dependencies_.observer != nullptr) dependencies_.observer->on_command(command);
-  ++commands_;
 }
 
 void Engine::send_commands() {
@@ -131,12 +158,9 @@ void Engine::send_commands() {
 
 void Engine::send(const core::Effect& effect) {
   core::Message& message = executing_.effects.messages()[effect.index];
-  const bool own = effect.to == self_;
-  if (dependencies_.observer != nullptr)
-    dependencies_.observer->on_send(effect.to, message, written(executing_, effect.index));
-  if (own)
+  if (effect.to == self_)
     own_messages_.push_back(std::move(message));
-  else if (effect.after == core::After::writes)
+  else if (waits(effect))
     dependencies_.transport.send(effect.to, message, written(executing_, effect.index));
 }
 

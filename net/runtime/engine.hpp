@@ -42,6 +42,8 @@ class Engine final : public MessageHandler {
     Form form = Form::binary;
     core::Rng rng{};
     std::uint64_t first_number = 0;  // number of its first message
+    bool in_order = false;           // no effect leaves before the write of its batch, so none overtakes another
+    bool snapshots_wait = false;     // a snapshot is written only when the deliveries in it have been handed over
   };
   // What the node uses; all outlive the engine.
   struct Dependencies {
@@ -78,18 +80,24 @@ class Engine final : public MessageHandler {
   struct Batch {
     core::Effects effects;
     std::size_t early = 0;             // of the effects before this index, those that need not wait have left
+    std::size_t handed = 0;            // the effects before this index are handed over
+    std::size_t stored = 0;            // the records before this index have gone to the disk
     std::uint32_t numbered = 0;        // the messages before this index have their numbers
     std::vector<std::string> written;  // by message: encoded; empty: not yet
   };
 
   void schedule();
   void execute();
+  [[nodiscard]] bool waits(const core::Effect& effect) const {
+    return in_order_ || effect.after == core::After::writes;
+  }
   void send_early();
   void begin_batch();
-  void finish_batch();
-  void hand_over_all();
+  void write_part();
+  void finish_part(std::size_t end);
+  void show_outputs(EngineObserver& observer);
+  void hand_over_until(std::size_t end);
   void hand_over(const core::Effect& fact);
-  void hand_over(const core::DeviceCommand& command);
   void send_commands();
   void send(const core::Effect& effect);
   const std::string& written(Batch& batch, std::uint32_t message);
@@ -98,6 +106,7 @@ class Engine final : public MessageHandler {
   asio::io_context& io_;
   MessageCodec codec_;
   Form form_;
+  bool in_order_, snapshots_wait_;
   Dependencies dependencies_;
   core::Node node_;
   core::Member self_;
