@@ -60,12 +60,12 @@ class Gatherer {
     out_.lanes[{link, static_cast<std::size_t>(message.type)}].push_back(delivery);
   }
 
-  // When processes were killed or left, in the order of time.
+  // When processes were killed or left and so broke their connections, in the order of time.
   [[nodiscard]] std::vector<std::pair<Instant, Member>> deaths() const {
     std::vector<std::pair<Instant, Member>> deaths;
     for (Member member = 0; member < group_.runs().size(); ++member)
       for (const NodeRun& node_run : group_.runs()[member])
-        if (node_run.end == RunEnd::killed || node_run.end == RunEnd::left)
+        if ((node_run.end == RunEnd::killed && !node_run.powered_off) || node_run.end == RunEnd::left)
           deaths.emplace_back(group_.ended(node_run), member);
     std::sort(deaths.begin(), deaths.end());
     return deaths;

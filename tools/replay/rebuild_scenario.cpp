@@ -86,7 +86,7 @@ std::vector<sim::Fault> faults_of(const RecordedGroup& group, const RecordedFaul
     for (std::size_t i = 0; i < runs.size(); ++i) {
       if (runs[i].end != RunEnd::killed) continue;
       const Instant killed = group.ended(runs[i]) + Duration{1};
-      add(faults, killed, sim::Crash{only(member)});
+      add(faults, killed, sim::Crash{.who = only(member), .power_off = runs[i].powered_off});
       if (i + 1 == runs.size()) continue;
       const bool durable = group.config().storage == core::Storage::durable;
       using Disk = sim::DiskFault;

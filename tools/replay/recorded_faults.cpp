@@ -28,6 +28,8 @@ class RecordedFaultReader {
 
   void on_record(const Json& record) {
     const std::string kind = record.at("kind");
+    if (kind == "start" || kind == "restart")
+      out_.starts[{member(record.at("node")), record.at("incarnation").get<std::uint64_t>()}] = at(record);
     if (kind == "crash") ++out_.crashes[member(record.at("node"))];
     if (kind == "pause") paused_[member(record.at("node"))] = at(record);
     if (kind == "resume" || kind == "crash") resume(member(record.at("node")), at(record));
@@ -73,6 +75,8 @@ class RecordedFaultReader {
     const sim::Fault& fault = scenario_.faults[place];
     std::vector<Member> nodes;
     for (const Json& name : record.at("nodes")) nodes.push_back(member(name));
+    if (const auto* crash = std::get_if<sim::Crash>(&fault.action); crash != nullptr && crash->power_off)
+      for (const Member node : nodes) out_.powered_off.emplace(node, out_.crashes[node]);
     sim::Fault one{.trigger = sim::At{at(record) - Instant{}}, .action = fault.action, .lasts = fault.lasts};
     if (!has_effect(one.action, sim::effect::kOnMachine | sim::effect::kDamage)) return;
     *targets_of(one.action).front() = named(nodes);

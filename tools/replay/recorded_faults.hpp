@@ -13,8 +13,10 @@
 namespace tools {
 
 struct RecordedFaults {
-  std::vector<sim::Fault> faults;               // in the order of their beginnings
-  std::map<core::Member, std::size_t> crashes;  // how many of its processes were killed or left
+  std::vector<sim::Fault> faults;                              // in the order of their beginnings
+  std::map<core::Member, std::size_t> crashes;                 // how many of its processes were killed or left
+  std::set<std::pair<core::Member, std::size_t>> powered_off;  // which of them, from 0
+  std::map<std::pair<core::Member, std::uint64_t>, core::Instant> starts;  // by incarnation
   std::set<core::Member> paused_at_end;
   std::vector<std::pair<core::Instant, std::vector<core::Link>>>
       closed;  // each change: since when, and all closed links

@@ -26,18 +26,25 @@ RecordedGroup::RecordedGroup(const std::vector<RecordedRun>& runs, const Recorde
       runs_(runs.front().initial_state.config.size()) {
   for (const RecordedRun& run : runs) runs_[run.initial_state.self].push_back({&run});
   for (auto& of_one : runs_)
-    std::sort(of_one.begin(), of_one.end(), [](const NodeRun& a, const NodeRun& b) {
-      return a.recorded->replayed.begun < b.recorded->replayed.begun;
-    });
+    std::sort(of_one.begin(), of_one.end(), [this](const NodeRun& a, const NodeRun& b) { return begun(a) < begun(b); });
   for (const RecordedRun& run : runs) end_ = std::max(end_, since_start(run.replayed.ended));
   Instant known = end_;
   for (Member member = 0; member < runs_.size(); ++member)
     for (std::size_t place = 0; place < runs_[member].size(); ++place) {
       NodeRun& node_run = runs_[member][place];
       node_run.end = end_of(member, place);
+      node_run.powered_off = powered_off(member, place);
       if (node_run.end == RunEnd::unknown) known = std::min(known, ended(node_run));
     }
   end_ = known;
+}
+
+// Of a process that was killed before its first input, only the trace has a time.
+Instant RecordedGroup::begun(const NodeRun& node_run) const {
+  const RecordedRun& run = *node_run.recorded;
+  const std::pair process{run.initial_state.self, run.initial_state.incarnation};
+  const bool from_trace = run.replayed.inputs == 0 && faults_ != nullptr && faults_->starts.contains(process);
+  return from_trace ? faults_->starts.at(process) : since_start(run.replayed.begun);
 }
 
 RunEnd RecordedGroup::end_of(Member member, std::size_t place) const {
@@ -52,6 +59,20 @@ RunEnd RecordedGroup::end_of(Member member, std::size_t place) const {
   const auto crashes = faults_->crashes.find(member);
   if (crashes != faults_->crashes.end() && place < crashes->second) return RunEnd::killed;
   return falls_silent(member, node_run) ? RunEnd::unknown : RunEnd::still_running;
+}
+
+// The trace alone does not tell: in recordings of some releases, a `power_off` breaks connections.
+bool RecordedGroup::powered_off(Member member, std::size_t place) const {
+  if (faults_ == nullptr || !faults_->powered_off.contains({member, place})) return false;
+  const Instant from = ended(runs_[member][place]);
+  const Instant until = place + 1 < runs_[member].size() ? begun(runs_[member][place + 1]) : Instant::never();
+  const auto tells = [&](const RecordedRun::BrokenConnection& broken) {
+    return broken.peer == member && from <= since_start(broken.at) && since_start(broken.at) < until;
+  };
+  for (const auto& of_one : runs_)
+    for (const NodeRun& peer : of_one)
+      if (std::ranges::any_of(peer.recorded->broken, tells)) return false;
+  return true;
 }
 
 // The recording ends clearly before the others, though a node that is not paused records something in each heartbeat

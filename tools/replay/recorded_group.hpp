@@ -20,6 +20,7 @@ enum class RunEnd : std::uint8_t {
 struct NodeRun {
   const RecordedRun* recorded = nullptr;
   RunEnd end = RunEnd::still_running;
+  bool powered_off = false;  // killed, and no peer was told
 };
 
 class RecordedGroup {
@@ -32,11 +33,9 @@ class RecordedGroup {
   // By member, in the order of time.
   [[nodiscard]] const std::vector<std::vector<NodeRun>>& runs() const { return runs_; }
   [[nodiscard]] core::Instant since_start(core::Instant at) const { return core::Instant{} + (at - origin_); }
-  [[nodiscard]] core::Instant begun(const NodeRun& node_run) const {
-    return since_start(node_run.recorded->replayed.begun);
-  }
+  [[nodiscard]] core::Instant begun(const NodeRun& node_run) const;
   [[nodiscard]] core::Instant ended(const NodeRun& node_run) const {
-    return since_start(node_run.recorded->replayed.ended);
+    return node_run.recorded->replayed.inputs == 0 ? begun(node_run) : since_start(node_run.recorded->replayed.ended);
   }
   // Up to this time all recordings are complete.
   [[nodiscard]] core::Instant end() const { return end_; }
@@ -47,6 +46,7 @@ class RecordedGroup {
 
  private:
   [[nodiscard]] RunEnd end_of(core::Member member, std::size_t place) const;
+  [[nodiscard]] bool powered_off(core::Member member, std::size_t place) const;
   [[nodiscard]] bool falls_silent(core::Member member, const NodeRun& node_run) const;
 
   const core::Config* config_;
