@@ -16,6 +16,7 @@ EmulatedEnvironment::EmulatedEnvironment(const sim::Scenario& scenario, std::uin
 }
 
 void EmulatedEnvironment::update() {
+  log_.wait_for_release();
   for (std::string_view bytes = log_.read_change(position_); !bytes.empty(); bytes = log_.read_change(position_))
     std::visit([&](const auto& change) { apply(change); }, environment_change_from(bytes));
 }

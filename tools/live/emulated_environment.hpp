@@ -21,7 +21,7 @@ class EmulatedEnvironment final : public net::Clock {
   // REQUIRES: scenario and log outlive it.
   EmulatedEnvironment(const sim::Scenario& scenario, std::uint64_t seed, core::Member self, const SharedMemoryLog& log);
 
-  // Applies the new changes in the log. To be called before any other function is used.
+  // Waits while the nodes are held, then applies the new changes. To be called before any other function is used.
   void update();
   // The rate of the node's clock has changed since the last call.
   bool take_clock_change() { return std::exchange(clock_changed_, false); }
@@ -37,6 +37,7 @@ class EmulatedEnvironment final : public net::Clock {
   [[nodiscard]] std::optional<core::Message> forgery_after(const core::Message& message) const {
     return liars_.has(message.from) ? sim::forgery_after(message, self_, scenario_.group) : std::nullopt;
   }
+  [[nodiscard]] bool is_silent(core::Member peer) const { return silent_.has(peer); }
   [[nodiscard]] bool disk_full() const { return disk_.full; }
   [[nodiscard]] bool disk_hangs() const { return disk_.hangs; }
   // How much longer than the real disk the emulated one takes for the next sync.
@@ -47,6 +48,9 @@ class EmulatedEnvironment final : public net::Clock {
   void apply(const ClockChange& change);
   void apply(const DiskChange& change);
   void apply(const LiarChange& change) { change.lies ? liars_.insert(change.member) : liars_.erase(change.member); }
+  void apply(const SilenceChange& change) {
+    change.silent ? silent_.insert(change.member) : silent_.erase(change.member);
+  }
 
   const sim::Scenario& scenario_;
   core::Member self_;
@@ -58,6 +62,7 @@ class EmulatedEnvironment final : public net::Clock {
   sim::Clock clock_;
   DiskChange disk_;
   core::MemberSet liars_{scenario_.group.size()};
+  core::MemberSet silent_{scenario_.group.size()};
   core::Rng disk_rng_;
   std::optional<sim::LatencyTable> usual_, slow_;  // extra latency of a sync; slow_ has precedence
 };

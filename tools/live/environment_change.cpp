@@ -21,6 +21,10 @@ struct PutChange {
   }
   void operator()(const ClockChange& clock) const { out.put(clock.at), out.put(clock.member), out.put(clock.ppm); }
   void operator()(const LiarChange& liar) const { out.put(liar.member), out.put(liar.lies); }
+  void operator()(const SilenceChange& silence) const {
+    out.put(silence.member);
+    out.put(silence.silent);
+  }
   void operator()(const DiskChange& disk) const {
     out.put(disk.member), out.put(disk.full), out.put(disk.hangs), out.put(disk.slow.has_value()),
         out.put(disk.slow.value_or(0));
@@ -37,6 +41,10 @@ struct GetChange {
   }
   void operator()(ClockChange& clock) const { in.get(clock.at), in.get(clock.member), in.get(clock.ppm); }
   void operator()(LiarChange& liar) const { in.get(liar.member), in.get(liar.lies); }
+  void operator()(SilenceChange& silence) const {
+    in.get(silence.member);
+    in.get(silence.silent);
+  }
   void operator()(DiskChange& disk) const {
     bool is_slow = false;
     std::uint32_t fault = 0;
@@ -49,7 +57,8 @@ EnvironmentChange empty_change(std::size_t index) {
   if (index == 0) return sim::LinkChange{};
   if (index == 1) return ClockChange{};
   if (index == 2) return DiskChange{};
-  return LiarChange{};
+  if (index == 3) return LiarChange{};
+  return SilenceChange{};
 }
 
 }  // namespace

@@ -28,8 +28,12 @@ struct LiarChange {
   core::Member member = core::kNobody;
   bool lies = false;
 };
+struct SilenceChange {
+  core::Member member = core::kNobody;
+  bool silent = false;  // its peers do not learn that connections to it break or are refused
+};
 
-using EnvironmentChange = std::variant<sim::LinkChange, ClockChange, DiskChange, LiarChange>;
+using EnvironmentChange = std::variant<sim::LinkChange, ClockChange, DiskChange, LiarChange, SilenceChange>;
 
 std::string to_bytes(const EnvironmentChange& change);
 // REQUIRES: `bytes` were made by to_bytes().

@@ -18,9 +18,11 @@ void LinkLayer::update_environment() {
 
 void LinkLayer::send(core::Member to, const core::Message& message, std::string_view written) {
   update_environment();
-  trace_.sent(message, to, engine_->node().epoch());
-  if (open({self_, to})) return sockets_.send(to, message, written);
-  trace_.dropped(message, {self_, to}, "closed");
+  const bool leaves = open({self_, to});
+  trace_.sent(message, to, engine_->node().epoch(), [&] {
+    if (leaves) sockets_.send(to, message, written);
+  });
+  if (!leaves) trace_.dropped(message, {self_, to}, "closed");
 }
 
 void LinkLayer::on_message(core::Message message, std::string_view) {
@@ -36,7 +38,7 @@ void LinkLayer::on_message(core::Message message, std::string_view) {
 
 void LinkLayer::on_link_down(core::Member peer) {
   update_environment();
-  if (!open({peer, self_})) return;
+  if (!open({peer, self_}) || environment_.is_silent(peer)) return;
   delay_until(environment_.network().latency_from(environment_.run_time(), peer, self_), net::LinkDown{peer});
   deliver_due();
 }
@@ -55,6 +57,7 @@ void LinkLayer::deliver_due() {
 }
 
 void LinkLayer::deliver(const Delayed& due) {
+  update_environment();
   if (const auto* broken = std::get_if<net::LinkDown>(&due.content)) {
     if (open({broken->peer, self_})) engine_->on_link_down(broken->peer);
     return;
@@ -70,9 +73,7 @@ void LinkLayer::set_timer() {
   if (delayed_.empty()) return;
   timer_.expires_at(environment_.machine_time_of(delayed_.top().at));
   timer_.async_wait([this](boost::system::error_code error) {
-    if (error) return;
-    update_environment();
-    deliver_due();
+    if (!error) deliver_due();
   });
 }
 

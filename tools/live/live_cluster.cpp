@@ -116,6 +116,7 @@ void LiveCluster::on_exit(Member member, int status) {
   if (!ended(NodeEnd::left) && !ended(NodeEnd::halted) && !ended(NodeEnd::disk_full))
     problems_.push_back("the process of " + scenario_.group.members[member].name + " ended by itself" +
                         (WIFSIGNALED(status) ? ", by signal " + std::to_string(WTERMSIG(status)) : ""));
+  log_.write_change(to_bytes(SilenceChange{member, false}));
   record_end(member, ended(NodeEnd::left));
 }
 
@@ -129,8 +130,18 @@ void LiveCluster::record_end(Member member, bool left) {
   records_.on(record);
 }
 
-// A power failure that loses unsynced writes needs no work here: a node sends nothing that follows from them.
 void LiveCluster::crash(Member member) {
+  log_.write_change(to_bytes(SilenceChange{member, false}));
+  kill(member);
+}
+
+// The silence outlasts a restart, because a peer may notice the end of the old connection at any later time.
+void LiveCluster::power_off(Member member) {
+  log_.write_change(to_bytes(SilenceChange{member, true}));
+  kill(member);
+}
+
+void LiveCluster::kill(Member member) {
   Node& node = nodes_[member];
   core::check(node.status.state != ProcessState::down, "a node that is down cannot crash");
   node.process.kill();

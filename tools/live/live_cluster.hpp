@@ -30,6 +30,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void poll();
 
   void crash(core::Member member) override;
+  void power_off(core::Member member) override;
   void restart(core::Member member) override;
   void pause(core::Member member) override;
   void resume(core::Member member) override;
@@ -69,6 +70,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void on_lamp_command(const core::LampCommand& command) override;
   void send(core::Member member, const ControlMessage& message);
   void start(core::Member member);
+  void kill(core::Member member);
   void on_exit(core::Member member, int status);
   void record_end(core::Member member, bool left);
   void write_change(const EnvironmentChange& change);

@@ -3,13 +3,16 @@
 #include <chrono>
 #include <filesystem>
 #include <iostream>
+#include <set>
 
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/unplayed.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/run_folder.hpp"
+#include "tools/base/terminal.hpp"
 #include "tools/live/live_run.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
@@ -62,16 +65,38 @@ std::optional<Result> run_live_job(const Job& job, const RunOptions& options,
   }
 }
 
+std::vector<std::string> refusals_of(const sim::Scenario& scenario) {
+  if (!scenario.steps.empty())
+    return {scenario.file + ": live cannot play `steps`, which order every message and timer; use `run`"};
+  std::vector<std::string> refusals;
+  const auto refuse = [&](const sim::Fault& fault, const std::string& rest) {
+    refusals.push_back(scenario.file + ":" + std::to_string(fault.line) + ":1: live " +
+                       std::string{type_of(fault.action).live} + rest);
+  };
+  const bool plays_none = sim::plays_no_fault_live(scenario);
+  for (const sim::Fault& fault : scenario.faults) {
+    const sim::FaultType& type = type_of(fault.action);
+    if (type.live_refuses)
+      refuse(fault, "");
+    else if (plays_none && !type.live.empty())
+      refuse(fault, ", so it cannot play " + std::string{type.name()} + " or any other fault of this file; use `run`");
+  }
+  return refusals;
+}
+
 }  // namespace
 
 void check_playable(const std::vector<sim::Scenario>& scenarios) {
   std::string complaints;
-  for (const sim::Scenario& scenario : scenarios)
-    for (const sim::Fault& fault : scenario.faults)
-      if (const sim::FaultType& type = type_of(fault.action); type.live_refuses)
-        complaints += (complaints.empty() ? "" : "\n") + scenario.file + ":" + std::to_string(fault.line) +
-                      ":1: live " + std::string{type.live};
+  std::set<std::string> warnings;  // the variants of a matrix repeat them
+  for (const sim::Scenario& scenario : scenarios) {
+    if (scenario.test) continue;
+    for (const std::string& refusal : refusals_of(scenario)) complaints += (complaints.empty() ? "" : "\n") + refusal;
+    for (const std::string& what : sim::unplayed_live(scenario))
+      warnings.insert("warning: " + scenario.file + ": " + sim::untested(what) + "\n");
+  }
   if (!complaints.empty()) throw BadInput(complaints);
+  for (const std::string& warning : warnings) print_text(std::cerr, warning);
 }
 
 Runner live_runner(const RunOptions& options) {

@@ -6,7 +6,8 @@
 
 namespace tools {
 
-// Throws BadInput if a scenario has something that only the simulator can do.
+// Throws BadInput if only the simulator can play a scenario, and else warns of what will not be tested. Skips scenarios
+// of programs and servers.
 void check_playable(const std::vector<sim::Scenario>& scenarios);
 
 // REQUIRES: options outlive the runner.

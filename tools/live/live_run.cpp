@@ -9,6 +9,7 @@
 #include "net/record/recording_file_reader.hpp"
 #include "sim/record/recorder.hpp"
 #include "sim/scenario/units.hpp"
+#include "sim/scenario/unplayed.hpp"
 #include "sim/world/fault_injector.hpp"
 #include "sim/world/membership.hpp"
 #include "sim/world/traffic.hpp"
@@ -38,7 +39,7 @@ class LiveRun {
   LiveRun(const LiveRunOptions& options, std::span<core::RecordSink* const> sinks)
       : scenario_{*options.scenario},
         end_{Instant{} + scenario_.duration},
-        log_{scenario_.group.size()},
+        log_{scenario_.group.size(), scenario_.faults.size()},
         network_{scenario_, options.seed},
         recorder_{scenario_, past_, sinks},
         merger_{scenario_.group.size(), log_},
@@ -72,6 +73,7 @@ class LiveRun {
     const std::uint64_t events = recorder_.count(core::Kind::send) + recorder_.count(core::Kind::recv);
     sim::Outcome outcome = recorder_.end(events, problems, workload_.planned_ids());
     auto& notes = outcome.judgement.notes;
+    for (const std::string& what : sim::unplayed_live(scenario_)) notes.push_back(sim::untested(what));
     notes.insert(notes.end(), late_.begin(), late_.end());
     return outcome;
   }
@@ -96,6 +98,7 @@ class LiveRun {
   // Ignores records after the end of the run, as the simulator does.
   void process_records() {
     Due none;
+    bool struck = false;
     while (std::optional<OwnedRecord> next = merger_.next()) {
       if (next->record.at > end_) break;
       past_.next(next->record.at, none);
@@ -104,8 +107,10 @@ class LiveRun {
         const sim::TriggeredFault fired = recorder_.take_triggered();
         note_if_late(next->record.at);
         faults_.on_triggered(fired);
+        struck = true;
       }
     }
+    if (!struck) log_.release(merger_.complete_until());  // the records of a fault may trigger another
     if (merger_.complete_until() >= end_) past_.next(end_, none);
   }
 

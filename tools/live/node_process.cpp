@@ -15,6 +15,7 @@
 #include "net/member/live_node.hpp"
 #include "net/store/recover_store.hpp"
 #include "net/store/sqlite.hpp"
+#include "sim/scenario/unplayed.hpp"
 #include "tools/live/client_gateway.hpp"
 #include "tools/live/control_messages.hpp"
 #include "tools/live/link_layer.hpp"
@@ -94,10 +95,11 @@ class NodeProcess {
       : setting_{setting},
         log_{log},
         connection_{io_, asio::local::stream_protocol(), connection},
-        trace_{setting.self, log},
         environment_{*setting.run.scenario, setting.run.seed, setting.self, log},
         codec_{config_of(setting), setting.run.scenario->name},
         sockets_{io_, codec_, setting.self, setting.addresses, setting.run.form, [](const std::string&) {}},
+        triggers_{*setting.run.scenario, log},
+        trace_{setting.self, log, triggers_, sockets_},
         links_{io_, setting.self, environment_, trace_, sockets_},
         client_gateway_{trace_} {
     load(stored_, setting);
@@ -125,13 +127,16 @@ class NodeProcess {
     return Rng::stream(setting_.run.seed, Purpose::node, {setting_.self, setting_.incarnation});
   }
 
+  // A triggered fault must find the effects in the order of the simulator, where they overtake only a slow write.
   void make_engine() {
     const net::Engine::Options setting{.config = config_of(setting_),
                                        .self = setting_.self,
                                        .group = setting_.run.scenario->name,
                                        .form = setting_.run.form,
                                        .rng = rng(),
-                                       .first_number = net::first_message_number(stored_.incarnation)};
+                                       .first_number = net::first_message_number(stored_.incarnation),
+                                       .in_order = !triggers_.empty() && !sim::syncs_take_time(*setting_.run.scenario),
+                                       .snapshots_wait = !triggers_.empty()};
     node_.emplace(io_, setting, stored_,
                   net::Engine::Dependencies{.transport = links_,
                                             .records = client_gateway_,
@@ -181,10 +186,11 @@ class NodeProcess {
   SharedMemoryLog& log_;
   asio::io_context io_;
   asio::local::stream_protocol::socket connection_;
-  TraceWriter trace_;
   EmulatedEnvironment environment_;
   net::MessageCodec codec_;
   net::Sockets sockets_;
+  TriggerWatch triggers_;
+  TraceWriter trace_;
   LinkLayer links_;
   ClientGateway client_gateway_;
   StoredState stored_;

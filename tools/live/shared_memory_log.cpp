@@ -7,6 +7,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <memory>
 #include <new>
 #include <system_error>
 
@@ -21,6 +22,7 @@ using Length = std::uint32_t;
 
 constexpr std::int64_t kNotPending = INT64_MAX;
 constexpr useconds_t kPauseUs = 500;  // between two looks at a full ring
+constexpr useconds_t kHoldPauseUs = 100;
 
 static_assert(Count::is_always_lock_free, "shared between processes");
 
@@ -47,20 +49,23 @@ struct alignas(64) SharedMemoryLog::Ring {
   }
 };
 
-// The start of the shared memory. The rings follow it, one for each member, then the changes.
+// The start of the shared memory. The rings follow it, one for each member, then the changes, then a count for each
+// fault.
 struct alignas(64) SharedMemoryLog::Shared {
   std::atomic<std::int64_t> origin{0};
-  Count changes{0};  // bytes written
+  std::atomic<std::int64_t> held{0}, released{0};  // run times
+  Count changes{0};                                // bytes written
 };
 
-SharedMemoryLog::SharedMemoryLog(std::size_t members)
-    : members_{members}, size_{sizeof(Shared) + members * sizeof(Ring) + kChangesBytes} {
+SharedMemoryLog::SharedMemoryLog(std::size_t members, std::size_t faults)
+    : members_{members}, size_{sizeof(Shared) + members * sizeof(Ring) + kChangesBytes + faults * sizeof(Count)} {
   void* memory = mmap(nullptr, size_, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (memory == MAP_FAILED)
     throw std::system_error(errno, std::generic_category(), "cannot allocate the shared memory of the live run");
   shared_ = new (memory) Shared;
   for (std::size_t i = 0; i < members; ++i)
     new (reinterpret_cast<Ring*>(shared_ + 1) + i) Ring;  // the memory of its buffer is not touched yet
+  std::uninitialized_value_construct_n(reinterpret_cast<Count*>(changes() + kChangesBytes), faults);
 }
 
 SharedMemoryLog::~SharedMemoryLog() {
@@ -88,7 +93,7 @@ core::Instant SharedMemoryLog::now() const {
 }
 
 core::Instant SharedMemoryLog::begin_record(core::Member member) {
-  ring(member).pending = now().ns;
+  ring(member).pending = now().ns - 1;
   return now();  // not the value above: the reader may have checked `pending` in between
 }
 
@@ -101,7 +106,6 @@ void SharedMemoryLog::write_record(core::Member member, std::string_view record)
   to.copy_in(at, reinterpret_cast<const char*>(&length), sizeof length);
   to.copy_in(at + sizeof length, record.data(), record.size());
   to.written = at + sizeof length + record.size();
-  to.pending = kNotPending;
 }
 
 core::Instant SharedMemoryLog::complete_until(std::span<const core::Member> members) const {
@@ -122,8 +126,26 @@ bool SharedMemoryLog::read_record(core::Member member, std::string& record) {
   return true;
 }
 
-void SharedMemoryLog::abort_record(core::Member member) {
+void SharedMemoryLog::end_record(core::Member member) {
   ring(member).pending = kNotPending;
+}
+
+std::uint64_t SharedMemoryLog::count_for(std::size_t fault) {
+  return ++reinterpret_cast<Count*>(changes() + kChangesBytes)[fault];
+}
+
+void SharedMemoryLog::hold() {
+  std::int64_t held = shared_->held;
+  while (!shared_->held.compare_exchange_weak(held, now().ns)) {  // a plain store could undo a later hold
+  }
+}
+
+void SharedMemoryLog::wait_for_release() const {
+  while (shared_->released < shared_->held) usleep(kHoldPauseUs);
+}
+
+void SharedMemoryLog::release(core::Instant until) {
+  shared_->released = until.ns;
 }
 
 void SharedMemoryLog::write_change(std::string_view change) {

@@ -8,6 +8,8 @@
 //   has every record: up to the earliest `pending`, or, if none is set, up to the time at which it began to check.
 // - Changes: the run writes what faults do to links, clocks and disks (environment_change.hpp). Each node reads the new
 //   ones before it sends or receives a message.
+//
+// A node can also hold all nodes until the run has seen its newest record, which may trigger a fault.
 #pragma once
 
 #include <atomic>
@@ -27,7 +29,7 @@ class SharedMemoryLog {
   static constexpr std::size_t kRingBytes = 8 << 20, kChangesBytes = 4 << 20;
 
   // Throws std::system_error if there is not enough memory.
-  explicit SharedMemoryLog(std::size_t members);
+  SharedMemoryLog(std::size_t members, std::size_t faults);
   ~SharedMemoryLog();
   SharedMemoryLog(const SharedMemoryLog&) = delete;
   SharedMemoryLog& operator=(const SharedMemoryLog&) = delete;
@@ -39,16 +41,23 @@ class SharedMemoryLog {
   [[nodiscard]] core::Instant now() const;
 
   // For a node: begin_record() returns the time for its next record, write_record() writes that record. Waits while the
-  // ring is full.
+  // ring is full. The run does not act on the record before end_record(), which it calls itself for a dead process.
   core::Instant begin_record(core::Member member);
   void write_record(core::Member member, std::string_view record);
+  void end_record(core::Member member);
 
   // For the run: all records of these running members that are older than the result have been written.
   [[nodiscard]] core::Instant complete_until(std::span<const core::Member> members) const;
   // For the run: the member's next record. False: there is none yet.
   bool read_record(core::Member member, std::string& record);
-  // For the run, when the member's process has ended: a record that it had begun will never be written.
-  void abort_record(core::Member member);
+
+  // Counts a record that this fault waits for. Returns how many all nodes have counted.
+  std::uint64_t count_for(std::size_t fault);
+  // From now on wait_for_release() waits, in every process, until the run has released the present time.
+  void hold();
+  void wait_for_release() const;
+  // For the run: all faults that records up to this time trigger have struck.
+  void release(core::Instant until);
 
   void write_change(std::string_view change);
   // The change at this position, which moves on to the next one. Empty: there is none yet.

@@ -20,7 +20,7 @@ void TraceMerger::collect(std::span<const core::Member> running, NodeOutputListe
 }
 
 void TraceMerger::collect_last(core::Member member, NodeOutputListener& listener) {
-  log_.abort_record(member);
+  log_.end_record(member);
   read(member, listener);
 }
 

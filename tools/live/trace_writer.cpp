@@ -40,12 +40,17 @@ void TraceWriter::accepted_before(const core::Event& event) {
   write(submit);
 }
 
-void TraceWriter::sent(const core::Message& message, core::Member to, core::Epoch epoch) {
-  write_message(core::Kind::send, message, to, epoch);
+void TraceWriter::sent(const core::Message& message, core::Member to, core::Epoch epoch,
+                       const std::function<void()>& transmit) {
+  core::Record record{.kind = core::Kind::send, .type = message.type(), .node = self_, .peer = to, .epoch = epoch};
+  record.number = message.number;
+  write(record, transmit);
 }
 
 void TraceWriter::received(const core::Message& message) {
-  write_message(core::Kind::recv, message, message.from, 0);
+  core::Record record{.kind = core::Kind::recv, .type = message.type(), .node = self_, .peer = message.from};
+  record.number = message.number;
+  write(record);
 }
 
 void TraceWriter::dropped(const core::Message& message, core::Link link, const char* reason) {
@@ -56,15 +61,15 @@ void TraceWriter::dropped(const core::Message& message, core::Link link, const c
   write(record);
 }
 
-void TraceWriter::write_message(core::Kind kind, const core::Message& message, core::Member peer, core::Epoch epoch) {
-  core::Record record{.kind = kind, .type = message.type(), .node = self_, .peer = peer, .epoch = epoch};
-  record.number = message.number;
-  write(record);
-}
-
-void TraceWriter::write(core::Record record) {
+void TraceWriter::write(core::Record record, const std::function<void()>& effect) {
   record.at = log_.begin_record(self_);
+  const bool may_trigger = triggers_.count(record);
   log_.write_record(self_, to_bytes(record));
+  if (may_trigger) log_.hold();
+  if (effect) effect();
+  if (may_trigger) sockets_.flush();  // what the trace shows as sent leaves before the fault
+  log_.end_record(self_);
+  log_.wait_for_release();
 }
 
 }  // namespace tools
