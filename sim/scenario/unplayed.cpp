@@ -13,7 +13,7 @@ bool is_left_out_live(const FaultType& type) {
 }
 
 std::string unplayed_action(const Scenario& scenario, const FaultType& type) {
-  const std::string phrase = std::string{type.name()} + ", because `live` " + std::string{type.live};
+  std::string phrase = std::string{type.name()} + ", because `live` " + std::string{type.live};
   if (is_left_out_live(type)) return phrase;
   const bool has_unsynced = scenario.group.storage == core::Storage::durable && syncs_take_time(scenario);
   return !type.live.empty() && has_unsynced ? "the loss of data at " + phrase : "";
