@@ -44,7 +44,8 @@ TEST_CASE("a command line is read as by a shell without variables and patterns")
 }
 
 TEST_CASE("what programs cannot have is refused, with what to do instead") {
-  wrong("program: ./mine\n", "3:10: program: there is no test; add one to the workload, as in {test: broadcast}");
+  wrong("program: python3 mine.py\n",
+        "3:10: program: there is no test; add one to the workload, as in {test: broadcast}, or rules under `observe`");
   wrong("program: [./a, ./b]\nworkload: [{test: echo}]\n",
         "3:10: program: 2 commands for 5 nodes; give one for each, or a single one for all");
   wrong("workload: [{test: brodcast}]\n", "3:19: test: unknown value 'brodcast'; did you mean 'broadcast'?");
@@ -52,12 +53,12 @@ TEST_CASE("what programs cannot have is refused, with what to do instead") {
   wrong("workload: [{test: echo}, {submit: 1/s}]\n",
         "3:27: submit: programs get nothing but the requests of their test; leave this item out");
   wrong(kTest + "expect: {final_leader: n1}\n",
-        "5:10: final_leader: which program leads, if any, is not known here; leave this out");
+        "5:10: final_leader: which program leads, if any, is not known here; add `observe: {leader: PATTERN}`");
   wrong(kTest + "expect: {violations: [lost-brodcast]}\n",
         "5:23: violations: unknown invariant 'lost-brodcast'; did you mean 'lost-broadcast'?");
-  wrong(
-      kTest + "faults: [{at: 5s, isolate: [n1, leader], for: 5s}]\n",
-      "5:33: leader: which program leads, if any, is not known here; name a node, or say random, highest or minority");
+  wrong(kTest + "faults: [{at: 5s, isolate: [n1, leader], for: 5s}]\n",
+        "5:33: leader: which program leads, if any, is not known here; name a node, or say random, highest or "
+        "minority, or add `observe: {leader: PATTERN}`");
   CHECK(simulates_files(good(with_nodes(kTest + "faults: [{at: 5s, disk: {node: n1, fault: torn_write}}]\n"))));
   refused("version: 1\nnodes: [{name: c1}]\nworkload: [{test: echo}]\n",
           "2:8: nodes: 'c1' is the name of a client or service of the test; choose another");

@@ -46,7 +46,7 @@ TEST_CASE("history: a read of an old value is shown with the read that has seen 
   const std::string writes = operation("write", "1", "1") + entry(7, "invoke", "write", "2");
   const std::string reads =
       entry(8, "invoke", "read", "null") + entry(8, "ok", "read", "2") + operation("read", "null", "1");
-  CHECK(has(Judged{writes + reads, "lin-kv"}.read("out"), "process 8"));
+  CHECK(has(Judged{writes + reads, "lin-kv"}.read("out"), "entries 0, 3 and 5"));
 }
 
 TEST_CASE("history: fail had no effect, info may have one, and a named refusal is an answer") {
