@@ -52,6 +52,10 @@ bool PeerTable::has_other_settings(const Context& c, const Message& message) {
 void PeerTable::on_heartbeat(const Context& c, Member from, const Heartbeat& m) {
   links_.set_hears_me(from, m.hears.has(c.self));
   PeerView& peer = views_[from];
+  if (m.leader != kNobody || m.promised != m.epoch + 1)
+    peer.takeover = 0;
+  else if (peer.leader != kNobody)
+    peer.takeover = m.promised;
   peer.leader = m.leader, peer.sees_quorum = m.sees_quorum, peer.not_a_candidate = m.not_a_candidate;
   peer.reserved = m.reserved, peer.rate = m.rate;
 }

@@ -20,12 +20,14 @@ struct PeerView {
   bool not_a_candidate = false;
   bool reserved = false;
   std::uint64_t rate = 0;
+  Epoch takeover = 0;  // it has gone straight from trusting a leader to this epoch, the one after that leader's
   // When the peer sent its newest heartbeat and its newest message of any type, by its own clock. Both are zero
   // again once the peer is suspected: its clock may begin anew when it restarts.
   Instant heartbeat_sent{}, message_sent{};
   static void fields(auto& m, auto&& visit) {
     visit("leader", m.leader), visit("sees_quorum", m.sees_quorum), visit("not_a_candidate", m.not_a_candidate);
     visit("reserved", m.reserved), visit("rate", m.rate);
+    visit("takeover", m.takeover);
     visit("heartbeat_sent", m.heartbeat_sent), visit("message_sent", m.message_sent);
   }
 };

@@ -20,8 +20,8 @@ Duration longest_wait(const Timing& timing) {
 
 // The commit of the heartbeat before this one: so the limit is what comes in one heartbeat interval, whatever the load
 // and the links. The end of the leader's log would not do: behind a thin link of the leader all nodes lack that.
-void Reserve::on_commit_reported(const Config& config, Seq matched, Seq commit) {
-  const bool lacks_much = matched == 0 || matched < reported_;
+void Reserve::on_commit_reported(const Config& config, Seq matched, Seq commit, Seq held) {
+  const bool lacks_much = matched == 0 ? held < commit : matched < reported_;
   behind_ = lacks_much && config.takeover != Takeover::eager;  // an eager node leads whatever it lacks
   reported_ = commit;
 }

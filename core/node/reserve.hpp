@@ -10,8 +10,9 @@ namespace core {
 
 class Reserve {
  public:
-  // The leader reports with each heartbeat what is committed. This log equals the leader's up to `matched`.
-  void on_commit_reported(const Config& config, Seq matched, Seq commit);
+  // The leader reports with each heartbeat what is committed. This log equals the leader's up to `matched`, which
+  // is 0 until the two have been compared, and ends at `held`.
+  void on_commit_reported(const Config& config, Seq matched, Seq commit, Seq held = 0);
   // There is no leader, and a peer knows of so many committed entries that this node lacks. Counts only if no leader
   // has reported its commit since this node started.
   void on_entries_missed(const Config& config, Seq count);
