@@ -264,6 +264,7 @@ void LivenessChecker::check_deliveries(const Component& component, const Tenure&
     if (open.empty()) return;
     const EventFacts& oldest = sources_.history.facts(open.front());
     if (oldest.seq == 0 && oldest.causes != fingerprint({}) && may_hold(tenure, until)) return;
+    if (until < hold_expired_ + timing.heartbeat_interval) return;  // it was behind a held event until just now
     findings_->violated(Invariant::liveness, until, [&] {
       const EventFacts& event = sources_.history.facts(open.front());
       return names_.of(node) + " has neither delivered nor seen rejected " + names_.of(event.id) + ", accepted at " +
