@@ -40,7 +40,7 @@ ProgramActor::~ProgramActor() {
 void ProgramActor::start(core::Instant now, core::Effects& out) {
   options_.started = now;
   try {
-    process_.emplace(options_);
+    process_ = start_process(options_);
   } catch (const ProgramError& error) {
     throw BadInput("bellwether: " + std::string{error.what()});
   }
@@ -89,8 +89,7 @@ void ProgramActor::run(core::Instant now, core::Effects& out) {
   if (output_.on_step) output_.on_step();
   if (output_.stopped) return out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
   const std::vector<std::string> lines = process_->run(now);
-  for (const VirtualProcess::LogLine& line : process_->take_log())
-    record_log({self_, line.at, line.text}, output_, out);
+  for (const NodeProcess::LogLine& line : process_->take_log()) record_log({self_, line.at, line.text}, output_, out);
   for (const std::string& line : lines) {
     core::Hasher text;
     text.text(line);
@@ -125,7 +124,7 @@ void ProgramActor::pass_on(const std::string& line, core::Instant now, core::Eff
   }
 }
 
-void ProgramActor::report_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out) const {
+void ProgramActor::report_end(core::Instant now, const NodeProcess::End& end, core::Effects& out) const {
   std::string how = way_of(end) + " at " + sim::in_seconds(now);
   if (!last_line_.empty()) how += "; the last line for it was " + cut(last_line_, kMaxQuoted);
   std::string said;
@@ -161,7 +160,7 @@ void stop_node(core::Member node, const std::string& rule, const std::string& de
   out.fact(core::Record{.kind = core::Kind::crash, .node = node});
 }
 
-std::string way_of(const VirtualProcess::End& end) {
+std::string way_of(const NodeProcess::End& end) {
   if (!end.reason.empty()) return end.reason;
   if (end.signal == 0) return "ended by itself with exit code " + std::to_string(end.code);
   return "was killed by signal " + std::to_string(end.signal) + " (" + strsignal(end.signal) + ")";

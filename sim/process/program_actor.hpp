@@ -35,7 +35,7 @@ class ProgramActor final : public sim::Actor {
   void set_wall_clock(core::Duration ahead) override;
 
   // REQUIRES: it has started.
-  [[nodiscard]] VirtualProcess& process() { return *process_; }
+  [[nodiscard]] NodeProcess& process() { return *process_; }
   [[nodiscard]] bool has_work(core::Instant now) const { return own_due_ <= now || process_->has_run(); }
 
  private:
@@ -43,7 +43,7 @@ class ProgramActor final : public sim::Actor {
   void write_message(core::Member from, const core::ProgramMessage& message);
   void run(core::Instant now, core::Effects& out);
   void pass_on(const std::string& line, core::Instant now, core::Effects& out);
-  void report_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out) const;
+  void report_end(core::Instant now, const NodeProcess::End& end, core::Effects& out) const;
   // `rule`: that it has violated.
   void stop(const std::string& rule, const std::string& detail, core::Effects& out) const;
 
@@ -51,7 +51,7 @@ class ProgramActor final : public sim::Actor {
   core::Member self_;
   ProgramOptions options_;
   ProgramOutput& output_;
-  std::optional<VirtualProcess> process_;
+  std::unique_ptr<NodeProcess> process_;
   std::uint64_t lines_ = 0;                        // from other nodes
   std::string last_line_;                          // that it was given
   std::deque<core::ProgramMessage> own_messages_;  // that it has sent to itself
@@ -66,6 +66,6 @@ void record_log(ProgramOutput::LogLine line, ProgramOutput& output, core::Effect
 // The node has violated a rule, and goes down.
 void stop_node(core::Member node, const std::string& rule, const std::string& detail, core::Effects& out);
 
-std::string way_of(const VirtualProcess::End& end);  // "ended by itself with exit code 1"
+std::string way_of(const NodeProcess::End& end);  // "ended by itself with exit code 1"
 
 }  // namespace tools

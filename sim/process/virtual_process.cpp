@@ -188,7 +188,7 @@ class VirtualProcess::Host {
 };
 
 VirtualProcess::VirtualProcess(const ProgramOptions& options)
-    : host_(options.beside != nullptr ? options.beside->host_
+    : host_(options.beside != nullptr ? static_cast<const VirtualProcess*>(options.beside)->host_
                                       : std::make_shared<Host>(options, randomness_of(options))),
       program_(&host_->start(options)) {}
 
@@ -202,11 +202,6 @@ void VirtualProcess::set_wall_clock(core::Duration ahead) {
 
 void VirtualProcess::write_line(std::string line) {
   program_->streams.write_line(std::move(line));
-}
-
-std::vector<std::string> VirtualProcess::run(core::Instant now) {
-  run_machine(now);
-  return take_printed();
 }
 
 void VirtualProcess::run_machine(core::Instant now) {
@@ -294,6 +289,11 @@ std::vector<std::string> VirtualProcess::warnings() const {
   return all;
 }
 
+std::unique_ptr<NodeProcess> start_process(const ProgramOptions& options) {
+  if (options.kernel != nullptr) return options.kernel->launch(options);
+  return std::make_unique<VirtualProcess>(options);
+}
+
 void limit_memory_of_programs(std::uint64_t bytes) {
   program::Watchdog::most_memory = bytes;
 }
@@ -322,7 +322,27 @@ VirtualProcess::VirtualProcess(const ProgramOptions&) {
 VirtualProcess::~VirtualProcess() = default;
 void VirtualProcess::set_wall_clock(core::Duration) {}
 void VirtualProcess::write_line(std::string) {}
-std::vector<std::string> VirtualProcess::run(core::Instant) {
+void VirtualProcess::run_machine(core::Instant) {}
+void VirtualProcess::terminate() {}
+std::vector<std::string> VirtualProcess::take_printed() {
+  return {};
+}
+std::vector<std::string> VirtualProcess::take_all_printed() {
+  return {};
+}
+bool VirtualProcess::has_run() const {
+  return {};
+}
+bool VirtualProcess::has_flood() const {
+  return {};
+}
+bool VirtualProcess::has_unfinished_line() const {
+  return {};
+}
+bool VirtualProcess::waits_for_input() const {
+  return {};
+}
+int VirtualProcess::next_id() const {
   return {};
 }
 core::Instant VirtualProcess::next_wakeup() const {
@@ -336,6 +356,10 @@ std::vector<VirtualProcess::LogLine> VirtualProcess::take_log() {
 }
 std::vector<std::string> VirtualProcess::warnings() const {
   return {};
+}
+
+std::unique_ptr<NodeProcess> start_process(const ProgramOptions&) {
+  throw ProgramError(virtual_time_problem());
 }
 
 void limit_memory_of_programs(std::uint64_t) {}

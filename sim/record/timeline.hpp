@@ -20,6 +20,8 @@ class Timeline {
     return queue_.push(due);
   }
 
+  [[nodiscard]] core::Instant next_at() { return queue_.empty() ? core::Instant::never() : queue_.top().at; }
+
   // See EventQueue.
   std::span<const Due> look_ahead() { return queue_.look_ahead(); }
 

@@ -95,6 +95,7 @@ void Lan::arrive(Flight flight) {
   if (!hosts_[to].powered) return record(core::Kind::drop, flight, "down");
   hosts_[to].heard[from] = timeline_.now();
   record(core::Kind::recv, flight);
+  if (receiver_ != nullptr) return receiver_->on_packet(flight.packet);
   stacks_[to].on_packet(std::move(flight.packet));
 }
 

@@ -12,6 +12,13 @@
 
 namespace sim::sockets {
 
+// In place of the stacks, for a live run.
+class PacketReceiver {
+ public:
+  virtual ~PacketReceiver() = default;
+  virtual void on_packet(const Packet& packet) = 0;
+};
+
 class Lan {
  public:
   static constexpr std::size_t kMostInFlight = 16 << 20;  // bytes from one computer; further packets are lost
@@ -28,6 +35,8 @@ class Lan {
   void flush(Member member);
   void on_due(const Due& due);  // Due::Kind::kernel
   void set_power(Member member, bool on);
+  void transmit(Packet packet);
+  void deliver_to(PacketReceiver& receiver) { receiver_ = &receiver; }
 
   [[nodiscard]] const Subnet& subnet() const { return subnet_; }
   [[nodiscard]] bool floods(Member member) const { return hosts_[member].sent > kFlood; }
@@ -49,7 +58,6 @@ class Lan {
     std::uint64_t number = 0;  // in the trace
   };
 
-  void transmit(Packet packet);
   void miss_neighbour(const Packet& packet);
   void launch(Flight flight, core::Instant arrival);
   void arrive(Flight flight);
@@ -59,6 +67,7 @@ class Lan {
   Timeline& timeline_;
   Network& network_;
   core::RecordSink& records_;
+  PacketReceiver* receiver_ = nullptr;
   std::deque<Stack> stacks_;
   std::vector<Host> hosts_;
   std::map<std::uint64_t, Flight> flights_;  // by the insertion number of their arrival

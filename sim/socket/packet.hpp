@@ -50,6 +50,7 @@ struct Packet {
   bool repeated = false;
   std::string bytes{};
   IpFields fields{};
+  std::string headers{};  // of a real packet: all that comes before `bytes`
 
   [[nodiscard]] Packet reply(Type with) const { return {with, receiver, sender, to, from, connection}; }
 };

@@ -7,6 +7,15 @@
 
 namespace sim {
 
+// Holds a run back to the real clock.
+class Pacer {
+ public:
+  virtual ~Pacer() = default;
+  // Until that time, or until a real process has done something. Returns how far the timeline may go.
+  virtual core::Instant wait_until(core::Instant next) = 0;
+  virtual void take_input() = 0;  // schedules what they have done
+};
+
 class Hardware {
  public:
   virtual ~Hardware() = default;
@@ -20,6 +29,7 @@ class Hardware {
   virtual bool damage_file(Member /*member*/, const DiskFault& /*fault*/) { return false; }  // see Machines
   // Due::Kind::kernel. It may bring the node's next timer forward.
   virtual void on_due(const Due& /*due*/) {}
+  virtual Pacer* pacer() { return nullptr; }  // null: virtual time
 };
 
 }  // namespace sim

@@ -5,6 +5,7 @@
 #include "sim/check/names.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
+#include "tools/jobs/repeat_command.hpp"
 #include "tools/report/sometimes.hpp"
 
 namespace tools {
@@ -77,6 +78,10 @@ std::string failure_text(const Campaign& campaign, const std::string& signature,
     out += "    seed " + std::to_string(seed) + " at " + sim::in_seconds(run.at) + ": " + run.detail + "\n";
     if (run.saved) out += "      file: " + path_of(campaign, *run.saved) + " (" + run.saved->size + ")\n";
     out += "      repeat: " + repeat_run(campaign, seed, run) + "\n";
+    if (!run.saved || !run.scenario || !can_be_confirmed_live(*run.scenario)) continue;
+    sim::Scenario saved;
+    saved.file = path_of(campaign, *run.saved);
+    out += "      confirm: " + confirm_command(campaign.program, {&saved}) + "\n";
   }
   return out;
 }

@@ -1,13 +1,16 @@
 #include "tools/jobs/repeat_command.hpp"
 
+#include "sim/scenario/servers.hpp"
 #include "tools/base/style.hpp"
 
 namespace tools {
 namespace {
 
-std::string command(const std::string& program, const std::string& name, const Job& job) {
+std::string command(const std::string& program, const std::string& name, const Job& job,
+                    const std::string& seeds = "") {
   return shell_word(program) + " " + name + " " + shell_word(job.scenario->file) + set_flags(*job.scenario) +
-         " --seed " + std::to_string(job.seed) + (job.tested.empty() ? "" : " --program " + shell_word(job.tested));
+         (seeds.empty() ? " --seed " + std::to_string(job.seed) : " --seeds " + seeds) +
+         (job.tested.empty() ? "" : " --program " + shell_word(job.tested));
 }
 
 }  // namespace
@@ -20,6 +23,14 @@ std::string repeat_command(const std::string& program, const Job& job) {
 
 std::string explain_command(const std::string& program, const Job& job) {
   return command(program, "explain", job);
+}
+
+bool can_be_confirmed_live(const sim::Scenario& scenario) {
+  return scenario.servers && !scenario.servers->shared_localhost;
+}
+
+std::string confirm_command(const std::string& program, const Job& job) {
+  return command(program, "live", job, "1..5");
 }
 
 }  // namespace tools

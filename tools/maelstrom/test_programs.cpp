@@ -14,6 +14,7 @@
 #include "sim/history/wire.hpp"
 #include "sim/process/computer/terminal_text.hpp"
 #include "sim/process/debug/breakpoint.hpp"
+#include "sim/process/live/live_computers.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/record/timeline.hpp"
 #include "sim/scenario/faults.hpp"
@@ -33,6 +34,7 @@
 #include "tools/hosted/node_binary.hpp"
 #include "tools/maelstrom/commands.hpp"
 #include "tools/maelstrom/judging_command.hpp"
+#include "tools/maelstrom/live_limits.hpp"
 #include "tools/maelstrom/no_clients.hpp"
 #include "tools/maelstrom/shared_setups.hpp"
 #include "tools/maelstrom/store_folder.hpp"
@@ -107,6 +109,11 @@ void warn_at_once(const program::Warning& warning) {
     print_text(std::cerr, "warning: " + program::plain_text(warning.text()) + "\n");
 }
 
+std::unique_ptr<Computers> computers_for(const ComputerRun& run, const TestOptions& options) {
+  if (options.mode == Mode::live) return live::make_live_computers(run, options.abilities);
+  return run.scenario.test->in_process ? make_hosted_nodes(run, options.failures) : make_computers(run);
+}
+
 class TestPrograms final : public sim::Programs {
  public:
   TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options,
@@ -128,7 +135,8 @@ class TestPrograms final : public sim::Programs {
       };
     }
     const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes, std::move(setups)};
-    computers_ = scenario.test->in_process ? make_hosted_nodes(run, options.failures) : make_computers(run);
+    computers_ = computers_for(run, options);
+    notes_ = options.notes;
     if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
     if (!has_clients(scenario) && scenario.servers) return;
     clients_.emplace(plan, seed, [this](const std::string& workload, const History& history) {
@@ -159,7 +167,7 @@ class TestPrograms final : public sim::Programs {
 
   void end() override {
     if (stop_for_debugger_) stop_for_debugger_();
-    notes_ = computers_->end();
+    std::ranges::copy(computers_->end(), std::back_inserter(notes_));
     rules_ = computers_->accounts();
     if (has_workload_ && !plan_.judges_order()) rules_.push_back(workload_account());
   }
@@ -237,7 +245,7 @@ class TestLauncher final : public sim::ProgramLauncher {
   mutable SharedSetups setups_;
 };
 
-void attach(sim::Scenario& scenario, const std::string& program, const TestOptions& options) {
+void attach(sim::Scenario& scenario, const std::string& program, TestOptions options) {
   const std::string no_test = "has no test for the program; add one to its workload, as in {test: broadcast}";
   if (!scenario.test && !program.empty()) throw BadInput(no_test);
   if (const std::string problem = has_clients(scenario) ? plan_of(scenario).problem() : ""; !problem.empty())
@@ -248,6 +256,8 @@ void attach(sim::Scenario& scenario, const std::string& program, const TestOptio
   scenario.servers ? check_servers(scenario) : inspect_programs(scenario);
   if (!has_clients(scenario) && !node_traits(scenario).are_observed)
     throw BadInput(no_test + ", or rules under `observe`, or `expect.command`");
+  if (options.mode == Mode::live) options.notes = fit_to_live(scenario, options.abilities);
+  for (const std::string& note : options.notes) print_text(std::cerr, scenario.file + ": " + note + "\n");
   scenario.test->launcher = std::make_shared<TestLauncher>(options);
 }
 
@@ -289,7 +299,11 @@ std::string command_line(const std::vector<std::string>& words) {
   return line;
 }
 
-void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, const TestOptions& options) {
+void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, TestOptions options) {
+  const auto any = [&](bool sim::NodeTraits::*trait) {
+    return std::ranges::any_of(scenarios, trait, sim::node_traits);
+  };
+  if (options.mode == Mode::live && any(&sim::NodeTraits::are_processes)) options.abilities = live::leave_host();
   for (sim::Scenario& scenario : scenarios) {
     try {
       attach(scenario, program, options);
@@ -297,11 +311,8 @@ void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& p
       throw BadInput((scenario.file.empty() ? "bellwether" : scenario.file) + ": " + problem.what());
     }
   }
-  const auto any = [&](bool sim::NodeTraits::*trait) {
-    return std::ranges::any_of(scenarios, trait, sim::node_traits);
-  };
   if (any(&sim::NodeTraits::are_processes) && !options.store.empty()) make_store(options.store);
-  if (!any(&sim::NodeTraits::make_calls)) return;
+  if (!any(&sim::NodeTraits::make_calls) || options.mode == Mode::live) return;
   if (const std::string problem = virtual_time_problem(); !problem.empty()) throw BadInput("bellwether: " + problem);
 }
 

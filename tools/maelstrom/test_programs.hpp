@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/process/live/host.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/workload/plan.hpp"
 #include "tools/base/mode.hpp"
@@ -29,13 +30,15 @@ struct TestOptions {
   std::shared_ptr<const Breakpoint> breakpoint{};
   std::string failures{};  // the folder for a scenario whose node ends this process; "": a temporary one
   Mode mode = Mode::sim;
+  // For Mode::live; attach_programs() sets them, and must then be called before any thread starts.
+  live::Abilities abilities{};
+  std::vector<std::string> notes{};
 };
 
 // Gives each scenario what starts its programs and its `expect.command`, for whoever replays it. `program`: a command
 // line in place of those in the files; "": none. Relative paths become whole ones: those in a file count from its
 // folder, those in `program` from the present one. Throws BadInput.
-void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program = "",
-                     const TestOptions& options = {});
+void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program = "", TestOptions options = {});
 
 // For a second run, which stores and prints nothing.
 sim::Scenario without_options(sim::Scenario scenario);

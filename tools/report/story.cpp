@@ -14,6 +14,7 @@
 #include "tools/report/findings.hpp"
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
+#include "tools/report/recurrence.hpp"
 #include "tools/report/rule_accounts.hpp"
 
 namespace tools {
@@ -36,7 +37,12 @@ void Story::on(const core::Record& record) {
 std::string Story::text(const Result& result, const Style& style, const std::string& program) {
   const sim::Outcome& outcome = result.outcome;
   const bool explainable = !outcome.judgement.passed && result.job.mode == Mode::sim;
-  const std::string hint = explainable ? "  explain: " + explain_command(program, result.job) + "\n" : "";
+  std::string hint = explainable ? "  explain: " + explain_command(program, result.job) + "\n" : "";
+  if (explainable && can_be_confirmed_live(scenario_))
+    hint += "  confirm: " + confirm_command(program, result.job) + "\n";
+  Recurrence recurrence;
+  recurrence.add(result);
+  hint += recurrence.text("  ");
   const std::string picture = timeline_.draw(outcome.end, outcome.judgement.leaderless, style);
   return title(result, style) + "\n" + picture + (picture.empty() ? "" : "\n") + lines_text() + "\n" +
          figures(outcome) +
@@ -138,8 +144,8 @@ std::string Story::verdict(const Result& result, const Style& style) const {
   const std::vector<std::string> expected = expected_violations();
   const bool demonstrates = judgement.passed && !expected.empty();
   return out + "  " + style.mark(judgement.passed) + " " + style.bold(word) +
-         (demonstrates ? ": violated " + list_text(expected) + ", as the scenario expects" : "") + "; digest " +
-         result.outcome.digest.hex() + "\n";
+         (demonstrates ? ": violated " + list_text(expected) + ", as the scenario expects" : "") +
+         (result.job.mode == Mode::sim ? "; digest " + result.outcome.digest.hex() : "") + "\n";
 }
 
 std::vector<std::string> Story::expected_violations() const {

@@ -49,6 +49,7 @@ void Summary::add(const Result& result) {
     file_.leaderless_seed = result.job.seed;
   }
   file_.programs = !sim::knows_leaders(*result.job.scenario);
+  file_.recurrence.add(result);
   file_.detector.add(judgement.detector);
   for (const sim::JudgedTime& time : judgement.judged)
     if (time.invariant == "progress" && result.outcome.count(core::Kind::submit) > 0 &&
@@ -86,7 +87,7 @@ void Summary::print_file(const std::string& name) {
     for (const std::uint64_t seed : file_.more) text << ' ' << seed;
     text << (file_.failed > file_.failures.size() + file_.more.size() ? " …\n" : "\n");
   }
-  print_text(out_, text.str());
+  print_text(out_, text.str() + file_.recurrence.text("    "));
   out_.flush();
   file_ = {};
 }

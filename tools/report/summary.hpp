@@ -10,6 +10,7 @@
 #include "tools/base/style.hpp"
 #include "tools/jobs/campaign.hpp"
 #include "tools/report/detector.hpp"
+#include "tools/report/recurrence.hpp"
 
 namespace tools {
 
@@ -30,6 +31,7 @@ class Summary {
     std::size_t passed = 0, failed = 0;
     bool programs = false;  // the nodes are programs, so there is nothing to say about leaders
     DetectorTable detector;
+    Recurrence recurrence;
     core::Duration leaderless;  // the worst
     std::uint64_t leaderless_seed = 0;
     std::optional<sim::JudgedTime> least_judged;  // by `progress`

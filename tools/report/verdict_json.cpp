@@ -69,6 +69,7 @@ Json verdict_json(const Result& result) {
             {"notes", judgement.notes}};
   if (!scenario.overrides.empty()) json["set"] = scenario.overrides;
   if (result.repeatable) json["repeatable"] = *result.repeatable;
+  if (scenario.test && result.job.mode == Mode::live) json["digest"] = json["virtual_s"] = nullptr;
   if (node_traits(scenario).serve_requests) {
     json["stats"] = program_stats_json(outcome);
     json["warnings"] = outcome.programs.warnings;

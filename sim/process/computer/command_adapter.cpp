@@ -84,14 +84,14 @@ void CommandAdapter::after_run(core::Instant now, core::Effects& out) {
       return node_.report_flood("a command of `program` had printed 64 MB on " + node_.computer.name(), out);
     for (const LogLine& line : request.process->take_log())
       if (!line.text.empty()) request.complaint = plain_text(line.text);
-    const std::optional<VirtualProcess::End> end = request.process->ended();
+    const std::optional<NodeProcess::End> end = request.process->ended();
     if (end) send_answer(request.message, result_of(request, *end), out);
     if (end || request.deadline <= now) request.process.reset();
   }
   open_.remove_if([](const Request& request) { return !request.process; });
 }
 
-Json CommandAdapter::result_of(const Request& request, const VirtualProcess::End& end) const {
+Json CommandAdapter::result_of(const Request& request, const NodeProcess::End& end) const {
   const std::string type = type_in(request.message.body),
                     first = request.printed.empty() ? "" : request.printed.front();
   if (end.code != 0 || end.signal != 0)

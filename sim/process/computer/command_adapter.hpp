@@ -21,14 +21,14 @@ class CommandAdapter {
  private:
   struct Request {
     WireMessage message;
-    std::shared_ptr<VirtualProcess> process;  // null: it is over
+    std::shared_ptr<NodeProcess> process;  // null: it is over
     core::Instant deadline;
     std::vector<std::string> printed{};
     std::string complaint{};  // its last line on stderr
     std::size_t bytes = 0;    // that it takes to keep what it has printed
   };
 
-  [[nodiscard]] Json result_of(const Request& request, const VirtualProcess::End& end) const;
+  [[nodiscard]] Json result_of(const Request& request, const NodeProcess::End& end) const;
 
   NodePrograms& node_;
   std::list<Request> open_;

@@ -16,8 +16,8 @@ Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
     : site_{site},
       self_{self},
       plan_{server_plan(site.run.scenario, self)},
-      directory_{site.run.scenario, site.run.directory / name(), site.run.directory / ("." + name()), plan_.files,
-                 core::Rng::stream(site.run.seed, core::Purpose::disk, {self, 1})},
+      directory_{site.run.scenario, site.run.disk_of(self) / name(), site.run.disk_of(self) / ("." + name()),
+                 plan_.files, core::Rng::stream(site.run.seed, core::Purpose::disk, {self, 1})},
       view_{directory_, site.run.scenario.servers->here, {site.lan.subnet(), site.lan.stack(self), self}},
       status_{view_, directory_.identities(), disk},
       sockets_{site.lan.stack(self), view_, directory_.hidden()},
@@ -40,7 +40,8 @@ ProgramOptions node_options(const ComputerRun& run, core::Member self, NodeDirec
           .warnings = run.output.of_machines,
           .print_call = run.output.calls_of == name ? run.output.print_call : nullptr,
           .boot = &directory.boot(),
-          .debugger = run.output.debugger};
+          .debugger = run.output.debugger,
+          .kernel = run.kernel};
 }
 
 ProgramOptions Computer::options_for(const ServerPlan::Command& command, std::uint64_t seed) {

@@ -33,7 +33,7 @@ class Directories final : public ProgramComputers {
   explicit Directories(ComputerRun run) : ProgramComputers{run}, run_{std::move(run)} {
     for (core::Member member = 0; member < run_.scenario.group.size(); ++member) {
       const std::string number = std::to_string(member + 1);
-      directories_.emplace_back(run_.scenario, run_.directory / number, run_.directory / ("." + number),
+      directories_.emplace_back(run_.scenario, run_.disk_of(member) / number, run_.disk_of(member) / ("." + number),
                                 program::FirstFiles{}, core::Rng::stream(run_.seed, core::Purpose::disk, {member, 1}));
     }
   }

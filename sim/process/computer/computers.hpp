@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/process/node_process.hpp"
 #include "sim/process/program_output.hpp"
 #include "sim/process/zygotes.hpp"
 #include "sim/world/nodes.hpp"
@@ -55,6 +56,11 @@ struct ComputerRun {
   ProgramOutput& output;
   program::Zygotes* zygotes = nullptr;  // null: all starts are fresh
   SetupResults setups{};                // in place of the first setup of these nodes
+  RealKernel* kernel = nullptr;         // null: virtual time
+
+  [[nodiscard]] std::filesystem::path disk_of(core::Member node) const {
+    return kernel != nullptr ? kernel->disk_of(node) : directory;
+  }
 };
 
 inline core::Rng random_for(std::uint64_t seed, const sim::NodeStart& start) {

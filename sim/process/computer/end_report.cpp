@@ -25,7 +25,7 @@ std::vector<std::string> recent_lines(const ProgramOutput& output, core::Member 
   return lines;
 }
 
-EndReport report_end(const NodePrograms& node, const ServerPlan::Command& command, const VirtualProcess::End& end) {
+EndReport report_end(const NodePrograms& node, const ServerPlan::Command& command, const NodeProcess::End& end) {
   const ProgramOutput& output = node.site.run.output;
   const std::string program = std::filesystem::path{command.front()}.filename();
   const sim::CrashCause cause = sim::crash_cause(recent_lines(output, node.self, node.site.now()));

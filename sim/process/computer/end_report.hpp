@@ -15,7 +15,7 @@ struct EndReport {
 };
 
 // Its output is in the log by now.
-EndReport report_end(const NodePrograms& node, const ServerPlan::Command& command, const VirtualProcess::End& end);
+EndReport report_end(const NodePrograms& node, const ServerPlan::Command& command, const NodeProcess::End& end);
 
 // A program gets it by its own fault, such as SIGSEGV or SIGABRT.
 bool is_crash_signal(int signal);

@@ -34,13 +34,13 @@ ProgramOptions NodePrograms::options_for(const ServerPlan::Command& command) {
   return options;
 }
 
-std::shared_ptr<VirtualProcess> NodePrograms::start(const ServerPlan::Command& command, core::Instant now,
-                                                    bool on_terminal) try {
+std::shared_ptr<NodeProcess> NodePrograms::start(const ServerPlan::Command& command, core::Instant now,
+                                                 bool on_terminal) try {
   ProgramOptions options = options_for(command);
   options.started = now;
   options.on_terminal = on_terminal;
   options.beside = first_.get();
-  auto process = std::make_shared<VirtualProcess>(options);
+  std::shared_ptr<NodeProcess> process = start_process(options);
   process->set_wall_clock(wall_clock_ahead_);
   if (!first_) first_ = process;
   return process;
@@ -61,7 +61,7 @@ void NodePrograms::set_wall_clock(core::Duration ahead) {
   if (first_) first_->set_wall_clock(ahead);
 }
 
-std::vector<std::string> NodePrograms::take_printed(VirtualProcess& process, core::Effects& out) {
+std::vector<std::string> NodePrograms::take_printed(NodeProcess& process, core::Effects& out) {
   std::vector<std::string> lines = process.take_printed();
   if (process.has_flood()) report_flood(computer.name() + " had printed 64 MB at once; lower its log level", out);
   return lines;

@@ -22,8 +22,8 @@ class NodePrograms {
 
   ProgramOptions options_for(const ServerPlan::Command& command);
   // Throws BadInput. `on_terminal`: see ProgramOptions.
-  std::shared_ptr<VirtualProcess> start(const ServerPlan::Command& command, core::Instant now, bool on_terminal = true);
-  void adopt(std::shared_ptr<VirtualProcess> first) { first_ = std::move(first); }  // which was started elsewhere
+  std::shared_ptr<NodeProcess> start(const ServerPlan::Command& command, core::Instant now, bool on_terminal = true);
+  void adopt(std::shared_ptr<NodeProcess> first) { first_ = std::move(first); }  // which was started elsewhere
 
   void run(core::Instant now);
   [[nodiscard]] core::Instant next_wakeup() const { return first_ ? first_->next_wakeup() : core::Instant::never(); }
@@ -31,7 +31,7 @@ class NodePrograms {
   [[nodiscard]] core::Duration wall_clock() const { return wall_clock_ahead_; }
 
   // Reports a flood, whose lines are not kept.
-  std::vector<std::string> take_printed(VirtualProcess& process, core::Effects& out);
+  std::vector<std::string> take_printed(NodeProcess& process, core::Effects& out);
   // Both return true if a line has said something about the node's role, deliveries or states. Patterns do not
   // see the lines of a set-up.
   bool log(const std::vector<std::string>& lines, core::Effects& out);
@@ -47,7 +47,7 @@ class NodePrograms {
   core::Duration wall_clock_ahead_;
   LineTrigger trigger_;
   LogFiles files_;
-  std::shared_ptr<VirtualProcess> first_;  // keeps the machine
+  std::shared_ptr<NodeProcess> first_;  // keeps the machine
 };
 
 }  // namespace tools::program

@@ -38,7 +38,7 @@ void OperatorCommands::after_run(core::Effects& out) {
   for (Running& command : running_) {
     take(command, node_.take_printed(*command.process, out), out);
     for (const LogLine& line : command.process->take_log()) take(command, {line.text}, out);
-    const std::optional<VirtualProcess::End> end = command.process->ended();
+    const std::optional<NodeProcess::End> end = command.process->ended();
     if (!end) continue;
     if (command.awaits_line)
       report_missing(command, way_of(*end), out);

@@ -21,7 +21,7 @@ class OperatorCommands {
 
  private:
   struct Running {
-    std::shared_ptr<VirtualProcess> process;
+    std::shared_ptr<NodeProcess> process;
     sim::RunCommand run;
     bool awaits_line = false;
     std::string printed{};  // its first lines

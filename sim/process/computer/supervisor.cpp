@@ -31,7 +31,8 @@ void Supervisor::start(core::Instant now, core::Effects& out) {
 
 // Programs that start in the same instant have the same timers, and often the same seed.
 void Supervisor::plan_next_start(core::Instant now) {
-  const core::Duration delay = core::Duration::us(5'000 + static_cast<std::int64_t>(node_.random.below(20'000)));
+  core::Duration delay = core::Duration::us(5'000 + static_cast<std::int64_t>(node_.random.below(20'000)));
+  if (const RealKernel* kernel = node_.site.run.kernel) delay = kernel->on_timeline(delay);
   const bool done =
       servers_.size() == node_.computer.plan().servers.size() && !node_.computer.directory().needs_setup();
   next_start_ = done ? core::Instant::never() : now + delay;
@@ -91,7 +92,7 @@ void Supervisor::after_run(core::Instant now, core::Effects& out) {
   if (setup_) node_.log(setup_->take_printed(), out);
   if (const auto end = setup_ ? setup_->ended() : std::nullopt) on_setup_end(now, *end, out);
   for (std::size_t i = 0; i < servers_.size(); ++i) {
-    VirtualProcess* const process = servers_[i].process.get();
+    NodeProcess* const process = servers_[i].process.get();
     if (process == nullptr || !process->has_run()) continue;
     servers_[i].observed |= node_.log(node_.take_printed(*process, out), out);
     if (process->has_unfinished_line() && process->waits_for_input()) node_.log(process->take_all_printed(), out);
@@ -100,7 +101,7 @@ void Supervisor::after_run(core::Instant now, core::Effects& out) {
   if (terminates_ && !any_runs()) out.fact({.kind = core::Kind::crash, .node = node_.self});
 }
 
-void Supervisor::on_setup_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out) {
+void Supervisor::on_setup_end(core::Instant now, const NodeProcess::End& end, core::Effects& out) {
   const std::vector<ServerPlan::Command>& commands = node_.computer.plan().setup;
   const sim::Scenario& scenario = node_.site.run.scenario;
   setup_.reset();
@@ -115,13 +116,15 @@ void Supervisor::on_setup_end(core::Instant now, const VirtualProcess::End& end,
 }
 
 void Supervisor::continue_after_setup(core::Instant now) {
-  if (setups_done_ == node_.computer.plan().setup.size()) node_.computer.directory().end_setup();
+  if (setups_done_ == node_.computer.plan().setup.size()) {
+    node_.computer.directory().end_setup();
+    if (RealKernel* kernel = node_.site.run.kernel) kernel->sync(node_.self);
+  }
   plan_next_start(now);
 }
 
 // The node goes down with its last server, and with one on which its state depends.
-void Supervisor::on_server_end(core::Instant now, std::size_t index, const VirtualProcess::End& end,
-                               core::Effects& out) {
+void Supervisor::on_server_end(core::Instant now, std::size_t index, const NodeProcess::End& end, core::Effects& out) {
   Server& server = servers_[index];
   server.process.reset();
   if (terminates_ && !is_crash_signal(end.signal)) return;

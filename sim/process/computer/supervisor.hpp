@@ -23,7 +23,7 @@ class Supervisor {
 
  private:
   struct Server {
-    std::shared_ptr<VirtualProcess> process;  // null: it has ended
+    std::shared_ptr<NodeProcess> process;  // null: it has ended
     core::Instant restart_at = core::Instant::never();
     bool observed = false;  // the patterns follow its state
   };
@@ -31,13 +31,13 @@ class Supervisor {
   void plan_next_start(core::Instant now);
   Server start_server(std::size_t index, core::Instant now);
   void start_next(core::Instant now);
-  void on_setup_end(core::Instant now, const VirtualProcess::End& end, core::Effects& out);
+  void on_setup_end(core::Instant now, const NodeProcess::End& end, core::Effects& out);
   void continue_after_setup(core::Instant now);
-  void on_server_end(core::Instant now, std::size_t index, const VirtualProcess::End& end, core::Effects& out);
+  void on_server_end(core::Instant now, std::size_t index, const NodeProcess::End& end, core::Effects& out);
   [[nodiscard]] bool any_runs() const;
 
   NodePrograms& node_;
-  std::shared_ptr<VirtualProcess> setup_;  // the command that runs
+  std::shared_ptr<NodeProcess> setup_;  // the command that runs
   std::size_t setups_done_ = 0;
   std::vector<Server> servers_;  // those that were started
   core::Instant next_start_ = core::Instant::never();

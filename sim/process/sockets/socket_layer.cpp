@@ -77,7 +77,8 @@ std::optional<Outcome> open_socket(const Call& call) {
   if (!tcp && !udp && !netlink) {
     if (protocol != kMultipath)
       call.warn("asks for a socket of family " + std::to_string(family) + ", type " + std::to_string(type) +
-                " and protocol " + std::to_string(protocol) + ", which is not simulated; use TCP, UDP or Unix sockets");
+                " and protocol " + std::to_string(protocol) +
+                ", which is not simulated; use TCP, UDP or Unix sockets, or try `bellwether live`");
     return Answer{internet ? -EPROTONOSUPPORT : -EAFNOSUPPORT};
   }
   using sim::sockets::Protocol;

@@ -131,7 +131,9 @@ sim::sockets::IpFields fields_of(const SocketCall& on, std::string_view control)
 Outcome send(const SocketCall& on, const Parts& parts, int flags, MemoryPart receiver = {},
              std::string_view control = "") {
   if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0 || (!on.is_stream() && (flags & MSG_MORE) != 0)) {
-    on.call.warn("sends with MSG_OOB, MSG_FASTOPEN or (for UDP) MSG_MORE, which are not simulated; send without them");
+    on.call.warn(
+        "sends with MSG_OOB, MSG_FASTOPEN or (for UDP) MSG_MORE, which are not simulated; send without them, or try "
+        "`bellwether live`");
     return Answer{-EOPNOTSUPP};
   }
   if (on.is_stream())

@@ -99,6 +99,13 @@ std::optional<std::string> fixed_text(const std::string& path, const Call& call,
 
 }  // namespace
 
+std::map<std::string, std::string> name_files(const sim::sockets::Subnet& subnet, core::Member self) {
+  std::map<std::string, std::string> files{{"/etc/hosts", hosts_of(subnet, self)},
+                                           {"/etc/hostname", subnet.names[self] + "\n"}};
+  for (const char* path : {"/etc/passwd", "/etc/group", "/etc/nsswitch.conf"}) files[path] = constant_files().at(path);
+  return files;
+}
+
 std::int64_t uptime_of(const Call& call) {
   return call.machine.clock.uptime(call.machine.clock.now()).ns / 1'000'000'000;
 }

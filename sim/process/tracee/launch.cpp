@@ -60,13 +60,6 @@ class SharedReport {
   void* place_;
 };
 
-std::vector<char*> pointers_to(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  for (std::string& text : texts) pointers.push_back(text.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 std::vector<std::string> absolute_arguments(std::vector<std::string> command) {
   for (std::string& one : command) {
     std::error_code error;  // it may be any text
@@ -86,25 +79,6 @@ bool is_of_session(std::string_view variable) {
   for (std::string begin; begins >> begin;)
     if (variable.starts_with(begin)) return true;
   return false;
-}
-
-// Python must not keep compiled modules: a second run would find them, and start sooner than the first one. .NET must
-// not open a socket for debuggers. Python's fault handler prints the stacks for `debug`.
-std::vector<std::string> make_environment() {
-  std::map<std::string, std::string, std::less<>> values;
-  for (char** variable = environ; *variable != nullptr; ++variable) {
-    const std::string_view text = *variable;
-    if (!is_of_session(text)) values.emplace(text.substr(0, text.find('=')), text);
-  }
-  for (const char* text : {"DOTNET_EnableDiagnostics=0", "LANG=C.UTF-8", "PYTHONDONTWRITEBYTECODE=1",
-                           "PYTHONFAULTHANDLER=1", "TMPDIR=.", "TZ=UTC"})
-    values[std::string(text, std::strchr(text, '='))] = text;
-  values.try_emplace("ERL_AFLAGS", "ERL_AFLAGS=" + std::string{kErlangFlags});
-  values.try_emplace("LSAN_OPTIONS", "LSAN_OPTIONS=detect_leaks=0");  // the leak check needs ptrace
-  values["PATH"] = "PATH=" + programs_path();
-  std::vector<std::string> all;
-  for (auto& [name, text] : values) all.push_back(std::move(text));
-  return all;
 }
 
 struct Child {
@@ -222,6 +196,32 @@ pid_t fork_without_files() {
   const auto id = static_cast<pid_t>(syscall(SYS_clone, CLONE_FILES | SIGCHLD, 0, 0, 0, 0));
   if (id == 0 && syscall(SYS_close_range, 3, ~0U, kUnshare) != 0 && syscall(SYS_unshare, CLONE_FILES) != 0) _exit(127);
   return id;
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  for (std::string& text : texts) pointers.push_back(text.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+// Python must not keep compiled modules: a second run would find them, and start sooner than the first one. .NET must
+// not open a socket for debuggers. Python's fault handler prints the stacks for `debug`.
+std::vector<std::string> make_environment() {
+  std::map<std::string, std::string, std::less<>> values;
+  for (char** variable = environ; *variable != nullptr; ++variable) {
+    const std::string_view text = *variable;
+    if (!is_of_session(text)) values.emplace(text.substr(0, text.find('=')), text);
+  }
+  for (const char* text : {"DOTNET_EnableDiagnostics=0", "LANG=C.UTF-8", "PYTHONDONTWRITEBYTECODE=1",
+                           "PYTHONFAULTHANDLER=1", "TMPDIR=.", "TZ=UTC"})
+    values[std::string(text, std::strchr(text, '='))] = text;
+  values.try_emplace("ERL_AFLAGS", "ERL_AFLAGS=" + std::string{kErlangFlags});
+  values.try_emplace("LSAN_OPTIONS", "LSAN_OPTIONS=detect_leaks=0");  // the leak check needs ptrace
+  values["PATH"] = "PATH=" + programs_path();
+  std::vector<std::string> all;
+  for (auto& [name, text] : values) all.push_back(std::move(text));
+  return all;
 }
 
 pid_t launch(const LaunchOptions& options) {

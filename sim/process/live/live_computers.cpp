@@ -1,0 +1,211 @@
+#include "sim/process/live/live_computers.hpp"
+
+#include <sys/mount.h>
+
+#include <csignal>
+
+#include "core/group/names.hpp"
+#include "sim/process/live/ext4_disk.hpp"
+#include "sim/process/live/real_process.hpp"
+#include "sim/process/live/run_clock.hpp"
+#include "sim/process/live/switch.hpp"
+#include "sim/process/system/fixed_files.hpp"
+#include "sim/process/system/here_alias.hpp"
+#include "sim/process/tracee/open_files.hpp"
+#include "sim/record/recorder.hpp"
+#include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/servers.hpp"
+
+namespace tools::live {
+namespace {
+
+using core::Duration;
+using core::Member;
+
+constexpr Duration kLongestWait = Duration::ms(20);  // then it looks at Ctrl-C and at log files
+constexpr Duration kLongestStart = Duration::s(120);
+
+// It runs only if this process is killed. The nodes are then dying, and may still write.
+void remove_after_kill(const std::filesystem::path& directory) {
+  for (char none = 0; read(STDIN_FILENO, &none, 1) > 0;) continue;
+  std::error_code busy;
+  for (const std::filesystem::path& entry : std::filesystem::directory_iterator{directory, busy})
+    umount2(entry.c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
+  for (int tries = 0; tries < 20 && std::filesystem::remove_all(directory, busy) != 0; ++tries) usleep(50'000);
+}
+
+class LiveComputers final : public Computers, RealKernel, sim::Pacer {
+ public:
+  LiveComputers(ComputerRun run, const Abilities& abilities)
+      : run_{std::move(run)},
+        abilities_{abilities},
+        cleaner_{[] {}, [this] { lifeline_.become_stdin(); }, [this] { remove_after_kill(run_.directory); }},
+        nodes_(run_.scenario.group.size()) {
+    allow_many_files();
+    for (Member member = 0; member < nodes_.size(); ++member) {
+      std::filesystem::create_directory(disk_of(member));
+      if (can_lose_writes(run_.scenario) && !abilities.mkfs.empty())
+        nodes_[member].disk.emplace(disk_of(member), abilities.mkfs);
+    }
+    run_.kernel = this;
+    inner_ = make_computers(run_);
+    clock_ = {};
+  }
+
+  std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
+    std::unique_ptr<sim::Actor> actor = inner_->start(start);
+    Node& node = nodes_[start.member];
+    if (node.machine && node.machine->is_usable()) return actor;
+    const std::filesystem::path directory = inner_->files_of(start.member).directory;
+    RootPlan plan{directory, disk_of(start.member) / ("." + directory.filename().native()), here(),
+                  program::name_files(switch_.subnet(), start.member), abilities_.mounts};
+    plan.files["/etc/resolv.conf"] = "nameserver 127.0.0.1\n";  // which refuses at once
+    node.machine.emplace(name_of(start.member), plan,
+                         abilities_.no_namespaces.empty() ? &switch_.power_on(start.member) : nullptr);
+    sync(start.member);
+    return actor;
+  }
+
+  // The end of a machine syncs its disk, so the power fails first.
+  void on_crash(Member member, sim::Disk::OnCrash writes, bool power_off) override {
+    Node& node = nodes_[member];
+    node.machine->signal_all(SIGKILL);
+    const bool loses_writes = node.disk && writes != sim::Disk::OnCrash::kill;
+    if (loses_writes) node.disk->lose_power();
+    if (loses_writes || power_off) node.machine.reset();
+    if (loses_writes) node.disk->recover();
+    if (power_off) switch_.power_off(member);
+    inner_->on_crash(member, writes, power_off);
+  }
+
+  void on_pause(Member member, bool paused) override {
+    nodes_[member].machine->signal_all(paused ? SIGSTOP : SIGCONT);
+    inner_->on_pause(member, paused);
+  }
+
+  void on_due(const sim::Due& due) override {
+    switch_.on_due(due);
+    inner_->on_due(due);
+  }
+
+  void keep_old_copy(Member member) override {
+    inner_->keep_old_copy(member);
+    sync(member);
+  }
+
+  bool damage_file(Member member, const sim::DiskFault& fault) override {
+    const bool struck = inner_->damage_file(member, fault);
+    sync(member);
+    return struck;
+  }
+
+  // `expect.command` finds the directories at rest, and by the names of their nodes.
+  std::vector<std::string> end() override {
+    for (Member member = 0; member < nodes_.size(); ++member) {
+      if (nodes_[member].machine) nodes_[member].machine->signal_all(SIGSTOP);
+      std::filesystem::create_symlink(files_of(member).directory, run_.directory / name_of(member));
+    }
+    std::vector<std::string> notes = inner_->end();
+    clock_.add_notes(notes);
+    return notes;
+  }
+
+  [[nodiscard]] std::vector<sim::RuleAccount> accounts() const override { return inner_->accounts(); }
+  [[nodiscard]] core::Instant ready_at() const override { return inner_->ready_at(); }
+  NodeFiles files_of(Member member) override { return inner_->files_of(member); }
+  sim::Pacer* pacer() override { return this; }
+
+ private:
+  struct Node {
+    std::optional<Ext4Disk> disk;
+    std::optional<RealMachine> machine;
+    NodeProcesses processes;
+    std::size_t first_polled = 0, end_polled = 0;  // its wire, and then the files of its processes
+  };
+
+  [[nodiscard]] const std::string& name_of(Member member) const { return run_.scenario.group.members[member].name; }
+  [[nodiscard]] std::string here() const { return run_.scenario.servers ? run_.scenario.servers->here : ""; }
+  [[nodiscard]] core::Instant now() const { return run_.parts.timeline.now(); }
+
+  // The alias is only a link here, and a program may go up from it without following that.
+  std::unique_ptr<NodeProcess> launch(const ProgramOptions& given) override {
+    ProgramOptions options = given;
+    for (std::vector<std::string>* texts : {&options.command, &options.environment})
+      for (std::string& text : *texts) text = sim::replaced(text, program::HereAlias::kName, here());
+    Node& node = nodes_[core::member_named(run_.scenario.group, options.name).value()];
+    return std::make_unique<RealProcess>(options, *node.machine, node.processes);
+  }
+  [[nodiscard]] std::filesystem::path disk_of(Member member) const override {
+    return run_.directory / (std::string{kDiskPrefix} + std::to_string(member));
+  }
+  void sync(Member member) override {
+    if (nodes_[member].disk) nodes_[member].disk->sync();
+  }
+  [[nodiscard]] Duration on_timeline(Duration real) const override { return real / clock_.slowness(); }
+
+  // A fault at the very start may be what keeps a server from getting ready.
+  [[nodiscard]] bool awaits_nodes() const {
+    const sim::Recorder& records = run_.parts.recorder;
+    if (now() == core::Instant{}) return true;
+    if (records.count(core::Kind::violation) + records.count(core::Kind::pause) > 0) return false;
+    const bool is_disturbed = now() >= core::Instant{} + first_trouble(run_.scenario);
+    if (ready_at() == core::Instant::never() && !is_disturbed)
+      return clock_.elapsed() < std::clamp(run_.scenario.duration, kLongestStart / 4, kLongestStart);
+    const auto owes_answer = [](const Node& node) {
+      return std::ranges::any_of(node.processes.all, &RealProcess::owes_first_answer);
+    };
+    return clock_.elapsed() < Duration::s(10) && std::ranges::any_of(nodes_, owes_answer);
+  }
+
+  core::Instant wait_until(core::Instant next) override {
+    run_.output.on_step();
+    if (clock_.holds() && !awaits_nodes()) clock_.release(now());
+    polled_.clear();
+    for (Member member = 0; member < nodes_.size(); ++member) {
+      nodes_[member].first_polled = polled_.size();
+      polled_.push_back({switch_.wire(member), POLLIN, 0});
+      for (const RealProcess* process : nodes_[member].processes.all) process->add_awaited(polled_);
+      nodes_[member].end_polled = polled_.size();
+    }
+    const Duration wait = std::clamp(next - clock_.now(), Duration{}, on_timeline(kLongestWait)) * clock_.slowness();
+    const timespec timeout{0, wait.ns};
+    // What is due goes first, or a steady stream of input would keep the timeline at this instant.
+    if (next > now()) ppoll(polled_.data(), polled_.size(), &timeout, nullptr);
+    clock_.wait_for(next);
+    return std::clamp(clock_.now(), now(), next);
+  }
+
+  void take_input() override {
+    const bool reads_files = !run_.scenario.observe.files.empty() && clock_.elapsed() > files_read_ + kLongestWait;
+    if (reads_files) files_read_ = clock_.elapsed();
+    for (Member member = 0; member < nodes_.size(); ++member) {
+      Node& node = nodes_[member];
+      const std::span files{&polled_[node.first_polled], node.end_polled - node.first_polled};
+      if (files.front().revents != 0) switch_.forward(member, clock_.holds());
+      if (!reads_files && std::ranges::none_of(files.subspan(1), &pollfd::revents)) continue;
+      for (RealProcess* process : node.processes.all) process->exchange(now());
+      node.processes.have_news = true;
+      run_.parts.timeline.push({now(), sim::Due::Kind::kernel, member});  // the node is then asked for its next timer
+    }
+  }
+
+  ComputerRun run_;
+  const Abilities& abilities_;
+  Channel lifeline_;
+  Child cleaner_;
+  Switch switch_{run_};
+  std::vector<Node> nodes_;
+  std::unique_ptr<Computers> inner_;
+  RunClock clock_;
+  std::vector<pollfd> polled_;
+  Duration files_read_;
+};
+
+}  // namespace
+
+std::unique_ptr<Computers> make_live_computers(const ComputerRun& run, const Abilities& abilities) {
+  return std::make_unique<LiveComputers>(run, abilities);
+}
+
+}  // namespace tools::live

@@ -1,0 +1,104 @@
+#include "sim/process/live/node_root.hpp"
+
+#include <fcntl.h>
+#include <sys/mount.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+
+#include "sim/process/live/host.hpp"
+#include "sim/process/system/fixed_files.hpp"
+#include "sim/process/system/here_alias.hpp"
+
+namespace tools::live {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The new root is the working directory while it is built.
+void bind_mount(const fs::path& real, const fs::path& shown, bool writable = false) {
+  const fs::path place = shown.relative_path();
+  if (fs::is_directory(real)) fs::create_directories(place);
+  if (!fs::exists(place)) write_text(place, "");
+  checked(mount(real.c_str(), place.c_str(), nullptr, MS_BIND | MS_REC, nullptr), "mounting " + real.native());
+  mount_attr read_only{};
+  read_only.attr_set = MOUNT_ATTR_RDONLY;
+  if (!writable)
+    checked(mount_setattr(AT_FDCWD, place.c_str(), AT_RECURSIVE, &read_only, sizeof read_only), "mount_setattr");
+}
+
+// It also hides the Unix sockets of the real machine.
+bool overlay(const fs::path& real, const RootPlan& plan) {
+  const fs::path place = real.relative_path();
+  const fs::path upper = plan.hidden / "root" / place;
+  const fs::path work = plan.hidden / "work" / place;
+  for (const fs::path& directory : {place, upper, work}) fs::create_directories(directory);
+  const std::string layers =
+      "userxattr,lowerdir=" + real.native() + ",upperdir=" + upper.native() + ",workdir=" + work.native();
+  return mount("overlay", place.c_str(), "overlay", MS_NODEV, layers.c_str()) == 0;
+}
+
+// An overlay would not have the mounts below a directory, so such a one is shown entry by entry.
+void show(const fs::path& real, const RootPlan& plan, int depth) {
+  constexpr int kMostDepth = 3;
+  constexpr std::array<std::string_view, 6> kOwn{"/dev", "/proc", "/sys", "/run", "/node", "/up4"};
+  std::error_code unreadable;
+  const fs::file_status kind = fs::symlink_status(real, unreadable);
+  if (std::ranges::count(kOwn, real.native()) > 0) return;
+  if (fs::is_symlink(kind)) return fs::copy_symlink(real, real.relative_path());
+  if (fs::is_regular_file(kind)) return bind_mount(real, real);
+  if (!fs::is_directory(kind) || access(real.c_str(), X_OK) != 0) return;
+  const auto is_below = [&](const std::string& point) { return point.starts_with((real / "").native()); };
+  const bool has_mounts = std::ranges::any_of(plan.mounts, is_below);
+  if (!has_mounts && real != "/usr" && overlay(real, plan)) return;
+  if (!has_mounts || real == "/usr" || depth == kMostDepth) return bind_mount(real, real);
+  fs::create_directories("." / real.relative_path());
+  for (const fs::path& entry : fs::directory_iterator{real, unreadable}) show(entry, plan, depth + 1);
+}
+
+void add_devices() {
+  for (const char* directory : {"dev/shm", "proc", "sys", "run/lock"}) fs::create_directories(directory);
+  for (const char* device : {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
+    bind_mount(device, device);
+  fs::create_symlink("/proc/self/fd", "dev/fd");
+  fs::create_symlink("fd/0", "dev/stdin");
+  fs::create_symlink("fd/1", "dev/stdout");
+  fs::create_symlink("fd/2", "dev/stderr");
+  constexpr unsigned long kInert = MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC;
+  checked(mount("proc", "proc", "proc", kInert, nullptr), "mounting /proc (a container must be privileged)");
+  mount("sysfs", "sys", "sysfs", kInert, nullptr);  // few programs need it
+}
+
+}  // namespace
+
+void enter_root(const RootPlan& plan) {
+  for (const std::string& point : mount_points())  // a copy would keep another node's disk from losing power
+    if (fs::path{point}.filename().native().starts_with(kDiskPrefix) && point != plan.directory.parent_path())
+      umount2(point.c_str(), MNT_DETACH);
+  const fs::path root = plan.hidden / "view";
+  fs::create_directories(root);
+  checked(mount("none", root.c_str(), "tmpfs", 0, "mode=755"), "mounting tmpfs");
+  checked(mount(nullptr, root.c_str(), nullptr, MS_UNBINDABLE, nullptr), "mounting tmpfs");
+  fs::current_path(root);
+
+  show("/", plan, 0);
+  add_devices();
+  bind_mount(plan.directory, program::kNodeDirectory, true);
+  for (const auto& [path, text] : plan.files) {
+    const fs::path copy = plan.hidden / fs::path{path}.filename();
+    write_text(copy, text);
+    if (fs::is_regular_file(fs::symlink_status(path))) bind_mount(copy, path);
+  }
+  if (!plan.here.empty()) {
+    const fs::path alias = fs::path{program::HereAlias::kName}.relative_path();
+    fs::create_directories(alias.parent_path());
+    fs::create_symlink(plan.here, alias);
+    if (!fs::exists("." / plan.here.relative_path())) bind_mount(plan.here, plan.here);
+  }
+  checked(syscall(SYS_pivot_root, ".", "."), "pivot_root");
+  checked(umount2(".", MNT_DETACH), "leaving the real root");
+}
+
+}  // namespace tools::live

@@ -1,0 +1,24 @@
+// The files that a live node sees: those of the real machine, which it cannot change, and its own at /node.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace tools::live {
+
+constexpr std::string_view kDiskPrefix = ".bellwether-disk-";  // of the directories on which disks are mounted
+
+struct RootPlan {
+  std::filesystem::path directory;
+  std::filesystem::path hidden;              // on the same disk; `root` in it gets what the node writes elsewhere
+  std::filesystem::path here;                // "": none
+  std::map<std::string, std::string> files;  // in place of real ones
+  const std::vector<std::string>& mounts;    // of the real machine
+};
+
+// Throws. REQUIRES: this process has new namespaces of mounts and process ids.
+void enter_root(const RootPlan& plan);
+
+}  // namespace tools::live

@@ -1,0 +1,131 @@
+#include "sim/process/live/port.hpp"
+
+#include <fcntl.h>
+#include <linux/if_ether.h>
+#include <linux/if_packet.h>
+#include <linux/rtnetlink.h>
+#include <linux/veth.h>
+#include <net/if.h>
+#include <net/route.h>
+#include <netinet/in.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/prctl.h>
+
+#include <atomic>
+#include <bit>
+#include <csignal>
+
+#include "sim/process/live/host.hpp"
+#include "sim/scenario/servers.hpp"
+#include "sim/socket/packet.hpp"
+
+namespace tools::live {
+namespace {
+
+constexpr unsigned kNodeUser = 1000;
+
+void configure(unsigned long what, void* request) {
+  const Descriptor any{socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
+  checked(ioctl(any.get(), what, request), "configuring a network");
+}
+
+sockaddr socket_address(sim::sockets::Ip ip) {
+  return std::bit_cast<sockaddr>(sockaddr_in{AF_INET, 0, {htonl(ip)}, {}});
+}
+
+void raise_device(const std::string& name, short flags = IFF_UP) {
+  ifreq request{};
+  name.copy(request.ifr_name, IFNAMSIZ - 1);
+  request.ifr_flags = flags;
+  configure(SIOCSIFFLAGS, &request);
+}
+
+// All nodes have the same hardware address and no ARP. So a partition is silent, as in the simulation.
+void configure_node(sim::sockets::Ip ip) {
+  raise_loopback();
+  ifreq request{{"eth0"}, {socket_address(ip)}};
+  configure(SIOCSIFADDR, &request);
+  request.ifr_addr = socket_address(sim::sockets::kSubnetMask);
+  configure(SIOCSIFNETMASK, &request);
+  raise_device("eth0", IFF_UP | IFF_NOARP | IFF_MULTICAST);
+  rtentry everywhere{};
+  everywhere.rt_dst = everywhere.rt_genmask = socket_address(0);
+  everywhere.rt_flags = RTF_UP;
+  everywhere.rt_dev = request.ifr_name;
+  configure(SIOCADDRT, &everywhere);
+}
+
+std::string bytes_of(const auto& value) {
+  return {reinterpret_cast<const char*>(&value), sizeof value};
+}
+
+std::string attribute(unsigned short type, const std::string& data) {
+  std::string bytes = bytes_of(rtattr{static_cast<unsigned short>(RTA_LENGTH(data.size())), type}) + data;
+  bytes.resize(RTA_ALIGN(bytes.size()));
+  return bytes;
+}
+
+// `name` here, and eth0 in `network`. Unlike TUN, a veth pair needs no device file.
+void add_veth(const std::string& name, int network) {
+  const std::string peer = bytes_of(ifinfomsg{}) + attribute(IFLA_IFNAME, {"eth0", 5}) +
+                           attribute(IFLA_ADDRESS, {2, 0, 0, 0, 0, 1}) + attribute(IFLA_NET_NS_FD, bytes_of(network));
+  const std::string kind =
+      attribute(IFLA_INFO_KIND, "veth") + attribute(IFLA_INFO_DATA, attribute(VETH_INFO_PEER, peer));
+  const std::string body = bytes_of(ifinfomsg{}) + attribute(IFLA_IFNAME, name + '\0') + attribute(IFLA_LINKINFO, kind);
+  const auto size = static_cast<std::uint32_t>(sizeof(nlmsghdr) + body.size());
+  const std::string request =
+      bytes_of(nlmsghdr{size, RTM_NEWLINK, NLM_F_REQUEST | NLM_F_CREATE | NLM_F_ACK, 1, 0}) + body;
+  struct {
+    nlmsghdr head;
+    nlmsgerr result;
+  } answer{};
+  const Descriptor kernel{socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE)};
+  checked(send(kernel.get(), request.data(), request.size(), 0), "netlink");
+  checked(recv(kernel.get(), &answer, sizeof answer, 0), "netlink");
+  errno = -answer.result.error;
+  checked(answer.result.error, "a veth device");
+}
+
+// virtio's header carries unfinished checksums, and segments of up to 64 KiB.
+Descriptor packet_socket(const std::string& device) {
+  Descriptor wire{checked(socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), "a packet socket")};
+  constexpr int kOn = 1;
+  constexpr int kRoom = 8 << 20;
+  checked(setsockopt(wire.get(), SOL_PACKET, PACKET_VNET_HDR, &kOn, sizeof kOn), "PACKET_VNET_HDR");
+  for (const int option : {SO_RCVBUF, SO_RCVBUFFORCE, SO_SNDBUF})
+    setsockopt(wire.get(), SOL_SOCKET, option, &kRoom, sizeof kRoom);
+  sockaddr_ll link{};
+  link.sll_family = AF_PACKET;
+  link.sll_protocol = htons(ETH_P_IP);
+  link.sll_ifindex = static_cast<int>(if_nametoindex(device.c_str()));
+  checked(bind(wire.get(), reinterpret_cast<const sockaddr*>(&link), sizeof link), "bind");
+  return wire;
+}
+
+}  // namespace
+
+void raise_loopback() {
+  raise_device("lo");
+}
+
+Port::Port(core::Member node) {
+  static std::atomic<int> ports = 0;
+  const Child owner{[] { checked(unshare(CLONE_NEWUSER | CLONE_NEWNET), "unshare"); },
+                    [] { prctl(PR_SET_PDEATHSIG, SIGKILL); },
+                    [] {
+                      for (;;) pause();
+                    }};
+  const std::string id = std::to_string(owner.id());
+  map_ids(id, kNodeUser, kNodeUser, geteuid(), getegid());
+  user = Descriptor{checked(open(("/proc/" + id + "/ns/user").c_str(), O_RDONLY | O_CLOEXEC), "a namespace")};
+  network = Descriptor{checked(open(("/proc/" + id + "/ns/net").c_str(), O_RDONLY | O_CLOEXEC), "a namespace")};
+  const std::string device = "port" + std::to_string(++ports);
+  add_veth(device, network.get());
+  raise_device(device);
+  wire = packet_socket(device);
+  const Child inside{[this] { checked(setns(network.get(), CLONE_NEWNET), "setns"); },
+                     [node] { configure_node(sim::address_of(node)); }, [] {}};
+}
+
+}  // namespace tools::live

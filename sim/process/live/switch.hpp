@@ -1,0 +1,36 @@
+// Connects the ports of live nodes. The simulator's links decide the fate of each packet.
+#pragma once
+
+#include <optional>
+
+#include "sim/process/computer/computers.hpp"
+#include "sim/process/live/port.hpp"
+#include "sim/socket/lan.hpp"
+
+namespace tools::live {
+
+class Switch final : sim::sockets::PacketReceiver {
+ public:
+  explicit Switch(const ComputerRun& run);  // which outlives this
+
+  const Port& power_on(core::Member node);  // unless it is
+  // The last packets of its dying processes are lost, with all that its kernel knows.
+  void power_off(core::Member node);
+
+  [[nodiscard]] int wire(core::Member node) const { return ports_[node] ? ports_[node]->wire.get() : -1; }
+  // Reads some packets from there. `at_once`: those on open links arrive now, and leave no record.
+  void forward(core::Member from, bool at_once);
+  void on_due(const sim::Due& due) { lan_.on_due(due); }
+  [[nodiscard]] const sim::sockets::Subnet& subnet() const { return lan_.subnet(); }
+
+ private:
+  void route(sim::sockets::Packet packet, bool at_once);
+  void on_packet(const sim::sockets::Packet& packet) override;
+
+  const ComputerRun& run_;
+  sim::sockets::Lan lan_;
+  std::vector<std::optional<Port>> ports_;
+  std::vector<char> frame_ = std::vector<char>(Port::kBeforeIp + (64 << 10));
+};
+
+}  // namespace tools::live
