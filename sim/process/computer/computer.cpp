@@ -20,7 +20,7 @@ Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
                  plan_.files, core::Rng::stream(site.run.seed, core::Purpose::disk, {self, 1})},
       view_{directory_, site.run.scenario.servers->here, {site.lan.subnet(), site.lan.stack(self), self}},
       status_{view_, directory_.identities(), disk},
-      sockets_{site.lan.stack(self), view_, directory_.hidden()},
+      sockets_{site.lan.stack(self), view_, site.run.directory / ("." + name())},
       disk_{directory_,
             disk,
             {self, site.run.parts.timeline, site.run.parts.recorder,

@@ -16,23 +16,38 @@
 namespace tools::live {
 namespace {
 
+std::string id_range(unsigned shown, unsigned real, unsigned count) {
+  return std::to_string(shown) + " " + std::to_string(real) + " " + std::to_string(count) + "\n";
+}
+
+void map_ids(const std::string& process, const std::string& users, const std::string& groups) {
+  const std::filesystem::path files = "/proc/" + process;
+  write_text(files / "setgroups", "deny");
+  write_text(files / "uid_map", users);
+  write_text(files / "gid_map", groups);
+}
+
 void enter_namespaces() {
   const uid_t user = geteuid();
   const gid_t group = getegid();
   if (unshare(CLONE_NEWNET | CLONE_NEWNS) != 0) {
     checked(unshare(CLONE_NEWUSER | CLONE_NEWNET | CLONE_NEWNS), "unshare");
-    map_ids("self", user, group, user, group);
+    map_ids("self", id_range(user, user, 1), id_range(group, group, 1));
   }
   checked(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), "mount");
   raise_loopback();
 }
 
-// Only the first user namespace maps all ids, and only its root may mount ext4.
-std::string mkfs_for_root() {
+// Only the first user namespace maps all ids.
+bool is_real_root() {
   std::uint64_t first = 0;
   std::uint64_t count = 0;
   std::ifstream{"/proc/self/uid_map"} >> first >> first >> count;
-  if (count != UINT32_MAX || access("/dev/loop-control", W_OK) != 0) return "";
+  return count == UINT32_MAX && geteuid() == 0;
+}
+
+std::string mkfs_for_root() {
+  if (!is_real_root() || access("/dev/loop-control", W_OK) != 0) return "";
   for (const char* path : {"/usr/sbin/mkfs.ext4", "/sbin/mkfs.ext4"})
     if (access(path, X_OK) == 0) return path;
   return "";
@@ -76,11 +91,14 @@ void write_text(const std::filesystem::path& file, const std::string& text) {
   checked(write(out.get(), text.data(), text.size()), file);
 }
 
-void map_ids(const std::string& process, unsigned shown_user, unsigned shown_group, unsigned user, unsigned group) {
-  const std::filesystem::path files = "/proc/" + process;
-  write_text(files / "setgroups", "deny");
-  write_text(files / "uid_map", std::to_string(shown_user) + " " + std::to_string(user) + " 1");
-  write_text(files / "gid_map", std::to_string(shown_group) + " " + std::to_string(group) + " 1");
+// Under sudo the project may lie in another user's private directory, so root's nodes know the other ids too.
+void map_node_user(int process) {
+  constexpr unsigned kUser = 1000;
+  if (!is_real_root())
+    return map_ids(std::to_string(process), id_range(kUser, geteuid(), 1), id_range(kUser, getegid(), 1));
+  const std::string swapped = id_range(kUser, 0, 1) + id_range(0, kUser, 1) + id_range(1, 1, kUser - 1) +
+                              id_range(kUser + 1, kUser + 1, UINT32_MAX - kUser - 1);
+  map_ids(std::to_string(process), swapped, swapped);
 }
 
 }  // namespace tools::live

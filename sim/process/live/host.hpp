@@ -19,10 +19,10 @@ Abilities leave_host();
 
 std::vector<std::string> mount_points();
 
-// Both throw BadInput.
+// These throw BadInput.
 int checked(long result, const std::string& what);
 void write_text(const std::filesystem::path& file, const std::string& text);
-// In the user namespace of that process, these ids stand for `user` and `group`.
-void map_ids(const std::string& process, unsigned shown_user, unsigned shown_group, unsigned user, unsigned group);
+// In the user namespace of that process, the user of this one is the user of a simulated node.
+void map_node_user(int process);
 
 }  // namespace tools::live

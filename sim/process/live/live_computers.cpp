@@ -45,6 +45,7 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     allow_many_files();
     for (Member member = 0; member < nodes_.size(); ++member) {
       std::filesystem::create_directory(disk_of(member));
+      std::filesystem::create_directory(run_.directory / ("." + name_of(member)));  // for what this process keeps open
       if (can_lose_writes(run_.scenario) && !abilities.mkfs.empty())
         nodes_[member].disk.emplace(disk_of(member), abilities.mkfs);
     }

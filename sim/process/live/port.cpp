@@ -23,8 +23,6 @@
 namespace tools::live {
 namespace {
 
-constexpr unsigned kNodeUser = 1000;
-
 void configure(unsigned long what, void* request) {
   const Descriptor any{socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
   checked(ioctl(any.get(), what, request), "configuring a network");
@@ -117,7 +115,7 @@ Port::Port(core::Member node) {
                       for (;;) pause();
                     }};
   const std::string id = std::to_string(owner.id());
-  map_ids(id, kNodeUser, kNodeUser, geteuid(), getegid());
+  map_node_user(owner.id());
   user = Descriptor{checked(open(("/proc/" + id + "/ns/user").c_str(), O_RDONLY | O_CLOEXEC), "a namespace")};
   network = Descriptor{checked(open(("/proc/" + id + "/ns/net").c_str(), O_RDONLY | O_CLOEXEC), "a namespace")};
   const std::string device = "port" + std::to_string(++ports);

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <linux/capability.h>
+#include <linux/securebits.h>
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
@@ -27,11 +28,12 @@ void serve_as_first(bool has_namespaces) {
   if (!has_namespaces) kill(-getpid(), SIGKILL);
 }
 
-// Across exec. They reach only the node's own network.
-void keep_network_privileges() {
-  constexpr std::array kKept{CAP_NET_ADMIN, CAP_NET_RAW, CAP_NET_BIND_SERVICE};
+// Across exec. They reach only the node's own network, and the files that the caller can read.
+void keep_privileges() {
+  constexpr std::array kKept{CAP_NET_ADMIN, CAP_NET_RAW, CAP_NET_BIND_SERVICE, CAP_DAC_READ_SEARCH};
   std::uint32_t bits = 0;
   for (const int capability : kKept) bits |= 1U << capability;
+  prctl(PR_SET_SECUREBITS, SECBIT_NO_SETUID_FIXUP, 0, 0, 0);  // so that they count for access(), too
   __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
   const std::array<__user_cap_data_struct, 2> sets{{{bits, bits, bits}, {}}};
   checked(syscall(SYS_capset, &header, sets.data()), "capset");
@@ -73,7 +75,7 @@ void RealMachine::prepare() const {
   checked(port_ != nullptr ? setsid() : setpgid(0, first_.id()), "a group of processes");
   if (port_ == nullptr) return;
   checked(setns(port_->user.get(), CLONE_NEWUSER), "setns");
-  keep_network_privileges();
+  keep_privileges();
 }
 
 void RealMachine::signal_all(int signal) {
