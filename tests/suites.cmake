@@ -71,6 +71,7 @@ suite(servers_sample programs 100 ${tests}/servers/run ${program}
 # Real nodes.
 suite(live quick 12 REAL_TIME PORTS ${program} live scenarios/live/leader-crash.yaml)
 suite(live_faults nodes 10 REAL_TIME PORTS ${python} ${tests}/tools/live_faults.py ${program})
+suite(live_servers nodes 10 REAL_TIME ${with_ptrace} ${python} ${tests}/tools/live_servers.py ${program})
 suite(live_groups nodes 120 REAL_TIME PORTS $<TARGET_FILE:tools_tests> [live])
 if(CMAKE_CXX_FLAGS MATCHES sanitize)  # the commands that read what nodes answer
   suite(clients_sample asan 40 REAL_TIME PORTS $<TARGET_FILE:tools_tests> --filenames-as-tags

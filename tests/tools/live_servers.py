@@ -1,0 +1,172 @@
+#!/usr/bin/env python3
+"""Programs and servers under `live`. Faults wait for what the nodes print, so no test depends on the machine's speed.
+
+usage: tests/tools/live_servers.py BELLWETHER
+"""
+
+import json
+import os
+import pathlib
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
+SHIPPED = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
+NOBODY = {"user": 65534, "group": 65534, "extra_groups": []} if os.geteuid() == 0 else {}
+GREETER = """
+import socket, sys
+me = socket.socket(type=socket.SOCK_DGRAM)
+me.bind(("", 7000))
+me.settimeout(0.02)
+heard = set()
+while True:
+    for peer in ("n1", "n2", "n3"):
+        me.sendto(b"hello", (peer, 7000))
+    try:
+        while True:
+            heard.add(me.recvfrom(10)[1][0])
+            print(socket.gethostname(), "hears", *sorted(heard))
+    except TimeoutError:
+        pass
+"""
+
+
+def processes_with(word):
+    found = []
+    for file in pathlib.Path("/proc").glob("[0-9]*/cmdline"):
+        try:
+            if word.encode() in file.read_bytes():
+                found.append(file)
+        except OSError:
+            continue
+    return found
+
+
+def loop_devices_in(directory):
+    listing = subprocess.getoutput("cat /sys/block/loop*/loop/backing_file")
+    return [line for line in listing.splitlines() if directory.name in line]
+
+
+class Live(unittest.TestCase):
+    def setUp(self):
+        self.here = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.here.chmod(0o777)
+        self.temporary = self.here / "tmp"
+        self.temporary.mkdir()
+        self.temporary.chmod(0o777)
+        self.program = PROGRAM
+
+    def start(self, scenario, *flags, first_line="", **user):
+        file = self.here / "test.yaml"
+        file.write_text(first_line + json.dumps({"version": 1, "nodes": 1, "duration": "200ms", **scenario}))
+        return subprocess.Popen([self.program, "live", file, *flags], cwd=self.here, text=True, **user,
+                                env={"PATH": "/usr/bin:/bin", "TMPDIR": self.temporary},
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    def live(self, scenario, *flags, code=0, **options):
+        process = self.start(scenario, *flags, **options)
+        output = process.communicate()[0]
+        if "which this machine refuses" in output:
+            self.skipTest(output)
+        self.assertEqual(process.returncode, code, output)
+        return output
+
+    def printed(self, scenario, **options):
+        self.verdict = self.live(scenario, "--store", "out", **options)
+        return next((self.here / "out").rglob("run.log")).read_text()
+
+    def wait_until(self, holds):
+        deadline = time.monotonic() + 60
+        while not holds():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.02)
+
+    def test_nodes_have_their_names_and_addresses_for_an_ordinary_user(self):
+        self.program = shutil.copy(PROGRAM, self.here)
+        ready = "hears 10.0.0.1 10.0.0.2 10.0.0.3"
+        log = self.printed({"nodes": 3, "server": "python3 g.py", "files": {"g.py": GREETER},
+                            "observe": {"ready": ready}}, **NOBODY)
+        self.assertIn("n2 " + ready, log)
+        self.assertNotRegex(self.verdict, "digest|virtual")
+
+    def test_no_packet_passes_a_partition(self):
+        self.live({"nodes": 3, "server": "python3 g.py", "files": {"g.py": GREETER}, "duration": "1s",
+                   "observe": {"ready": "hears 10.0.0.1 10.0.0.2 10.0.0.3"},
+                   "faults": [{"at": "100ms", "isolate": "n3"}]}, "--trace", "trace.jsonl")
+        records = [json.loads(line) for line in (self.here / "trace.jsonl").read_text().splitlines()]
+        of_n3 = {one["kind"] for one in records if one.get("at", 0) > 100e6 and "n3" in one.values()}
+        self.assertIn("drop", of_n3)
+        self.assertNotIn("recv", of_n3)
+
+    def test_a_node_changes_no_real_file_and_reaches_no_real_socket(self):
+        tcp = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        self.enterContext(socket.create_server(str(self.here / "unix"), family=socket.AF_UNIX))
+        (self.here / "kept").write_text("old")
+        script = f"""
+import socket, time
+print("it was", open("{self.here}/kept").read())
+for name in ("kept", "new"):
+    try:
+        print("changed", file=open("{self.here}/" + name, "w"), flush=True)
+    except OSError:
+        pass
+print("tcp", socket.socket().connect_ex({tcp.getsockname()}) != 0)
+print("unix", socket.socket(socket.AF_UNIX).connect_ex("{self.here}/unix") != 0)
+print("devices", *(name for _, name in socket.if_nameindex() if name[0] in "el"), "done")
+time.sleep(1000)
+"""
+        log = self.printed({"server": "python3 s.py", "files": {"s.py": script}, "observe": {"ready": "done"}})
+        for line in ("it was old", "tcp True", "unix True", "eth0 done"):
+            self.assertIn(line, log)
+        self.assertEqual((self.here / "kept").read_text(), "old")
+        self.assertFalse((self.here / "new").exists())
+
+    def test_nothing_survives_the_command(self):
+        self.live({"server": "sleep 9"})
+        mark = f"1000.{os.getpid()}"
+        for ending in (signal.SIGINT, signal.SIGKILL):
+            process = self.start({"nodes": 2, "duration": "100s", "server": "sh s.sh",
+                                  "files": {"s.sh": f"setsid sleep {mark} & exec sleep {mark}"},
+                                  "faults": [{"at": "90s", "power_off": "n1"}]})
+            self.wait_until(lambda: len(processes_with(mark)) == 4)
+            self.assertNotIn(self.here.name, pathlib.Path("/proc/self/mounts").read_text())
+            process.send_signal(ending)
+            process.communicate()
+            self.wait_until(lambda: not (processes_with(mark) or processes_with(self.here.name)
+                                         or loop_devices_in(self.here) or any(self.temporary.iterdir())))
+
+    def test_a_power_loss_takes_what_was_not_synced_or_is_not_tested(self):
+        script = "test -e a || { echo synced > a; sync a .; echo unsynced > b; }; echo done; exec sleep 1000"
+        output = self.live({"server": "sh s.sh", "files": {"s.sh": script}, "observe": {"ready": "done"},
+                            "faults": [{"at": "50ms", "power_off": "n1"}],
+                            "expect": {"command": "sh -c 'echo found $(cat n1/[ab]).; exit 1'"}}, code=1)
+        untested = "not tested: the loss of unsynced writes" in output
+        self.assertIn("found synced unsynced." if untested else "found synced.", output)
+
+    def test_what_cannot_be_played_is_named_and_alone_it_is_refused(self):
+        clock = {"at": "50ms", "clock": {"node": "n1", "step": "1h"}}
+        pause = {"at": "50ms", "pause": "n1", "for": "50ms"}
+        self.assertIn("not tested: the fault clock", self.live({"server": "sleep 9", "faults": [clock, pause]}))
+        self.assertIn("would test no fault", self.live({"server": "sleep 9", "faults": [clock]}, code=2))
+
+    def test_a_finding_is_counted_over_seeds(self):
+        scenario = {"server": "sh -c 'echo BAD; echo up; sleep 9'", "observe": {"never": "BAD", "ready": "up"}}
+        output = self.live(scenario, "--seeds", "1..2", code=1, first_line="# Fails by never: BAD\n")
+        self.assertIn("never recurred in 2 of 2 runs", output)
+        self.assertIn("refutes nothing", output)
+
+    def test_a_stdin_program_is_judged(self):
+        output = self.live({"nodes": 2, "duration": "3s", "program": f"python3 {SHIPPED}/programs/broadcast_once.py",
+                            "workload": [{"test": "broadcast", "rate": "50/s", "start": "100ms", "stop": "600ms"}],
+                            "network": {"loss": "100%"}}, code=1)
+        self.assertIn("lost-broadcast", output)
+
+
+if __name__ == "__main__":
+    unittest.main()
