@@ -72,7 +72,7 @@ class Live(unittest.TestCase):
     def live(self, scenario, *flags, code=0, **options):
         process = self.start(scenario, *flags, **options)
         output = process.communicate()[0]
-        if "which this machine refuses" in output:
+        if "privileged" in output:
             self.skipTest(output)
         self.assertEqual(process.returncode, code, output)
         return output
@@ -94,6 +94,18 @@ class Live(unittest.TestCase):
                             "observe": {"ready": ready}}, **NOBODY)
         self.assertIn("n2 " + ready, log)
         self.assertNotRegex(self.verdict, "digest|virtual")
+
+    def test_an_ordinary_users_node_writes_to_private_copies(self):
+        self.program = shutil.copy(PROGRAM, self.here)
+        script = f"touch /var/tmp/{self.here.name} {self.here}/new && echo written; echo done; exec sleep 1000"
+        log = self.printed({"server": "sh s.sh", "files": {"s.sh": script}, "observe": {"ready": "done"}}, **NOBODY)
+        self.assertRegex(log, "written|Read-only")  # the latter where the file system takes no overlay
+        self.assertFalse((self.here / "new").exists())
+
+    def test_a_timed_fault_during_the_start_is_not_tested(self):
+        slow = {"server": "sh -c 'echo begun; sleep 0.3; echo up; sleep 99'", "observe": {"ready": "up"}}
+        timed = self.live({**slow, "faults": [{"at": "100ms", "crash": "n1"}]})
+        self.assertIn("not tested: faults during the start", timed)
 
     def test_no_packet_passes_a_partition(self):
         self.live({"nodes": 3, "server": "python3 g.py", "files": {"g.py": GREETER}, "duration": "1s",

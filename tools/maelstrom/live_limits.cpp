@@ -18,7 +18,8 @@ std::string unplayable_part(const sim::Fault& fault) {
   const auto* when = std::get_if<sim::When>(&fault.trigger);
   if (when != nullptr && (when->kind == core::Kind::call || when->kind == core::Kind::loss))
     return "`when` on a " + std::string{name_of(when->kind)};
-  return type.has(kClock | kDisk) && !type.has(kLoseWrites) ? "the fault " + std::string{type.name()} : "";
+  const bool needs_simulator = type.live_refuses || (type.has(kClock | kDisk) && !type.has(kLoseWrites));
+  return needs_simulator ? "the fault " + std::string{type.name()} : "";
 }
 
 void refuse_live(const sim::Scenario& scenario, const live::Abilities& abilities) {

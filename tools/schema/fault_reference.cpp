@@ -8,7 +8,8 @@ namespace {
 
 constexpr const char* kFaultsByCommand = R"(### Faults by command
 
-`live` and the playground have only built-in nodes. `fuzz` without a file draws the faults that are marked so. For
+The column `live` is for built-in nodes; [programs and servers](live-servers.md) have other limits. The playground has
+only built-in nodes. `fuzz` without a file draws the faults that are marked so. For
 programs and servers it draws a fault, or varies it, if [`--faults`](search.md) allows the kind that is named; the
 others come only from the file. [`check`](model-checking.md) plays no faults, but explores the [steps](#steps)
 that are named.

@@ -90,11 +90,6 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     inner_->on_due(due);
   }
 
-  void keep_old_copy(Member member) override {
-    inner_->keep_old_copy(member);
-    sync(member);
-  }
-
   bool damage_file(Member member, const sim::DiskFault& fault) override {
     const bool struck = inner_->damage_file(member, fault);
     sync(member);
@@ -109,6 +104,8 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     }
     std::vector<std::string> notes = inner_->end();
     clock_.add_notes(notes);
+    if (const Duration first = first_trouble(run_.scenario); first > Duration{} && first < clock_.held())
+      notes.push_back(sim::untested("faults during the start, since they wait for the nodes; aim one with `when`"));
     return notes;
   }
 
@@ -149,7 +146,8 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
   [[nodiscard]] bool awaits_nodes() const {
     const sim::Recorder& records = run_.parts.recorder;
     if (now() == core::Instant{}) return true;
-    if (records.count(core::Kind::violation) + records.count(core::Kind::pause) > 0) return false;
+    for (const core::Kind kind : {core::Kind::violation, core::Kind::pause, core::Kind::crash})
+      if (records.count(kind) > 0) return false;
     const bool is_disturbed = now() >= core::Instant{} + first_trouble(run_.scenario);
     if (ready_at() == core::Instant::never() && !is_disturbed)
       return clock_.elapsed() < std::clamp(run_.scenario.duration, kLongestStart / 4, kLongestStart);

@@ -58,6 +58,14 @@ void show(const fs::path& real, const RootPlan& plan, int depth) {
   for (const fs::path& entry : fs::directory_iterator{real, unreadable}) show(entry, plan, depth + 1);
 }
 
+// For an ordinary user, an overlay cannot copy the directories of others. These are the node's own from the start.
+void make_writable_directories(const RootPlan& plan) {
+  const fs::path upper = plan.hidden / "root";
+  for (const char* usual : {"var/tmp", "var/log", "var/lib", "var/cache", "var/spool"})
+    fs::create_directories(upper / usual);
+  if (!plan.here.empty()) fs::create_directories(upper / fs::canonical(plan.here).relative_path());
+}
+
 void add_devices() {
   for (const char* directory : {"dev/shm", "proc", "sys", "run/lock"}) fs::create_directories(directory);
   for (const char* device : {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
@@ -83,6 +91,7 @@ void enter_root(const RootPlan& plan) {
   checked(mount(nullptr, root.c_str(), nullptr, MS_UNBINDABLE, nullptr), "mounting tmpfs");
   fs::current_path(root);
 
+  make_writable_directories(plan);
   show("/", plan, 0);
   add_devices();
   bind_mount(plan.directory, program::kNodeDirectory, true);

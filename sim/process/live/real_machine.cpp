@@ -28,9 +28,9 @@ void serve_as_first(bool has_namespaces) {
   if (!has_namespaces) kill(-getpid(), SIGKILL);
 }
 
-// Across exec. They reach only the node's own network, and the files that the caller can read.
+// Across exec. They reach only the node's own network, and its private view of the files.
 void keep_privileges() {
-  constexpr std::array kKept{CAP_NET_ADMIN, CAP_NET_RAW, CAP_NET_BIND_SERVICE, CAP_DAC_READ_SEARCH};
+  constexpr std::array kKept{CAP_NET_ADMIN, CAP_NET_RAW, CAP_NET_BIND_SERVICE, CAP_DAC_OVERRIDE};
   std::uint32_t bits = 0;
   for (const int capability : kKept) bits |= 1U << capability;
   prctl(PR_SET_SECUREBITS, SECBIT_NO_SETUID_FIXUP, 0, 0, 0);  // so that they count for access(), too

@@ -13,6 +13,7 @@ namespace tools::live {
 class RunClock {
  public:
   [[nodiscard]] bool holds() const { return holds_; }
+  [[nodiscard]] core::Duration held() const { return held_; }
   // Real time for each unit of its own. Some must pass, since starts follow each other by timers.
   [[nodiscard]] std::int64_t slowness() const { return holds_ ? 1'000 : 1; }
   [[nodiscard]] core::Duration elapsed() const { return {(std::chrono::steady_clock::now() - origin_).count()}; }
@@ -29,7 +30,7 @@ class RunClock {
   }
 
   void add_notes(std::vector<std::string>& notes) const {
-    notes.push_back("times count from when the nodes were ready, " + sim::in_seconds(held_) + " after their start");
+    notes.push_back("the scenario's time began after a wait of " + sim::in_seconds(held_) + " for the nodes");
     if (late_ > core::Duration{})
       notes.push_back("the run fell behind the real clock, so faults, requests and packets were up to " +
                       sim::in_seconds(late_) + " late");
