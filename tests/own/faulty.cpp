@@ -68,7 +68,7 @@ struct Faulty : Node {
       std::free(block);
       std::free(block);
     }
-    for (const bool loops = name == "loop"; loops;) nowhere = nullptr;
+    for (const volatile bool loops = name == "loop"; loops;) nowhere = nullptr;
     while (name == "flood") send(self(), Unlisted{});
   }
   void descend() {

@@ -1,5 +1,6 @@
 #include "tools/maelstrom/live_limits.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include "core/base/bad_input.hpp"
