@@ -9,7 +9,7 @@
 #include <climits>
 
 #include "core/base/rng.hpp"
-#include "sim/process/files/plain_files.hpp"
+#include "sim/process/files/terminal.hpp"
 #include "sim/process/kernel/calls.hpp"
 #include "sim/process/kernel/machine.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
@@ -116,6 +116,7 @@ class VirtualProcess::Host {
   void remove(program::Program& ended) {
     scheduler.kill_program(ended);
     machine.files.erase(program::key_of(ended.streams.output_status()));
+    machine.files.erase(program::key_of(ended.streams.input_status()));
     ended.streams.close();
     files.pop_back();
     const auto is_it = [&](const program::Program& one) { return &one == &ended; };
@@ -127,7 +128,10 @@ class VirtualProcess::Host {
     files.emplace_back();
     program::Program& started = machine.programs.emplace_back(randomness_of(options), options.on_terminal);
     const program::Streams& streams = started.streams;
-    machine.files[program::key_of(streams.output_status())] = std::make_shared<program::OutputFile>(started);
+    const std::shared_ptr<program::File> output =
+        options.on_terminal ? program::make_terminal(started) : std::make_shared<program::OutputFile>(started);
+    machine.files[program::key_of(streams.output_status())] = output;
+    if (options.on_terminal) machine.files[program::key_of(streams.input_status())] = output;
     const program::LaunchOptions launch{.command = options.command,
                                         .folder = options.folder,
                                         .input = streams.input(),
@@ -236,10 +240,9 @@ bool VirtualProcess::waits_for_input() const {
   return std::ranges::any_of(host_->machine.threads.waiting(), [&](program::Thread* thread) {
     if (thread->process->program != program_ || thread->awaits<program::FileWait>() == nullptr) return false;
     const program::Descriptor awaited = copy_file(*thread->process, program::Call{host_->machine, *thread}.number(0));
-    struct stat file {
-    }, input{};
-    return fstat(awaited.get(), &file) == 0 && fstat(program_->streams.input(), &input) == 0 &&
-           program::key_of(file) == program::key_of(input);
+    struct stat file {};
+    return fstat(awaited.get(), &file) == 0 &&
+           program::key_of(file) == program::key_of(program_->streams.input_status());
   });
 }
 

@@ -3,7 +3,6 @@
 #include <sys/ioctl.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 
 #include "sim/process/files/descriptors.hpp"
@@ -16,14 +15,6 @@ constexpr std::size_t kMaxRandomBytes = 1 << 20;
 constexpr std::size_t kMaxWrittenBytes = 1 << 30;  // of one part
 constexpr std::size_t kMaxTakenBytes = 32 << 20;   // of one call
 
-// Since 2.42, glibc uses TCGETS2 and TCSETS*2. Their macros need the kernel's termios2, whose header clashes with
-// glibc's.
-using Termios = std::array<char, 36>;
-using Termios2 = std::array<char, 44>;
-constexpr unsigned kGetSettings2 = _IOR('T', 0x2A, Termios2);
-constexpr std::array<unsigned, 6> kSetSettings{
-    TCSETS, TCSETSW, TCSETSF, _IOW('T', 0x2B, Termios2), _IOW('T', 0x2C, Termios2), _IOW('T', 0x2D, Termios2)};
-
 // Those that end at `from` or later.
 void check_lines(LineTrigger& trigger, std::string_view text, std::size_t from) {
   for (std::size_t end = text.find('\n', from); end != std::string_view::npos; end = text.find('\n', end + 1)) {
@@ -33,10 +24,6 @@ void check_lines(LineTrigger& trigger, std::string_view text, std::size_t from) 
 }
 
 }  // namespace
-
-bool reads_terminal_settings(unsigned request) {
-  return request == TCGETS || request == kGetSettings2;
-}
 
 std::optional<std::string> written_text(const Call& call) {
   std::string text;
@@ -64,16 +51,6 @@ Outcome OutputFile::write(const Call& call) {
   program_.has_run = true;
   call.program().idle.reset();
   return Answer{static_cast<long>(text->size())};
-}
-
-Outcome OutputFile::control(const Call& call) {
-  const auto request = static_cast<unsigned>(call.number(1));
-  if (!program_.on_terminal) return MakeCall{};
-  if (reads_terminal_settings(request))
-    return request == TCGETS ? answer_with(call, 2, Termios{}) : answer_with(call, 2, Termios2{});
-  if (request == TIOCGWINSZ) return answer_with(call, 2, winsize{50, 200, 0, 0});
-  if (std::ranges::count(kSetSettings, request) > 0) return Answer{};
-  return MakeCall{};
 }
 
 Outcome RandomFile::read(const Call& call) {

@@ -25,21 +25,17 @@ class RandomFile final : public File {
   Outcome read(const Call& call) override;
 };
 
-// The stdout of a program. That of a server looks like a terminal, so that libraries write it line by line.
-class OutputFile final : public File {
+// The stdout of a program.
+class OutputFile : public File {
  public:
   explicit OutputFile(Program& program) : program_{program} {}
 
-  [[nodiscard]] std::string_view kind() const override { return program_.on_terminal ? "terminal" : "stdout"; }
+  [[nodiscard]] std::string_view kind() const override { return "stdout"; }
   Outcome write(const Call& call) override;
-  Outcome control(const Call& call) override;
 
  private:
   Program& program_;
 };
-
-// Of ioctl(), as isatty() makes it.
-bool reads_terminal_settings(unsigned request);
 
 // Of write() and its relatives. No value: the program has no such memory. It may pass any size, such as -1.
 std::optional<std::string> written_text(const Call& call);

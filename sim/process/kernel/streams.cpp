@@ -57,7 +57,7 @@ Streams::Streams() : log_(memfd_create("stderr", MFD_CLOEXEC)) {
   std::tie(input_, input_writer_) = make_pipe();
   std::tie(output_reader_, output_) = make_pipe();
   if (!log_ || fcntl(log_.get(), F_SETFL, O_APPEND) != 0 || fstat(output_.get(), &output_status_) != 0 ||
-      fstat(log_.get(), &log_status_) != 0)
+      fstat(input_.get(), &input_status_) != 0 || fstat(log_.get(), &log_status_) != 0)
     throw ProgramError("there is no memory for the program's log");
   set_nonblocking(input_writer_);
   set_nonblocking(output_reader_);

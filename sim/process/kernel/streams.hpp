@@ -47,6 +47,7 @@ class Streams {
   [[nodiscard]] int output() const { return output_.get(); }
   [[nodiscard]] int log() const { return log_.get(); }
 
+  [[nodiscard]] const struct stat& input_status() const { return input_status_; }
   void write_line(std::string line);
   // At most one line is in the pipe: else a program could read a second one into its buffer, and then wait for input
   // that it has already. To be called before a thread looks for input. True if it has put in something.
@@ -84,6 +85,7 @@ class Streams {
   Descriptor input_, input_writer_;    // a pipe
   Descriptor output_reader_, output_;  // a pipe
   Descriptor log_;                     // a file in memory
+  struct stat input_status_ {};
   struct stat output_status_ {};
   struct stat log_status_ {};
   std::deque<std::string> lines_;

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "sim/process/files/plain_files.hpp"
+#include "sim/process/files/terminal.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
 #include "sim/process/table/call_table.hpp"
 
