@@ -28,9 +28,9 @@ int unread_bytes(const OpenFile& open) {
 
 // With the timeout of a socket.
 Wait timed(const Call& call, Wait wait, short events) {
-  wait.until = socket_deadline(call, socket_option<timeval>(call, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO));
   wait.answer = call.thread.transferred > 0 ? static_cast<long>(call.thread.transferred) : -EAGAIN;
-  return wait;
+  return with_socket_timeout(call, std::move(wait),
+                             socket_option<timeval>(call, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO));
 }
 
 // Until the file is ready; the call is made then. One that must not wait is made soon, and fails.

@@ -73,10 +73,19 @@ core::Instant read_deadline(const Call& call, int clock, Address from) {
   return after({}, core::Duration{seconds * kSecond + rest} - call.machine.clock.start_of(clock));
 }
 
-core::Instant socket_deadline(const Call& call, const timeval& timeout) {
-  if (timeout.tv_sec <= 0 && timeout.tv_usec <= 0) return core::Instant::never();
-  return after(call.thread.began,
-               core::Duration::s(std::min(timeout.tv_sec, kCentury)) + core::Duration::us(timeout.tv_usec));
+timeval in_whole_ticks(const timeval& timeout) {
+  constexpr std::int64_t kTick = 4'000, kMillion = 1'000'000;
+  if (timeout.tv_sec < 0) return {};
+  const std::int64_t us = (timeout.tv_usec + kTick - 1) / kTick * kTick;
+  return {std::min(timeout.tv_sec, kCentury) + us / kMillion, us % kMillion};
+}
+
+Wait with_socket_timeout(const Call& call, Wait wait, const timeval& timeout) {
+  if (timeout.tv_sec == 0 && timeout.tv_usec == 0) return wait;
+  const auto [seconds, us] = in_whole_ticks(timeout);
+  wait.until = after(call.thread.began, core::Duration::s(seconds) + core::Duration::us(us));
+  wait.restarts = false;
+  return wait;
 }
 
 void write_duration(pid_t thread, Address to, core::Duration value) {

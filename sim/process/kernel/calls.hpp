@@ -60,8 +60,10 @@ Answer answer_with(const Call& call, int argument, const auto& value) {
 core::Duration read_duration(pid_t thread, Address from);
 // When `clock` will show such a timespec; never() if there is none.
 core::Instant read_deadline(const Call& call, int clock, Address from);
-// When the call ends by a socket's timeout; never() if that is 0.
-core::Instant socket_deadline(const Call& call, const timeval& timeout);
+// Linux keeps a socket's timeout in ticks, rounded up. Here a tick is 4 ms, as with CONFIG_HZ=250.
+timeval in_whole_ticks(const timeval& timeout);
+// A timeout of 0 is none, and a negative one is over at once.
+Wait with_socket_timeout(const Call& call, Wait wait, const timeval& timeout);
 void write_duration(pid_t thread, Address to, core::Duration value);
 core::Instant after(core::Instant now, core::Duration time);  // never() after forever()
 

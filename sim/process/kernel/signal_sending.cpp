@@ -28,6 +28,8 @@ void interrupt_for_stop(ThreadTable& threads, Thread& thread) {
     threads.wake(thread, Resume::answer, -EINTR);
   else if (thread.transferred > 0)
     threads.wake(thread, Resume::answer, static_cast<long>(thread.transferred));
+  else if (!thread.wait->restarts)
+    threads.wake(thread, Resume::answer, -EINTR);
   else if (auto* const fifo = thread.awaits<FifoWait>())
     fifo->was_stopped = true;
 }

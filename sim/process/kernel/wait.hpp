@@ -94,6 +94,7 @@ struct Wait {
   long answer = 0;                        // then
   Resume when_ready = Resume::make_call;  // unless has_come() has set Thread::answer
   bool interruptible = true;              // by a signal
+  bool restarts = true;                   // after a signal or a stop, as far as the row of its call says so
   bool keeps_file = false;                // Thread::file stays open, even if another thread closes its descriptor
 };
 

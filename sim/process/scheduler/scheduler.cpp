@@ -116,7 +116,10 @@ bool Scheduler::wake_signalled() {
     }
     if (waits) {
       on_wait_signal({machine_, *one});
-      machine_.threads.wake(*one, Resume::take_signal);
+      if (one->wait->restarts || one->transferred > 0)
+        machine_.threads.wake(*one, Resume::take_signal);
+      else
+        machine_.threads.wake(*one, Resume::answer, -EINTR);
       return true;
     }
     next = Resume::restart;  // else it could begin to wait, and nobody would tell it of the signal

@@ -65,8 +65,7 @@ Outcome SocketCall::wait(For what, int flags, int late) const {
                .keeps_file = true};
   if (!waits) return end_in_vain(call, std::move(waiting));
   const auto limit = value_in<timeval>(option(SOL_SOCKET, what == For::input ? SO_RCVTIMEO : SO_SNDTIMEO));
-  waiting.until = socket_deadline(call, limit);
-  return waiting;
+  return with_socket_timeout(call, std::move(waiting), limit);
 }
 
 void SocketCall::on_progress() const {

@@ -14,8 +14,16 @@ namespace {
 using core::Duration;
 using sim::sockets::Options;
 
+struct OptionValues {
+  int least = INT32_MIN, most = INT32_MAX;
+  bool can_reset = false;  // by -1
+  bool is_flag = false;    // it is read as 0 or 1
+};
+constexpr OptionValues kFlag{.is_flag = true}, kHeaderByte{0, UINT8_MAX, true};
+
 struct KnownOption {
   int level, name;
+  OptionValues values{};
   int standard = 0;
   void (*apply)(Options&, int value) = nullptr;  // null: it is only kept, as it changes nothing that is simulated
   std::size_t size = sizeof(int);
@@ -43,53 +51,53 @@ void set_buffer(Options& options, int value) {
 
 const KnownOption* known_option(int level, int name) {
   static const std::vector<KnownOption> kKnown{
-      {SOL_SOCKET, SO_REUSEADDR, 0, set_flag<&Options::reuse_address>},
-      {SOL_SOCKET, SO_REUSEPORT, 0, set_flag<&Options::reuse_port>},
-      {SOL_SOCKET, SO_KEEPALIVE, 0, set_flag<&Options::keepalive>},
-      {SOL_SOCKET, SO_BROADCAST, 0, set_flag<&Options::broadcast>},
-      {SOL_SOCKET, SO_SNDBUF, 0, set_buffer<&Options::send_buffer>},
-      {SOL_SOCKET, SO_RCVBUF, 0, set_buffer<&Options::receive_buffer>},
-      {SOL_SOCKET, SO_LINGER, 0, nullptr, sizeof(linger)},
-      {SOL_SOCKET, SO_RCVTIMEO, 0, nullptr, sizeof(timeval)},
-      {SOL_SOCKET, SO_SNDTIMEO, 0, nullptr, sizeof(timeval)},
-      {SOL_SOCKET, SO_SNDBUFFORCE, 0, set_buffer<&Options::send_buffer>},
-      {SOL_SOCKET, SO_RCVBUFFORCE, 0, set_buffer<&Options::receive_buffer>},
-      {SOL_SOCKET, SO_TIMESTAMP},
-      {SOL_SOCKET, SO_TIMESTAMPNS},
+      {SOL_SOCKET, SO_REUSEADDR, kFlag, 0, set_flag<&Options::reuse_address>},
+      {SOL_SOCKET, SO_REUSEPORT, kFlag, 0, set_flag<&Options::reuse_port>},
+      {SOL_SOCKET, SO_KEEPALIVE, kFlag, 0, set_flag<&Options::keepalive>},
+      {SOL_SOCKET, SO_BROADCAST, kFlag, 0, set_flag<&Options::broadcast>},
+      {SOL_SOCKET, SO_SNDBUF, {}, 0, set_buffer<&Options::send_buffer>},
+      {SOL_SOCKET, SO_RCVBUF, {}, 0, set_buffer<&Options::receive_buffer>},
+      {SOL_SOCKET, SO_LINGER, kFlag, 0, nullptr, sizeof(linger)},
+      {SOL_SOCKET, SO_RCVTIMEO, {}, 0, nullptr, sizeof(timeval)},
+      {SOL_SOCKET, SO_SNDTIMEO, {}, 0, nullptr, sizeof(timeval)},
+      {SOL_SOCKET, SO_SNDBUFFORCE, {}, 0, set_buffer<&Options::send_buffer>},
+      {SOL_SOCKET, SO_RCVBUFFORCE, {}, 0, set_buffer<&Options::receive_buffer>},
+      {SOL_SOCKET, SO_TIMESTAMP, kFlag},
+      {SOL_SOCKET, SO_TIMESTAMPNS, kFlag},
       {SOL_SOCKET, SO_PRIORITY},
-      {SOL_SOCKET, SO_OOBINLINE},
+      {SOL_SOCKET, SO_OOBINLINE, kFlag},
       {SOL_SOCKET, SO_INCOMING_NAPI_ID},
-      {IPPROTO_TCP, TCP_KEEPIDLE, 7200, set_time<&Options::keep_idle, 1000>},
-      {IPPROTO_TCP, TCP_KEEPINTVL, 75, set_time<&Options::keep_interval, 1000>},
-      {IPPROTO_TCP, TCP_KEEPCNT, 9, set_number<&Options::keep_count>},
-      {IPPROTO_TCP, TCP_SYNCNT, 6, set_number<&Options::syn_retries>},
-      {IPPROTO_TCP, TCP_USER_TIMEOUT, 0, set_time<&Options::user_timeout, 1>},
-      {IPPROTO_TCP, TCP_NODELAY},
-      {IPPROTO_TCP, TCP_CORK},
-      {IPPROTO_TCP, TCP_QUICKACK, 1},
-      {IPPROTO_TCP, TCP_MAXSEG, 1448},
+      {IPPROTO_TCP, TCP_KEEPIDLE, {1, INT16_MAX}, 7200, set_time<&Options::keep_idle, 1000>},
+      {IPPROTO_TCP, TCP_KEEPINTVL, {1, INT16_MAX}, 75, set_time<&Options::keep_interval, 1000>},
+      {IPPROTO_TCP, TCP_KEEPCNT, {1, INT8_MAX}, 9, set_number<&Options::keep_count>},
+      {IPPROTO_TCP, TCP_SYNCNT, {1, INT8_MAX}, 6, set_number<&Options::syn_retries>},
+      {IPPROTO_TCP, TCP_USER_TIMEOUT, {0}, 0, set_time<&Options::user_timeout, 1>},
+      {IPPROTO_TCP, TCP_NODELAY, kFlag},
+      {IPPROTO_TCP, TCP_CORK, kFlag},
+      {IPPROTO_TCP, TCP_QUICKACK, kFlag, 1},
+      {IPPROTO_TCP, TCP_MAXSEG, {}, 1448},
       {IPPROTO_TCP, TCP_DEFER_ACCEPT},
       {IPPROTO_TCP, TCP_FASTOPEN},
       {IPPROTO_TCP, TCP_NOTSENT_LOWAT},
-      {IPPROTO_IP, IP_MULTICAST_LOOP, 1, set_flag<&Options::multicast_loop>},
-      {IPPROTO_IP, IP_MULTICAST_ALL, 1, set_flag<&Options::multicast_all>},
-      {IPPROTO_IP, IP_MULTICAST_TTL, 1, set_number<&Options::multicast_ttl>},
+      {IPPROTO_IP, IP_MULTICAST_LOOP, kFlag, 1, set_flag<&Options::multicast_loop>},
+      {IPPROTO_IP, IP_MULTICAST_ALL, {0, 1}, 1, set_flag<&Options::multicast_all>},
+      {IPPROTO_IP, IP_MULTICAST_TTL, kHeaderByte, 1, set_number<&Options::multicast_ttl>},
       {IPPROTO_IP, IP_MULTICAST_IF},
-      {IPPROTO_IP, IP_PKTINFO},
+      {IPPROTO_IP, IP_PKTINFO, kFlag},
       {IPPROTO_IP, IP_TOS},
-      {IPPROTO_IP, IP_RECVTOS},
-      {IPPROTO_IP, IP_RECVTTL},
-      {IPPROTO_IP, IP_TTL, 64},
-      {IPPROTO_IP, IP_MTU_DISCOVER, 1},
-      {IPPROTO_IP, IP_RECVERR},
-      {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT},
-      {IPPROTO_IPV6, IPV6_V6ONLY, 0, set_flag<&Options::v6_only>},
-      {IPPROTO_IPV6, IPV6_RECVPKTINFO},
-      {IPPROTO_IPV6, IPV6_TCLASS},
-      {IPPROTO_IPV6, IPV6_RECVTCLASS},
-      {IPPROTO_IPV6, IPV6_RECVHOPLIMIT},
-      {IPPROTO_IPV6, IPV6_UNICAST_HOPS, 64},
-      {IPPROTO_IPV6, IPV6_MULTICAST_HOPS, 1}};
+      {IPPROTO_IP, IP_RECVTOS, kFlag},
+      {IPPROTO_IP, IP_RECVTTL, kFlag},
+      {IPPROTO_IP, IP_TTL, {1, UINT8_MAX, true}, 64},
+      {IPPROTO_IP, IP_MTU_DISCOVER, {0, IP_PMTUDISC_OMIT}, 1},
+      {IPPROTO_IP, IP_RECVERR, kFlag},
+      {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, kFlag},
+      {IPPROTO_IPV6, IPV6_V6ONLY, kFlag, 0, set_flag<&Options::v6_only>},
+      {IPPROTO_IPV6, IPV6_RECVPKTINFO, kFlag},
+      {IPPROTO_IPV6, IPV6_TCLASS, kHeaderByte},
+      {IPPROTO_IPV6, IPV6_RECVTCLASS, kFlag},
+      {IPPROTO_IPV6, IPV6_RECVHOPLIMIT, kFlag},
+      {IPPROTO_IPV6, IPV6_UNICAST_HOPS, kHeaderByte, 64},
+      {IPPROTO_IPV6, IPV6_MULTICAST_HOPS, kHeaderByte, 1}};
   const auto found =
       std::ranges::find_if(kKnown, [&](const KnownOption& one) { return one.level == level && one.name == name; });
   return found == kKnown.end() ? nullptr : &*found;
@@ -167,6 +175,27 @@ std::optional<int> computed_option(const SocketCall& on, int name) {
   }
 }
 
+bool is_timeout(int level, int name) {
+  return level == SOL_SOCKET && (name == SO_RCVTIMEO || name == SO_SNDTIMEO);
+}
+
+bool is_read_only(int level, int name) {
+  return level == SOL_SOCKET &&
+         std::ranges::count(std::array{SO_ERROR, SO_TYPE, SO_DOMAIN, SO_PROTOCOL, SO_ACCEPTCONN}, name) > 0;
+}
+
+// What Linux makes of the first int of a value. None: it refuses that.
+std::optional<int> accepted_number(const SocketCall& on, const KnownOption& known, int number) {
+  const auto is = [&](int level, int name) { return known.level == level && known.name == name; };
+  if (is(IPPROTO_IPV6, IPV6_V6ONLY) && on.socket.local.port != 0) return std::nullopt;
+  if (is(IPPROTO_IP, IP_MULTICAST_TTL) && on.is_stream()) return std::nullopt;
+  if (known.values.can_reset && number == -1) return known.standard;
+  if (number < known.values.least || number > known.values.most) return std::nullopt;
+  if (is(IPPROTO_IP, IP_TOS) || is(IPPROTO_IPV6, IPV6_TCLASS))
+    return number & (on.is_stream() ? 0xfc : 0xff);  // TCP owns the ECN bits
+  return known.values.is_flag && number != 0 ? 1 : number;
+}
+
 }  // namespace
 
 Outcome set_option(const SocketCall& on) {
@@ -174,7 +203,7 @@ Outcome set_option(const SocketCall& on) {
   Options& options = on.socket.options;
   std::string value(static_cast<std::size_t>(std::clamp(on.call.number(4), 0, 256)), '\0');
   if (!read_memory(on.thread, on.call.argument(3), value.data(), value.size())) return Answer{-EFAULT};
-  if (!has_level(on, level)) return Answer{-ENOPROTOOPT};
+  if (!has_level(on, level) || is_read_only(level, name)) return Answer{-ENOPROTOOPT};
   if (level == IPPROTO_IP && (name == IP_ADD_MEMBERSHIP || name == IP_DROP_MEMBERSHIP))
     return change_groups(options, value_in<in_addr>(value), name == IP_ADD_MEMBERSHIP);
   if (level == IPPROTO_IP && (name == MCAST_JOIN_GROUP || name == MCAST_LEAVE_GROUP))
@@ -183,14 +212,14 @@ Outcome set_option(const SocketCall& on) {
 
   const KnownOption* const known = known_option(level, name);
   if (known == nullptr) return warn_of_option(on, "has no effect"), Answer{};
-  const int number = value_in<int>(value);
-  if (value.size() < known->size && level != IPPROTO_IP) return Answer{-EINVAL};
-  if (level == IPPROTO_TCP && known->apply != nullptr &&
-      (name == TCP_USER_TIMEOUT ? number < 0 : number < 1 || number > INT16_MAX))
-    return Answer{-EINVAL};
-  if (known->apply != nullptr) known->apply(options, number);
+  const std::optional<int> number = accepted_number(on, *known, value_in<int>(value));
+  if (!number || (value.size() < known->size && level != IPPROTO_IP)) return Answer{-EINVAL};
+  if (is_timeout(level, name) && static_cast<std::uint64_t>(value_in<timeval>(value).tv_usec) >= 1'000'000)
+    return Answer{-EDOM};
+  value.replace(0, sizeof(int), bytes_of(*number));
+  if (known->apply != nullptr) known->apply(options, *number);
   if (level == SOL_SOCKET && name == SO_LINGER)
-    options.resets_on_close = number != 0 && value_in<linger>(value).l_linger == 0;
+    options.resets_on_close = *number != 0 && value_in<linger>(value).l_linger == 0;
   options.given[{level, name}] = std::move(value);
   on.stack.on_new_options(on.socket);
   return Answer{};
@@ -205,6 +234,8 @@ Outcome get_option(const SocketCall& on) {
   } else if (level == IPPROTO_TCP && name == TCP_INFO) {
     value = bytes_of(as_listed(on.socket).state);  // all counters are 0
     value.resize(sizeof(tcp_info));
+  } else if (is_timeout(level, name)) {
+    value = bytes_of(in_whole_ticks(value_in<timeval>(value)));
   } else if (const KnownOption* const known = known_option(level, name)) {
     if (value.empty()) value = bytes_of(known->standard);
     value.resize(known->size);
