@@ -1,6 +1,7 @@
 #include "sim/process/sockets/unix_names.hpp"
 
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <sys/un.h>
 
 #include <cerrno>
@@ -111,25 +112,49 @@ std::optional<Outcome> UnixNames::tell_name(const Call& call) {
   return Answer{};
 }
 
-// accept(), recvfrom() and recvmsg().
+void UnixNames::show_sender(pid_t thread, Buffer sender, socklen_t room) const {
+  constexpr std::size_t kFamily = sizeof(sa_family_t);
+  if (sender.at == 0 || room <= kFamily) return;
+  const std::size_t size = read_value<socklen_t>(thread, sender.size_at);
+  if (size <= kFamily || size > sizeof(sockaddr_storage)) return;
+  std::string real(std::min<std::size_t>(size, room) - kFamily, '\0');  // it may be cut off
+  read_memory(thread, sender.at + kFamily, real.data(), real.size());
+  for (auto one = bound_.lower_bound(real); one != bound_.end() && one->first.starts_with(real); ++one) {
+    if (kFamily + one->first.size() != size) continue;
+    write_memory(thread, sender.at + kFamily, std::string(real.size(), '\0').data(), real.size());
+    write_value(thread, sender.size_at, room);
+    return sender.fill(thread, bytes_of<sa_family_t>(AF_UNIX) + one->second);
+  }
+}
+
+// accept(), recvfrom(), recvmsg() and recvmmsg().
 std::optional<Outcome> UnixNames::tell_sender(const Call& call) {
   const pid_t id = call.thread.id;
-  const int argument = call.which() == SYS_recvfrom ? 4 : 1;
-  Buffer sender{call.argument(argument), call.argument(argument + 1)};
-  if (call.which() == SYS_recvmsg) {
-    const auto header = read_value<msghdr>(id, call.argument(1));
-    sender = {reinterpret_cast<Address>(header.msg_name), call.argument(1) + offsetof(msghdr, msg_namelen)};
-    if (header.msg_controllen > 0)
-      after_call(call, [call](long result) {
-        if (result >= 0) show_credentials(call, read_value<msghdr>(call.thread.id, call.argument(1)));
+  const bool many = call.which() == SYS_recvmmsg;
+  if (!many && call.which() != SYS_recvmsg) {
+    const int argument = call.which() == SYS_recvfrom ? 4 : 1;
+    const Buffer sender{call.argument(argument), call.argument(argument + 1)};
+    if (sender.at != 0 && !bound_.empty())
+      after_call(call, [this, id, sender, room = read_value<socklen_t>(id, sender.size_at)](long result) {
+        if (result >= 0) show_sender(id, sender, room);
       });
+    return std::nullopt;
   }
-  if (sender.at == 0 || bound_.empty()) return std::nullopt;
-  after_call(call, [this, id, sender, room = read_value<socklen_t>(id, sender.size_at)](long result) {
-    std::string real(std::min<std::size_t>(read_value<socklen_t>(id, sender.size_at), sizeof(sockaddr_storage)), '\0');
-    if (result < 0 || real.size() > room || !read_memory(id, sender.at, real.data(), real.size())) return;
-    write_value(id, sender.size_at, room);
-    sender.fill(id, shown_address(real));
+  std::vector<mmsghdr> given(many ? std::min<unsigned>(static_cast<unsigned>(call.number(2)), UIO_MAXIOV) : 1);
+  read_memory(id, call.argument(1), given.data(), many ? given.size() * sizeof(mmsghdr) : sizeof(msghdr));
+  const auto asks = [](const mmsghdr& one) {
+    return one.msg_hdr.msg_name != nullptr || one.msg_hdr.msg_controllen > 0;
+  };
+  if (std::ranges::none_of(given, asks)) return std::nullopt;
+  after_call(call, [this, call, id, many, given](long result) {
+    const long count = many || result < 0 ? std::min(result, std::ssize(given)) : 1;
+    for (std::size_t i = 0; std::cmp_less(i, count); ++i) {
+      const Address at = call.argument(1) + i * sizeof(mmsghdr);
+      const auto header = read_value<msghdr>(id, at);
+      show_credentials(call, header);
+      show_sender(id, {reinterpret_cast<Address>(header.msg_name), at + offsetof(msghdr, msg_namelen)},
+                  given[i].msg_hdr.msg_namelen);
+    }
   });
   return std::nullopt;
 }

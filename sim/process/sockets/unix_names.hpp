@@ -18,6 +18,8 @@ class UnixNames {
   std::optional<Outcome> translate(const Call& call, int argument, RegisterValue& at, RegisterValue& size);
   [[nodiscard]] std::string real_abstract(const std::string& name) const;
   [[nodiscard]] std::string shown_address(const std::string& real) const;
+  // Replaces the address that the kernel has written there. `room`: the size of the buffer before the call.
+  void show_sender(pid_t thread, Buffer sender, socklen_t room) const;
 
   FileView& view_;
   std::map<std::string, std::string> bound_;  // the names that programs gave, by the real ones
