@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/epoll.h>
+#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
@@ -9,6 +10,7 @@
 #include <cstring>
 
 #include "core/base/bad_input.hpp"
+#include "sim/process/sockets/poll_results.hpp"
 
 namespace tools::program {
 namespace {
@@ -43,11 +45,25 @@ void take_back_rings(Bell& bell) {
   }
 }
 
+bool must_ring(const Bell& bell, const sim::sockets::Readiness& ready) {
+  return ready.in || ready.error || (ready.hung_up && !bell.watches.empty());
+}
+
+void update_proxy(const Bell& bell, const Bell::Watch& watch, bool anew) {
+  eventfd_t ignored = 0;
+  if (events_of(bell.socket, watch.events) == 0)
+    eventfd_read(watch.proxy.get(), &ignored);
+  else if (anew || File::events_now(watch.proxy, POLLIN) == 0)
+    eventfd_write(watch.proxy.get(), 1);
+}
+
 // Each arrival rings anew, for edge-triggered epoll.
 void raise_bell(Bell& bell, bool anew) {
   const sim::sockets::Readiness ready = bell.socket.readiness();
+  for (const Bell::Watch& watch : bell.watches)
+    if (watch.proxy) update_proxy(bell, watch, anew);
   if (anew && bell.rings == kMostRings) take_back_rings(bell);
-  if ((ready.in || ready.error) && !bell.hung_up && bell.rings < (anew ? kMostRings : 1))
+  if (must_ring(bell, ready) && !bell.hung_up && bell.rings < (anew ? kMostRings : 1))
     if (send(bell.end.get(), "", 1, MSG_NOSIGNAL) == 1) ++bell.rings;
   // That cannot be undone, and a socket that has failed to connect may try again.
   const bool final = !bell.socket.connection || bell.socket.connection->was_open();
@@ -97,8 +113,10 @@ Bell* Bells::find(const struct stat& file) {
 
 std::vector<const Bell*> Bells::exceptional() const {
   std::vector<const Bell*> found;
+  const auto has_proxy = [](const Bell::Watch& one) { return static_cast<bool>(one.proxy); };
   for (const auto& [id, bell] : bells_)
-    if (const sim::sockets::Readiness ready = bell.socket.readiness(); ready.error || ready.hung_up)
+    if (const sim::sockets::Readiness ready = bell.socket.readiness();
+        ready.error || ready.hung_up || std::ranges::any_of(bell.watches, has_proxy))
       found.push_back(&bell);
   return found;
 }
@@ -141,7 +159,7 @@ void Bells::ring() {
 void Bells::quiet(Bell& bell, const Descriptor& file) {
   static constexpr std::array<char, kBallast> kZeros{};
   const sim::sockets::Readiness ready = bell.socket.readiness();
-  if (const std::size_t needed = ready.in || ready.error ? 1 : 0; bell.rings > needed)
+  if (const std::size_t needed = must_ring(bell, ready) ? 1 : 0; bell.rings > needed)
     drain(file, std::exchange(bell.rings, needed) - needed);
   if (!ready.out && !std::exchange(bell.ballast, true))
     send(file.get(), kZeros.data(), kBallast, MSG_DONTWAIT | MSG_NOSIGNAL);

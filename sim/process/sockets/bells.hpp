@@ -19,6 +19,8 @@ struct Bell {
     int epoll, number;
     unsigned events;
     std::uint64_t data;
+    // A bell cannot wake a watch that asks for neither input nor room. For that, this eventfd is in the epoll instance.
+    Descriptor proxy{};
   };
 
   sim::sockets::Socket& socket;
@@ -43,7 +45,7 @@ class Bells {
   // The present call returns a new descriptor for the socket. Null: it fails, and the socket is closed.
   Bell* give(const Call& call, sim::sockets::Socket& socket, int flags);
   [[nodiscard]] Bell* find(const struct stat& file);
-  // Those with an error or a hang-up, which a bell cannot show.
+  // Those whose events a bell cannot show: with an error, a hang-up or a proxy.
   [[nodiscard]] std::vector<const Bell*> exceptional() const;
 
   void close_unused();

@@ -1,10 +1,32 @@
 #include "sim/process/sockets/poll_results.hpp"
 
+#include <linux/kcmp.h>
 #include <sys/epoll.h>
+#include <sys/eventfd.h>
+#include <sys/syscall.h>
 
 #include "sim/process/sockets/socket_layer.hpp"
 
 namespace tools::program {
+namespace {
+
+// The first argument is its epoll instance, perhaps after dup() or fork().
+bool is_in_instance(const Call& call, const Bell::Watch& watch) {
+  if (watch.process == &call.process() && watch.epoll == call.number(0)) return true;
+  if (watch.process->ended) return watch.process->program == &call.program() && watch.epoll == call.number(0);
+  return syscall(SYS_kcmp, watch.process->id, call.thread.id, KCMP_FILE, watch.epoll, call.number(0)) == 0;
+}
+
+constexpr unsigned kEpollModes = EPOLLET | EPOLLONESHOT;
+
+Descriptor add_proxy(const Call& call, const epoll_event& wanted) {
+  Descriptor proxy{eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)};
+  epoll_event input{EPOLLIN | (wanted.events & kEpollModes), wanted.data};
+  epoll_ctl(file_of(call).file.get(), EPOLL_CTL_ADD, proxy.get(), &input);
+  return proxy;
+}
+
+}  // namespace
 
 unsigned events_of(const sim::sockets::Socket& socket, unsigned wanted) {
   const sim::sockets::Readiness ready = socket.readiness();
@@ -16,15 +38,28 @@ unsigned events_of(const sim::sockets::Socket& socket, unsigned wanted) {
 }
 
 std::optional<Outcome> note_watch(const Call& call) {
-  Bells& bells = call.layers().sockets->bells();
-  Bell* const bell = bells.find(file_at(call, call.number(2))->about);
+  const SharedFile open = file_at(call, call.number(2));
+  Bell* const bell = call.layers().sockets->bells().find(open->about);
   if (bell == nullptr) return std::nullopt;
-  std::erase_if(bell->watches,
-                [&](const Bell::Watch& one) { return one.process == &call.process() && one.epoll == call.number(0); });
-  if (call.number(1) == EPOLL_CTL_DEL) return std::nullopt;
-  const auto wanted = read_value<epoll_event>(call.thread.id, call.argument(3));
-  bell->watches.push_back({&call.process(), call.number(0), call.number(2), wanted.events, wanted.data.u64});
-  return std::nullopt;
+  const auto is_replaced = [&](const Bell::Watch& one) {
+    return one.number == call.number(2) && is_in_instance(call, one);
+  };
+  if (call.number(1) == EPOLL_CTL_DEL) {
+    std::erase_if(bell->watches, is_replaced);
+    return std::nullopt;
+  }
+  epoll_event wanted{};
+  if (!read_memory(call.thread.id, call.argument(3), &wanted, sizeof wanted)) return Answer{-EFAULT};
+  const bool needs_proxy = (wanted.events & (EPOLLIN | EPOLLRDNORM | EPOLLOUT | EPOLLWRNORM)) == 0;
+  if (needs_proxy) call.lend(3, bytes_of(epoll_event{wanted.events & kEpollModes, wanted.data}));
+  const bool is_known = std::ranges::any_of(bell->watches, is_replaced);
+  const bool may_fail = needs_proxy || is_known != (call.number(1) == EPOLL_CTL_MOD);  // else a stop is saved
+  if (may_fail && make_now(call) != 0) return CallMade{};
+  std::erase_if(bell->watches, is_replaced);
+  bell->watches.push_back({&call.process(), call.number(0), call.number(2), wanted.events, wanted.data.u64,
+                           needs_proxy ? add_proxy(call, wanted) : Descriptor{}});
+  Bells::quiet(*bell, open->file);
+  return may_fail ? Outcome{CallMade{}} : MakeCall{};
 }
 
 std::optional<Outcome> complete_epoll(const Call& call) {
@@ -34,8 +69,7 @@ std::optional<Outcome> complete_epoll(const Call& call) {
     std::map<std::uint64_t, unsigned> by_data;
     for (const Bell* bell : bells.exceptional())
       for (const Bell::Watch& watch : bell->watches)
-        if (watch.process == &call.process() && watch.epoll == call.number(0))
-          by_data[watch.data] = events_of(bell->socket, watch.events);
+        if (is_in_instance(call, watch)) by_data[watch.data] = events_of(bell->socket, watch.events);
     for (Address at = call.argument(1); !by_data.empty() && ready-- > 0; at += sizeof(epoll_event))
       if (const auto found = by_data.find(std::uint64_t{read_value<epoll_event>(call.thread.id, at).data.u64});
           found != by_data.end())
