@@ -109,8 +109,10 @@ class VirtualProcess::Host {
 
   void run(core::Instant now) {
     begin_step(now);
+    machine.file_times->watchers().collect(program::Watchers::kReads);  // the host's, as of log files
     scheduler.run();
     machine.file_times->apply();
+    machine.file_times->watchers().collect();
   }
 
   void remove(program::Program& ended) {

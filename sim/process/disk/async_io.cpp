@@ -33,6 +33,7 @@ long read_or_write(const Call& call, const iocb& request, const OpenFile& open, 
                                             ? read_parts(call.thread.id, request.aio_buf, request.aio_nbytes)
                                             : std::vector<MemoryPart>{{request.aio_buf, request.aio_nbytes}};
   std::string bytes(std::min(size_of(parts), kMostBytes), '\0');
+  const Watchers::Hidden hidden{call.machine.file_times->watchers(), IN_OPEN | IN_CLOSE};
   const Descriptor buffered = reopen(open.file, fcntl(open.file.get(), F_GETFL) & (O_ACCMODE | O_APPEND));
   if (!is_write(request)) {
     const long count = pread(buffered.get(), bytes.data(), bytes.size(), request.aio_offset);

@@ -6,6 +6,8 @@
 
 #include <cerrno>
 
+#include "sim/process/files/inotify_file.hpp"
+
 namespace tools::program {
 
 // Programs fall back to plain calls.
@@ -17,10 +19,10 @@ unsigned DiskLayer::hidden_links(ino_t inode) {
   return directory_.journal() != nullptr ? directory_.journal()->names().hidden_links(inode) : 0;
 }
 
-Journal* DiskLayer::journal() {
-  Journal* const own = directory_.journal();
-  if (own != nullptr) own->advance(records_.now());
-  return own;
+DiskLayer::JournalInUse::JournalInUse(NodeDirectory& directory, core::Instant now) : journal_{directory.journal()} {
+  if (journal_ == nullptr) return;
+  hidden_.emplace(directory.times()->watchers());
+  journal_->advance(now);
 }
 
 void DiskLayer::record_call(const Call& call, std::string_view type, const std::string& path) {
@@ -51,7 +53,7 @@ bool DiskLayer::before_write(const Call& call, const OpenFile& open, ByteRange r
   const std::string path = real_path(open);
   if (range.empty() || !S_ISREG(open.about.st_mode) || !has(path)) return true;
   if (!take_space(open.about, range)) return false;
-  if (Journal* const own = journal())
+  if (const JournalInUse own = journal())
     own->before_change(Change::Kind::write, path_in_host(open.file), open.about, range);
   record_call(call, "write", path);
   return true;
@@ -138,7 +140,7 @@ void DiskLayer::before_truncation(const Call& call, const std::string& path, off
 // `path`: any way to open the file.
 void DiskLayer::before_resize(const std::string& path, const struct stat& file, ByteRange freed) {
   if (ByteRanges* const allocated = directory_.allocated(file)) allocated->remove(freed);
-  if (Journal* const own = journal()) own->before_change(Change::Kind::resize, path, file, freed);
+  if (const JournalInUse own = journal()) own->before_change(Change::Kind::resize, path, file, freed);
 }
 
 // --- Names.
@@ -176,14 +178,24 @@ std::optional<Outcome> DiskLayer::rename(const Call& call) {
   return std::nullopt;
 }
 
+void DiskLayer::report_removal(const Call& call, const std::string& path) {
+  struct stat old {};
+  if (directory_.times()->watchers().all().empty() || lstat(path.c_str(), &old) != 0) return;
+  if (S_ISDIR(old.st_mode) || old.st_nlink > hidden_links(old.st_ino) + 1) return;
+  after_call(call, [&machine = call.machine, file = key_of(old)](long result) {
+    if (result >= 0) tell_watchers_of_removal(machine, file);
+  });
+}
+
 void DiskLayer::change_name(const Call& call, std::string_view type, const std::string& path,
                             const std::string& moved_from) {
   if (!has(path)) return;
-  if (Journal* const own = journal()) {
-    const bool exchanges = call.which() == SYS_renameat2 && (call.number(Role::flags) & RENAME_EXCHANGE) != 0;
+  const bool exchanges = call.which() == SYS_renameat2 && (call.number(Role::flags) & RENAME_EXCHANGE) != 0;
+  if (!exchanges && path != moved_from) report_removal(call, path);
+  if (const JournalInUse own = journal()) {
     const NameChange name = exchanges ? NameChange{.path = path, .moved_from = moved_from, .exchanged = true}
                                       : own->prepare(path, moved_from);
-    after_call(call, [own, name](long result) { own->finish(name, result >= 0); });
+    after_call(call, [this, name](long result) { journal()->finish(name, result >= 0); });
   }
   record_call(call, type, path);
 }

@@ -40,16 +40,30 @@ class DiskLayer {
   std::function<void(const std::string&, off_t)> on_truncation;
 
  private:
+  // The journal opens, reads and links the node's files, which inotify must not report.
+  class JournalInUse {
+   public:
+    JournalInUse(NodeDirectory& directory, core::Instant now);
+
+    explicit operator bool() const { return journal_ != nullptr; }
+    Journal* operator->() const { return journal_; }
+
+   private:
+    Journal* journal_;
+    std::optional<Watchers::Hidden> hidden_;
+  };
+
   [[nodiscard]] bool has(const std::string& path) const { return directory_.is_on_disk(path); }
   [[nodiscard]] bool has(const OpenFile& open) const { return S_ISREG(open.about.st_mode) && has(real_path(open)); }
   [[nodiscard]] bool follows_writes() {
     return directory_.journal() != nullptr || directory_.fills_up() || records_.wants_calls();
   }
-  Journal* journal();
+  JournalInUse journal() { return {directory_, records_.now()}; }
 
   bool take_space(const struct stat& file, ByteRange range);  // false: there is none
   void before_resize(const std::string& path, const struct stat& file, ByteRange freed);
   void before_truncation(const Call& call, const std::string& path, off_t size);
+  void report_removal(const Call& call, const std::string& path);
   void change_name(const Call& call, std::string_view type, const std::string& path,
                    const std::string& moved_from = "");
 

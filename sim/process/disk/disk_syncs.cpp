@@ -59,7 +59,7 @@ void DiskLayer::add_to_sync(SyncWait& sync, const OpenFile& open, ByteRange rang
 Outcome DiskLayer::begin_sync(const Call& call, SyncWait sync, long result) {
   if (sync.parts.empty()) return Answer{result};
   if (std::optional<Outcome> hung = wait_while_hung(call)) return std::move(*hung);
-  if (Journal* const own = journal()) {
+  if (const JournalInUse own = journal()) {
     if (sync.what == SyncWait::Of::all) own->find_mapped_writes();
     for (const SyncWait::Part& part : sync.parts) own->find_mapped_writes(part.inode, {part.from, part.to});
     sync.until = own->mark();
@@ -72,7 +72,8 @@ Outcome DiskLayer::begin_sync(const Call& call, SyncWait sync, long result) {
 }
 
 long DiskLayer::end_sync(const Call& call, const SyncWait& sync, long result) {
-  if (journal() == nullptr || sync.parts.empty()) return result;
+  const JournalInUse own = journal();
+  if (!own || sync.parts.empty()) return result;
   bool failed = false;
   for (const SyncWait::Part& part : sync.parts) failed |= !sync_part(call, sync, part);
   if (!failed_patterns_.empty() && call.roles()[0] == Role::descriptor) failed |= take_write_error(file_of(call).file);
@@ -107,8 +108,7 @@ bool DiskLayer::sync_part(const Call& call, const SyncWait& sync, const SyncWait
 // --- Mappings.
 
 std::optional<Outcome> DiskLayer::watch_mapping(const Call& call) {
-  if (journal() == nullptr || (call.number(3) & MAP_SHARED) == 0 || (call.number(2) & PROT_WRITE) == 0)
-    return std::nullopt;
+  if (!journal() || (call.number(3) & MAP_SHARED) == 0 || (call.number(2) & PROT_WRITE) == 0) return std::nullopt;
   if (const SharedFile open = file_at(call, call.number(4)); has(*open)) {
     if (journal()->watched_files() == Journal::kMostFiles) check_mappings(call.machine);
     journal()->watch(path_in_host(open->file), open->about.st_ino);

@@ -44,7 +44,8 @@ short HostFile::poll(const Call& call, const Descriptor& /*file*/, short events)
   return static_cast<short>(readable_ ? events & POLLIN : 0);
 }
 
-void HostFile::set_readable(bool readable) {
+void HostFile::set_readable(bool readable, bool anew) {
+  if (anew) set_readable(false);
   if (readable == readable_) return;
   char byte = 0;
   if (readable)

@@ -24,7 +24,7 @@ class HostFile : public File {
 
   // What a read gets. Empty: the room is too small. REQUIRES: it is readable.
   virtual std::string take(const Call& call, std::size_t room) = 0;
-  void set_readable(bool readable);
+  void set_readable(bool readable, bool anew = false);  // `anew`: an edge for epoll, even if it was readable
 
  private:
   std::size_t least_read_;

@@ -6,9 +6,26 @@
 
 #include "sim/process/files/host_file.hpp"
 #include "sim/process/files/paths.hpp"
+#include "sim/process/tracee/memory_map.hpp"
 
 namespace tools::program {
 namespace {
+
+bool is_open_or_mapped(const Process& process, FileKey file) {
+  std::error_code ended;
+  for (const auto& entry : std::filesystem::directory_iterator{"/proc/" + std::to_string(process.id) + "/fd", ended})
+    if (struct stat about{}; stat(entry.path().c_str(), &about) == 0 && key_of(about) == file) return true;
+  return std::ranges::any_of(read_mappings(process.id), [&](const Mapping& one) {
+    return one.inode == std::to_string(file.second) && one.path.ends_with(" (deleted)");
+  });
+}
+
+void end_unused_watches(const Machine& machine, InotifyQueue& queue) {
+  queue.end_watches_of_removed([&](FileKey file) {
+    return std::ranges::any_of(machine.threads.processes(),
+                               [&](const Process* one) { return !one->ended && is_open_or_mapped(*one, file); });
+  });
+}
 
 class InotifyFile final : public HostFile {
  public:
@@ -17,9 +34,10 @@ class InotifyFile final : public HostFile {
   [[nodiscard]] std::string_view kind() const override { return "inotify"; }
   [[nodiscard]] const std::shared_ptr<InotifyQueue>& queue() const { return queue_; }
 
-  void refresh(const Call& /*call*/) override {
+  void refresh(const Call& call) override {
     queue_->collect();
-    set_readable(queue_->size() > 0);
+    end_unused_watches(call.machine, *queue_);
+    set_readable(queue_->size() > 0, queue_->take_news());
   }
   Outcome control(const Call& call) override {
     refresh(call);
@@ -46,18 +64,26 @@ Outcome open_inotify(const Call& call) {
         "cannot use inotify: this run is not repeatable; raise fs.inotify.max_user_instances, or use a lower -j");
     return Answer{-EMFILE};
   }
-  call.machine.file_times->hide_from(file->queue());
+  call.machine.file_times->watchers().add(file->queue());
   call.process().polled_files.emplace_back(file);
   return HostFile::give(call, file);
 }
 
 Outcome change_watch(const Call& call) {
-  const auto* const file = file_as<InotifyFile>(call);
+  auto* const file = file_as<InotifyFile>(call);
   if (file == nullptr) return wrong_file(call);
+  file->refresh(call);
   const int real = file->queue()->file().get();
   if (call.which() == SYS_inotify_rm_watch) return result_in_host(inotify_rm_watch(real, call.number(1)));
   return result_in_host(
-      inotify_add_watch(real, resolve(call, first_named(call)).c_str(), static_cast<std::uint32_t>(call.number(2))));
+      file->queue()->watch(resolve(call, first_named(call)), static_cast<std::uint32_t>(call.number(2))));
+}
+
+void tell_watchers_of_removal(Machine& machine, FileKey file) {
+  for (const auto& queue : machine.file_times->watchers().all()) {
+    queue->on_removed(file);
+    end_unused_watches(machine, *queue);
+  }
 }
 
 }  // namespace tools::program

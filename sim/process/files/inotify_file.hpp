@@ -6,4 +6,7 @@ namespace tools::program {
 
 Handler open_inotify, change_watch;
 
+// The file has lost its last name.
+void tell_watchers_of_removal(Machine& machine, FileKey file);
+
 }  // namespace tools::program

@@ -30,27 +30,30 @@ class SignalFile final : public HostFile {
   explicit SignalFile(std::uint64_t mask) : HostFile{sizeof(signalfd_siginfo)}, mask_{mask} {}
 
   [[nodiscard]] std::string_view kind() const override { return "signalfd"; }
-  void refresh(const Call& call) override { set_readable(any_pending(call)); }
+  void refresh(const Call& call) override {
+    const std::uint64_t before = std::exchange(seen_, pending(call));
+    set_readable(seen_ != 0, (seen_ & ~before) != 0);
+  }
   void set_mask(std::uint64_t mask) { mask_ = mask; }
 
  private:
-  [[nodiscard]] bool any_pending(const Call& call) const {
-    const std::uint64_t pending = pending_signals(call.thread.id) & mask_;
-    return pending != 0 && (pending & blocked_signals(call.thread.id)) != 0;
+  [[nodiscard]] std::uint64_t pending(const Call& call) const {
+    const std::uint64_t wanted = pending_signals(call.thread.id) & mask_;
+    return wanted != 0 ? wanted & blocked_signals(call.thread.id) : 0;
   }
 
   std::string take(const Call& call, std::size_t room) override {
     call.change_to(SYS_rt_sigtimedwait, {0, VirtualClock::scratch(), VirtualClock::zeros(), sizeof mask_});
     call.lend(0, bytes_of(mask_));
     std::string bytes;
-    while (bytes.size() + sizeof(signalfd_siginfo) <= room && any_pending(call) && attempt(call) > 0)
+    while (bytes.size() + sizeof(signalfd_siginfo) <= room && pending(call) != 0 && attempt(call) > 0)
       bytes += bytes_of(
           as_record(shown_signal(call.machine, read_value<siginfo_t>(call.thread.id, VirtualClock::scratch()))));
     refresh(call);
     return bytes;
   }
 
-  std::uint64_t mask_;
+  std::uint64_t mask_, seen_ = 0;
 };
 
 }  // namespace

@@ -28,8 +28,7 @@ void FileTimes::note(const std::string& path, core::Duration date) {
 
 void FileTimes::apply() {
   if (noted_.empty()) return;
-  std::erase_if(watchers_, [](const auto& one) { return one.expired(); });
-  for (const auto& one : watchers_) one.lock()->collect();
+  const Watchers::Hidden hidden{watchers_};
   for (const auto& [path, date] : noted_) {
     struct stat file {};
     if (lstat(path.c_str(), &file) != 0 || !is_real(file.st_mtim.tv_sec, file.st_mtim.tv_nsec)) continue;
@@ -38,7 +37,6 @@ void FileTimes::apply() {
     utimensat(AT_FDCWD, path.c_str(), std::array{time, time}.data(), AT_SYMLINK_NOFOLLOW);
   }
   noted_.clear();
-  for (const auto& one : watchers_) one.lock()->skip();
 }
 
 bool FileTimes::is_real(std::int64_t seconds, std::int64_t nanoseconds) const {

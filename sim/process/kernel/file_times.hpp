@@ -4,10 +4,8 @@
 
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <set>
 #include <string>
-#include <vector>
 
 #include "core/base/time.hpp"
 #include "sim/process/kernel/inotify_queue.hpp"
@@ -37,13 +35,13 @@ class FileTimes {
   void keep(const timespec& time);  // the program sets this one
   void continue_from(const FileTimes& other) { kept_ = other.kept_; }
 
-  void hide_from(const std::shared_ptr<InotifyQueue>& watcher) { watchers_.emplace_back(watcher); }
+  [[nodiscard]] Watchers& watchers() { return watchers_; }
 
  private:
   std::string folder_, other_;
   std::map<std::string, core::Duration> noted_;           // by path
   std::set<std::pair<std::int64_t, std::int64_t>> kept_;  // virtual times that lie near the real date
-  std::vector<std::weak_ptr<InotifyQueue>> watchers_;
+  Watchers watchers_;
 };
 
 }  // namespace tools::program

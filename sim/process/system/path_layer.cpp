@@ -21,6 +21,7 @@ PathUse use_of(const Call& call, Role role) {
               .creates = (opens & O_CREAT) != 0};
   if ((opens & O_NOFOLLOW) != 0 || (use.creates && (opens & O_EXCL) != 0) || (at & AT_SYMLINK_NOFOLLOW) != 0)
     use.follows = false;
+  if (call.which() == SYS_inotify_add_watch && (call.number(2) & IN_DONT_FOLLOW) != 0) use.follows = false;
   if (role == Role::changed_link && (at & AT_SYMLINK_FOLLOW) != 0) use.follows = true;
   return use;
 }

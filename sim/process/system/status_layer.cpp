@@ -136,6 +136,7 @@ std::optional<Outcome> StatusLayer::read_free_space(const Call& call) {
 }
 
 std::optional<Outcome> StatusLayer::list_directory(const Call& call) {
+  const Watchers::Hidden hidden{call.machine.file_times->watchers(), IN_OPEN | IN_CLOSE_NOWRITE};
   const std::string path = resolve(call, kByDescriptor);
   const auto listed = S_ISDIR(file_of(call).about.st_mode) ? view_.names_in(call, path) : std::nullopt;
   if (!listed) return std::nullopt;
