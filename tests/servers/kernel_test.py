@@ -71,7 +71,7 @@ class Kernel(Lab):
         look += "; touch /tmp/a; echo /tmp/*"
         run = self.simulate(server=["sh -c 'echo $$ >pid; exec sleep 99'", f"sh -c '{look}; sleep 99'"])
         self.assertRegex(" ".join(run.lines()),
-                         r"node +600 +3 +10.0.0.0/24 dev eth0 .* character special file .*Permission denied /tmp/a$")
+                         r"node +644 +3 +10.0.0.0/24 dev eth0 .* character special file .*Permission denied /tmp/a$")
 
     def test_the_commands_of_a_node_meet(self):
         run = self.simulate(files={"log": ""}, server=[

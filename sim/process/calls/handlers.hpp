@@ -38,7 +38,8 @@ Handler watch_lookups;
 Handler use_futex;
 
 // ipc_calls.cpp
-Handler change_semaphores, pass_message, pass_posix_message;
+Handler change_semaphores, control_semaphores, pass_message, pass_posix_message;
+bool has_come(const Call& call, const IpcWait& wait);  // then the call has been made
 
 // lock_calls.cpp
 Handler lock_file, control_descriptor;

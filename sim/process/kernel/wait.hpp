@@ -66,6 +66,7 @@ struct RetryWait {  // the call is tried again after each of Machine::changes
   std::string_view what;
   const Process* holder = nullptr;  // of a record lock
 };
+struct IpcWait {};          // for a semaphore set or message queue of System V
 struct ContinueWait {};     // its process is stopped
 struct SpinWait {           // it has computed for long, and may spin until another thread does something
   std::uint64_t calls = 0;  // see Process
@@ -85,7 +86,7 @@ struct SyncWait {
 };
 
 using Awaited = std::variant<TurnWait, SleepWait, FutexWait, FileWait, PollWait, EpollWait, ChildWait, VforkWait,
-                             SignalWait, FifoWait, RetryWait, ContinueWait, SpinWait, SyncWait>;
+                             SignalWait, FifoWait, RetryWait, IpcWait, ContinueWait, SpinWait, SyncWait>;
 
 struct Wait {
   Awaited what{};  // it has not come when the wait begins

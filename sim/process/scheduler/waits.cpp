@@ -56,6 +56,9 @@ struct AwaitedText {
     return std::string{wait.what} +
            (wait.holder != nullptr ? " of process " + std::to_string(wait.holder->shown_id) : "");
   }
+  std::string operator()(const IpcWait& /*wait*/) const {
+    return call.thread.row->name.starts_with("sem") ? "a semaphore" : "a message queue";
+  }
   std::string operator()(const ContinueWait& /*wait*/) const { return "SIGCONT"; }
   std::string operator()(const SyncWait& /*wait*/) const { return "the disk"; }
 

@@ -1,7 +1,6 @@
 #include "sim/process/system/ipc_objects.hpp"
 
 #include <sys/mman.h>
-#include <sys/msg.h>
 #include <sys/sem.h>
 #include <sys/shm.h>
 #include <sys/syscall.h>
@@ -17,8 +16,9 @@ IpcObjects::Kind IpcObjects::kind_named(std::string_view name) {
   return name.starts_with("sem") ? Kind::semaphores : Kind::messages;
 }
 
-long IpcObjects::make_real(Object& object, int mode) {
-  if (object.kind == Kind::memory) object.real = shmget(IPC_PRIVATE, object.size, mode | SHM_NORESERVE);
+long IpcObjects::make_real(Object& object) {
+  const auto mode = static_cast<int>(object.mode & S_IRWXU);
+  if (object.kind == Kind::memory) object.real = shmget(IPC_PRIVATE, object.size, S_IRUSR | SHM_NORESERVE);
   if (object.kind == Kind::semaphores) object.real = semget(IPC_PRIVATE, static_cast<int>(object.size), mode);
   if (object.kind == Kind::messages) object.real = msgget(IPC_PRIVATE, mode);
   if (object.real < 0) return -errno;
@@ -26,6 +26,21 @@ long IpcObjects::make_real(Object& object, int mode) {
   object.attached = shmat(object.real, nullptr, SHM_RDONLY);
   madvise(object.attached, object.size, MADV_DONTFORK);  // programs count who is attached
   shmctl(object.real, IPC_RMID, nullptr);
+  return set_rights(object, object.mode);
+}
+
+// A computer has one user, so the real object gets only the owner's rights.
+long IpcObjects::set_rights(Object& object, mode_t mode, msglen_t queue_bytes) {
+  msqid_ds status{};  // the largest of the three, which all begin with the rights
+  status.msg_perm.uid = geteuid();
+  status.msg_perm.gid = getegid();
+  status.msg_perm.mode = mode & S_IRWXU;
+  status.msg_qbytes = queue_bytes;
+  const long result = object.kind == Kind::semaphores ? syscall(SYS_semctl, object.real, 0, IPC_SET, &status)
+                                                      : syscall(object.kind == Kind::memory ? SYS_shmctl : SYS_msgctl,
+                                                                object.real, IPC_SET, &status);
+  if (result != 0) return -errno;
+  object.mode = mode & ACCESSPERMS;
   return 0;
 }
 
@@ -52,24 +67,25 @@ std::optional<Outcome> IpcObjects::get(const Call& call) {
   const Kind kind = kind_of(call);
   const int flags = call.number(kind == Kind::messages ? 1 : 2);
   const std::size_t size = kind == Kind::memory ? call.argument(1) : static_cast<unsigned>(call.number(Role::number));
-  Object wanted{kind, call.number(0), size, call.process().shown_id};
+  Object wanted{kind, call.number(0), size, call.process().shown_id, static_cast<mode_t>(flags & ACCESSPERMS)};
   if (wanted.key != IPC_PRIVATE) {
     for (const auto& [id, known] : objects_) {
       if (known.kind != kind || known.key != wanted.key) continue;
       if ((flags & IPC_CREAT) != 0 && (flags & IPC_EXCL) != 0) return Answer{-EEXIST};
-      return Answer{size > known.size ? -EINVAL : id};
+      if (size > known.size) return Answer{-EINVAL};
+      const mode_t asked = (wanted.mode | wanted.mode << 3 | wanted.mode << 6) & S_IRWXU;
+      return Answer{(asked & ~known.mode) != 0 ? -EACCES : id};
     }
     if ((flags & IPC_CREAT) == 0) return Answer{-ENOENT};
   }
-  if (const long failed = make_real(wanted, S_IRUSR | S_IWUSR); failed != 0) return Answer{failed};
+  if (const long failed = make_real(wanted); failed != 0) return Answer{failed};
   objects_.emplace(next_id_, wanted);
   return Answer{next_id_++};
 }
 
 std::optional<Outcome> IpcObjects::use(const Call& call) {
   const auto found = objects_.find(call.number(0));
-  if (found == objects_.end() || found->second.kind != kind_of(call)) return Answer{-EINVAL};
-  if (found->second.real < 0) return Answer{-EIDRM};
+  if (found == objects_.end() || found->second.kind != kind_of(call) || found->second.real < 0) return Answer{-EINVAL};
   call.argument(0) = static_cast<RegisterValue>(found->second.real);
   return std::nullopt;
 }
@@ -78,24 +94,33 @@ std::optional<Outcome> IpcObjects::control(const Call& call) {
   const int id = call.number(0), command = call.number(kind_of(call) == Kind::semaphores ? 2 : 1);
   if (use(call)) return Answer{-EINVAL};
   Object& object = objects_.at(id);
+  const bool is_detached = object.kind == Kind::memory && object.attached == nullptr;
+  if (shmid_ds status{}; is_detached && shmctl(object.real, IPC_STAT, &status) != 0 && errno != EACCES)
+    return Answer{-EINVAL};
   if (command == IPC_STAT) {
     if (make_now(call) == 0) show_status(call, object);
     return CallMade{};
   }
-  if (object.kind == Kind::semaphores) {
-    if (command == GETPID) return CallMade{call.machine.threads.shown_id_of(static_cast<pid_t>(make_now(call)))};
-    if (command >= GETVAL && command <= SETALL) return MakeCall{};
+  if (command == IPC_SET) {
+    constexpr msglen_t kMostQueued = 16'384;  // MSGMNB
+    const Address given = call.argument(call.roles().find(Role::pointer));
+    ipc_perm rights{};
+    if (!read_memory(call.thread.id, given, &rights, sizeof rights)) return Answer{-EFAULT};
+    const msglen_t bytes = object.kind == Kind::messages ? read_value<msqid_ds>(call.thread.id, given).msg_qbytes : 0;
+    return Answer{bytes > kMostQueued ? -EPERM : set_rights(object, rights.mode, bytes)};
   }
+  if (object.kind == Kind::semaphores && command >= GETPID && command <= SETALL) return std::nullopt;
   if (command == IPC_RMID) remove_real(object);
   const bool locks = object.kind == Kind::memory && (command == SHM_LOCK || command == SHM_UNLOCK);
-  return Answer{command == IPC_RMID || command == IPC_SET || locks ? 0 : -EINVAL};
+  return Answer{command == IPC_RMID || locks ? 0 : -EINVAL};
 }
 
 // Times only show whether something has happened: programs wait for the first operation on a semaphore.
 void IpcObjects::show_status(const Call& call, const Object& object) {
   const int argument = call.roles().find(Role::pointer);
   const auto show = [&](ipc_perm& rights, std::initializer_list<time_t*> times, std::initializer_list<pid_t*> ids) {
-    rights = value_in<ipc_perm>(bytes_of(object.key) + bytes_of(std::array{kUserId, kUserId, kUserId, kUserId, 0600U}));
+    rights = value_in<ipc_perm>(bytes_of(object.key) +
+                                bytes_of(std::array{kUserId, kUserId, kUserId, kUserId, object.mode}));
     for (time_t* time : times) *time = *time == 0 ? 0 : call.machine.clock.date().ns / 1'000'000'000;
     for (pid_t* id : ids)
       *id = call.machine.threads.find_real_process(*id) != nullptr ? call.machine.threads.shown_id_of(*id) : 0;
@@ -105,6 +130,8 @@ void IpcObjects::show_status(const Call& call, const Object& object) {
     show(status.shm_perm, {&status.shm_atime, &status.shm_dtime, &status.shm_ctime}, {&status.shm_lpid});
     status.shm_cpid = object.creator;
     if (object.attached != nullptr) --status.shm_nattch;
+    else
+      status.shm_perm.mode |= SHM_DEST;
     answer_with(call, argument, status);
   } else if (object.kind == Kind::semaphores) {
     auto status = read_value<semid_ds>(call.thread.id, call.argument(argument));
@@ -137,7 +164,8 @@ std::optional<std::string> IpcObjects::listing(std::string_view name) const {
   text << "key id perms " << columns.at(name).first << '\n';
   for (const auto& [id, one] : objects_)
     if (one.kind == kind_named(name) && (one.kind == Kind::memory ? one.attached != nullptr : one.real >= 0))
-      text << one.key << ' ' << id << " 600 " << one.size << ' ' << columns.at(name).second << '\n';
+      text << one.key << ' ' << id << ' ' << std::oct << one.mode << std::dec << ' ' << one.size << ' '
+           << columns.at(name).second << '\n';
   return text.str();
 }
 

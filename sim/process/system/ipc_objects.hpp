@@ -2,6 +2,7 @@
 #pragma once
 
 #include <sys/ipc.h>
+#include <sys/msg.h>
 
 #include <map>
 #include <set>
@@ -32,6 +33,7 @@ class IpcObjects {
     key_t key;
     std::size_t size;
     pid_t creator;
+    mode_t mode = 0;
     int real = -1;
     // The real segment is removed at once, and lives by this. So not even a killed host leaves it behind.
     void* attached = nullptr;
@@ -39,7 +41,8 @@ class IpcObjects {
 
   static Kind kind_named(std::string_view name);
   static Kind kind_of(const Call& call) { return kind_named(call.thread.row->name); }
-  static long make_real(Object& object, int mode);
+  static long make_real(Object& object);
+  static long set_rights(Object& object, mode_t mode, msglen_t queue_bytes = 0);
   static void remove_real(Object& object);
   static void show_status(const Call& call, const Object& object);
 

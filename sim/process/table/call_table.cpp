@@ -116,7 +116,7 @@ constexpr CallRow kCalls[] = {
      "int ptr int",
      {.server = on_ipc<&IpcObjects::use>, .all = change_semaphores},
      kTimed | kNeverRestarts},
-    {66, "semctl", "int int int ptr", {.server = on_ipc<&IpcObjects::control>}},
+    {66, "semctl", "int int int ptr", {.server = on_ipc<&IpcObjects::control>, .all = control_semaphores}},
     {67, "shmdt", "ptr"},
     {68, "msgget", "flags flags", {.server = on_ipc<&IpcObjects::get>}},
     {69, "msgsnd", "int ptr size flags", {.server = on_ipc<&IpcObjects::use>, .all = pass_message}, kTimed},
