@@ -41,13 +41,14 @@ long read_or_write(const Call& call, const iocb& request, const OpenFile& open, 
     return scatter(call, parts, {bytes.data(), static_cast<std::size_t>(count)}) ? count : -EFAULT;
   }
   if (!gather(call, parts, bytes)) return -EFAULT;
+  const off_t offset = (request.aio_rw_flags & RWF_APPEND) != 0 ? open.about.st_size : request.aio_offset;
   note_file(call, real_path(open));
   if (DiskLayer* const disk = call.layers().disk) {
-    const ByteRange range = DiskLayer::range_of_write(open, request.aio_offset, bytes.size());
+    const ByteRange range = DiskLayer::range_of_write(open, offset, bytes.size());
     if (!disk->before_write(call, open, range)) return -ENOSPC;
     if (ends_with_sync(request, open)) disk->add_to_sync(sync, open, range, true);
   }
-  return result_in_host(pwrite(buffered.get(), bytes.data(), bytes.size(), request.aio_offset)).value;
+  return result_in_host(pwrite(buffered.get(), bytes.data(), bytes.size(), offset)).value;
 }
 
 // Returns 0 or -errno.
@@ -56,7 +57,10 @@ long submit(const Call& call, Address at, SyncWait& sync) {
   const SharedFile open = file_at(call, static_cast<int>(request.aio_fildes));
   if (!open->file) return -EBADF;
   const bool reads = request.aio_lio_opcode == IOCB_CMD_PREAD || request.aio_lio_opcode == IOCB_CMD_PREADV;
-  if (!S_ISREG(open->about.st_mode) || !(reads || is_write(request) || is_sync(request))) {
+  const int wrong_mode = reads ? O_WRONLY : O_RDONLY;
+  if ((reads || is_write(request)) && (fcntl(open->file.get(), F_GETFL) & O_ACCMODE) == wrong_mode) return -EBADF;
+  const bool fits = S_ISREG(open->about.st_mode) || (S_ISDIR(open->about.st_mode) && is_sync(request));
+  if (!fits || !(reads || is_write(request) || is_sync(request))) {
     call.program().refused.insert(call.thread.row->name);
     return -EINVAL;
   }

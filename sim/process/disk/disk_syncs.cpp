@@ -20,13 +20,8 @@ std::optional<Outcome> DiskLayer::wait_while_hung(const Call& call) {
 std::optional<Outcome> DiskLayer::sync(const Call& call) {
   SyncWait sync;
   if (call.which() == SYS_sync || call.which() == SYS_syncfs) {
-    sync = {SyncWait::Of::all, {SyncWait::Part{}}};
-  } else if (const OpenFile& open = file_of(call); S_ISDIR(open.about.st_mode)) {
-    std::string path = real_path(open);
-    if (!has(path)) path.insert(0, directory_.copies().root());  // its new names are there
-    if (struct stat about{}; has(path) && stat(path.c_str(), &about) == 0)
-      sync = {SyncWait::Of::names, {{path, about.st_ino}}};
-  } else if (S_ISREG(open.about.st_mode)) {
+    sync.parts.push_back({.what = SyncWait::Of::all});
+  } else if (const OpenFile& open = file_of(call); S_ISDIR(open.about.st_mode) || S_ISREG(open.about.st_mode)) {
     add_to_sync(sync, open, {}, call.which() == SYS_fdatasync);
   } else {
     return std::nullopt;
@@ -52,15 +47,21 @@ std::optional<Outcome> DiskLayer::sync_mapping(const Call& call) {
 }
 
 void DiskLayer::add_to_sync(SyncWait& sync, const OpenFile& open, ByteRange range, bool only_data) const {
-  if (std::string path = real_path(open); has(path))
+  std::string path = real_path(open);
+  if (S_ISDIR(open.about.st_mode)) {
+    if (!has(path)) path.insert(0, directory_.copies().root());  // its new names are there
+    if (struct stat about{}; has(path) && stat(path.c_str(), &about) == 0)
+      sync.parts.push_back({.path = path, .inode = about.st_ino, .what = SyncWait::Of::names});
+  } else if (has(path)) {
     sync.parts.push_back({std::move(path), open.about.st_ino, range.from, range.to, only_data});
+  }
 }
 
 Outcome DiskLayer::begin_sync(const Call& call, SyncWait sync, long result) {
   if (sync.parts.empty()) return Answer{result};
   if (std::optional<Outcome> hung = wait_while_hung(call)) return std::move(*hung);
   if (const JournalInUse own = journal()) {
-    if (sync.what == SyncWait::Of::all) own->find_mapped_writes();
+    if (sync.parts.front().what == SyncWait::Of::all) own->find_mapped_writes();
     for (const SyncWait::Part& part : sync.parts) own->find_mapped_writes(part.inode, {part.from, part.to});
     sync.until = own->mark();
   }
@@ -93,15 +94,15 @@ bool DiskLayer::sync_part(const Call& call, const SyncWait& sync, const SyncWait
   if (const std::vector<std::string> patterns = failing_patterns(part.path); !patterns.empty()) {
     const std::optional<Loss> loss = own.fail_sync(part.inode, {part.from, part.to}, sync.until);
     if (loss) report_write_error(call.machine, part.inode);
-    if (loss || sync.what != SyncWait::Of::files) {
+    if (loss || part.what != SyncWait::Of::files) {
       failed_patterns_.insert(patterns.begin(), patterns.end());
       records_.on_failed_sync(part.path, loss);
       return false;
     }
   }
-  if (sync.what == SyncWait::Of::all) own.sync_all(sync.until);
-  if (sync.what == SyncWait::Of::names) own.sync_directory(part.inode, sync.until);
-  if (sync.what == SyncWait::Of::files) own.sync_file(part.inode, {part.from, part.to}, part.only_data, sync.until);
+  if (part.what == SyncWait::Of::all) own.sync_all(sync.until);
+  if (part.what == SyncWait::Of::names) own.sync_directory(part.inode, sync.until);
+  if (part.what == SyncWait::Of::files) own.sync_file(part.inode, {part.from, part.to}, part.only_data, sync.until);
   return true;
 }
 

@@ -78,9 +78,9 @@ struct SyncWait {
     ino_t inode = 0;
     off_t from = 0, to = 0;
     bool only_data = false;
+    Of what = Of::files;
   };
 
-  Of what = Of::files;
   std::vector<Part> parts{};
   std::uint64_t until = UINT64_MAX;  // a mark of the journal
 };
