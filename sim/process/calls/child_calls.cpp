@@ -30,11 +30,12 @@ Process* changed_child(const Call& call, const ChildWait& wait) {
 }
 
 // No child has changed yet.
-Outcome wait_for_end(const Call& call, const ChildWait& wanted) {
+Outcome wait_for_end(const Call& call, const ChildWait& wanted, bool blocks = true) {
   if (!has_child(call, wanted)) return Answer{-ECHILD};
   Wait wait{.what = wanted, .when_ready = Resume::handle_again};
   if ((wanted.options & WNOHANG) != 0) return end_in_vain(call, std::move(wait));
-  return wait;
+  wait.answer = -EAGAIN;
+  return blocks ? wait : end_in_vain(call, wait);
 }
 
 int status_of(const Process& child) {
@@ -83,7 +84,9 @@ Outcome wait_by_kind(const Call& call) {
   const ChildWait wanted{std::get<pid_t>(id), call.number(3)};
   Process* const child = changed_child(call, wanted);
   answer_with(call, 2, child != nullptr ? child_signal(call.machine, *child, status_of(*child)) : siginfo_t{});
-  if (child == nullptr) return wait_for_end(call, wanted);
+  const bool blocks =
+      call.number(0) != kWaitForPidfd || (fcntl(file_at(call, call.number(1))->file.get(), F_GETFL) & O_NONBLOCK) == 0;
+  if (child == nullptr) return wait_for_end(call, wanted, blocks);
   if (call.argument(4) != 0) answer_with(call, 4, usage_of(child->used + child->used_by_children));
   return (wanted.options & WNOWAIT) != 0 ? Answer{} : collect(call, *child, 0);
 }

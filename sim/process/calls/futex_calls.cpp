@@ -14,6 +14,7 @@ namespace tools::program {
 namespace {
 
 constexpr std::uint32_t kAnyBit = ~0U;
+constexpr int kLockByClock = 13;  // FUTEX_LOCK_PI2, which older headers lack
 
 // The file and the offset; "" in private memory.
 std::string shared_place(pid_t thread, Address address) {
@@ -119,8 +120,9 @@ Outcome lock_with_priority(const FutexCall& futex) {
   if ((word & FUTEX_TID_MASK) == own) return Answer{-EDEADLK};
   if (futex.operation == FUTEX_TRYLOCK_PI) return Answer{-EAGAIN};
   answer_with(call, 0, word);
+  const bool by_date = futex.operation == FUTEX_LOCK_PI || (call.number(1) & FUTEX_CLOCK_REALTIME) != 0;
   return Wait{.what = FutexWait{futex.shared, call.argument(0), word},
-              .until = read_deadline(call, CLOCK_REALTIME, call.argument(3)),
+              .until = read_deadline(call, by_date ? CLOCK_REALTIME : CLOCK_MONOTONIC, call.argument(3)),
               .answer = -ETIMEDOUT,
               .when_ready = Resume::handle_again,
               .interruptible = false};
@@ -152,6 +154,7 @@ Outcome use_futex(const Call& call) {
     case FUTEX_WAKE_OP:
       return wake_and_change(futex);
     case FUTEX_LOCK_PI:
+    case kLockByClock:
     case FUTEX_TRYLOCK_PI:
       return lock_with_priority(futex);
     case FUTEX_UNLOCK_PI:

@@ -61,6 +61,6 @@ Handler signal_thread, signal_process, signal_by_descriptor, pause_thread, suspe
 bool has_come(const Call& call, const SignalWait& wait);
 
 // machine_calls.cpp
-Handler draw_random_bytes, usable_processors, connect_socket, load_code;
+Handler draw_random_bytes, usable_processors, own_processor, connect_socket, load_code;
 
 }  // namespace tools::program

@@ -28,6 +28,12 @@ Outcome usable_processors(const Call& call) {
   return Answer{sizeof(std::uint64_t)};
 }
 
+Outcome own_processor(const Call& call) {
+  for (const Address to : {call.argument(0), call.argument(1)})
+    if (to != 0 && !write_value(call.thread.id, to, 0U)) return Answer{-EFAULT};
+  return Answer{};
+}
+
 Outcome connect_socket(const Call& call) {
   const auto family = read_value<sa_family_t>(call.thread.id, call.argument(1));
   if (family == AF_UNIX) return RealSocket::connect(call);

@@ -11,6 +11,7 @@
 #include "sim/process/calls/handlers.hpp"
 #include "sim/process/files/timer_file.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
+#include "sim/process/kernel/signals.hpp"
 
 namespace tools::program {
 namespace {
@@ -32,6 +33,8 @@ void write_timer(const Call& call, const Timer& timer, Address to) {
 // `from`: an itimerspec.
 void set_timer(const Call& call, Timer& timer, Address from, bool absolute) {
   const core::Duration time = read_duration(call.thread.id, from + sizeof(timespec));
+  timer.overruns = 0;
+  timer.expirations = std::min<std::int64_t>(timer.expirations, 1);
   timer.interval = read_duration(call.thread.id, from);
   if (time.ns == 0)
     timer.due = core::Instant::never();
@@ -68,12 +71,24 @@ Timer* timer_of(const Call& call) {
   return file != nullptr ? call.machine.timers.find(nullptr, Kind::descriptor, file->number()) : nullptr;
 }
 
+bool has_pending_signal(const Machine& machine, const Timer& timer) {
+  if (timer.expirations == 0 || timer.signal <= 0 || timer.signal >= NSIG) return false;
+  return std::ranges::any_of(machine.threads.all(), [&](const auto& one) {
+    return one->process == timer.process && (pending_signals(one->id) >> (timer.signal - 1) & 1) != 0;
+  });
+}
+
 void expire(Machine& machine, Timer& timer, std::int64_t times) {
   if (timer.kind == Kind::descriptor) {
     if (const auto file = timer.file.lock(); file && !file->is_closed()) return file->expire(times);
     timer.interval = {};
     return;
   }
+  if (timer.kind == Kind::posix && has_pending_signal(machine, timer)) {
+    timer.expirations += times;
+    return;
+  }
+  timer.expirations = times;
   siginfo_t info{};
   info.si_signo = timer.signal;
   info.si_code = timer.kind == Kind::posix ? SI_TIMER : SI_KERNEL;
@@ -132,8 +147,9 @@ Outcome delete_timer(const Call& call) {
   return Answer{};
 }
 
-Outcome count_overruns(const Call&) {
-  return Answer{};
+Outcome count_overruns(const Call& call) {
+  const Timer* const timer = timer_of(call);
+  return Answer{timer != nullptr ? timer->overruns : -EINVAL};
 }
 
 Outcome set_interval_timer(const Call& call) {

@@ -15,7 +15,7 @@ signalfd_siginfo as_record(const siginfo_t& info) {
   record.ssi_signo = static_cast<std::uint32_t>(info.si_signo);
   record.ssi_code = info.si_code;
   (info.si_code == SI_TIMER ? record.ssi_tid : record.ssi_pid) = static_cast<std::uint32_t>(info.si_pid);
-  record.ssi_uid = info.si_uid;
+  (info.si_code == SI_TIMER ? record.ssi_overrun : record.ssi_uid) = info.si_uid;
   if (info.si_signo == SIGCHLD && info.si_code > 0) {
     record.ssi_status = info.si_status;
   } else {

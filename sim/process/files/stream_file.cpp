@@ -106,6 +106,28 @@ Outcome EventFile::write(const Call& call) {
   return wait_for_file(call, POLLOUT);
 }
 
+Outcome EventFile::control(const Call& call) {
+  constexpr unsigned kProcessInfo = 0xff0b;  // PIDFD_GET_INFO of Linux 6.13, with any size
+  struct Info {
+    std::uint64_t mask, cgroup;
+    pid_t thread, process, parent;
+    std::array<uid_t, 8> users_and_groups;
+    int status;
+  };
+  if ((call.argument(1) & 0xffff) != kProcessInfo) return MakeCall{};
+  if (make_now(call) != 0) return CallMade{};
+  auto info = read_value<Info>(call.thread.id, call.argument(2));
+  if (const Process* const process = call.machine.threads.find_real_process(info.process)) {
+    const Thread* const thread = call.machine.threads.find(info.thread);
+    info.thread = thread != nullptr ? thread->shown_id : process->shown_id;
+    info.process = process->shown_id;
+    info.parent = process->parent != nullptr ? process->parent->shown_id : 1;
+    if (call.machine.is_server()) info.users_and_groups.fill(kUserId);
+  }
+  info.cgroup = std::min<std::uint64_t>(info.cgroup, 1);  // the root
+  return CallMade{answer_with(call, 2, info).value};
+}
+
 Outcome Pipe::read(const Call& call) {
   // A FIFO that has never had a writer is at its end, though poll() does not say so.
   if (call.machine.has_fifo && file_of(call).poll(call, POLLIN) == 0 && !must_not_wait(call))

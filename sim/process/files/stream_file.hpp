@@ -11,6 +11,7 @@ class EventFile final : public File {
   [[nodiscard]] std::string_view kind() const override { return "event file"; }
   Outcome read(const Call& call) override;
   Outcome write(const Call& call) override;
+  Outcome control(const Call& call) override;
 };
 
 // Or a FIFO.

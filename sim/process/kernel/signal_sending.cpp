@@ -82,9 +82,10 @@ siginfo_t child_signal(const Machine& machine, const Process& child, int status)
   return WIFEXITED(status) ? with(CLD_EXITED, WEXITSTATUS(status)) : with(CLD_KILLED, WTERMSIG(status));
 }
 
-siginfo_t shown_signal(const Machine& machine, siginfo_t real) {
+siginfo_t shown_signal(Machine& machine, siginfo_t real) {
   if (real.si_errno > kFromHost / 2) {
     real.si_code = std::exchange(real.si_errno, 0) - kFromHost;
+    if (real.si_code == SI_TIMER) real.si_overrun = machine.timers.on_signal_taken(real.si_timerid);
     return real;
   }
   if (real.si_signo != SIGCHLD && real.si_code != SI_USER) return real;

@@ -12,7 +12,7 @@ namespace tools::program {
 void send_signal(Machine& machine, Process& process, siginfo_t info, const Thread* thread = nullptr);
 siginfo_t signal_from(const Machine& machine, const Process& sender, int signal, int code = SI_USER);
 // What a program sees of a signal that the real kernel has delivered.
-siginfo_t shown_signal(const Machine& machine, siginfo_t real);
+siginfo_t shown_signal(Machine& machine, siginfo_t real);
 
 // It runs a script or a command line, whatever its name is.
 bool is_shell(const Process& process);

@@ -21,6 +21,16 @@ Timer* Timers::find(const Process* process, Timer::Kind kind, int number) {
   return nullptr;
 }
 
+int Timers::on_signal_taken(int number) {
+  for (Timer& one : timers_) {
+    if (one.kind != Timer::Kind::posix || one.number != number) continue;
+    one.overruns = static_cast<int>(std::clamp<std::int64_t>(one.expirations - 1, 0, INT32_MAX));
+    one.expirations = 0;
+    return one.overruns;
+  }
+  return 0;
+}
+
 core::Instant Timers::next_due() const {
   core::Instant next = core::Instant::never();
   for (const Timer& one : timers_) next = std::min(next, one.due);

@@ -25,6 +25,8 @@ struct Timer {
   std::weak_ptr<TimerFile> file{};
   core::Instant due = core::Instant::never();
   core::Duration interval{};  // 0: once
+  std::int64_t expirations = 0;  // since its signal was last taken
+  int overruns = 0;              // of that signal
 };
 
 class Timers {
@@ -33,6 +35,8 @@ class Timers {
   void remove(const Process& process, Timer::Kind kind, int number);
   void remove_all(const Process& process, Timer::Kind kind);
   [[nodiscard]] Timer* find(const Process* process, Timer::Kind kind, int number);
+  // The signal of this POSIX timer is taken. Returns its overruns.
+  int on_signal_taken(int number);
   [[nodiscard]] int next_number() { return next_number_++; }
 
   [[nodiscard]] core::Instant next_due() const;

@@ -383,7 +383,7 @@ constexpr CallRow kCalls[] = {
     {306, "syncfs", "fd", {.disk = &DiskLayer::sync}},
     {307, "sendmmsg", "fd ptr int flags", {.server = on_socket<transfer, &UnixNames::send_many>}, kTimed | kRestarts},
     {308, "setns", "", {.server = forbid}},
-    {309, "getcpu", "ptr ptr"},
+    {309, "getcpu", "ptr ptr", {.all = own_processor}, kQuiet},
     {310, "process_vm_readv", "pid ptr int ptr int flags"},
     {311, "process_vm_writev", "pid ptr int ptr int flags"},
     {312, "kcmp", "pid pid int size size"},
