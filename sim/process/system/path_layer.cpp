@@ -9,6 +9,7 @@
 
 #include "sim/process/system/path_walk.hpp"
 #include "sim/process/tracee/image_name.hpp"
+#include "sim/process/tracee/launch.hpp"
 
 namespace tools::program {
 namespace {
@@ -57,8 +58,10 @@ long translate(const Call& call, Named named) {
   if (!may_open(call, found.entry)) return -EACCES;
   real = found.entry.real;
   if (S_ISFIFO(found.entry.mode)) call.machine.has_fifo = true;
-  if (found.for_kernel.empty()) return 0;
   const bool executes = call.which() == SYS_execve || call.which() == SYS_execveat;
+  if (executes && call.layers().view->is_own(real) && is_on_noexec(real))
+    call.warn("cannot start " + given + ": " + kNoexecAdvice);
+  if (found.for_kernel.empty()) return 0;
   if (executes) call.process().image_name = given;
   call.lend(named.path, executes ? padded_image_name(found.for_kernel, given) : found.for_kernel);
   return 0;

@@ -8,6 +8,7 @@
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -148,6 +149,11 @@ ProgramError refusal(const StartReport& report, const LaunchOptions& options) {
     case Step::exec:
       break;
   }
+  if (report.error == EACCES && is_on_noexec(program))
+    return ProgramError("cannot start " + options.command.front() + ": " +
+                        (program.starts_with(options.folder.native())
+                             ? kNoexecAdvice
+                             : "its file system is mounted with noexec; move it to another"));
   if (report.error == EACCES) return ProgramError(program + " is not executable: chmod +x " + program);
   if (report.error == ENOENT) return ProgramError("the interpreter in the first line of " + program + " is missing");
   if (report.error == ENOEXEC)
@@ -183,6 +189,11 @@ std::string find_program(const std::string& name, const char* path) {
   }
   throw ProgramError("there is no program " + name + " in the folders of PATH" +
                      (fs::exists(name, error) ? "; for the one in this folder, say ./" + name : ""));
+}
+
+bool is_on_noexec(const std::string& path) {
+  struct statvfs mount {};
+  return statvfs(path.c_str(), &mount) == 0 && (mount.f_flag & ST_NOEXEC) != 0;
 }
 
 bool is_on_path(const std::string& name) try {

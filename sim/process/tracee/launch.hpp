@@ -40,4 +40,9 @@ std::string find_program(const std::string& name, const char* path);
 // With the PATH of this process.
 bool is_on_path(const std::string& name);
 
+// Its file system is mounted with noexec.
+bool is_on_noexec(const std::string& path);
+constexpr const char* kNoexecAdvice =
+    "TMPDIR does not allow programs (it is mounted with noexec); set it to a directory that does";
+
 }  // namespace tools::program
