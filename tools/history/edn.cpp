@@ -1,6 +1,7 @@
 #include "tools/history/edn.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "sim/history/wire.hpp"
 
@@ -60,7 +61,7 @@ class EdnReader {
     if (take("{")) return map();
     if (take("[")) return sequence("]");
     if (take("(")) return sequence(")");
-    if (take("#{")) return sequence("}");
+    if (take("#{")) return set();
     if (take("\"")) return string();
     if (take("#\"")) return quote(string_source());
     if (take("\\")) return quote(token(1));
@@ -97,6 +98,28 @@ class EdnReader {
     for (bool first = true; !ends_with(closing); first = false) {
       if (!first) json_ += ',';
       value();
+    }
+    json_ += ']';
+  }
+
+  // Sorted, so that equal sets give equal lists. Shorter texts come first, which keeps natural numbers in order.
+  void set() {
+    const std::size_t begin = json_.size();
+    std::vector<std::pair<std::string, std::string>> elements;  // each with its maps sorted, and as it is
+    while (!ends_with("}")) {
+      value();
+      const std::string text = json_.substr(begin);
+      json_.resize(begin);
+      const bool has_map = text.find('{') != std::string::npos && Json::accept(text);
+      elements.emplace_back(has_map ? Json::parse(text).with_sorted_keys().dump_lossy() : text, text);
+    }
+    std::ranges::sort(elements, [](const auto& a, const auto& b) {
+      return a.first.size() != b.first.size() ? a.first.size() < b.first.size() : a < b;
+    });
+    json_ += '[';
+    for (const auto& one : elements) {
+      if (&one != elements.data()) json_ += ',';
+      json_ += one.second;
     }
     json_ += ']';
   }

@@ -1,6 +1,6 @@
-// EDN, in which Jepsen writes its histories, as JSON. Keywords, symbols and characters become texts; lists, vectors and
-// sets become lists; tags are dropped. It also takes what else Clojure prints: ratios, hexadecimal numbers, ##Inf,
-// patterns, variables, metadata and namespaced maps.
+// EDN, in which Jepsen writes its histories, as JSON. Keywords, symbols and characters become texts; lists and vectors
+// become lists, and sets sorted ones; tags are dropped. It also takes what else Clojure prints: ratios, hexadecimal
+// numbers, ##Inf, patterns, variables, metadata and namespaced maps.
 #pragma once
 
 #include <cstddef>
