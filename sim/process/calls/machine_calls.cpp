@@ -54,7 +54,8 @@ Outcome load_code(const Call& call) {
   const std::size_t size = call.argument(1);
   if (!run_to_call_end(thread)) return CallMade{};
   const auto begin = static_cast<std::int64_t>(read_registers(thread).rax);
-  if (begin > 0) call.process().patches.replace(thread, static_cast<Address>(begin), size);
+  const auto at = static_cast<Address>(begin);
+  if (begin > 0) call.process().patches.replace(thread, {at, at + size, call.argument(5), "", "", "", link});
   return CallMade{};
 }
 

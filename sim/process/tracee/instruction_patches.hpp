@@ -10,7 +10,7 @@
 #include <map>
 
 #include "core/base/rng.hpp"
-#include "sim/process/tracee/tracee.hpp"
+#include "sim/process/tracee/memory_map.hpp"
 #include "sim/process/tracee/virtual_clock.hpp"
 
 namespace tools::program {
@@ -20,7 +20,7 @@ class InstructionPatches {
   // In all code of a fresh program image.
   void replace_all(pid_t thread);
   // In a library that has just been loaded.
-  void replace(pid_t thread, Address begin, std::size_t size);
+  void replace(pid_t thread, const Mapping& mapping);
 
   // The thread has been stopped by an illegal instruction or a forbidden one. False if it is none of these.
   [[nodiscard]] bool emulate(pid_t thread, VirtualClock& clock, core::Rng& random) const;
