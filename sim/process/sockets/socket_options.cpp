@@ -203,6 +203,7 @@ Outcome set_option(const SocketCall& on) {
   Options& options = on.socket.options;
   std::string value(static_cast<std::size_t>(std::clamp(on.call.number(4), 0, 256)), '\0');
   if (!read_memory(on.thread, on.call.argument(3), value.data(), value.size())) return Answer{-EFAULT};
+  if (level == SOL_SOCKET && name != SO_BINDTODEVICE && value.size() < sizeof(int)) return Answer{-EINVAL};
   if (!has_level(on, level) || is_read_only(level, name)) return Answer{-ENOPROTOOPT};
   if (level == IPPROTO_IP && (name == IP_ADD_MEMBERSHIP || name == IP_DROP_MEMBERSHIP))
     return change_groups(options, value_in<in_addr>(value), name == IP_ADD_MEMBERSHIP);
