@@ -120,7 +120,7 @@ void Connection::send_again() {
 
 // --- Receiving.
 
-void Connection::on_packet(Instant now, const Packet& packet) {
+void Connection::on_packet(Instant now, const Packet& packet, bool shut_read) {
   if (packet.type == Type::no_host) {  // an open connection goes on, and reports it if it times out
     timeout_error_ = EHOSTUNREACH;
     return state_ == State::connecting ? close(EHOSTUNREACH) : void();
@@ -138,7 +138,12 @@ void Connection::on_packet(Instant now, const Packet& packet) {
   heard_at_ = now;
   timeout_error_ = ETIMEDOUT;
   probes_ = 0;
-  if (packet.type == Type::data && released_ && packet.seq + packet.bytes.size() > received_) return abort();
+  const bool refuses_data = released_ || (shut_read && finishing_);
+  if (packet.type == Type::data && refuses_data && packet.seq + packet.bytes.size() > received_) {
+    abort();
+    error_ = ECONNRESET;
+    return;
+  }
   if (packet.type == Type::data || packet.type == Type::fin) on_segment(packet);
   if (packet.type != Type::ack) emit(Type::ack);
   if (state_ != State::open) return;

@@ -25,7 +25,7 @@ class Connection {
   // Sends `first`, which is a SYN or the answer to one. REQUIRES: `options` outlive this.
   Connection(core::Instant now, Packet first, const Options& options);
 
-  void on_packet(core::Instant now, const Packet& packet);
+  void on_packet(core::Instant now, const Packet& packet, bool shut_read);
   void on_timer(core::Instant now);
   [[nodiscard]] core::Instant next_timer() const;
 

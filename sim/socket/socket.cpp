@@ -11,7 +11,7 @@ Readiness Socket::readiness() const {
   if (protocol == Protocol::udp)
     return {!datagrams.empty() || shut_read, true, error != 0, shut_read && shut_write, shut_read};
   if (listens()) return {.in = !acceptable.empty()};
-  if (!connection) return {.out = true, .hung_up = true};
+  if (!connection) return {.in = shut_read, .out = true, .hung_up = true, .peer_hung_up = shut_read};
   if (is_in(Connection::State::connecting)) return {};
   const bool ended = shut_read || connection->peer_finished() || connection->is_over();
   return {.in = ended || !connection->input().empty(),

@@ -169,6 +169,7 @@ long Stack::shutdown(Socket& socket, bool read, bool write) {
     socket.connection->abort();
     socket.error = ECONNRESET;
   } else if (socket.protocol == Protocol::tcp && !socket.is_in(Connection::State::open)) {
+    if (!socket.connection && read) socket.shut_read = true;
     return -ENOTCONN;
   } else {
     socket.shut_read = socket.shut_read || read;

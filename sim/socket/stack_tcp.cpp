@@ -77,7 +77,7 @@ long Stack::write(Socket& socket, std::string_view bytes) {
 }
 
 long Stack::readable(Socket& socket) {
-  if (!socket.connection) return -ENOTCONN;
+  if (!socket.connection) return socket.shut_read && !socket.listens() ? 0 : -ENOTCONN;
   const Connection& connection = *socket.connection;
   if (!connection.input().empty() || connection.peer_finished()) return static_cast<long>(connection.input().size());
   if (socket.error != 0) return -std::exchange(socket.error, 0);
@@ -111,7 +111,7 @@ void Stack::on_segment(const Packet& packet) {
   Connection& connection = *socket->connection;
   const auto before = std::pair{socket->readiness(), connection.input().size()};
   const bool accepting = connection.state() == State::accepting;
-  connection.on_packet(now_, packet);
+  connection.on_packet(now_, packet, socket->shut_read);
   if (accepting && connection.was_open()) {
     sockets_.at(socket->listener).acceptable.push_back(socket->id);
     changed_.insert(socket->listener);

@@ -66,7 +66,8 @@ void raise_bell(Bell& bell, bool anew) {
   if (must_ring(bell, ready) && !bell.hung_up && bell.rings < (anew ? kMostRings : 1))
     if (send(bell.end.get(), "", 1, MSG_NOSIGNAL) == 1) ++bell.rings;
   // That cannot be undone, and a socket that has failed to connect may try again.
-  const bool final = !bell.socket.connection || bell.socket.connection->was_open();
+  const bool final =
+      bell.socket.connection ? bell.socket.connection->was_open() : bell.socket.protocol == sim::sockets::Protocol::udp;
   if (ready.peer_hung_up && final && (!std::exchange(bell.hung_up, true) || anew)) shutdown(bell.end.get(), SHUT_WR);
   if (ready.out && std::exchange(bell.ballast, false)) drain(bell.end, kBallast);
 }

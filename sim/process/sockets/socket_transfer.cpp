@@ -77,7 +77,7 @@ void complete_header(const SocketCall& on, Address header, const std::vector<Con
 Outcome receive(const SocketCall& on, const Parts& parts, int flags, Buffer sender = {}, Address header = 0) {
   if ((flags & MSG_ERRQUEUE) != 0) return Answer{-EAGAIN};
   if ((flags & MSG_OOB) != 0) return Answer{-EINVAL};
-  if (on.is_stream() || (on.socket.shut_read && on.socket.datagrams.empty())) {
+  if (on.is_stream() || (on.socket.shut_read && on.socket.datagrams.empty() && on.socket.error == 0)) {
     sender.fill(on.thread, "");
     complete_header(on, header, {}, 0);
     return on.is_stream() ? receive_stream(on, parts, flags) : Answer{on.may_wait(flags) ? 0 : -EAGAIN};
