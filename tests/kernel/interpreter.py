@@ -14,12 +14,15 @@ import os
 import select
 import shutil
 import signal
+import struct
 import sys
 import time
 
+import ipc_steps
 import steps
+from families import STEPS
+from steps import SIMULATED
 
-SIMULATED = sys.argv[2:] == ["simulated"]
 INTERRUPT = "SIGWINCH"
 
 
@@ -27,7 +30,7 @@ def serve(number, channels):
     while True:
         steps.pids, name, arguments = marshal.loads(os.read(channels[number][0], 4096))
         try:
-            result = os.fork() if name == "fork" else steps.STEPS[name](*arguments)
+            result = os.fork() if name == "fork" else STEPS[name](*arguments)
         except OSError as error:
             result = errno.errorcode[error.errno]
         except KeyError:
@@ -46,6 +49,7 @@ class Run:
         if self.pids[0] == 0:
             try:
                 os.setsid()
+                steps.c("capset", struct.pack("2I", 0x20080522, 0), bytes(24))  # root would ignore modes
                 for name in *steps.CAUGHT, "SIGPIPE", INTERRUPT:
                     steps.handle(name, "catch")
                 serve(0, self.channels)
@@ -101,7 +105,7 @@ class Run:
             return  # whether a call that waits already notices this depends on the kind of file
         self.busy[number] = index, name, arguments
         os.write(self.channels[number][1], marshal.dumps((self.pids, name, arguments)))
-        if name != "fork" and steps.STEPS[name].timed:
+        if name != "fork" and STEPS[name].timed:
             select.select([self.channels[number][2], self.handles[number]], [], [], 10)
         self.collect()
         if len(self.busy) > 1:
@@ -117,6 +121,7 @@ class Run:
                 os.wait()
         for file in sum(self.channels, tuple(self.handles.values())):
             os.close(file)
+        ipc_steps.remove_objects()
 
 
 def main():

@@ -12,9 +12,11 @@ import signal
 import socket
 import stat
 import struct
+import sys
 import zlib
 
 LIBC = ctypes.CDLL(None, use_errno=True)
+SIMULATED = sys.argv[2:] == ["simulated"]
 STEPS = {}
 slots, pids, caught = {}, {}, set()
 
@@ -293,7 +295,7 @@ def semaphore(call, pages):
 
 # --- Signals.
 
-@step("signals processes fifos locks pipes", PROCESS, SIGNAL, ["kill", "kill", "killpg", "pidfd"], weight=3)
+@step("signals processes fifos locks pipes network ipc", PROCESS, SIGNAL, ["kill", "kill", "killpg", "pidfd"], weight=3)
 def send(process, name, how):
     if how == "pidfd":
         keep("pidfd", os.pidfd_open(pids[process]))
@@ -307,7 +309,7 @@ def mask(how, name):
     signal.pthread_sigmask(getattr(signal, how), [getattr(signal, name)])
 
 
-@step("signals processes", [*CAUGHT, "SIGCHLD", "SIGPIPE"], ["catch", "restart", "SIG_IGN", "SIG_DFL"])
+@step("signals processes network", [*CAUGHT, "SIGCHLD", "SIGPIPE"], ["catch", "restart", "SIG_IGN", "SIG_DFL"])
 def handle(name, how):
     signal.signal(getattr(signal, name), getattr(signal, how, lambda *_: caught.add(name)))
     signal.siginterrupt(getattr(signal, name), how != "restart")
@@ -379,7 +381,7 @@ def alarm(seconds):
 
 # --- Processes. The interpreter has `fork`.
 
-@step("processes locks pipes", [0, 3])
+@step("processes locks pipes ipc", [0, 3])
 def end(code):
     os._exit(code)
 

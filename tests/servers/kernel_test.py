@@ -117,6 +117,91 @@ class Kernel(Lab):
             }""", "-O2", "-mrdrnd")
         self.assertGreater(int(self.replay(self.write(server=server), "--twice").lines()[0]), 1 << 32)
 
+    def test_rdrand_without_a_look_at_the_carry_repeats_and_its_bytes_elsewhere_stay(self):
+        source = r"""
+            asm(".text; table: .rept 40; .long 0xffffc70f, 0; .endr; .fill 600, 1, 0x90");
+            extern unsigned table[];
+            int main() {
+              unsigned long long wide[2];
+              unsigned narrow, constant;
+              __builtin_ia32_rdrand64_step(wide), __builtin_ia32_rdseed_di_step(wide + 1);
+              __builtin_ia32_rdrand32_step(&narrow);
+              register unsigned long part asm("r9") = -1;
+              asm volatile("rdrand %w0; mov $0x90f0c70f, %1" : "+r"(part), "=r"(constant));
+              printf("%llx %llx %x %lx %x %x\n", wide[0], wide[1], narrow, part, constant, table[40]);
+              pause();
+            }"""
+        for level in "-O0", "-O2":
+            run = self.replay(self.write(server=self.compile(source, level, "-mrdrnd", "-mrdseed")), "--twice")
+            self.assertRegex(run.lines()[0], r"^\w{9,} \w{9,} \w{1,8} f{12}\w{4} 90f0c70f ffffc70f$")
+
+    def test_a_timeout_of_a_socket_lasts_a_tick(self):
+        run = self.simulate(TOOLS + textwrap.dedent("""
+            one, other = connection()
+            one.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("2q", 0, 10))
+            begin = time.monotonic()
+            print(error_of(one.recv, 1), round(time.monotonic() - begin, 3))
+        """))
+        self.assertEqual(run.lines(), ["EAGAIN 0.004"])
+
+    def test_recvmmsg_names_unix_senders(self):
+        self.check("""
+            one, other = (socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) for _ in "12")
+            one.bind("one"), other.bind(path := os.path.abspath(b"other"))
+            names = [ctypes.create_string_buffer(size) for size in (110, 8) if other.sendto(b"a", "one")]
+            headers = b"".join(struct.pack("QI52x", ctypes.addressof(name), len(name)) for name in names)
+            print(libc.recvmmsg(one.fileno(), ctypes.create_string_buffer(headers), 2, 0, None))
+            print(names[0][2:].rstrip(bytes(1)) == path, names[1][2:] == path[:6])
+        """, "2", "True True")
+
+    def test_a_timer_counts_overruns_in_one_signal(self):
+        self.check("""
+            signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+            file = libc.signalfd(-1, struct.pack("Q120x", 1 << signal.SIGALRM - 1), 0)
+            libc.timer_create(time.CLOCK_MONOTONIC, None, ctypes.byref(timer := ctypes.c_void_p()))
+            libc.timer_settime(timer, 0, struct.pack("4q", 0, 10**6, 0, 10**6), None)
+            time.sleep(0.05)
+            overruns = struct.unpack_from("9I", os.read(file, 128))[8]
+            print(overruns > 20, overruns == libc.timer_getoverrun(timer))
+        """, "True True")
+
+    def test_newer_calls_on_processes_and_locks(self):
+        run = self.simulate(TOOLS + textwrap.dedent("""
+            child = subprocess.Popen(["sleep", "50"])
+            handle, info = os.pidfd_open(child.pid, os.O_NONBLOCK), bytearray(64)
+            print(error_of(os.waitid, os.P_PIDFD, handle, os.WEXITED))
+            is_unknown = error_of(fcntl.ioctl, handle, 0xC040FF0B, info) is not None  # PIDFD_GET_INFO
+            print(is_unknown or struct.unpack_from("4I", info, 16) == (child.pid, child.pid, os.getpid(), 1000))
+            print(libc.syscall(202, ctypes.byref(ctypes.c_int()), 13, 0, None))  # FUTEX_LOCK_PI2
+        """))
+        self.assertEqual(run.lines(), ["EAGAIN", "True", "0"])
+
+    def test_the_raw_getcpu_hides_the_real_processor(self):
+        file = self.write(TOOLS + "libc.syscall(309, ctypes.byref(n := ctypes.c_int(7)), None, None), print(n.value)")
+        run = self.replay(file, preexec_fn=lambda: os.sched_setaffinity(0, {max(os.sched_getaffinity(0))}))
+        self.assertEqual(run.lines(), ["0"])
+
+    def test_a_tmpdir_with_noexec_is_named(self):
+        (place := self.directory / "tmp").mkdir()
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "noexec", "none", place], check=True)
+        self.addCleanup(subprocess.run, ["umount", place])
+        for server, code in ("./start", 2), ("sh -c './start; sleep 99'", 0):
+            file = self.write(server=server, files={"start": "#!/bin/sh\n"})
+            text = self.call("run", file, code=code, env=os.environ | {"TMPDIR": str(place)})
+            self.assertIn("TMPDIR does not allow programs", text)
+
+    def test_kernel_aio_appends_and_syncs_a_directory(self):
+        run = self.simulate(TOOLS + textwrap.dedent("""
+            file = os.open("a", os.O_RDWR | os.O_CREAT)
+            print(os.read(file, 9))
+            context, data = ctypes.c_ulong(), ctypes.create_string_buffer(b"new")
+            libc.syscall(206, 8, ctypes.byref(context))
+            append = os.RWF_APPEND | os.RWF_DSYNC, 1, file, ctypes.addressof(data), 3
+            requests = [struct.pack("12xIIIQQ24x", *one) for one in (append, append, (0, 2, os.open(".", 0), 0, 0))]
+            print(libc.syscall(209, context, 3, (ctypes.c_char_p * 3)(*requests)))
+        """), faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
+        self.assertEqual(run.lines()[:3], ["b''", "3", "b'newnew'"])
+
     def test_only_a_busy_process_uses_the_processor(self):
         run = self.simulate("""
             time.sleep(2)

@@ -149,6 +149,20 @@ TEST_CASE("history: EDN, as Clojure prints it") {
   CHECK(has(Judged{history("18446744073709551616N"), "register"}.read("out"), "not-linearizable"));
 }
 
+TEST_CASE("history: an EDN set has no order") {
+  const auto code = [](const std::string& read) {
+    return Judged{
+        "{:process 0 :type :invoke :f :write :value #{1 2 {:a 1 :b 2} {:a 2 :b 1}}}"
+        "{:process 0 :type :ok :f :write} {:process 0 :type :invoke :f :read}"
+        "{:process 0 :type :ok :f :read :value " +
+            read + "}",
+        "register"}
+        .code;
+  };
+  CHECK(code("#{{:b 1 :a 2} 2 {:b 2 :a 1} 1}") == 0);
+  CHECK(code("#{2 1}") == 1);
+}
+
 TEST_CASE("history: an impossible read of a counter is wrong at any time") {
   const auto code = [](int read, const std::string& workload) {
     return Judged{operation("add", "2", "2") + operation("add", "5", "5") + operation("add", "1", "1", "fail") +
