@@ -8,7 +8,7 @@
 namespace sim {
 namespace {
 
-const Words kPlaceholders{"name", "number", "address", "here", "program", "bellwether"};
+const Words kPlaceholders{"name", "number", "number0", "address", "here", "program", "bellwether"};
 
 // The text from a brace on, if a placeholder can begin there.
 std::string_view from_brace(std::string_view text, std::size_t at) {
@@ -48,6 +48,8 @@ std::string expand_placeholders(std::string_view text, const core::Config& group
       out += group.members[self].name;
     } else if (rest.starts_with("{number}")) {
       out += std::to_string(self + 1);
+    } else if (rest.starts_with("{number0}")) {
+      out += std::to_string(self);
     } else if (rest.starts_with("{address}")) {
       out += address_text(address_of(self));
     } else if (begins_list(rest) && closing_brace(rest) != std::string_view::npos) {
@@ -101,8 +103,8 @@ std::string unknown_placeholder(std::string_view command) {
   }
   if (unknown.empty()) return "";
   return "the program gets " + unknown +
-         " unchanged; the placeholders are {name}, {number}, {address}, {all:TEXT}, {others:TEXT}, {here}, {program} "
-         "and {bellwether}, as in {others:{name}:80}";
+         " unchanged; the placeholders are {name}, {number}, {number0}, {address}, {all:TEXT}, {others:TEXT}, {here}, "
+         "{program} and {bellwether}, as in {others:{name}:80}";
 }
 
 std::string replaced(std::string text, std::string_view placeholder, std::string_view value) {

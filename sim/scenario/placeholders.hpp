@@ -1,4 +1,4 @@
-// {name}, {number}, {address}, {all:TEXT} and {others:TEXT} in the commands, variables and files of servers. Other
+// Placeholders such as {name}, {number} and {others:TEXT} in the commands, variables and files of servers. Other
 // braces are ordinary text, as in JSON, and so is a shell's ${name}.
 #pragma once
 

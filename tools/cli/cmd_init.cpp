@@ -7,6 +7,7 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/cli/node_project.hpp"
+#include "tools/cli/project_files.hpp"
 
 namespace tools {
 namespace {
@@ -29,13 +30,12 @@ constexpr const char* kServerStarterHead =
     R"(# Save this beside your server. `bellwether run FILE --store out` keeps what it prints, in out/latest/run.log.
 version: 1
 duration: 30s
-nodes: 3                        # the hosts n1, n2 and n3, each with an empty directory
+nodes: 3                        # the hosts n1, n2 and n3, each with its own directory
 
-# On n2: {name} is n2, {number} 2, {address} 10.0.0.2, and {others:{name}:80} is n1:80,n3:80.
+# On n2: {name} is n2, {number} 2, {number0} 1, {address} 10.0.0.2, and {others:{name}:80} is n1:80,n3:80.
 server: )";
 
 constexpr const char* kServerStarterTail = R"(
-# copy: .                       # files that it expects in its directory; also as [peers.txt, conf]
 # setup: ./prepare              # runs once, before the first start
 # localhost: shared             # if the nodes call each other at 127.0.0.1
 # network: {loss: 0%}           # else 1% of the packets are lost
@@ -63,6 +63,16 @@ std::string server_line(const std::vector<std::string>& words) {
     line += (line.empty() ? "" : " ") +
             (word.empty() || word.find_first_of(" \t\n'\"\\") != std::string::npos ? shell_word(word) : word);
   return line;
+}
+
+std::string copy_line(const std::string& command) {
+  const std::string comment =
+      "                       # files that it expects in its directory; also as [peers.txt, conf]";
+  if (!uses_current_directory(command)) return "# copy: ." + comment;
+  if (current_directory_fits_copy()) return "copy: .  " + comment;
+  std::cerr << "bellwether: this directory is too large to copy, or not all readable; list what the server needs under "
+               "`copy`\n";
+  return "# copy: ." + comment;
 }
 
 }  // namespace
@@ -97,7 +107,7 @@ void add_init(CLI::App& command, Invocation& /*invocation*/) {
     }
     const std::string line = server_line(*words);
     if (const auto parsed = sim::parse_command(line); !parsed.value) wrong_usage("init: " + parsed.problem);
-    std::cout << kServerStarterHead << sentence_yaml(line) << kServerStarterTail;
+    std::cout << kServerStarterHead << sentence_yaml(line) << '\n' << copy_line(line) << kServerStarterTail;
   });
 }
 

@@ -4,8 +4,10 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <iostream>
 
+#include "sim/process/computer/copied_files.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/test_scenario.hpp"
@@ -68,10 +70,19 @@ class ResultFolder {
   }
   ~ResultFolder() {
     std::error_code ignored;
-    if (made_) std::filesystem::remove(folder_, ignored);  // fails if there is something in it
+    if (!made_) return;
+    if (std::distance(std::filesystem::directory_iterator{folder_, ignored}, {}) == 1)
+      std::filesystem::remove(folder_ / program::kResultsMarker, ignored);
+    std::filesystem::remove(folder_, ignored);  // fails if there is something in it
   }
   ResultFolder(const ResultFolder&) = delete;
   ResultFolder& operator=(const ResultFolder&) = delete;
+
+  // Otherwise a saved failure would change the files of all later runs.
+  void exclude_from_copies(const sim::Servers& servers) const {
+    const auto copies = [](const sim::ServerSetup& node) { return !node.copy.empty(); };
+    if (made_ && std::ranges::any_of(servers.nodes, copies)) std::ofstream{folder_ / program::kResultsMarker}.close();
+  }
 
  private:
   std::filesystem::path folder_;
@@ -209,6 +220,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   attach_programs(files, options.tested, {.failures = options.out});
   const Shard shard = checked_shard(choice, options);
   const ResultFolder folder(options.out);
+  if (base != nullptr && base->servers) folder.exclude_from_copies(*base->servers);
   catch_interrupts();
   keep_freed_memory();
   CampaignStats stats(plan.keep);

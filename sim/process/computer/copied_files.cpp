@@ -14,7 +14,7 @@ class CopyList {
   void add(const fs::path& source, const fs::path& name) {
     if (fs::is_regular_file(source)) bytes_ += fs::file_size(source);
     if (fs::is_regular_file(source) || fs::is_directory(source)) files.emplace_back(name.lexically_normal(), source);
-    if (files.size() > 20'000 || bytes_ > 256 << 20)
+    if (files.size() > kMostCopiedFiles || bytes_ > kMostCopiedBytes)
       throw BadInput(
           "copy: that is more than 20000 files or 256 MiB for each node; name fewer, and let the servers read the rest "
           "in {here}");

@@ -10,6 +10,8 @@ namespace tools::program {
 // A directory with a file of this name holds the results of runs, and is left out of a copy of its parent.
 constexpr const char* kResultsMarker = ".bellwether-results";
 
+constexpr std::uintmax_t kMostCopiedFiles = 20'000, kMostCopiedBytes = 256 << 20;
+
 // What the node calls it: a path below `here` keeps its name, and any other its last part.
 inline std::filesystem::path name_of_copy(const std::string& given) {
   const std::filesystem::path path = (std::filesystem::path{given} / "x").lexically_normal().parent_path();
