@@ -199,7 +199,7 @@ void FileView::advise_on_missing(const Call& call, const std::string& given) con
     return;
   call.warn("does not find " + name.native() +
             ", which is beside the scenario but not in the node's directory; if it needs that, add `copy: [" +
-            name.native() + "]`");
+            name.native() + "]`, or `copy: .` for the whole project");
 }
 
 }  // namespace tools::program
