@@ -41,4 +41,9 @@ NamedTexts decode_request_commands(const yaml::Node& map, const std::string& tes
   return commands;
 }
 
+bool lacks_cas(const Scenario& scenario) {
+  if (!scenario.servers || scenario.servers->requests.empty()) return false;
+  return std::ranges::count(scenario.servers->requests, "cas", &NamedTexts::value_type::first) == 0;
+}
+
 }  // namespace sim

@@ -8,4 +8,7 @@ namespace sim {
 
 NamedTexts decode_request_commands(const yaml::Node& map, const std::string& test, Problems& problems);
 
+// Its adapter is such a map, without a command for `cas`.
+bool lacks_cas(const Scenario& scenario);
+
 }  // namespace sim

@@ -1,11 +1,13 @@
 #include "sim/search/collisions.hpp"
 
 #include <algorithm>
+#include "sim/scenario/request_commands.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace sim {
 
-Collisions::Collisions(Draft& draft, Duration hop) : draft_{draft}, hop_{hop}, with_cas_{!draft.random.one_in(4)} {}
+Collisions::Collisions(Draft& draft, Duration hop)
+    : draft_{draft}, hop_{hop}, with_cas_{!draft.random.one_in(4) && !lacks_cas(draft.out)} {}
 
 void Collisions::ask(Duration at, Member node, const std::string& type, const std::string& fields) {
   PlannedEvent request{.name = {}, .from = node, .at = std::max(at, Duration{}), .after = {}};

@@ -61,7 +61,8 @@ class RegisterRequests final : public RequestGenerator {
   explicit RegisterRequests(const TestPlan& plan)
       : concurrency_{plan.concurrency},
         group_size_{2 * static_cast<std::uint32_t>(plan.node_names.size())},
-        groups_((concurrency_ + group_size_ - 1) / group_size_) {}
+        groups_((concurrency_ + group_size_ - 1) / group_size_),
+        lacks_cas_{plan.lacks_cas} {}
 
  private:
   struct Group {
@@ -75,13 +76,14 @@ class RegisterRequests final : public RequestGenerator {
     --group.requests_left;
     const auto value = [&] { return rng.below(5); };
     if (rng.below(2) == 0) return {{"type", "read"}, {"key", group.key}};
-    if (rng.below(3) == 0) return {{"type", "write"}, {"key", group.key}, {"value", value()}};
+    if (rng.below(3) == 0 || lacks_cas_) return {{"type", "write"}, {"key", group.key}, {"value", value()}};
     const std::uint64_t from = value();
     return {{"type", "cas"}, {"key", group.key}, {"from", from}, {"to", value()}};
   }
 
   std::uint32_t concurrency_, group_size_;
   std::vector<Group> groups_;
+  bool lacks_cas_;
   std::uint64_t next_key_ = 0;
 };
 

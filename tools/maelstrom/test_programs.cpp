@@ -19,6 +19,7 @@
 #include "sim/record/timeline.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/mean_latency.hpp"
+#include "sim/scenario/request_commands.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/workloads.hpp"
 #include "sim/workload/history_problems.hpp"
@@ -283,8 +284,7 @@ TestPlan plan_of(const sim::Scenario& scenario) {
     PlannedRequest request{event.from, core::Instant{} + event.at, event.request};
     plan.requests.insert(std::ranges::upper_bound(plan.requests, request.at, {}, &PlannedRequest::at), request);
   }
-  if (const auto* servers = scenario.servers.get(); servers != nullptr && !servers->requests.empty())
-    plan.lacks_cas = std::ranges::count(servers->requests, "cas", &sim::NamedTexts::value_type::first) == 0;
+  plan.lacks_cas = sim::lacks_cas(scenario);
   if (!has_clients(scenario) && !scenario.servers) {  // programs get `init` all the same
     plan.workload = "echo";
     plan.interval = core::Duration::forever();
