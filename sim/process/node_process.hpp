@@ -50,6 +50,8 @@ struct ProgramOptions {
   std::shared_ptr<program::FileTimes> file_times{};      // of the folder; null: new ones
   std::shared_ptr<program::Warnings> warnings{};         // null: warnings() has them
   std::function<void(const std::string&)> print_call{};  // gets a line for each system call
+  // Gets one in some hundred calls.
+  std::function<void(const std::string& thread, std::string_view call)> sample_call{};
   program::Boot* boot = nullptr;                         // null: the first
   program::LineTrigger* line_trigger = nullptr;
   program::Debugger* debugger = nullptr;

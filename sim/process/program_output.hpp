@@ -33,6 +33,7 @@ struct ProgramOutput {
   std::shared_ptr<program::Warnings> of_machines = std::make_shared<program::Warnings>();  // come before `warnings`
   std::string calls_of;  // the node whose system calls go to `print_call`
   std::function<void(const std::string&)> print_call;
+  std::function<void(const std::string& thread, std::string_view call)> sample_call;  // see ProgramOptions
   std::function<void(const LogLine&)> on_log;  // if set
   std::function<void(core::Member, const std::string&, core::Effects&)> observe;  // lines on stderr, if set
   program::Debugger* debugger = nullptr;

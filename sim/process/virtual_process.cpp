@@ -85,6 +85,7 @@ class VirtualProcess::Host {
       machine.boot = options.boot->number;
     }
     if (options.print_call) scheduler.log_calls(program::CallLog{options.print_call});
+    scheduler.sample_calls(options.sample_call);
     machine.line_trigger = options.line_trigger;
     machine.debugger = options.debugger;
     if (machine.debugger == nullptr) return;

@@ -39,6 +39,7 @@ ProgramOptions node_options(const ComputerRun& run, core::Member self, NodeDirec
           .file_times = directory.times(),
           .warnings = run.output.of_machines,
           .print_call = run.output.calls_of == name ? run.output.print_call : nullptr,
+          .sample_call = run.output.sample_call,
           .boot = &directory.boot(),
           .debugger = run.output.debugger,
           .kernel = run.kernel};

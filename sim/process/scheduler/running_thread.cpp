@@ -145,6 +145,9 @@ void Scheduler::interrupt(Thread& thread, long result) {
 }
 
 bool Scheduler::on_call(Thread& thread) {
+  constexpr unsigned kSampleEvery = 251;  // a prime, so that all calls of a loop are met
+  ++calls_;
+  if (calls_ % kSampleEvery == 0 && sampler_) sampler_(thread.name() + " on " + machine_.name, thread.row->name);
   thread.interruptions = 0;
   thread.on_return = nullptr;
   thread.call = thread.stopped;

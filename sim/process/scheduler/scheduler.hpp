@@ -30,6 +30,8 @@ class Scheduler {
   int load_files(int most);
   void kill_program(Program& program);
   void log_calls(CallLog log) { log_ = std::move(log); }
+  using CallSampler = std::function<void(const std::string& thread, std::string_view call)>;
+  void sample_calls(CallSampler sampler) { sampler_ = std::move(sampler); }
 
   // Until all threads wait for input or for a later time, or the machine has run too far ahead of the simulation.
   void run();
@@ -82,10 +84,11 @@ class Scheduler {
 
   Machine& machine_;
   std::optional<CallLog> log_;
+  CallSampler sampler_;
   std::vector<pid_t> early_stops_;                    // threads that have stopped before their creation was reported
   core::Instant resume_at_ = core::Instant::never();  // for threads that could run, but have run too far ahead
   int processor_ = -1;                                // where all threads run
-  unsigned runs_ = 0;
+  unsigned runs_ = 0, calls_ = 0;
   bool switch_put_off_ = false;
   bool loads_ = false;  // see load_files()
   int signal_ = 0;      // for the running thread, when it goes on
