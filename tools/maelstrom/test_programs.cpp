@@ -38,6 +38,7 @@
 #include "tools/maelstrom/live_limits.hpp"
 #include "tools/maelstrom/no_clients.hpp"
 #include "tools/maelstrom/shared_setups.hpp"
+#include "tools/maelstrom/slow_run.hpp"
 #include "tools/maelstrom/store_folder.hpp"
 
 namespace tools {
@@ -127,6 +128,9 @@ class TestPrograms final : public sim::Programs {
       if (interrupted()) throw CutShort{};
     };
     output_.of_machines->on_grave = warn_at_once;
+    output_.sample_call = [this, &timeline = parts.timeline](const std::string& thread, std::string_view call) {
+      slow_run_.on_sample(timeline.now(), thread, call);
+    };
     output_.calls_of = options.calls_of;
     output_.print_call = [](const std::string& line) { std::cout << inert_text(program::plain_text(line)) << '\n'; };
     if (!options.store.empty()) {
@@ -218,6 +222,7 @@ class TestPrograms final : public sim::Programs {
   std::optional<MaelstromClients> clients_;
   NoClients no_clients_;
   RunFolder folder_{"programs"};  // has one for each node
+  SlowRunReport slow_run_;
   ProgramOutput output_;
   std::unique_ptr<Computers> computers_;
   std::function<void()> stop_for_debugger_;
