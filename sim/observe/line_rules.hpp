@@ -7,6 +7,7 @@
 #include "sim/check/rule_account.hpp"
 #include "sim/observe/pattern.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/exception_reader.hpp"
 
 namespace sim {
 
@@ -19,8 +20,11 @@ class LineRules {
   void add_accounts(std::vector<RuleAccount>& rules) const;
 
  private:
+  void forbid_exception(Member node, const std::string& line, core::Effects& out);
+
   const core::Config& group_;
   std::vector<Pattern> never_, sometimes_;
+  std::vector<tools::ExceptionReader> exceptions_;     // by node; empty: they are allowed
   std::set<std::pair<Member, std::string>> reported_;  // with the pattern
   std::uint64_t lines_ = 0;
 };

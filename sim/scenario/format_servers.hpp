@@ -58,7 +58,8 @@ inline constexpr auto kObserveKeys = [](auto&& observe, auto&& key) {
        "delivered"});
   key("ready", observe.ready, Text{},
       {"With server: clients and drawn faults wait until each node has printed such a line.", "accepting connections"});
-  key("never", observe.never, Texts{}, {"Such a line fails the run.", "PANIC"});
+  key("never", observe.never, Texts{},
+      {"Such a line fails the run. The item `{exception}` stands for any uncaught exception.", "PANIC"});
   key("sometimes", observe.sometimes, Texts{},
       {"A search or a range of seeds says in how many runs such a line was printed.", "[took a snapshot]"});
   key("files", observe.files, Texts{},

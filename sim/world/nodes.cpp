@@ -55,7 +55,7 @@ class ProgramNodes final : public Nodes {
   }
   void add_report(Outcome& outcome) override {
     outcome.programs = programs_->report();
-    exceptions_.add_warnings(group_, outcome.programs.warnings);
+    exceptions_.add_warnings(group_, outcome);
     for (const std::string& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
     std::vector<RuleAccount>& rules = outcome.judgement.rules;  // it has those that were violated
     for (const RuleAccount& rule : outcome.programs.rules)

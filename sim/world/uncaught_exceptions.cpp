@@ -1,31 +1,35 @@
 #include "sim/world/uncaught_exceptions.hpp"
 
+#include <algorithm>
+
 #include "sim/check/names.hpp"
-#include "sim/text/excerpt.hpp"
 
 namespace sim {
 
 void UncaughtExceptions::on(const core::Record& record) {
-  constexpr std::size_t kMostColumns = 200;
+  constexpr std::size_t kMost = 5;
+  if (record.kind == core::Kind::crash) readers_.erase(record.node);
   if (record.kind != core::Kind::log) return;
-  const std::string& line = record.more->text;
-  const auto known = first_.find(record.node);
-  if (known == first_.end()) {
-    const bool panic = line.starts_with("thread '") && line.find(" panicked at ") != std::string::npos;
-    if (panic || line.starts_with("Exception in thread "))
-      first_[record.node] = {record.at, tools::cut(line, kMostColumns), !line.ends_with(':')};
-    return;
-  }
-  Printed& printed = known->second;
-  if (printed.complete || line.starts_with(' ') || line.starts_with("Traceback ")) return;
-  printed.text += " " + tools::cut(line, kMostColumns);
-  printed.complete = true;
+  const auto found = readers_[record.node].on_line(record.more->text);
+  if (!found) return;
+  const auto known =
+      std::ranges::find(printed_, found->signature(), [](const Printed& one) { return one.first.signature(); });
+  if (known != printed_.end())
+    ++known->count;
+  else if (printed_.size() < kMost)
+    printed_.push_back({*found, record.node, record.at});
 }
 
-void UncaughtExceptions::add_warnings(const core::Config& group, std::vector<std::string>& warnings) const {
-  for (const auto& [node, printed] : first_)
-    warnings.push_back("a thread has ended by an exception; " + Names{group}.of(node) + " printed at " +
-                       in_seconds(printed.at) + ": " + printed.text);
+void UncaughtExceptions::add_warnings(const core::Config& group, Outcome& outcome) const {
+  std::string told;
+  for (const std::string& warning : outcome.programs.warnings) told += warning;
+  for (const Violation& violation : outcome.judgement.violations) told += violation.detail;
+  for (const auto& [first, node, at, count] : printed_)
+    if (told.find(first.message) == std::string::npos)
+      outcome.programs.warnings.push_back("uncaught exception; " + Names{group}.of(node) + " printed at " +
+                                          in_seconds(at) + ": " + first.text() +
+                                          (count > 1 ? "; " + std::to_string(count) + " times in all" : "") +
+                                          "; `observe: {never: '{exception}'}` forbids that");
 }
 
 }  // namespace sim

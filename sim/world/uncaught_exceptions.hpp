@@ -1,5 +1,4 @@
-// Notices in the output of programs that a thread has ended by an exception, as Python, Java and Rust print it. The
-// process goes on, so no rule need fail.
+// Warns of the exceptions that programs print. The process often goes on, so no rule need fail.
 #pragma once
 
 #include <map>
@@ -8,22 +7,26 @@
 
 #include "core/group/config.hpp"
 #include "core/trace/record.hpp"
+#include "sim/record/outcome.hpp"
+#include "sim/text/exception_reader.hpp"
 
 namespace sim {
 
 class UncaughtExceptions final : public core::RecordSink {
  public:
   void on(const core::Record& record) override;
-  // One for the first exception of each node.
-  void add_warnings(const core::Config& group, std::vector<std::string>& warnings) const;
+  // One for each of the first few different exceptions, unless the outcome quotes it already.
+  void add_warnings(const core::Config& group, Outcome& outcome) const;
 
  private:
   struct Printed {
+    tools::PrintedException first;
+    core::Member node;
     core::Instant at;
-    std::string text;
-    bool complete = false;  // else its message is still to come
+    std::uint64_t count = 1;
   };
-  std::map<core::Member, Printed> first_;
+  std::map<core::Member, tools::ExceptionReader> readers_;
+  std::vector<Printed> printed_;
 };
 
 }  // namespace sim

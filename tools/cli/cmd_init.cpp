@@ -41,7 +41,7 @@ constexpr const char* kServerStarterTail = R"(
 # network: {loss: 0%}           # else 1% of the packets are lost
 
 observe:                        # regular expressions for its output
-  never: 'Exception in thread|PANIC'
+  never: ['{exception}', PANIC] # {exception} is any uncaught one
   # files: [server.log]
   # ready: 'listening on'
   # leader: 'leader of term (?<epoch>\d+)'     # or 'the coordinator is (?<leader>\w+)'

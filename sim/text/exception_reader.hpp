@@ -1,0 +1,38 @@
+// Finds uncaught exceptions in the output of one node, as Python, Node.js, Java, Go and Rust print them: also behind
+// the prefix of a logger, or inside a line of JSON. A logged stack trace counts too, since a catch-all prints the same;
+// but not that of a network error in Java or Node.js, which right servers log under faults.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tools {
+
+struct PrintedException {
+  std::string message;
+  std::string place{};  // in the source; "": unknown
+
+  [[nodiscard]] std::string text() const { return message + (place.empty() ? "" : " (" + place + ")"); }
+  // The same for the same exception with other times and ids.
+  [[nodiscard]] std::string signature() const;
+};
+
+class ExceptionReader {
+ public:
+  // The exception that is known with this line.
+  std::optional<PrintedException> on_line(std::string_view line);
+
+ private:
+  std::optional<PrintedException> on_plain_line(std::string_view line);
+  std::optional<PrintedException> in_traceback(std::string_view line);
+  std::optional<PrintedException> after_heading(std::string_view line);
+
+  bool in_traceback_ = false;  // the message comes after the places
+  std::size_t margin_ = 0;     // the width of the prefix of its lines
+  std::string place_;
+  std::string heading_;  // the last line that a stack trace could follow
+  int lines_since_heading_ = 0;
+};
+
+}  // namespace tools
