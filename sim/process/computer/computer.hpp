@@ -5,6 +5,7 @@
 #include "sim/observe/observation.hpp"
 #include "sim/observe/readiness.hpp"
 #include "sim/process/computer/computers.hpp"
+#include "sim/process/computer/crash_loops.hpp"
 #include "sim/process/computer/server_plan.hpp"
 #include "sim/process/disk/disk_layer.hpp"
 #include "sim/process/sockets/socket_layer.hpp"
@@ -31,6 +32,7 @@ struct Site {
   std::uint64_t checked_outputs = 0;    // by `prints`
   bool missed_output = false;
   std::map<core::Member, std::vector<std::string>> first_input{};  // given at 0 s, and so at each start
+  CrashLoops crash_loops{run.scenario};
 
   [[nodiscard]] core::Instant now() const { return run.parts.timeline.now(); }
   // For a node that starts now. Null: it runs its setup itself, if it needs one.

@@ -103,6 +103,7 @@ class ServerComputers final : public Computers {
               sim::Readiness{run.scenario},
               patterns_} {
     run.parts.recorder.match_lines_by(patterns_);
+    if (run.scenario.servers->restart_after) run.parts.recorder.add_sink(site_.crash_loops);
     allow_many_files();
   }
 
@@ -145,6 +146,7 @@ class ServerComputers final : public Computers {
   std::vector<std::string> end() override {
     core::Effects found;
     for (const auto& [member, actor] : site_.running) actor->end(found);
+    site_.crash_loops.end(now(), found);
     site_.readiness.end(found);
     for (const core::Record& one : found.facts()) site_.run.parts.recorder.on(one);
     if (const std::string remark = site_.lan.localhost_remark(); !remark.empty()) site_.run.output.warn(remark);

@@ -51,7 +51,7 @@ void Supervisor::give_input(const std::string& line) {
 }
 
 Supervisor::Server Supervisor::start_server(std::size_t index, core::Instant now) {
-  Server server{node_.start(node_.computer.plan().servers[index], now)};
+  Server server{node_.start(node_.computer.plan().servers[index], now), node_.site.now()};
   if (index == 0)
     for (const std::string& line : node_.site.first_input[node_.self]) server.process->write_line(line);
   return server;
@@ -135,6 +135,11 @@ void Supervisor::on_server_end(core::Instant now, std::size_t index, const NodeP
     node_.log({kSupervisorNotice + report.summary}, out);
     node_.site.run.output.warn("a server was started again; " + report.summary);
     server.restart_at = now + *delay;
+    const bool is_periodic_job = succeeded && node_.computer.plan().servers.size() > 1;
+    const core::Instant at = node_.site.now();
+    if (!is_periodic_job)
+      node_.site.crash_loops.on_server_end(node_.self, index,
+                                           {at, at - server.started, report.summary + report.output, report.signature});
   } else {
     const char* const advice =
         succeeded ? " (a server must stay in the foreground; for other commands use `setup` or `run`)" : "";

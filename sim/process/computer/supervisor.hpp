@@ -24,6 +24,7 @@ class Supervisor {
  private:
   struct Server {
     std::shared_ptr<NodeProcess> process;  // null: it has ended
+    core::Instant started;                 // in true time
     core::Instant restart_at = core::Instant::never();
     bool observed = false;  // the patterns follow its state
   };
