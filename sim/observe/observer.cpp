@@ -1,10 +1,12 @@
 #include "sim/observe/observer.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "core/base/bad_input.hpp"
 #include "sim/check/names.hpp"
 #include "sim/check/verdict.hpp"
+#include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "sim/text/excerpt.hpp"
@@ -219,7 +221,8 @@ void Observer::end(core::Effects& out) const {
   if (scenario_.observe.implied_roles) patterns = {&deliver_};
   for (const State& state : states_) patterns.insert(patterns.end(), {&state.from, &state.until});
   for (const Pattern* pattern : patterns)
-    if (pattern->given() && pattern->matched_lines() == 0)
+    if (pattern->given() && pattern->matched_lines() == 0 &&
+        std::ranges::count(scenario_.expect.tolerated, rule_of_pattern(pattern->description())) == 0)
       report(
           0,
           {.text = "pattern-unmatched",

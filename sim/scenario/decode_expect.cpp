@@ -8,6 +8,7 @@
 #include "sim/scenario/format_nodes.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/key_reader.hpp"
+#include "sim/scenario/pattern_rules.hpp"
 
 namespace sim {
 namespace {
@@ -22,7 +23,8 @@ Words known_rules(const Context& context) {
 
 void decode_invariant(const yaml::Node& item, std::string_view key, Words& out, Context& context) {
   const std::string where = std::string{key} + ": ";
-  const Words known = known_rules(context);
+  Words known = known_rules(context);
+  if (context.programs && key == "tolerated") known.insert(known.end(), kPatternRules.begin(), kPatternRules.end());
   if (!item.scalar())
     return context.problems.add(item, where + "expected an invariant's name, not " + kind_in_words(item));
   if (std::find(known.begin(), known.end(), item.text) == known.end())

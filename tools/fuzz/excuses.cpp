@@ -5,6 +5,7 @@
 
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/pattern_rules.hpp"
 
 namespace tools {
 namespace {
@@ -32,6 +33,8 @@ void excuse_missing_follower(const sim::Outcome& outcome, FuzzRun& run) {
   run.notes[kNoFollower] = 1;
   if (const std::optional<sim::Failure> other = failure_of(tolerant, outcome)) {
     run.failure = other;
+    tolerant.expect.tolerated = run.scenario->expect.tolerated;
+    tolerant.expect.tolerated.emplace_back(sim::kFollowerUnmatched);
     run.scenario = std::make_shared<const sim::Scenario>(std::move(tolerant));
   } else {
     std::swap(run.failure, run.excused);

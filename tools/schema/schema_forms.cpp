@@ -1,6 +1,7 @@
 #include "tools/schema/schema_forms.hpp"
 
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/write/yaml_text.hpp"
 #include "sim/scenario/yaml_tree.hpp"
 #include "tools/trace/record_kinds.hpp"
@@ -57,6 +58,7 @@ Json array_of(const Json& items, std::size_t least, std::size_t most) {
 Json SchemaOf::operator()(format::Rules) const {
   Json names(sim::invariant_names());
   for (const sim::InvariantRule& rule : sim::test_rules()) names.push_back(rule.name);
+  for (const char* rule : sim::kPatternRules) names.push_back(rule);
   return array_of({{"enum", names}});
 }
 

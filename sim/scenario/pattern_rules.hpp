@@ -1,0 +1,20 @@
+// The parts of the rule `pattern-unmatched`, each of which `expect.tolerated` can name alone.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+
+namespace sim {
+
+constexpr const char* kFollowerUnmatched = "pattern-unmatched.follower";
+inline constexpr std::array kPatternRules{"pattern-unmatched.leader", kFollowerUnmatched, "pattern-unmatched.deliver",
+                                          "pattern-unmatched.from", "pattern-unmatched.until"};
+
+// `description`: as the violation's condition has it, such as "observe.leader: 'I lead'".
+inline std::string rule_of_pattern(std::string_view description) {
+  const std::string_view key = description.substr(0, description.find(": '"));
+  return "pattern-unmatched" + std::string{key.substr(key.rfind('.'))};
+}
+
+}  // namespace sim
