@@ -5,6 +5,7 @@
 #include "sim/hunt/concrete.hpp"
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
+#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/format_expect.hpp"
 #include "sim/scenario/format_group.hpp"
 #include "sim/scenario/format_network.hpp"
@@ -82,6 +83,8 @@ void expect_no_more(ShrinkSearch& search) {
   search.begin("what is expected");
   Expect standard = format::default_expect(search.best().group.timing);
   standard.command = search.best().expect.command;
+  if (node_traits(search.best()).are_observed)
+    standard = with_general_expectations(search.best()).expect;  // they judge a fix
   change(search, [&](Scenario& scenario) { scenario.expect = standard; });
   reset_each_key(search, format::expect_keys, standard,
                  [](Scenario& scenario) { return std::array{&scenario.expect}; });

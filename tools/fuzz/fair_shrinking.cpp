@@ -5,7 +5,7 @@
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/scenario/servers.hpp"
+#include "sim/scenario/pattern_rules.hpp"
 #include "sim/text/json.hpp"
 
 namespace tools {
@@ -35,6 +35,11 @@ bool is_rounded(const sim::Fault& old, sim::Fault fault, const sim::Scenario& sc
   return fault_json(old, {scenario}) == fault_json(fault, {scenario});
 }
 
+void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
+  if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.reason)) return;
+  if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
+}
+
 }  // namespace
 
 bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
@@ -51,13 +56,26 @@ bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller,
 }
 
 void tolerate_as_before(const sim::Scenario& given, const sim::Failure& failure, sim::Expect& expect) {
-  std::vector<std::string> rules = given.expect.tolerated;
-  if ((observes_leaders(given) && !given.observe.implied_roles) || observes_deliveries(given) ||
-      !given.observe.exclusive.empty())
-    rules.emplace_back(sim::kPatternUnmatched);
-  if (awaits_readiness(given) && failure.at.ns < given.test->ready_by.ns) rules.emplace_back("never-ready");
-  for (const std::string& rule : rules)
-    if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
+  for (const std::string& rule : given.expect.tolerated) tolerate_beside(failure, rule, expect);
+  if (!given.observe.follower.empty() && !given.observe.implied_roles)
+    tolerate_beside(failure, sim::kFollowerUnmatched, expect);
+}
+
+void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim::Scenario& shrunk) {
+  sim::Expect& expect = shrunk.expect;
+  for (const sim::Violation& one : outcome.judgement.violations) {
+    if (std::ranges::count(expect.violations, one.invariant) > 0) continue;
+    if (one.invariant == sim::kPatternUnmatched) tolerate_beside(failure, sim::rule_of_pattern(one.condition), expect);
+    if (one.invariant == "never-ready" && failure.at.ns < shrunk.test->ready_by.ns)
+      tolerate_beside(failure, one.invariant, expect);
+  }
+  for (const sim::Expectation& one : outcome.judgement.expectations) {
+    if (one.held || failure.signature == "expect " + one.name) continue;
+    if (one.name == "leader_within") expect.leader_within.reset();
+    if (one.name == "available_within") expect.available_within.reset();
+    if (one.name == "final_leader") expect.final_leader.reset();
+    if (one.name == "delivered") expect.delivered_all = false;
+  }
 }
 
 }  // namespace tools

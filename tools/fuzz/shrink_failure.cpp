@@ -66,8 +66,10 @@ std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
     if (shared_starts && !bench.first_failing({scenario})) return std::nullopt;
     sim::Shrunk shrunk = shrink_from_simplest(scenario, *before, bench);
     if (node_traits(scenario).serve_requests) tolerate_as_before(scenario, *before, shrunk.scenario.expect);
-    const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed);
+    sim::Outcome outcome;
+    const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed, &outcome);
     if (!after || !is_same(*before, *after)) return std::nullopt;
+    if (node_traits(scenario).are_observed) excuse_unmet(outcome, *after, shrunk.scenario);
     return ShrinkResult{*before, std::move(shrunk), *after};
   };
   std::optional<ShrinkResult> result;
