@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/hunt/failure.hpp"
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -62,14 +63,6 @@ std::string letters(std::size_t number) {
   return number < 26 ? last : letters(number / 26 - 1) + last;
 }
 
-// Gives the events new names, and forgets the lines of the old file.
-Scenario named(Scenario scenario) {
-  for (Fault& fault : scenario.faults) fault.line = 0;
-  scenario.overrides.clear();
-  for (std::size_t i = 0; i < scenario.events.size(); ++i) scenario.events[i].name = letters(i);
-  return scenario;
-}
-
 // Sorts faults by time; the order of faults with equal times stays.
 Scenario sorted(const Scenario& scenario) {
   std::vector<std::pair<Duration, std::size_t>> places;
@@ -106,6 +99,18 @@ Shrunk shrink_steps(ShrinkSearch& search) {
 
 }  // namespace
 
+Scenario with_new_names(Scenario scenario) {
+  for (Fault& fault : scenario.faults) fault.line = 0;
+  scenario.overrides.clear();
+  for (std::size_t i = 0; i < scenario.events.size(); ++i) scenario.events[i].name = letters(i);
+  return scenario;
+}
+
+std::optional<core::Instant> TestOracle::time_of_failure(const Scenario& scenario) {
+  const std::optional<Failure> failure = try_out(scenario, scenario.seed);
+  return failure ? std::optional{failure->at} : std::nullopt;
+}
+
 std::size_t removable_parts(const Scenario& scenario) {
   if (!scenario.steps.empty()) return scenario.steps.size();
   return scenario.group.size() + parts_of(scenario).size() + scenario.messages.size();
@@ -128,7 +133,7 @@ Shrunk shrink(Scenario failing, TestOracle& oracle, Effort effort) {
   search.adopt_equal(cut_to(search.best(), search.best().duration));
   if (effort == Effort::rough) {
     for (const Pass pass : kRough) pass(search);
-    return {named(search.best()), search.tried(), false};
+    return {with_new_names(search.best()), search.tried(), false};
   }
   if (node_traits(search.best()).serve_requests) {
     stop_at_failure(search);
@@ -144,7 +149,7 @@ Shrunk shrink(Scenario failing, TestOracle& oracle, Effort effort) {
     search.allow_more();
     narrow_switches(search);
   }
-  return {named(search.best()), search.tried(), minimal};
+  return {with_new_names(search.best()), search.tried(), minimal};
 }
 
 }  // namespace sim

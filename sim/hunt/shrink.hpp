@@ -24,6 +24,8 @@ struct TestOracle {
   [[nodiscard]] virtual bool cancelled() const = 0;
   // There is a limit of time, so no other limit of work is needed.
   [[nodiscard]] virtual bool is_timed() const { return false; }
+  // By a replay, unless the oracle remembers it. nullopt: the scenario passes.
+  virtual std::optional<core::Instant> time_of_failure(const Scenario& scenario);
 };
 
 // The size of a scenario. Compared member by member.
@@ -50,6 +52,9 @@ std::size_t removable_parts(const Scenario& scenario);
 // The scenario without one of them; nullopt: no valid file could contain it. If none of these fails in the same way,
 // the scenario is 1-minimal. REQUIRES: which < removable_parts(scenario).
 std::optional<Scenario> one_less(const Scenario& scenario, std::size_t which);
+
+// Gives the events new names, and forgets the lines of the old file.
+Scenario with_new_names(Scenario scenario);
 
 enum class Effort : std::uint8_t {
   rough,  // only the passes that remove much, once

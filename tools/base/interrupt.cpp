@@ -27,12 +27,8 @@ void catch_interrupts() {
   if (before.sa_handler != SIG_IGN) sigaction(SIGHUP, &action, nullptr);  // `nohup` has it ignored
 }
 
-bool interrupt_asked() {
-  return asked.load(std::memory_order_relaxed);
-}
-
 bool interrupted() {
-  return (interrupt_asked() && !thread_finishes) ||
+  return (asked.load(std::memory_order_relaxed) && !thread_finishes) ||
          (thread_ends_at && std::chrono::steady_clock::now() >= *thread_ends_at);
 }
 

@@ -10,7 +10,6 @@ namespace tools {
 void catch_interrupts();
 
 [[nodiscard]] bool interrupted();
-[[nodiscard]] bool interrupt_asked();  // even if this thread is Uninterrupted
 
 // While it lives, interrupted() is also true for this thread once the time is over. For a run that may never end.
 class TimeLimit {

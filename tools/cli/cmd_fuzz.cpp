@@ -17,7 +17,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   command.add_option("FILE", options->file, "Vary this scenario, instead of generating random ones");
   add_number(command, "--runs", options->runs, {1, max_runs},
              "The number of runs (default without --time: 1000, or 100 for programs)");
-  add_duration(command, "--time", options->time, "Start no run after this real time; failures are still shrunk");
+  add_duration(command, "--time", options->time, "Start no run, and stop shrinking, after this real time");
   add_number(command, "--seed", options->seed, {}, "Seed of the first run; later runs count up (default: 1)");
   command
       .add_option("--shard", options->shard, "Run only shard I of N, counted from 1; */N takes I from the environment")

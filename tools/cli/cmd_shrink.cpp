@@ -18,7 +18,8 @@ void add_shrink(CLI::App& command, Invocation& invocation) {
                   "The file to write (default: NAME-min.yaml beside FILE, unless that exists)")
       ->type_name("OUT");
   add_number(command, "--seed", options->seed, {}, "Override the file's seed");
-  add_duration(command, "--time", options->time, "Real-time limit for the search (default: a fixed amount of work)");
+  add_duration(command, "--time", options->time,
+               "Try all reductions, within this real time (default: a fixed amount of work)");
   add_threads(command, options->threads);
   add_set_flag(command, options->overrides);
   add_program_flag(command, options->tested);

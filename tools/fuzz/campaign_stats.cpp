@@ -63,7 +63,8 @@ void CampaignStats::add(const FuzzRun& run) {
                                                  run.failure->detail,
                                                  {},
                                                  run.scenario,
-                                                 run.failure->signature == "server-ended" ? run.failure->reason : ""});
+                                                 run.failure->signature == "server-ended" ? run.failure->reason : "",
+                                                 run.failure});
   trim(same);
 }
 

@@ -21,6 +21,7 @@ struct FailureGroup {
     std::optional<SavedFailure> saved;
     std::shared_ptr<const sim::Scenario> scenario{};  // null: the run was read from the file of a shard
     std::string cause{};                              // of `server-ended`: it tells different crashes apart
+    std::optional<sim::Failure> failure{};            // not in the files of shards
   };
   std::uint64_t count = 0;
   std::map<std::uint64_t, Run> first;  // by seed: those with the lowest seeds

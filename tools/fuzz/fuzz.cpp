@@ -111,12 +111,31 @@ std::string progress_text(const CampaignStats& stats, double seconds) {
   return out;
 }
 
+// What `--time` leaves. Once there is a failure to shrink, the last quarter is kept for that.
+class SearchTime {
+ public:
+  using Clock = std::chrono::steady_clock;
+
+  explicit SearchTime(std::optional<core::Duration> time) : time_{time} {}
+
+  void reserve_for_shrinking() { reserves_ = true; }
+  [[nodiscard]] bool allows_run() const {
+    return !time_ || Clock::now() < start_ + std::chrono::nanoseconds{reserves_ ? time_->ns / 4 * 3 : time_->ns};
+  }
+  [[nodiscard]] std::optional<Clock::time_point> deadline() const {
+    if (!time_) return std::nullopt;
+    return start_ + std::chrono::nanoseconds{time_->ns};
+  }
+
+ private:
+  std::optional<core::Duration> time_;
+  Clock::time_point start_ = Clock::now();
+  std::atomic<bool> reserves_ = false;
+};
+
 // Adds up the results; after Ctrl-C those of the first runs, without a gap.
 void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const sim::ProgramSearch* base,
-             CampaignStats& stats) {
-  const std::chrono::steady_clock::time_point end =
-      options.time ? std::chrono::steady_clock::now() + std::chrono::nanoseconds(options.time->ns)
-                   : std::chrono::steady_clock::time_point::max();
+             SearchTime& time, CampaignStats& stats) {
   StatusLine line(std::chrono::seconds(10));
   const auto tell = [&] {
     if (line.due()) line.show(progress_text(stats, line.seconds()));
@@ -140,7 +159,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   Work<FuzzRun> work;
   work.meanwhile = tell;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
-    if (enough || interrupted() || std::chrono::steady_clock::now() >= end) return std::nullopt;
+    if (enough || interrupted() || !time.allows_run()) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
     Drawn drawn = learner ? learner->draw(seed) : draw(seed);
     drawn.shared_starts = !options.fresh_starts;
@@ -152,6 +171,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     // A wrong program fails again and again, and each run takes long.
     enough = (plan.test || options.first) && stats.failed() >= plan.keep;
     if (run.failure) save(run);
+    if (run.failure && plan.shrink) time.reserve_for_shrinking();
     if (learner) learner->note(std::move(run));
     tell();
     return !enough;
@@ -161,7 +181,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     if (learner) learner->end_round();
   line.hide();
   print_text(std::cerr, progress_text(stats, line.seconds()) + '\n');
-  if (tests.unfinished().empty() || stats.failed() > 0) return;
+  if (tests.unfinished().empty()) return;
   const auto& [seed, scenario] = *tests.unfinished().begin();  // it may be why the user has given up
   stats.warnings.insert(sim::untested("seed " + std::to_string(seed) + " did not finish; it is saved as " +
                                       save_unfinished({options.out, options.program}, scenario, seed)));
@@ -229,8 +249,9 @@ ExitCode fuzz(const FuzzOptions& options) {
       stats.warnings.insert(sim::untested(list_text(dropped) + " of `expect`, since variations have other faults"));
   std::optional<sim::ProgramSearch> search;
   if (base != nullptr) search = plan_search(*base, options, stats.warnings);
-  run_all(plan, shard, options, search ? &*search : nullptr, stats);
-  shrink_saved(plan, {options.out, options.program, options.threads}, stats);
+  SearchTime time{options.time};
+  run_all(plan, shard, options, search ? &*search : nullptr, time, stats);
+  shrink_saved(plan, {options.out, options.program, options.threads, time.deadline()}, stats);
   const bool complete = !interrupted();
   if (choice.shard && complete) write_shard(options.out, shard, plan, stats);
   print({plan, stats, options.out, options.program, complete}, options);

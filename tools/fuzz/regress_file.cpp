@@ -29,40 +29,61 @@ sim::Scenario named(const ShrinkResult& result, const std::string& path) {
   return scenario;
 }
 
-// The events that led to the failure, as `explain` tells them.
-std::string story(const sim::Scenario& scenario, const sim::Failure& failure) {
-  std::string text;
-  for (const Explanation& explanation : explain(scenario, scenario.seed))
-    if (explanation.invariant == failure.signature)
-      for (const std::string& line : lines_of(explanation, kCommentWidth)) text += line + "\n";
-  return text;
+std::string regress_text(const ShrinkResult& result, const std::string& program, const std::string& path,
+                         const std::string& details = "") {
+  const sim::Scenario scenario = named(result, path);
+  const std::string comment = "Fails by " + result.after.signature + ": " + result.after.detail + "\n" +
+                              size_in_words(scenario) + "; " + minimality_in_words(result.shrunk) + ".\n" + details +
+                              "\nTo see it again: " + repeat_command(program, {&scenario, scenario.seed});
+  return scenario_yaml(scenario, comment);
 }
 
-void check_fails_again(const std::string& text, const std::string& path, const ShrinkResult& result) {
-  const sim::Failure& failure = result.after;
-  auto decoded = sim::decode(text, path);
-  auto* const scenario = std::get_if<sim::Scenario>(&decoded);
-  if (scenario != nullptr) {
-    scenario->expect.command = result.shrunk.scenario.expect.command;
-    scenario->command_launcher = result.shrunk.scenario.command_launcher;
-  }
-  if (scenario != nullptr && scenario->test) {
-    const sim::TestLoad& given = *result.shrunk.scenario.test;
-    scenario->test->program = given.program;  // with whole paths
-    scenario->test->launcher = given.launcher;
-    scenario->test->in_process = given.in_process;
-    scenario->observe = result.shrunk.scenario.observe;
-    scenario->servers = result.shrunk.scenario.servers;
-    for (std::size_t i = 0; i < scenario->faults.size(); ++i)
-      if (is_use(scenario->faults[i].action)) scenario->faults[i].action = result.shrunk.scenario.faults.at(i).action;
-  }
-  const auto again = scenario != nullptr ? sim::try_out(*scenario, scenario->seed) : std::nullopt;
-  if (again && is_same(failure, *again)) return;
-  const std::string what = scenario == nullptr ? describe(std::get<1>(decoded).front(), path)
-                           : again             ? "it fails by " + again->signature
-                                               : "it passes";
+void replace_regress_file(const std::string& path, const std::string& text) {
+  OutputFile file(path);
+  file.write(text);
+  file.commit();
+}
+
+[[noreturn]] void refuse_changed(const std::string& what) {
   throw BadInput("bellwether: the shrunk scenario is not the same when it is read again: " + what +
-                 "; this is a bug of bellwether, please report it with the file that you shrink; nothing is written");
+                 "; this is a bug of bellwether, please report it with the file that you shrink");
+}
+
+// With the programs of `shrunk`, which have whole paths.
+sim::Scenario read_again(const std::string& text, const std::string& path, const sim::Scenario& shrunk) {
+  auto decoded = sim::decode(text, path);
+  if (decoded.index() != 0) refuse_changed(describe(std::get<1>(decoded).front(), path));
+  sim::Scenario scenario = std::get<0>(std::move(decoded));
+  scenario.expect.command = shrunk.expect.command;
+  scenario.command_launcher = shrunk.command_launcher;
+  if (!scenario.test) return scenario;
+  scenario.test->program = shrunk.test->program;
+  scenario.test->launcher = shrunk.test->launcher;
+  scenario.test->in_process = shrunk.test->in_process;
+  scenario.observe = shrunk.observe;
+  scenario.servers = shrunk.servers;
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i)
+    if (is_use(scenario.faults[i].action)) scenario.faults[i].action = shrunk.faults.at(i).action;
+  return scenario;
+}
+
+void check_fails_again(const sim::Scenario& scenario, const sim::Failure& failure) {
+  const auto again = sim::try_out(scenario, scenario.seed);
+  if (!again || !is_same(failure, *again)) refuse_changed(again ? "it fails by " + again->signature : "it passes");
+}
+
+// The events that led to the failure, as `explain` tells them. If that run has the very same failure, no other is
+// needed.
+std::string checked_story(const sim::Scenario& scenario, const sim::Failure& failure) {
+  std::string text;
+  bool confirmed = false;
+  for (const Explanation& explanation : explain(scenario, scenario.seed)) {
+    if (explanation.invariant != failure.signature) continue;
+    confirmed = !explanation.declared && explanation.breach == failure.detail;
+    for (const std::string& line : lines_of(explanation, kCommentWidth)) text += line + "\n";
+  }
+  if (!confirmed) check_fails_again(scenario, failure);
+  return text.empty() ? "" : "\n" + text;
 }
 
 }  // namespace
@@ -85,23 +106,27 @@ std::string minimality_in_words(const sim::Shrunk& shrunk) {
                             : "not proved minimal: shrinking was stopped before";
 }
 
-std::string regress_file(const ShrinkResult& result, const std::string& program, const std::string& path) {
-  const sim::Scenario scenario = named(result, path);
-  const std::string told = story(result.shrunk.scenario, result.after);
-  const std::string comment = "Fails by " + result.after.signature + ": " + result.after.detail + "\n" +
-                              size_in_words(scenario) + "; " + minimality_in_words(result.shrunk) + ".\n" +
-                              server_versions(result.shrunk.scenario) + (told.empty() ? "" : "\n" + told) +
-                              "\nTo see it again: " + repeat_command(program, {&scenario, scenario.seed});
-  return scenario_yaml(scenario, comment);
+void write_regress_file(const ShrinkResult& result, const std::string& program, const std::string& path) try {
+  const sim::Scenario& shrunk = result.shrunk.scenario;
+  const std::string story = checked_story(read_again(regress_text(result, program, path), path, shrunk), result.after);
+  replace_regress_file(path, regress_text(result, program, path, server_versions(shrunk) + story));
+} catch (const CutShort&) {
+  replace_regress_file(path, regress_text(result, program, path));
 }
 
-void write_regress_file(const ShrinkResult& result, const std::string& program, const std::string& path) {
-  const Uninterrupted finishing;
-  const std::string text = regress_file(result, program, path);
-  check_fails_again(text, path, result);
-  OutputFile file(path);
-  file.write(text);
-  file.commit();
+std::optional<ShrinkResult> shrink_into_file(ShrinkRequest request, const std::string& program,
+                                             const std::string& path) {
+  std::optional<TimeLimit> limit;
+  if (request.time) limit.emplace(*request.time);
+  std::error_code missing;
+  if (path != "-" && !path.starts_with("/dev/") &&
+      !std::filesystem::is_other(path, missing))  // a stream gets only the result
+    request.on_smaller = [&](const ShrinkResult& step) {
+      replace_regress_file(path, regress_text(step, program, path));
+    };
+  std::optional<ShrinkResult> result = shrink_failure(request);
+  if (result) write_regress_file(*result, program, path);
+  return result;
 }
 
 }  // namespace tools

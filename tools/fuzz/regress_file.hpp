@@ -13,12 +13,14 @@ std::string size_in_words(const sim::Scenario& scenario);
 // Whether the scenario is 1-minimal, or shrinking ended before that was shown.
 std::string minimality_in_words(const sim::Shrunk& shrunk);
 
-// The text of the file. A comment says what fails, how small the scenario is, what led to the failure, and how to run
-// it as `path`.
-std::string regress_file(const ShrinkResult& result, const std::string& program, const std::string& path);
-
-// Writes the file, and replaces an existing one. Throws BadInput if it cannot be written. Also if the scenario would
-// not fail in the same way when it is read again; then nothing is written.
+// Writes the file, and replaces an existing one. A comment says what fails, how small the scenario is, what led to the
+// failure, and how to run it. Throws BadInput if it cannot be written. Also if the scenario would not fail in the same
+// way when it is read again; then nothing is written. If these runs are interrupted, the comment is brief.
 void write_regress_file(const ShrinkResult& result, const std::string& program, const std::string& path);
+
+// Shrinks, and keeps the smallest scenario so far in the file. `request.time` limits all runs of programs.
+// See shrink_failure().
+std::optional<ShrinkResult> shrink_into_file(ShrinkRequest request, const std::string& program,
+                                             const std::string& path);
 
 }  // namespace tools

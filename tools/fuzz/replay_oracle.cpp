@@ -57,7 +57,12 @@ class EarlyExit : public core::RecordSink {
 }  // namespace
 
 ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
-    : given_(*request.scenario), wanted_(std::move(wanted)), threads_(request.threads) {
+    : given_(*request.scenario),
+      wanted_(std::move(wanted)),
+      on_smaller_(request.on_smaller),
+      is_timed_(request.time && !request.limits_work),
+      threads_(request.threads) {
+  share_starts(false);
   if (request.time) end_ = Clock::now() + std::chrono::nanoseconds(request.time->ns);
   if (request.progress) line_.emplace(std::chrono::seconds(10));
   const sim::Scenario& scenario = *request.scenario;
@@ -73,10 +78,14 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
 void ReplayOracle::share_starts(bool shares) {
   shared_starts_ = shares;
   passing_.clear();
+  failing_.clear();
+  if (!shares) failing_.emplace(fingerprint(given_), wanted_);
+  smallest_ = given_;
+  last_failure_ = wanted_;
 }
 
 bool ReplayOracle::cancelled() const {
-  return interrupt_asked() || (end_ && Clock::now() >= *end_);
+  return interrupted() || (end_ && Clock::now() >= *end_);
 }
 
 ReplayOracle::Fingerprint ReplayOracle::fingerprint(sim::Scenario scenario) {
@@ -103,11 +112,16 @@ ReplayOracle::Fingerprint ReplayOracle::fingerprint(sim::Scenario scenario) {
 std::optional<std::size_t> ReplayOracle::first_failing(const std::vector<sim::Scenario>& candidates) {
   std::vector<Fingerprint> prints(candidates.size());
   std::size_t passed = 0;
+  std::vector<std::optional<sim::Failure>> failures(candidates.size());
   Work<bool> work;
   work.job = [&](std::size_t i) -> std::optional<bool> {
     if (cancelled()) return std::nullopt;
     prints[i] = fingerprint(candidates[i]);
-    return !passing_.contains(prints[i]) && fails_as_wanted(candidates[i]);
+    if (passing_.contains(prints[i])) return false;
+    std::optional<TimeLimit> limit;
+    if (end_) limit.emplace(core::Duration{std::chrono::nanoseconds{*end_ - Clock::now()}.count()});
+    failures[i] = failing_.contains(prints[i]) ? failing_.at(prints[i]) : wanted_failure_in(candidates[i]);
+    return failures[i].has_value();
   };
   work.use = [&](bool fails) {
     passed += fails ? 0 : 1;
@@ -119,7 +133,24 @@ std::optional<std::size_t> ReplayOracle::first_failing(const std::vector<sim::Sc
   in_order(candidates.size(), threads_, work);
   if (cancelled()) return std::nullopt;
   passing_.insert(prints.begin(), prints.begin() + static_cast<std::ptrdiff_t>(passed));
-  return passed == candidates.size() ? std::nullopt : std::optional{passed};
+  tried_ += std::min(passed + 1, candidates.size());
+  if (passed == candidates.size()) return std::nullopt;
+  smallest_ = candidates[passed];
+  last_failure_ = failures[passed].value_or(wanted_);
+  failing_.emplace(prints[passed], last_failure_);
+  if (on_smaller_ && node_traits(given_).make_calls) on_smaller_(result_so_far());
+  return passed;
+}
+
+std::optional<core::Instant> ReplayOracle::time_of_failure(const sim::Scenario& scenario) {
+  const auto known = failing_.find(fingerprint(scenario));
+  return known != failing_.end() ? known->second.at : TestOracle::time_of_failure(scenario);
+}
+
+ShrinkResult ReplayOracle::result_so_far() const {
+  ShrinkResult result{wanted_, {sim::with_new_names(smallest_), tried_}, last_failure_};
+  if (node_traits(given_).serve_requests) tolerate_as_before(given_, wanted_, result.shrunk.scenario.expect);
+  return result;
 }
 
 std::optional<sim::Failure> ReplayOracle::failure_in(const sim::Scenario& scenario) const {
@@ -143,10 +174,12 @@ bool ReplayOracle::fails_without_trouble(const sim::Scenario& scenario) const {
 
 // A failure that comes from faults must not become one that any run has: a group that has no leader yet after a second,
 // or an event that nobody has submitted.
-bool ReplayOracle::fails_as_wanted(const sim::Scenario& scenario) const {
-  if (!gives_same_chance(given_, scenario, wanted_.signature)) return false;
-  const std::optional<sim::Failure> failure = failure_in(scenario);
-  return failure && is_same(wanted_, *failure) && !(needs_trouble_ && fails_without_trouble(scenario));
+std::optional<sim::Failure> ReplayOracle::wanted_failure_in(const sim::Scenario& scenario) const {
+  if (!gives_same_chance(given_, scenario, wanted_.signature)) return std::nullopt;
+  std::optional<sim::Failure> failure = failure_in(scenario);
+  if (!failure || !is_same(wanted_, *failure) || (needs_trouble_ && fails_without_trouble(scenario)))
+    return std::nullopt;
+  return failure;
 }
 
 void ReplayOracle::progress(const std::string& pass, const sim::Scenario& smallest) {

@@ -1,8 +1,9 @@
-// Decides by replays whether smaller scenarios still fail in the same way. Replays them in several threads; one that
-// has passed is not tried again.
+// Decides by replays whether smaller scenarios still fail in the same way. Replays them in several threads; none is
+// tried twice.
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,7 +27,11 @@ class ReplayOracle : public sim::TestOracle {
   std::optional<std::size_t> first_failing(const std::vector<sim::Scenario>& candidates) override;
   void progress(const std::string& pass, const sim::Scenario& smallest) override;
   [[nodiscard]] bool cancelled() const override;
-  [[nodiscard]] bool is_timed() const override { return end_.has_value(); }
+  [[nodiscard]] bool is_timed() const override { return is_timed_; }
+  std::optional<core::Instant> time_of_failure(const sim::Scenario& scenario) override;
+
+  // The last candidate that has failed, or else the given scenario. It takes no run.
+  [[nodiscard]] ShrinkResult result_so_far() const;
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -36,15 +41,19 @@ class ReplayOracle : public sim::TestOracle {
   // nullopt: it passes, or there is no time left.
   [[nodiscard]] std::optional<sim::Failure> failure_in(const sim::Scenario& scenario) const;
   [[nodiscard]] bool fails_without_trouble(const sim::Scenario& scenario) const;
-  [[nodiscard]] bool fails_as_wanted(const sim::Scenario& scenario) const;
+  [[nodiscard]] std::optional<sim::Failure> wanted_failure_in(const sim::Scenario& scenario) const;
 
-  sim::Scenario given_;
-  sim::Failure wanted_;
+  sim::Scenario given_, smallest_;
+  sim::Failure wanted_, last_failure_;
+  std::function<void(const ShrinkResult&)> on_smaller_;
+  std::size_t tried_ = 0;
+  bool is_timed_;
   unsigned threads_;  // 0: one for each core
   std::optional<Clock::time_point> end_;
   bool needs_trouble_ = false;  // the given scenario does not fail like this without faults and on a perfect network
   bool shared_starts_ = false;
   std::set<Fingerprint> passing_;
+  std::map<Fingerprint, sim::Failure> failing_;
   std::optional<StatusLine> line_;  // nullopt: shows no progress
   std::string text_;                // for the line
 };

@@ -28,12 +28,18 @@ SavedFailure write_drawn(sim::Scenario scenario, const std::string& comment, con
 }
 
 // nullopt: the scenario could not be shrunk; says why on stderr.
-std::optional<SavedFailure> write_shrunk(const sim::Scenario& scenario, std::uint64_t seed, const SaveOptions& options,
+std::optional<SavedFailure> write_shrunk(const FailureGroup::Run& run, std::uint64_t seed, const SaveOptions& options,
                                          const fs::path& path) {
+  ShrinkRequest request{run.scenario.get(), run.scenario->seed, options.threads, true};
+  request.limits_work = true;
+  if (run.scenario->test) request.known = run.failure;
+  if (options.deadline)
+    request.time =
+        core::Duration{std::chrono::nanoseconds{*options.deadline - std::chrono::steady_clock::now()}.count()};
+  if (request.time && request.time->ns <= 0) return std::nullopt;
   try {
-    const auto result = shrink_failure({&scenario, scenario.seed, options.threads, true});
+    const auto result = shrink_into_file(request, options.program, path.string());
     if (!result) return std::nullopt;
-    write_regress_file(*result, options.program, path.string());
     const sim::Shrunk& shrunk = result->shrunk;
     return SavedFailure{path.filename().string(), size_in_words(shrunk.scenario) + "; " + minimality_in_words(shrunk)};
   } catch (const std::exception& error) {
@@ -87,8 +93,7 @@ void shrink_saved(const Plan& plan, const SaveOptions& options, CampaignStats& s
     if (signature == kNotDeterministic || signature == sim::kRunaway) continue;
     for (auto& [seed, run] : failures.first) {
       if (interrupted()) return;
-      if (const auto small = write_shrunk(*run.scenario, seed, options, path_for(options, signature, seed)))
-        run.saved = small;
+      if (const auto small = write_shrunk(run, seed, options, path_for(options, signature, seed))) run.saved = small;
     }
   }
 }

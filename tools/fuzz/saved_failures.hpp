@@ -1,6 +1,7 @@
 // Writes failing runs as scenario files.
 #pragma once
 
+#include <chrono>
 #include <string>
 
 #include "tools/fuzz/campaign_stats.hpp"
@@ -12,6 +13,7 @@ struct SaveOptions {
   std::string folder;    // created when there is something to write
   std::string program;   // the command as the user typed it
   unsigned threads = 0;  // 0: one for each core
+  std::optional<std::chrono::steady_clock::time_point> deadline{};  // of shrinking
 };
 
 void make_folder(const std::string& folder);  // if it does not exist; throws BadInput
@@ -26,7 +28,7 @@ void save_drawn(const Plan& plan, const SaveOptions& options, const FuzzRun& run
 // Returns the path of its file. Throws BadInput.
 std::string save_unfinished(const SaveOptions& options, const sim::Scenario& scenario, std::uint64_t seed);
 
-// Puts a shrunk scenario in the place of each, unless the plan says not to or the user presses Ctrl-C. Throws BadInput.
+// Puts a shrunk scenario in the place of each, if the plan says so, until the deadline or Ctrl-C. Throws BadInput.
 void shrink_saved(const Plan& plan, const SaveOptions& options, CampaignStats& stats);
 
 }  // namespace tools

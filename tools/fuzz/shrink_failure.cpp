@@ -44,37 +44,48 @@ sim::Shrunk shrink_from_simplest(const sim::Scenario& scenario, const sim::Failu
   return sim::size_of(random.scenario) < sim::size_of(fixed.scenario) ? random : fixed;
 }
 
+core::Duration time_until_ready(sim::Scenario scenario) {
+  if (scenario.test->ready_by != core::Duration{}) return scenario.test->ready_by;
+  scenario.observe.leader.clear();  // no failover has to be timed
+  return sim::probe_programs(scenario, {}).ready_by;
+}
+
+// nullopt: with fresh starts, the result does not fail in the same way.
+std::optional<ShrinkResult> shrink_and_confirm(const sim::Scenario& scenario, const sim::Failure& before,
+                                               ReplayOracle& bench) try {
+  sim::Shrunk shrunk = shrink_from_simplest(scenario, before, bench);
+  if (node_traits(scenario).serve_requests) tolerate_as_before(scenario, before, shrunk.scenario.expect);
+  sim::Outcome outcome;
+  const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed, &outcome);
+  if (!after || !is_same(before, *after)) return std::nullopt;
+  if (node_traits(scenario).are_observed) excuse_unmet(outcome, *after, shrunk.scenario);
+  return ShrinkResult{before, std::move(shrunk), *after};
+} catch (const CutShort&) {
+  return bench.result_so_far();
+}
+
 }  // namespace
 
 std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
   sim::Scenario scenario = *request.scenario;
   scenario.seed = request.seed;
   scenario.description.clear();
-  const std::optional<sim::Failure> before = sim::try_out(scenario, scenario.seed);
+  const auto start = std::chrono::steady_clock::now();
+  const std::optional<sim::Failure> before = request.known ? request.known : sim::try_out(scenario, scenario.seed);
   if (!before) return std::nullopt;
-  if (sim::awaits_readiness(scenario)) {
-    if (scenario.test->ready_by == core::Duration{})
-      scenario.test->ready_by = sim::probe_programs(scenario, {}).ready_by;
-    scenario.test->ready_by = std::min(scenario.test->ready_by, first_trouble(scenario));
-  }
+  if (sim::awaits_readiness(scenario))
+    scenario.test->ready_by = std::min(time_until_ready(scenario), first_trouble(scenario));
   ShrinkRequest own = request;
   own.scenario = &scenario;
+  if (own.time) own.time->ns -= std::chrono::nanoseconds{std::chrono::steady_clock::now() - start}.count();
   ReplayOracle bench(*before, own);
-  const Uninterrupted finishing;  // the oracle notices Ctrl-C, and tries its candidates in other threads
-  const auto attempt = [&](bool shared_starts) -> std::optional<ShrinkResult> {
-    bench.share_starts(shared_starts);
-    if (shared_starts && !bench.first_failing({scenario})) return std::nullopt;
-    sim::Shrunk shrunk = shrink_from_simplest(scenario, *before, bench);
-    if (node_traits(scenario).serve_requests) tolerate_as_before(scenario, *before, shrunk.scenario.expect);
-    sim::Outcome outcome;
-    const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed, &outcome);
-    if (!after || !is_same(*before, *after)) return std::nullopt;
-    if (node_traits(scenario).are_observed) excuse_unmet(outcome, *after, shrunk.scenario);
-    return ShrinkResult{*before, std::move(shrunk), *after};
-  };
   std::optional<ShrinkResult> result;
-  if (scenario.test && scenario.test->program_seed != 0) result = attempt(true);
-  if (!result) result = attempt(false);
+  if (scenario.test && scenario.test->program_seed != 0) {
+    bench.share_starts(true);
+    if (bench.first_failing({scenario})) result = shrink_and_confirm(scenario, *before, bench);
+    bench.share_starts(false);
+  }
+  if (!result) result = shrink_and_confirm(scenario, *before, bench);
   core::check(result.has_value(), "a shrunk scenario fails in the same way");
   return result;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 #include "sim/hunt/failure.hpp"
@@ -10,23 +11,26 @@
 
 namespace tools {
 
-struct ShrinkRequest {
-  const sim::Scenario* scenario = nullptr;
-  std::uint64_t seed = 1;
-  unsigned threads = 0;                  // 0: one for each core
-  bool progress = false;                 // show the progress on stderr
-  std::optional<core::Duration> time{};  // real time after which it ends; if left out, a limit of work
-};
-
 struct ShrinkResult {
   sim::Failure before;  // of the given scenario
   sim::Shrunk shrunk;   // its scenario contains the seed with which it fails
   sim::Failure after;   // of the shrunk scenario; it is_same() as `before`
 };
 
+struct ShrinkRequest {
+  const sim::Scenario* scenario = nullptr;
+  std::uint64_t seed = 1;
+  unsigned threads = 0;                  // 0: one for each core
+  bool progress = false;                 // show the progress on stderr
+  std::optional<core::Duration> time{};  // real time after which it ends, in place of the limit of work
+  bool limits_work = false;              // in spite of `time`
+  std::optional<sim::Failure> known{};   // how the scenario fails, which saves a run
+  std::function<void(const ShrinkResult&)> on_smaller{};  // for programs and servers: gets each step, if set
+};
+
 // nullopt: the scenario passes. Without `time` the result does not depend on the number of threads. After Ctrl-C, or
-// when the time is up, it is the smallest scenario so far, and `one_minimal` is false. Throws CutShort if Ctrl-C
-// comes during the first run of programs.
+// when the time is up, it is the smallest scenario so far, and `one_minimal` is false. A TimeLimit of the caller ends
+// the runs of programs in its own thread, too. Throws CutShort if that happens before their failure is known.
 std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request);
 
 }  // namespace tools

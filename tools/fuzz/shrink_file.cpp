@@ -108,11 +108,14 @@ ExitCode shrink(const ShrinkOptions& options) {
   prepare_outputs({{"-o", out}}, {"the scenario", files_of(scenarios)}, options.json);
   catch_interrupts();
   const std::uint64_t seed = options.seed.value_or(scenario.seed);
-  const std::optional<ShrinkResult> result = shrink_failure({&scenario, seed, options.threads, true, options.time});
-  if (result)
-    write_regress_file(*result, options.program, out);
-  else
-    check_passes(scenario, seed);
+  std::optional<ShrinkResult> result;
+  try {
+    result = shrink_into_file({&scenario, seed, options.threads, true, options.time}, options.program, out);
+  } catch (const CutShort&) {
+    if (interrupted()) throw;
+    throw BadInput("--time: it was over before the first runs had ended, and nothing is written; allow more");
+  }
+  if (!result) check_passes(scenario, seed);
   if (options.json) {
     print_json(scenario, result, out);
   } else if (result) {

@@ -23,11 +23,8 @@ extern "C" {
 
 namespace tools {
 
-Uninterrupted::Uninterrupted() = default;
-Uninterrupted::~Uninterrupted() = default;
-bool interrupt_asked() {
-  return false;
-}
+TimeLimit::TimeLimit(core::Duration /*real_time*/) {}
+TimeLimit::~TimeLimit() = default;
 bool interrupted() {
   return false;  // the page ends the whole worker
 }
