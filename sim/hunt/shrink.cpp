@@ -36,7 +36,7 @@ void run_passes(ShrinkSearch& search) {
   for (bool smaller = true; smaller && !search.over();) {
     const ScenarioCost before = cost_of(search.best());
     for (const Pass pass : passes) pass(search);
-    smaller = cost_of(search.best()) < before;
+    smaller = cost_of(search.best()) < before && !search.saves_runs();
   }
 }
 
@@ -135,6 +135,7 @@ Shrunk shrink(Scenario failing, TestOracle& oracle, Effort effort) {
     for (const Pass pass : kRough) pass(search);
     return {with_new_names(search.best()), search.tried(), false};
   }
+  if (node_traits(search.best()).use_sockets) keep_last_faults(search);
   if (node_traits(search.best()).serve_requests) {
     stop_at_failure(search);
     simplify_races(search);

@@ -95,7 +95,7 @@ void simplify_group(ShrinkSearch& search) {
   search.begin("settings");
   if (!node_traits(search.best()).make_calls && !plain(search.best()))
     search.adopt_equal(with_plain_members(search.best()));
-  change(search, [](Scenario& scenario) { scenario.seed = 1; });
+  if (!search.saves_runs()) change(search, [](Scenario& scenario) { scenario.seed = 1; });
   change(search, [](Scenario& scenario) { scenario.own_settings.clear(); });
   const std::map<Member, core::Config> own = search.best().own_settings;
   for (const auto& [member, settings] : own)

@@ -105,6 +105,10 @@ bool may_strike_late(const Scenario& scenario) {
   return time_of_calm(scenario) >= scenario.test->stop && std::ranges::any_of(scenario.faults, waits_for_record);
 }
 
+bool fails_before_end(ShrinkSearch& search) {
+  return search.time_of_failure() < core::Instant{} + search.best().duration;
+}
+
 }  // namespace
 
 Recovery recovery_in(const Scenario& scenario) {
@@ -114,24 +118,6 @@ Recovery recovery_in(const Scenario& scenario) {
                                    [&](const Fault& fault) { return outlasts_test(scenario, fault); }),
           .open = may_strike_late(scenario),
           .early = first_trouble(scenario) < scenario.test->ready_by};
-}
-
-void stop_at_failure(ShrinkSearch& search) {
-  if (!search.best().events.empty()) return;
-  search.begin("an earlier end");
-  const std::optional<Failure> failure = try_out(search.best(), search.best().seed);
-  if (!failure) return;
-  const Duration stop = kSecond * (failure->at.ns / kSecond.ns + 1), before = search.best().test->stop;
-  if (stop >= before || stop <= search.best().test->start) return;
-  Scenario out = search.best();
-  for (Fault& fault : out.faults)
-    if (auto* at = std::get_if<At>(&fault.trigger); at != nullptr && has_effect(fault.action, effect::kCalm))
-      at->at = std::min(at->at, stop - Duration::ms(1));
-  out = cut_to(std::move(out), stop - Duration{1});
-  out.test->stop = stop;
-  out.duration = stop + (search.best().duration - before);
-  end_in_test(out);
-  search.adopt_one_of({out});
 }
 
 void list_requests(ShrinkSearch& search) {
@@ -150,6 +136,7 @@ void list_requests(ShrinkSearch& search) {
 
 void thin_test(ShrinkSearch& search) {
   if (!search.best().events.empty()) return;
+  if (search.saves_runs() && !has_clients(search.best()) && fails_before_end(search)) return stop_at_failure(search);
   search.begin("fewer requests");
   const auto thinner = [&](std::size_t i) {
     Scenario out = search.best();

@@ -19,6 +19,10 @@ std::uint64_t work_of(const Scenario& scenario) {
 
 }  // namespace
 
+bool ShrinkSearch::saves_runs() const {
+  return node_traits(best_).use_sockets && !oracle_.is_timed();
+}
+
 std::optional<Scenario> ShrinkSearch::valid(std::optional<Scenario> candidate) const {
   if (candidate) candidate = completed(std::move(*candidate));
   if (!candidate) return std::nullopt;

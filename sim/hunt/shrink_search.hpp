@@ -36,6 +36,9 @@ class ShrinkSearch {
   [[nodiscard]] const Scenario& best() const { return best_; }
   [[nodiscard]] std::size_t tried() const { return tried_; }
   [[nodiscard]] bool over() const { return (work_ >= allowed_ && !oracle_.is_timed()) || oracle_.cancelled(); }
+  // Each run of servers starts them anew. So changes that gain little are not tried, unless the user has given a time.
+  [[nodiscard]] bool saves_runs() const;
+  [[nodiscard]] std::optional<core::Instant> time_of_failure() { return oracle_.time_of_failure(best_); }
   // Extends the limit of work for a last pass, such as to show that nothing can be left out.
   void allow_more() { allowed_ += kWorkOfProof; }
   void begin(const std::string& pass) { oracle_.progress(pass, best_); }

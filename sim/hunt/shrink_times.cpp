@@ -6,6 +6,7 @@
 
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
+#include "sim/scenario/late_faults.hpp"
 
 namespace sim {
 namespace {
@@ -99,6 +100,20 @@ void round_each(ShrinkSearch& search, std::vector<Duration*> (*times_of)(Scenari
   }
 }
 
+// All times and durations in one run. False: not even whole milliseconds will do.
+bool round_at_once(ShrinkSearch& search) {
+  for (const Duration step : {Duration::s(1), Duration::ms(100), Duration::ms(1)}) {
+    Scenario out = with_rounded_moments(search.best(), [=](Duration at) { return down(at + step / 2, step); });
+    for (Duration* span : durations_of(out))
+      if (*span > Duration{}) *span = up(*span, step);
+    if (cost_of(out) == cost_of(search.best())) return true;
+    out.duration = up(out.duration + (out.test->stop - search.best().test->stop), step);
+    end_in_test(out);
+    if (search.adopt_equal(out)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 void shorten_gaps(ShrinkSearch& search) {
@@ -110,6 +125,7 @@ void shorten_gaps(ShrinkSearch& search) {
     const Duration gap = moments[i] - before;
     const auto shorter = [&](std::size_t step) -> std::optional<Scenario> {
       const Duration left = step == 0 ? Duration{} : kSteps[kSteps.size() - step];
+      if (search.saves_runs() && (left < Duration::s(2) || left * 4 > gap)) return std::nullopt;
       if (left >= gap || gap - left >= search.best().duration) return std::nullopt;
       return earlier(search.best(), moments[i], gap - left);
     };
@@ -130,6 +146,7 @@ void round_end(ShrinkSearch& search) {
 
 void round_times(ShrinkSearch& search) {
   search.begin("round times");
+  if (search.saves_runs() && round_at_once(search)) return;
   round_together(search);
   Scenario copy = search.best();
   if (times_of_events(copy).size() > kMostTimes) return;
