@@ -5,16 +5,21 @@
 #include "core/group/settings.hpp"
 #include "sim/check/outages.hpp"
 #include "sim/hunt/failure.hpp"
+#include "sim/hunt/shrink_edit.hpp"
+#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/search/draft.hpp"
+#include "sim/search/failover_reader.hpp"
+#include "sim/world/send_limit.hpp"
 
 namespace sim {
 namespace {
 
 using core::Kind;
 
-constexpr Duration kLongestTimeout = Duration::s(10), kLongestFailover = Duration::s(15);
+constexpr Duration kLongestTimeout = Duration::s(10), kAfterRestart = Duration::s(3);
 constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 constexpr std::string_view kWordSigns = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
@@ -46,6 +51,7 @@ class ProbeReader final : public core::RecordSink {
 
   void on(const core::Record& record) override {
     const Duration now = record.at - core::Instant{};
+    if (now > restart_ + kAfterRestart) return;
     const bool under_load = has_clients_ ? served_.has_value() : now >= Duration::s(1);
     if (is_served(record)) on_answer(record.more->detail, now);
     if ((record.kind == Kind::send || record.kind == Kind::recv) && now < restart_) on_message(record, now);
@@ -102,40 +108,59 @@ class ProbeReader final : public core::RecordSink {
   MomentCounter messages_, answers_, lines_, calls_, recovery_calls_;
 };
 
-// How long after the leader's isolation another node leads.
-class FailoverReader final : public core::RecordSink {
- public:
-  FailoverReader(Duration from, Duration until) : from_{from}, until_{until} {}
-
-  void on(const core::Record& record) override {
-    if (record.kind != Kind::role || record.role != core::Role::leader) return;
-    const Duration now = record.at - core::Instant{};
-    if (now < from_)
-      leader_ = record.node;
-    else if (now < until_ && leader_ && record.node != leader_ && !failover_)
-      failover_ = now - from_;
-  }
-
-  // In whole seconds, rounded down, since it includes an election. Zero if there was none.
-  [[nodiscard]] Duration timeout() const {
-    return std::min(Duration::s(failover_.value_or(Duration{}).ns / Duration::s(1).ns), kLongestTimeout);
-  }
-
-  [[nodiscard]] std::string warning() const {
-    if (failover_) return {};
-    const std::string begin = "faults may be too short for a failover: ";
-    if (!leader_)
-      return begin + "the probe saw no leader within " + show(from_) +
-             "; if the servers start slowly, add `observe.ready`";
-    return begin + "no other node led within " + show(until_ - from_) +
-           " of the leader's isolation; if one should, shorten the servers' timers";
-  }
-
- private:
-  Duration from_, until_;
-  std::optional<Member> leader_;
-  std::optional<Duration> failover_;
+// The run of a probe, and when its phases begin.
+struct ProbePlan {
+  Scenario run;
+  Duration idle{}, isolation{}, restart{};
+  std::vector<Duration> failovers{};
 };
+
+ProbePlan probe_plan(const Scenario& given, const FaultKinds& kinds) {
+  constexpr Duration kFailover = FailoverReader::kLongest, kRest = Duration::s(8);
+  ProbePlan plan{with_general_expectations(without_trouble(given))};
+  Scenario& run = plan.run;
+  run.seed = 1;
+  run.description = "The probe of a search.";
+  run.disk_latency = given.disk_latency;
+  if (std::ranges::count(run.expect.tolerated, kMissedFault) == 0) run.expect.tolerated.emplace_back(kMissedFault);
+  if (given.file.empty()) run.test->stop = Duration::s(5);
+  if (!awaits_readiness(given)) run.test->stop = std::min(run.test->stop, run.test->start + Duration::s(30));
+  const bool may_fail_over = observes_leaders(given) && given.group.size() > 1;
+  plan.idle = run.test->stop + Duration::s(1);
+  plan.isolation = plan.idle + (may_fail_over ? kFailover : Duration{});
+  plan.restart = plan.isolation + (given.group.size() < 2 ? Duration{} : Duration::s(given.servers ? 10 : 20));
+  run.duration = plan.restart + kAfterRestart;
+  const auto isolate_leader = [&](Duration at, Duration lasts) {
+    plan.failovers.push_back(at);
+    run.faults.push_back({.trigger = At{at}, .action = Isolate{current_leader()}, .lasts = lasts});
+    run.duration = std::max(run.duration, at + lasts);
+  };
+  if (may_fail_over) isolate_leader(plan.idle, plan.restart - plan.idle);
+  if (given.group.size() > 1)
+    run.faults.push_back(
+        {.trigger = At{plan.isolation}, .action = Isolate{everybody()}, .lasts = plan.restart - plan.isolation});
+  if (const auto stop = gentlest_stop(kinds))
+    run.faults.push_back({.trigger = At{plan.restart}, .action = *stop, .lasts = Duration::ms(500)});
+  for (int more = 0; more < 2 && may_fail_over; ++more)
+    isolate_leader(plan.restart + kRest + (kFailover + kRest) * more, kFailover);
+  core::seal(run.group);
+  return plan;
+}
+
+// The probe leaves no time to recover, and cuts links whether or not that is allowed. This run has its allowed faults
+// up to the failure, and a proper end. What is judged at the end comes from the load, which had no faults.
+Scenario fair_run(ProbePlan plan, const Failure& failure, const Scenario& given, const FaultKinds& kinds) {
+  Scenario& run = plan.run;
+  const Duration until = failure.at.ns < run.duration.ns ? Duration{failure.at.ns} : Duration{};
+  std::erase_if(run.faults, [&](const Fault& fault) {
+    return !is_use(fault.action) &&
+           (std::get<At>(fault.trigger).at > until ||
+            (has_effect(fault.action, effect::kCloseLinks) && !kinds.contains(FaultKind::partition)));
+  });
+  if (until >= plan.idle) run.test->stop = Duration::s(until.ns / Duration::s(1).ns + 2);
+  end_in_test(run);
+  return cut_to(run, run.test->stop + std::max(given.duration - given.test->stop, given.expect.settle));
+}
 
 }  // namespace
 
@@ -168,39 +193,35 @@ std::string file_pattern(std::string_view file) {
   return pattern;
 }
 
+Scenario probe_run(const Scenario& given, const FaultKinds& kinds) {
+  const Scenario run = probe_plan(given, kinds).run;
+  return cut_to(run, run.duration);
+}
+
 Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   constexpr std::uint64_t kMostMessages = 200'000;
-  Scenario run = without_trouble(given);
-  run.disk_latency = given.disk_latency;
+  const ProbePlan plan = probe_plan(given, kinds);
+  Scenario run = plan.run;
   run.expect.at_most = {{Kind::send, kMostMessages}};
-  if (given.file.empty()) run.test->stop = Duration::s(5);
-  if (!awaits_readiness(given)) run.test->stop = std::min(run.test->stop, run.test->start + Duration::s(30));
-  const bool may_fail_over = observes_leaders(given) && given.group.size() > 1;
-  const Duration idle = run.test->stop + Duration::s(1);
-  const Duration isolation = idle + (may_fail_over ? kLongestFailover : Duration{});
-  const Duration restart = isolation + (given.group.size() < 2 ? Duration{} : Duration::s(given.servers ? 10 : 20));
-  run.duration = restart + Duration::s(3);
-  if (may_fail_over)
-    run.faults.push_back({.trigger = At{idle}, .action = Isolate{current_leader()}, .lasts = restart - idle});
-  run.faults.push_back({.trigger = At{isolation}, .action = Isolate{everybody()}, .lasts = restart - isolation});
-  if (const auto stop = gentlest_stop(kinds))
-    run.faults.push_back({.trigger = At{restart}, .action = *stop, .lasts = Duration::ms(500)});
   // Calls are recorded only while a fault waits for one.
   if (node_traits(given).make_calls && kinds.lower_bound(FaultKind::crash) != kinds.end())
     run.faults.push_back(
         {.trigger = When{.kind = Kind::call, .nth = UINT64_MAX, .plus = {}}, .action = HealAll{}, .lasts = {}});
-  core::seal(run.group);
-  ProbeReader reader{run, isolation, restart};
-  FailoverReader failover{idle, isolation};
+  ProbeReader reader{run, plan.isolation, plan.restart};
+  FailoverReader failover{plan.failovers};
   Outcome outcome;
-  try_out(run, 1, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
+  const std::optional<Failure> found =
+      try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
   Probe probe = reader.result();
+  if (found && found->signature != kRunaway && !failure_is(found->signature, failure::kOmission))
+    probe.finding = {*found, fair_run(plan, *found, given, kinds)};
   if (outcome.programs.ready_at != core::Instant::never())
     probe.ready_by = Duration::ms(outcome.programs.ready_at.ns / 1'000'000 * 5 / 4);
   probe.serves_by = std::max(Duration::ms(probe.serves_by.ns / 1'000'000), probe.ready_by);
   if (given.servers) probe.timeout = std::clamp(probe.timeout, Duration::s(1), Duration::s(4));
-  probe.timeout = std::max(probe.timeout, failover.timeout());  // heartbeats can hide a longer timer
-  if (may_fail_over) probe.warning = failover.warning();
+  probe.timeout =
+      std::max(probe.timeout, std::min(failover.timeout(), kLongestTimeout));  // heartbeats can hide a longer timer
+  probe.warning = failover.warning();
   return probe;
 }
 

@@ -1,6 +1,7 @@
 // What one run shows of programs or servers that a search knows nothing else about.
 #pragma once
 
+#include "sim/hunt/failure.hpp"
 #include "sim/search/fault_kinds.hpp"
 
 namespace sim {
@@ -11,6 +12,12 @@ struct Moment {
   std::uint64_t count = 0;
 };
 using Moments = std::vector<Moment>;  // the rarest first
+
+// How the probe has failed, and a run that should repeat that and that right programs pass.
+struct ProbeFinding {
+  Failure failure;
+  Scenario run;
+};
 
 struct Probe {
   // How long a node waits before it acts by itself. A fault that is much shorter goes unnoticed, and one that is much
@@ -23,12 +30,14 @@ struct Probe {
   Moments lines{};                    // by their words
   Moments calls{}, recovery_calls{};  // that change the disk, by type and file: under load, and after a restart
   std::string warning{};              // why `timeout` may be too short, or empty
+  std::optional<ProbeFinding> finding{};
 };
 
 // Runs the load without faults. When no request is open, it isolates the leader, if that is observed, to time a
-// failover. Then it cuts all nodes off from each other: what they send shows their timers. At last it restarts them, if
-// that is allowed. REQUIRES: the scenario has a test that can run.
+// failover. Then it cuts all nodes off from each other: what they send shows their timers. It restarts them, if
+// that is allowed, and times two more failovers. REQUIRES: the scenario has a test that can run.
 Probe probe_programs(const Scenario& given, const FaultKinds& kinds);
+Scenario probe_run(const Scenario& given, const FaultKinds& kinds);  // which that runs
 
 // For all lines or files that differ only in their numbers.
 std::string line_pattern(std::string_view line);

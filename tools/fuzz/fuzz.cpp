@@ -163,7 +163,8 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
     Drawn drawn = learner ? learner->draw(seed) : draw(seed);
     drawn.shared_starts = !options.fresh_starts;
-    return plan.test ? tests.run(drawn, seed, place == 0) : run_drawn(std::move(drawn), seed, place == 0);
+    if (!plan.test) return run_drawn(std::move(drawn), seed, place == 0);
+    return place == 0 ? tests.run_first(drawn, seed, *base) : tests.run(drawn, seed, false);
   };
   work.use = [&](FuzzRun run) {
     if (run.excused && is_excused_too_often(run, stats)) run.failure = run.excused;

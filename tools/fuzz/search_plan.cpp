@@ -9,6 +9,7 @@
 #include "sim/scenario/units.hpp"
 #include "sim/scenario/word_list.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/fuzz/saved_failures.hpp"
 
 namespace tools {
 namespace {
@@ -51,6 +52,9 @@ sim::ProgramSearch plan_search(const sim::Scenario& given, const FuzzOptions& op
             << "styles: " << styles_of(search) << '\n';
   return search;
 } catch (const CutShort&) {
+  const sim::Scenario probe = sim::probe_run(given, allowed_kinds(given, options));
+  warnings.insert(sim::untested("the probe did not finish; it is saved as " +
+                                save_unfinished({options.out, options.program}, probe, probe.seed)));
   return {given};
 }
 

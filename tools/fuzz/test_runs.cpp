@@ -135,4 +135,18 @@ std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool first
   return std::nullopt;
 }
 
+std::optional<FuzzRun> TestRuns::run_first(Drawn drawn, std::uint64_t seed, const sim::ProgramSearch& search) {
+  std::optional<FuzzRun> first = run(std::move(drawn), seed, true);
+  if (!first || first->failure || !search.probe.finding) return first;
+  auto [failure, scenario] = *search.probe.finding;
+  scenario.test->ready_by = search.probe.ready_by;
+  std::optional<FuzzRun> again = run({scenario}, seed, false);
+  if (!again || (again->failure && again->failure->signature == failure.signature)) return again;
+  if (search.kinds.contains(sim::FaultKind::partition) &&
+      !sim::failure_is(failure.signature, sim::failure::kMayNeedTime))
+    first->warnings.insert("the probe failed by " + failure.signature +
+                           ", but not again with time to recover: " + failure.detail);
+  return first;
+}
+
 }  // namespace tools

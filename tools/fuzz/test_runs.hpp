@@ -18,6 +18,9 @@ class TestRuns {
   // As run_drawn(). A run fails only if it does so with fresh starts.
   std::optional<FuzzRun> run(Drawn drawn, std::uint64_t seed, bool first);
 
+  // The first run of a search. If it passes and the probe has failed, the repetition of that failure takes its place.
+  std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, const sim::ProgramSearch& search);
+
   // By seed: the runs that Ctrl-C has ended. REQUIRES: no run is in progress.
   [[nodiscard]] const std::map<std::uint64_t, sim::Scenario>& unfinished() const { return unfinished_; }
 
