@@ -235,6 +235,7 @@ void simplify_faults(ShrinkSearch& search) {
 
 void join_faults(ShrinkSearch& search) {
   search.begin("faults in one");
+  const std::size_t before = search.best().faults.size();
   for (bool taken = true; taken && search.best().faults.size() <= kMostJoined;) {
     std::vector<Scenario> candidates;
     const std::vector<Fault>& faults = search.best().faults;
@@ -246,6 +247,7 @@ void join_faults(ShrinkSearch& search) {
         }
     taken = search.adopt_one_of(candidates);
   }
+  if (search.saves_runs() && search.best().faults.size() < before) simplify_faults(search);  // no second round follows
 }
 
 }  // namespace sim
