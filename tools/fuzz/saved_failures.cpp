@@ -27,7 +27,7 @@ SavedFailure write_drawn(sim::Scenario scenario, const std::string& comment, con
   return {path.filename().string(), size_in_words(scenario) + "; not shrunk"};
 }
 
-// nullopt: the scenario could not be shrunk; says why on stderr.
+// nullopt: the file stays as it is.
 std::optional<SavedFailure> write_shrunk(const FailureGroup::Run& run, std::uint64_t seed, const SaveOptions& options,
                                          const fs::path& path) {
   ShrinkRequest request{run.scenario.get(), run.scenario->seed, options.threads, true};
@@ -44,7 +44,7 @@ std::optional<SavedFailure> write_shrunk(const FailureGroup::Run& run, std::uint
     return SavedFailure{path.filename().string(), size_in_words(shrunk.scenario) + "; " + minimality_in_words(shrunk)};
   } catch (const std::exception& error) {
     std::cerr << "bellwether: seed " << seed << " is saved without shrinking: " << error.what() << '\n';
-    return std::nullopt;
+    return write_drawn(*run.scenario, run.detail, path);  // in place of the last step
   } catch (const CutShort&) {
     return std::nullopt;
   }
