@@ -25,7 +25,7 @@ class FirstStart(Lab):
             run = self.simulate(source, nodes=2, copy=copy, server="python3 -S server.py conf/a")
             self.assertEqual(run.lines("n2"), [r"b'\xff{name}n2' ['a', 'empty']"])
         self.assertIn("copy: there is no cnof", self.call("run", self.write(copy="cnof"), code=2))
-        self.assertIn("`copy: [conf/a]`", self.simulate("open('conf/a')", code=1).warnings)
+        self.assertIn("`copy: [conf/a]`, or `copy: .`", self.simulate("open('conf/a')", code=1).warnings)
 
     def test_setup_runs_once_for_each_disk_and_is_synced(self):
         faults = [{"at": "1s", "crash": "n1", "for": "100ms"}, {"at": "4s", "power_off": "n1", "for": "100ms"},

@@ -1,0 +1,70 @@
+"""A broken server does not pass: exceptions, crash loops, and the rules of a shrunk file."""
+import json
+
+from lab import Lab
+
+PYTHON = 'Traceback (most recent call last):\n  File "/node/a.py", line 6, in f\n    {}["term"]\nKeyError: 7'
+NODE = "TypeError: x is not a function\n    at Timeout._onTimeout (/node/a.js:2:9)"
+EXCEPTIONS = {
+    PYTHON: "KeyError: 7 (a.py, line 6)",
+    NODE: "TypeError: x is not a function (a.js:2:9)",
+    "Error: read ECONNRESET\n    at TCP.onStreamRead (node:internal/stream:217:20)\n\nNode.js v18.1.0": "ECONNRESET",
+    "java.lang.NullPointerException\n\tat a.Node.vote(Node.java:12)": "NullPointerException (Node.java:12)",
+    'Exception in thread "t" java.net.ConnectException\n\tat a.Node.vote(Node.java:12)': "ConnectException",
+    "2023/11/14 http: panic serving 10.0.0.2:4: nil map\ngoroutine 7 [running]:": "nil map",
+    "thread 'a' panicked at src/a.rs:2:5:\nno quorum": "no quorum (src/a.rs:2:5)",
+    "\n".join("12:00 ERROR " + line for line in PYTHON.splitlines()): "KeyError: 7 (a.py, line 6)",
+    json.dumps({"error": PYTHON}): "(a.py, line 6)",
+    json.dumps({"error": NODE}): "(a.js:2:9)",
+}
+HARMLESS = "Error: no leader\nno panic\njava.net.ConnectException: refused\n\tat a.Node.vote(Node.java:12)"
+
+
+class Exceptions(Lab):
+    def printing(self, text, **keys):
+        return self.simulate(server="sh -c 'cat out out; sleep 99'", files={"out": text + "\n"}, **keys)
+
+    def test_they_are_shown_and_can_be_forbidden(self):
+        for text, told in EXCEPTIONS.items():
+            with self.subTest(text):
+                self.assertIn(told + "; 2 times", self.printing(text).warnings)
+                self.assertIn(told, self.printing(text, observe={"never": "{exception}"}, code=1).details)
+
+    def test_a_logged_network_error_is_none(self):
+        self.assertEqual(self.printing(HARMLESS, observe={"never": "{exception}"}).warnings, "")
+
+    def test_init_forbids_them(self):
+        (self.directory / "out").write_text(PYTHON + "\n")
+        (self.directory / "new.yaml").write_text(self.call("init", "--", "sh", "-c", "cat out; sleep 99"))
+        self.assertIn("KeyError", self.replay("new.yaml", code=1).details)
+
+
+class CrashLoops(Lab):
+    def restarted(self, script, **keys):
+        return self.simulate(server=f"sh -ec '{script}'", restart_after="500ms", **keys)
+
+    def test_a_server_that_never_stays_up_fails(self):
+        for script in "false", "true", "sleep 2; false":
+            self.assertEqual(self.restarted(script, code=1).violated, {"crash-loop"})
+        self.restarted("mkdir lock; sleep 99", faults=[{"at": "1s", "crash": "n1", "for": "1s"}], code=1)
+
+    def test_one_that_recovers_or_has_a_reason_passes(self):
+        self.restarted("echo >>starts; [ $(wc -l <starts) = 6 ]; sleep 99")
+        self.restarted("echo a >>log; sleep 99", faults=[{"at": "0s", "disk": {"node": "n1", "fault": "full"}}])
+
+    def test_files_that_let_servers_end_keep_their_verdict(self):
+        self.restarted("false", expect={"tolerated": ["server-ended"]})
+        self.restarted("false", expect={"violations": ["crash-loop"]})
+        self.simulate(server="false", expect={"violations": ["server-ended"]},
+                      faults=[{"every": "1s", "from": "1s", "until": "9s", "restart": "n1"}])
+
+
+class ShrunkFiles(Lab):
+    def test_they_keep_the_rules_that_their_run_has_met(self):
+        file = self.write(nodes=2, server="sh -c 'echo leads; sleep 9; echo got a; sleep 99'",
+                          observe={"leader": "leads", "follower": "follows", "deliver": "got (?<event>.*)"},
+                          expect={"leader_within": "2s"})
+        self.call("shrink", file, "-o", "small.yaml", code=1)
+        self.assertIn("leader_within: 2s", (self.directory / "small.yaml").read_text())
+        self.assertIn("observe.leader", self.replay("small.yaml", "--set", "server=sleep 99", code=1).details)
+        self.call("run", "small.yaml", "--set", "server=sh -c '[ {number0} = 0 ] && echo leads; sleep 99'")
