@@ -5,7 +5,7 @@ folder(scenario LINKS ${yaml_library} USES core/apps/city core/apps/key_value co
 folder(scenario/json USES sim/text sim/scenario)
 folder(network HOT USES sim/scenario)
 folder(machine HOT USES sim/network)
-folder(check HOT USES sim/machine)
+folder(check HOT USES sim/text sim/machine)
 folder(record HOT USES sim/queue sim/check)
 folder(audit HOT USES sim/check)
 folder(explore HOT USES sim/audit sim/record)

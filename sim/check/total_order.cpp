@@ -1,5 +1,9 @@
 #include "sim/check/total_order.hpp"
 
+#include <algorithm>
+
+#include "sim/text/excerpt.hpp"
+
 namespace sim {
 
 using core::Record;
@@ -21,8 +25,10 @@ void OrderChecker::on_submit(const Record& record, EventIndex event) {
 }
 
 void OrderChecker::on_deliver(const Record& record, EventIndex event) {
-  if (record.id.origin == observed_event(0).origin && record.event != nullptr)
+  if (record.id.origin == observed_event(0).origin && record.event != nullptr) {
     names_.call(record.id, record.event->type);
+    if (!record.event->payload.empty()) long_texts_.try_emplace(record.id, record.event->payload);
+  }
   check_agreement(record, event);
   check_gap(record);
   check_position(record, event);
@@ -36,8 +42,18 @@ void OrderChecker::check_agreement(const Record& record, EventIndex event) {
   if (first == 0 || first == event) return;
   findings_->violated(Invariant::prefix_agreement, record.at, [&] {
     return names_.of(record.node) + " delivers " + names_.of(record.id) + at_number(record.seq) +
-           ", where another node delivered " + names_.of(history_->facts(first).id);
+           ", where another node delivered " + names_.of(history_->facts(first).id) +
+           difference(record.id, history_->facts(first).id);
   });
+}
+
+// Empty if their names show it.
+std::string OrderChecker::difference(core::EventId one, core::EventId other) const {
+  if (!long_texts_.contains(one) || !long_texts_.contains(other) || names_.of(one) != names_.of(other)) return "";
+  const std::string &a = long_texts_.at(one), &b = long_texts_.at(other);
+  const auto [here, there] = tools::excerpts(a, b, 60);
+  const auto equal = std::ranges::mismatch(a, b).in1 - a.begin();
+  return "; they differ at byte " + std::to_string(equal + 1) + ": '" + here + "' and '" + there + "'";
 }
 
 void OrderChecker::check_gap(const Record& record) {

@@ -29,6 +29,7 @@ class OrderChecker {
 
  private:
   void check_agreement(const core::Record& record, EventIndex event);
+  [[nodiscard]] std::string difference(core::EventId one, core::EventId other) const;
   void check_gap(const core::Record& record);
   void check_position(const core::Record& record, EventIndex event);
   void check_first_delivery(const core::Record& record, EventIndex event);
@@ -38,6 +39,7 @@ class OrderChecker {
   History* history_;
   Findings* findings_;
   Names names_;
+  std::map<core::EventId, std::string> long_texts_;  // of observed events whose names are cut
   std::map<std::pair<std::string, std::uint64_t>, core::EventId> client_events_;  // delivered, by client and number
 };
 

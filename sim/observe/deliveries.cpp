@@ -24,6 +24,7 @@ void ObservedDeliveries::on_delivery(core::Member node, const std::string& text,
     core::Event event;
     event.id = observed_event(events_.size());
     event.type = "'" + tools::cut(text, 100) + "'";
+    if (event.type != "'" + text + "'") event.payload = text;
     known = {std::make_shared<const core::Event>(std::move(event)), place};
   }
   out.fact({.kind = core::Kind::deliver, .node = node, .seq = place, .id = known.event->id}, known.event);
