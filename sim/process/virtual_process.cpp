@@ -135,12 +135,13 @@ class VirtualProcess::Host {
         options.on_terminal ? program::make_terminal(started) : std::make_shared<program::OutputFile>(started);
     machine.files[program::key_of(streams.output_status())] = output;
     if (options.on_terminal) machine.files[program::key_of(streams.input_status())] = output;
+    const auto filter = program::make_call_filter(program::scope_of(options.layers), machine.debugger != nullptr);
     const program::LaunchOptions launch{.command = options.command,
                                         .folder = options.folder,
                                         .input = streams.input(),
                                         .output = streams.output(),
                                         .log = options.on_terminal ? streams.output() : streams.log(),
-                                        .filter = program::make_call_filter(program::scope_of(options.layers)),
+                                        .filter = filter,
                                         .environment = options.environment,
                                         .executable = options.executable,
                                         .writable = options.writable};

@@ -151,9 +151,9 @@ bool Scheduler::on_call(Thread& thread) {
   thread.interruptions = 0;
   thread.on_return = nullptr;
   thread.call = thread.stopped;
-  if (thread.call.orig_rax != SYS_nanosleep && thread.call.orig_rax != SYS_clock_gettime) thread.naps = 0;
   if (machine_.debugger != nullptr)
     if (auto outcome = machine_.debugger->on_call({machine_, thread})) return apply(thread, std::move(*outcome));
+  if (thread.call.orig_rax != SYS_nanosleep && thread.call.orig_rax != SYS_clock_gettime) thread.naps = 0;
   if (must_watch_lookups({machine_, thread})) return apply(thread, watch_lookups({machine_, thread}));
   if (thread.row->has(kTimed)) {
     thread.timeless_calls = 0;

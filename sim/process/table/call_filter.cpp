@@ -56,8 +56,9 @@ void allow_traced_children(FilterBuilder& filter) {
   filter.add(SCMP_ACT_ERRNO(EPERM), SYS_clone, {{0, SCMP_CMP_MASKED_EQ, CLONE_UNTRACED, CLONE_UNTRACED}});
 }
 
-void allow_for_programs(FilterBuilder& filter) {
-  for (const int call : {SYS_write, SYS_writev}) filter.add(SCMP_ACT_ALLOW, call, {{0, SCMP_CMP_EQ, STDERR_FILENO, 0}});
+void allow_for_programs(FilterBuilder& filter, bool debugged) {
+  for (const int call : {SYS_write, SYS_writev})
+    if (!debugged) filter.add(SCMP_ACT_ALLOW, call, {{0, SCMP_CMP_EQ, STDERR_FILENO, 0}});
   filter.add(SCMP_ACT_ALLOW, SYS_mmap, {has_none(2, PROT_EXEC)});
   for (const CallRow& row : all_calls()) {
     if (!row.has(kLookup)) continue;
@@ -68,7 +69,7 @@ void allow_for_programs(FilterBuilder& filter) {
   }
 }
 
-template <Scope Within>
+template <Scope Within, bool Debugged = false>
 std::span<const sock_filter> filter_of() {
   static const std::vector<sock_filter> kFilter = [] {
     FilterBuilder filter{kStop};
@@ -79,7 +80,7 @@ std::span<const sock_filter> filter_of() {
     for (const int command : {F_DUPFD, F_GETFD, F_SETFD, F_GETFL, F_DUPFD_CLOEXEC})
       filter.add(SCMP_ACT_ALLOW, SYS_fcntl, {{1, SCMP_CMP_EQ, static_cast<scmp_datum_t>(command), 0}});
     if (Within == Scope::program)
-      allow_for_programs(filter);
+      allow_for_programs(filter, Debugged);
     else
       filter.add(SCMP_ACT_ALLOW, SYS_mmap, {has_none(2, PROT_EXEC), has_none(3, MAP_SHARED)});
     return filter.program();
@@ -89,8 +90,8 @@ std::span<const sock_filter> filter_of() {
 
 }  // namespace
 
-std::span<const sock_filter> make_call_filter(Scope scope) {
-  if (scope == Scope::program) return filter_of<Scope::program>();
+std::span<const sock_filter> make_call_filter(Scope scope, bool debugged) {
+  if (scope == Scope::program) return debugged ? filter_of<Scope::program, true>() : filter_of<Scope::program>();
   return scope == Scope::disk ? filter_of<Scope::disk>() : filter_of<Scope::server>();
 }
 

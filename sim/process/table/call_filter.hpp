@@ -10,8 +10,8 @@
 namespace tools::program {
 
 // Native calls do not stop a thread, nor does mapping private memory without code. In Scope::program, neither do
-// lookups, writing to stderr, or mapping shared memory.
-std::span<const sock_filter> make_call_filter(Scope scope);
+// lookups, writing to stderr, or mapping shared memory. `debugged`: writing to stderr does.
+std::span<const sock_filter> make_call_filter(Scope scope, bool debugged);
 // One more for a process that runs: lookups stop it too. It is short enough for any stack.
 std::span<const sock_filter> make_added_filter();
 
