@@ -8,7 +8,9 @@
 #include "sim/check/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/text/excerpt.hpp"
 #include "tools/explain/branches.hpp"
+#include "tools/explain/completion.hpp"
 #include "tools/explain/expectation_steps.hpp"
 #include "tools/explain/program_branches.hpp"
 #include "tools/explain/program_steps.hpp"
@@ -68,6 +70,24 @@ Branch losses_before(const CausalGraph& graph, RecordIndex violation) {
   return branch;
 }
 
+// For programs and servers. The only `send` records among their steps are those of deciding messages.
+void add_completion(Explanation& out, const CausalGraph& graph, RecordIndex violation, const sim::Scenario& scenario) {
+  using Link = ExplanationStep::Link;
+  const Completion completion = completion_of(graph, violation, scenario);
+  const RecordIndex record = completion.record();
+  out.completion = {out.at, completion.why_none, false, record, record == kNoRecord ? Link::none : Link::command};
+  if (record != kNoRecord)
+    out.completion->text = "completed by record " + std::to_string(record) +
+                           (record == violation ? "" : ": " + cut(StepText{graph, scenario}.of(record), kMostQuoted));
+  for (ExplanationThread& thread : out.threads)
+    for (ExplanationStep& step : thread.steps) {
+      if (step.record == kNoRecord) continue;
+      const core::Kind kind = graph.at(step.record).kind;
+      if (kind == core::Kind::log || kind == core::Kind::request) step.link = Link::number;
+      if (kind == core::Kind::send) step.link = Link::command;
+    }
+}
+
 Explanation explained(const CausalGraph& graph, RecordIndex violation, const sim::Scenario& scenario) {
   const core::Record& record = graph.at(violation);
   Explanation out{record.more->text, happened_at(record), rule_of(record.more->text), record.more->detail, {}, false};
@@ -82,6 +102,7 @@ Explanation explained(const CausalGraph& graph, RecordIndex violation, const sim
     out.threads.push_back(thread_for(branch, graph, text, node_traits(scenario).serve_requests));
   if (const Branch losses = losses_before(graph, violation); !losses.records.empty())
     out.threads.push_back({losses.title, all_steps(losses, graph, text)});
+  if (node_traits(scenario).serve_requests) add_completion(out, graph, violation, scenario);
   return out;
 }
 
@@ -134,6 +155,7 @@ std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& 
     if (node_traits(scenario).are_observed && expectation.name != "faults")
       for (const Branch& branch : program_branches(graph, kNoRecord, out.back().at, scenario))
         out.back().threads.push_back(thread_for(branch, graph, StepText{graph, scenario}, true));
+    if (node_traits(scenario).serve_requests) add_completion(out.back(), graph, kNoRecord, scenario);
     if (node_traits(scenario).are_observed) break;  // the others would repeat these threads
   }
   return out;
@@ -160,12 +182,23 @@ core::Instant leader_overdue_at(const sim::Scenario& scenario, const sim::Outcom
   return outcome.end;
 }
 
-std::vector<std::string> lines_of(const Explanation& explanation, std::size_t width) {
+std::vector<std::string> lines_of(const Explanation& explanation, std::size_t width, const std::string& debug) {
   std::vector<std::string> lines;
+  const auto add_step = [&](const ExplanationStep& step, const std::string& margin, const std::string& indent) {
+    using Link = ExplanationStep::Link;
+    const Link link = debug.empty() ? Link::none : step.link;
+    const std::string number = std::to_string(step.record);
+    wrap(lines,
+         margin + step.text + (link == Link::number ? "  [" + number + "]" : "") +
+             (step.evidence ? "  <-- evidence" : ""),
+         indent, width);
+    if (link == Link::command) lines.push_back(indent + debug + " --record " + number);
+  };
   const std::string declared = explanation.declared ? " (declared by the scenario)" : "";
   wrap(lines, explanation.invariant + " at " + sim::in_seconds(explanation.at) + declared, "  ", width);
   wrap(lines, "  Rule: " + explanation.rule, "  ", width);
   wrap(lines, "  What happened: " + explanation.breach + ".", "  ", width);
+  if (explanation.completion) add_step(*explanation.completion, "  Where: ", "    ");
   std::size_t column = 0;  // as wide as the widest time
   for (const ExplanationThread& thread : explanation.threads)
     for (const ExplanationStep& step : thread.steps) column = std::max(column, sim::in_seconds(step.at).size());
@@ -174,8 +207,7 @@ std::vector<std::string> lines_of(const Explanation& explanation, std::size_t wi
     for (const ExplanationStep& step : thread.steps) {
       const std::string time = sim::in_seconds(step.at);
       const std::string margin(column - time.size() + 4, ' ');
-      wrap(lines, margin + time + "  " + step.text + (step.evidence ? "  <-- evidence" : ""),
-           std::string(column + 8, ' '), width);
+      add_step(step, margin + time + "  ", std::string(column + 8, ' '));
     }
   }
   return lines;

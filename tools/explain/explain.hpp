@@ -15,6 +15,8 @@ struct ExplanationStep {
   std::string text;
   bool evidence = false;           // contradicts the evidence in another thread
   RecordIndex record = kNoRecord;  // the first one if there are several; kNoRecord: the text stands for omitted steps
+  // How it points to `debug`, which can stop at its record.
+  enum class Link : std::uint8_t { none, number, command } link = Link::none;
 };
 
 // What led to one record of the evidence, oldest step first.
@@ -30,6 +32,8 @@ struct Explanation {
   std::string breach;                      // what happened instead
   std::vector<ExplanationThread> threads;  // causes that several threads share are in the first one
   bool declared = false;                   // the scenario expects or tolerates the violation, so it is no failure
+  // Of programs and servers: the record that completed it, or else why there is none.
+  std::optional<ExplanationStep> completion{};
 };
 
 // One explanation for each invariant that is violated, about its first violation; in the order of time.
@@ -46,6 +50,7 @@ std::vector<Explanation> explain(const sim::Scenario& scenario, std::uint64_t se
 core::Instant leader_overdue_at(const sim::Scenario& scenario, const sim::Outcome& outcome);
 
 // As lines without colour of at most `width` columns, for a terminal or for a comment in a scenario file.
-std::vector<std::string> lines_of(const Explanation& explanation, std::size_t width);
+// `debug`: the command for this run; "": the steps do not point to it.
+std::vector<std::string> lines_of(const Explanation& explanation, std::size_t width, const std::string& debug = "");
 
 }  // namespace tools

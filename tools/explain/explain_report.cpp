@@ -1,5 +1,6 @@
 #include "tools/explain/explain_report.hpp"
 
+#include "sim/scenario/node_traits.hpp"
 #include "sim/text/json.hpp"
 #include "tools/jobs/repeat_command.hpp"
 
@@ -19,22 +20,27 @@ Json thread_json(const ExplanationThread& thread) {
 Json explanation_json(const Explanation& explanation) {
   Json threads = Json::array();
   for (const ExplanationThread& thread : explanation.threads) threads.push_back(thread_json(thread));
-  return {{"invariant", explanation.invariant}, {"at", explanation.at.ns},          {"rule", explanation.rule},
-          {"breach", explanation.breach},       {"declared", explanation.declared}, {"threads", std::move(threads)}};
+  Json json{{"invariant", explanation.invariant}, {"at", explanation.at.ns},          {"rule", explanation.rule},
+            {"breach", explanation.breach},       {"declared", explanation.declared}, {"threads", std::move(threads)}};
+  if (const auto& completion = explanation.completion)
+    json["completed_by"] = completion->record == kNoRecord ? Json() : Json(completion->record);
+  return json;
 }
 
 }  // namespace
 
 std::string explanations_text(const std::vector<Explanation>& explanations, const Job& job, const std::string& program,
                               const Style& style, std::size_t width) {
+  const std::string debug = node_traits(*job.scenario).make_calls ? debug_command(program, job) : "";
   std::string out;
   for (const Explanation& explanation : explanations) {
-    std::vector<std::string> lines = lines_of(explanation, width - 2);
+    std::vector<std::string> lines = lines_of(explanation, width - 2, debug);
     lines.front() = (explanation.declared ? "·" : style.red("✗")) + std::string(" ") + style.bold(lines.front());
     for (const std::string& line : lines) out += line + "\n";
     out += "\n";
   }
   if (explanations.empty()) out = style.mark(true) + " nothing is violated, and every expectation holds\n";
+  if (!debug.empty() && !explanations.empty()) out += "stop at [N]: " + debug + " --record N\n";
   return out + "repeat: " + repeat_command(program, job) + "\n";
 }
 

@@ -18,6 +18,7 @@ std::string explanations_text(const std::vector<Explanation>& explanations, cons
 // {"scenario", "file", "seed", "explanations": [{"invariant", "at", "rule", "breach", "declared", "threads": [{"title",
 // "steps": [{"at", "text", "witness", "place"}]}]}], "repeat"}. Times are in nanoseconds, as in traces. "witness": the
 // step is evidence. "place": the index of its record in the trace, from 0 after the header; null for omitted steps.
+// A violation by programs or servers also has "completed_by": such a place, or null.
 Json explanations_json(const std::vector<Explanation>& explanations, const Job& job, const std::string& program);
 
 }  // namespace tools

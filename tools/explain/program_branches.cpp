@@ -7,7 +7,8 @@
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
-#include "tools/explain/evidence.hpp"
+#include "tools/explain/completion.hpp"
+#include "tools/explain/deciding_messages.hpp"
 #include "tools/explain/step_text.hpp"
 #include "tools/trace/fault_text.hpp"
 
@@ -76,26 +77,36 @@ class ProgramBranches {
     return branch;
   }
 
-  [[nodiscard]] std::vector<RecordIndex> evidence() const {
-    if (violation_ == kNoRecord) return {};
-    const std::string& rule = graph_.at(violation_).more->text;
-    if (rule == "two-leaders") return claims();
-    if (!sim::failure_is(rule, sim::failure::kShownByLine)) return evidence_for(graph_, violation_);
-    const RecordIndex line = graph_.last([](const Record& r) { return r.kind == Kind::log; }, violation_);
-    return line == kNoRecord ? std::vector<RecordIndex>{} : std::vector{line};
+  // If a new leader came between two deliveries that contradict each other, its election may be at fault.
+  [[nodiscard]] RecordIndex election_between(const std::vector<RecordIndex>& evidence) const {
+    if (evidence.empty() || graph_.at(evidence.back()).kind != Kind::deliver) return kNoRecord;
+    return graph_.last([](const Record& r) { return r.kind == Kind::role && r.role == core::Role::leader; },
+                       evidence.back(), evidence.front());
+  }
+
+  // For `send` records of one node: what it had last received and printed, and what it printed right afterwards.
+  [[nodiscard]] Branch around(core::Member node, const std::set<RecordIndex>& sends) const {
+    Branch branch{"What " + scenario_.group.members[node].name + " did when it sent that", kNoRecord, sends};
+    for (const RecordIndex send : sends) add_context(branch, send);
+    for (RecordIndex index = *sends.begin(); index < *sends.rbegin(); ++index)
+      if (graph_.at(index).node == node && graph_.at(index).kind == Kind::restart) branch.records.insert(index);
+    return branch;
   }
 
   // What its node last received, missed and printed, from `from` on.
   [[nodiscard]] Branch before(RecordIndex evidence, RecordIndex from) const {
     constexpr std::size_t kLastLines = 3, kMostErrors = 6;
     constexpr RecordIndex kMostAfter = 30;
-    Branch branch{"Before " + cut(StepText{graph_, scenario_}.of(evidence), 100), evidence, {evidence}};
+    const bool is_told = evidence == violation_ || graph_.at(evidence).kind == Kind::answer;
+    Branch branch = is_told
+                        ? Branch{"Before record " + std::to_string(evidence), kNoRecord, {}}
+                        : Branch{"Before " + cut(StepText{graph_, scenario_}.of(evidence), 100), evidence, {evidence}};
     std::map<Kind, std::vector<RecordIndex>> own;
     std::vector<RecordIndex> errors;
-    for (RecordIndex index = from; index < evidence; ++index) {
+    for (RecordIndex index = from; index < std::min(evidence, end_); ++index) {
       const Record& r = graph_.at(index);
       if (r.node != graph_.at(evidence).node) continue;
-      own[r.kind].push_back(index);
+      if (r.kind != Kind::recv || brings_data(r)) own[r.kind].push_back(index);
       if (r.kind == Kind::log && tells_of_error(r.more->text)) errors.push_back(index);
     }
     add_last(branch, own[Kind::recv], 1);
@@ -141,16 +152,24 @@ class ProgramBranches {
   }
 
  private:
-  // Of the nodes that lead.
-  [[nodiscard]] std::vector<RecordIndex> claims() const {
-    std::vector<RecordIndex> found;
-    for (RecordIndex index = 0; index < end_; ++index) {
-      const Record& r = graph_.at(index);
-      if (r.kind != Kind::role && r.kind != Kind::crash) continue;
-      std::erase_if(found, [&](RecordIndex claim) { return graph_.at(claim).node == r.node; });
-      if (r.kind == Kind::role && r.role == core::Role::leader) found.push_back(index);
+  void add_context(Branch& branch, RecordIndex send) const {
+    constexpr int kLinesBefore = 3;
+    const Record& sent = graph_.at(send);
+    const auto is_line = [&](const Record& r) { return r.node == sent.node && r.kind == Kind::log; };
+    const auto is_input = [&](const Record& r) { return r.node == sent.node && brings_data(r); };
+    const auto is_question = [&](const Record& r) {
+      return is_input(r) && r.peer == sent.peer && r.at + core::Duration::s(1) > sent.at;
+    };
+    if (const RecordIndex question = graph_.last(is_question, send); question != kNoRecord)
+      branch.records.insert(question);
+    RecordIndex line = graph_.last(is_line, send);
+    for (int count = 0; count < kLinesBefore && line != kNoRecord; ++count) {
+      branch.records.insert(line);
+      line = graph_.last(is_line, line);
     }
-    return found;
+    line = graph_.first(is_line, send);
+    if (line < graph_.first(is_input, send) && graph_.at(line).at < sent.at + core::Duration::ms(5))
+      branch.records.insert(line);
   }
 
   const CausalGraph& graph_;
@@ -159,20 +178,44 @@ class ProgramBranches {
   RecordIndex end_;  // of the records that may have led to it
 };
 
+// A branch for each record of the evidence, and then one for each sender of a deciding message.
+void add_causes(std::vector<Branch>& branches, const ProgramBranches& finder, const CausalGraph& graph,
+                const std::vector<RecordIndex>& evidence) {
+  const RecordIndex election = finder.election_between(evidence);
+  std::set<RecordIndex> effects{evidence.begin(), evidence.end()}, told;
+  if (election != kNoRecord) effects.insert(election);
+  std::map<core::Member, RecordIndex> told_until;
+  std::map<core::Member, std::set<RecordIndex>> sends;
+  for (const RecordIndex effect : effects) {
+    const RecordIndex from = std::exchange(told_until[graph.at(effect).node], effect);
+    Branch& branch = branches.emplace_back(finder.before(effect, from));
+    if (effect == election) branch.evidence = kNoRecord;
+    for (const RecordIndex message : deciding_messages(graph, effect, from)) {
+      branch.records.insert(message);
+      if (const RecordIndex send = first_transmission(graph, message); send != kNoRecord)
+        sends[graph.at(send).node].insert(send);
+    }
+    told.insert(branch.records.begin(), branch.records.end());
+  }
+  for (const auto& [node, own] : sends) {
+    Branch& branch = branches.emplace_back(finder.around(node, own));
+    std::erase_if(branch.records, [&](RecordIndex index) { return told.contains(index); });
+  }
+}
+
 }  // namespace
 
 std::vector<Branch> program_branches(const CausalGraph& graph, RecordIndex violation, core::Instant at,
                                      const sim::Scenario& scenario) {
   const ProgramBranches finder{graph, violation, at, scenario};
   std::vector<Branch> branches{finder.disturbances(), finder.message_faults()};
-  const std::vector<RecordIndex> evidence = finder.evidence();
+  const std::vector<RecordIndex> evidence = completion_of(graph, violation, scenario).evidence;
   if (!node_traits(scenario).use_sockets && violation != kNoRecord && graph.at(violation).more->requests.empty())
     branches.push_back(finder.last_messages(evidence));
-  std::map<core::Member, RecordIndex> told_until;
-  for (const RecordIndex index : evidence)
-    branches.push_back(finder.before(index, std::exchange(told_until[graph.at(index).node], index)));
-  if (node_traits(scenario).are_observed && (evidence.empty() || graph.at(evidence.back()).at < at))
-    branches.push_back(finder.last_lines(evidence.empty() ? 0 : evidence.back()));
+  add_causes(branches, finder, graph, evidence);
+  const bool has_line = !evidence.empty() && graph.at(evidence.back()).kind != Kind::answer;
+  if (node_traits(scenario).are_observed && (!has_line || graph.at(evidence.back()).at < at))
+    branches.push_back(finder.last_lines(has_line ? evidence.back() : 0));
   std::erase_if(branches, [](const Branch& branch) { return branch.records.empty(); });
   return branches;
 }

@@ -25,6 +25,10 @@ std::string explain_command(const std::string& program, const Job& job) {
   return command(program, "explain", job);
 }
 
+std::string debug_command(const std::string& program, const Job& job) {
+  return command(program, "debug", job);
+}
+
 bool can_be_confirmed_live(const sim::Scenario& scenario) {
   return scenario.servers && !scenario.servers->shared_localhost;
 }
