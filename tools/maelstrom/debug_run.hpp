@@ -16,6 +16,8 @@ struct DebugOptions {
   std::string tested;  // --program
   std::string node;    // "": that of the failure, or else all
   std::optional<core::Duration> at;
+  std::optional<std::uint32_t> record;  // its place in the trace
+  bool unabridged = false;
   std::vector<std::string> command;  // see Breakpoint
 };
 

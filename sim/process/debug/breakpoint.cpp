@@ -10,8 +10,7 @@
 #include "sim/process/computer/terminal_text.hpp"
 #include "sim/process/debug/detach.hpp"
 #include "sim/process/debug/thread_report.hpp"
-#include "sim/process/files/plain_files.hpp"
-#include "sim/process/kernel/signal_sending.hpp"
+#include "sim/process/table/call_table.hpp"
 #include "sim/record/recorder.hpp"
 #include "sim/scenario/placeholders.hpp"
 
@@ -21,6 +20,22 @@ namespace {
 using program::Call;
 using program::Culprit;
 using program::Machine;
+
+Culprit culprit_of(program::Thread& thread, const program::VisibleCall& call) {
+  using Kind = program::VisibleCall::Kind;
+  const std::string number = std::to_string(call.number);
+  if (call.kind == Kind::write) return {&thread, "prints"};
+  if (call.kind == Kind::send) return {&thread, "sends to " + call.receiver};
+  if (call.kind == Kind::exit) return {&thread, "exits with code " + number, Culprit::Ends::by_exit};
+  const char* const name = sigabbrev_np(call.number);
+  return {&thread, "gets SIG" + (name != nullptr ? name : number), Culprit::Ends::by_signal};
+}
+
+// Only in a debugged run does it stop the thread: see make_call_filter().
+bool is_log_write(const Call& call) {
+  return scope_of(call.layers()) == program::Scope::program && call.argument(0) == STDERR_FILENO &&
+         (call.which() == SYS_write || call.which() == SYS_writev);
+}
 
 class BreakpointWatch final : public program::Debugger, public core::RecordSink {
  public:
@@ -34,22 +49,16 @@ class BreakpointWatch final : public program::Debugger, public core::RecordSink 
   void on_stop(const Machine& machine) override { nodes_.erase(member_of(machine)); }
 
   std::optional<program::Outcome> on_call(const Call& call) override {
-    if (now() < point_.at || !nodes_.contains(member_of(call.machine))) return std::nullopt;
-    if (point_.at_exit && call.which() == SYS_exit_group && ends_program(call))
-      stop_at(call, {&call.thread, "exits with code " + std::to_string(call.number(0)), Culprit::Ends::by_exit});
-    if (point_.at_line.empty() || (call.which() != SYS_write && call.which() != SYS_writev)) return std::nullopt;
-    if (program::plain_text(written_text(call).value_or("")).find(point_.at_line) != std::string::npos)
-      stop_at(call, {&call.thread, "prints '" + point_.at_line + "'"});
-    return std::nullopt;
+    constexpr std::uint64_t kMostInARow = 100'000;  // then time has to pass
+    if (watches(call)) on_visible(call, visible_call(call));
+    log_writes_in_a_row_ = is_log_write(call) ? log_writes_in_a_row_ + 1 : 0;
+    if (log_writes_in_a_row_ == 0 || log_writes_in_a_row_ > kMostInARow) return std::nullopt;
+    ++log_writes_;
+    return program::MakeCall{};
   }
 
   void on_fatal_signal(const Call& call, int signal) override {
-    const bool ends_server = point_.at_exit && now() >= point_.at && call.program().first == &call.process();
-    const char* const name = sigabbrev_np(signal);
-    if (nodes_.contains(member_of(call.machine)) &&
-        (ends_server || (point_.at_crash && program::is_crash_signal(signal))))
-      stop_at(call,
-              {&call.thread, "gets SIG" + (name != nullptr ? name : std::to_string(signal)), Culprit::Ends::by_signal});
+    if (watches(call)) on_visible(call, visible_signal(call, signal));
   }
 
   void on(const core::Record& record) override {
@@ -63,7 +72,9 @@ class BreakpointWatch final : public program::Debugger, public core::RecordSink 
   }
 
   void stop(const Culprit& culprit = {}) {
-    if (std::exchange(stopped_, true)) return;
+    if (point_.on_call || std::exchange(stopped_, true)) return;
+    if (point_.call && culprit.thread == nullptr)
+      point_.print("the replay has not made that call; `run --twice` tells where two runs differ\n");
     const std::string time = sim::in_seconds(std::min(now(), point_.at));
     if (nodes_.empty())
       throw BadInput("bellwether: nothing runs" +
@@ -77,8 +88,12 @@ class BreakpointWatch final : public program::Debugger, public core::RecordSink 
       if (culprit.ends != Culprit::Ends::no) print_last_output(member, *culprit.thread->process->program, sources);
       if (!point_.goes_on.empty()) point_.print("\nits output goes on:\n");
       for (const std::string& line : point_.goes_on) point_.print(sources.with_source(line, "  "));
-      point_.print(thread_report(*node.machine, node.step, culprit, sources));
+      const program::ThreadReport report = thread_report(*node.machine, node.step, culprit, sources, point_.unabridged);
+      point_.print(report.text);
+      if (report.stops_in_library && point_.goes_on.empty())
+        point_.print("\nNo source of yours is on the stack of this call. " + point_.other_places);
     }
+    if (!point_.unabridged) point_.print("\n--all shows all stacks, with the frames of libraries\n");
     throw DebugEnded{};
   }
 
@@ -96,15 +111,15 @@ class BreakpointWatch final : public program::Debugger, public core::RecordSink 
     return run_.scenario.servers ? std::filesystem::path{run_.scenario.servers->here} : std::filesystem::current_path();
   }
 
-  // It is the program, or what a start script has run has failed.
-  static bool ends_program(const Call& call) {
-    const program::Process* const first = call.program().first;
-    return first == &call.process() || (first == call.process().parent && call.number(0) != 0 && is_shell(*first));
+  [[nodiscard]] bool watches(const Call& call) const {
+    return point_.on_call || (point_.call && now() >= point_.at && member_of(call.machine) == point_.node);
   }
 
-  void stop_at(const Call& call, const Culprit& culprit) {
-    std::erase_if(nodes_, [&](const auto& node) { return node.second.machine != &call.machine; });
-    stop(culprit);
+  void on_visible(const Call& call, std::optional<program::VisibleCall> seen) {
+    if (!seen) return;
+    if (is_log_write(call)) seen->log_writes = log_writes_;
+    if (point_.on_call) return point_.on_call({member_of(call.machine), now(), std::move(*seen)});
+    if (seen == point_.call) stop(culprit_of(call.thread, *seen));
   }
 
   void print_last_output(core::Member member, program::Program& ending, program::SourceLines& sources) {
@@ -138,6 +153,7 @@ class BreakpointWatch final : public program::Debugger, public core::RecordSink 
   ComputerRun run_;
   Computers& computers_;
   std::map<core::Member, Node> nodes_;  // those that run and are of interest
+  std::uint64_t log_writes_ = 0, log_writes_in_a_row_ = 0;
   bool stopped_ = false;
 };
 

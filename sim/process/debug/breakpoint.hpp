@@ -2,19 +2,27 @@
 #pragma once
 
 #include "sim/process/computer/computers.hpp"
+#include "sim/process/debug/visible_call.hpp"
 
 namespace tools {
 
+struct NodeCall {
+  core::Member node = core::kNobody;
+  core::Instant at{};
+  program::VisibleCall call{};
+};
+
 struct Breakpoint {
-  core::Member node = core::kNobody;   // kNobody: the one that crashes, or else all
-  core::Instant at;                    // after all that happens then, unless one of the following comes first
-  bool at_crash = false;               // a signal such as SIGSEGV is about to end a process, at any time
-  bool at_exit = false;                // the first process of a program exits
-  std::string at_line{};               // this line is being written
-  std::vector<std::string> goes_on{};  // what the node prints next, such as the rest of a traceback
+  core::Member node = core::kNobody;  // kNobody: all
+  core::Instant at;                   // after all that happens then, unless one of the next two comes first
+  std::optional<program::VisibleCall> call{};
   std::string at_violation{};          // of this rule
+  std::vector<std::string> goes_on{};  // what the node prints next, such as the rest of a traceback
+  std::string other_places{};          // advice, if the call is not made from the user's code
+  bool unabridged = false;
   std::vector<std::string> command{};  // with {pid} and {dir}; empty: the threads are shown
   std::function<void(const std::string&)> print{};
+  std::function<void(NodeCall)> on_call{};  // if set, it gets all calls, and the run does not stop
 };
 
 // Thrown through the run when all is done.

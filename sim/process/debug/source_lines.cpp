@@ -1,5 +1,6 @@
 #include "sim/process/debug/source_lines.hpp"
 
+#include <algorithm>
 #include <fstream>
 
 #include "sim/process/computer/copied_files.hpp"
@@ -24,25 +25,49 @@ SourceLines::SourceLines(fs::path here, fs::path node)
   for (fs::recursive_directory_iterator entry{here_, fs::directory_options::skip_permission_denied, error}, end;
        entry != end && left-- > 0; entry.increment(error)) {
     if (fs::exists(entry->path() / kResultsMarker, error)) entry.disable_recursion_pending();
-    if (const auto [known, fresh] = by_name_.emplace(entry->path().filename(), entry->path()); !fresh)
-      known->second.clear();
+    by_name_.emplace(entry->path().filename(), entry->path());
   }
 }
 
-// Java names a file without its directory.
-fs::path SourceLines::find(const std::string& shown) {
-  if (shown.starts_with("/usr/") || shown.find("/lib/python3") != std::string::npos) return {};
-  if (is_within(shown, kNodeDirectory)) return node_.native() + shown.substr(kNodeDirectory.size());
-  if (shown.find('/') == std::string::npos) return by_name_[shown];
-  return here_ / HereAlias{here_}.real(shown);
+// Java names a file without its directory. Of several, it is the one in the package of the frame's class.
+fs::path SourceLines::find_by_name(const std::string& name, const std::string& frame) const {
+  for (auto [one, end] = by_name_.equal_range(name); one != end; ++one) {
+    const fs::path& path = one->second;
+    const std::string qualified = path.parent_path().filename().native() + "." + path.stem().native();
+    if (by_name_.count(name) == 1 || frame.find(qualified) != std::string::npos) return path;
+  }
+  return {};
+}
+
+fs::path SourceLines::find(const std::string& file, const std::string& frame) const {
+  const auto has = [&](const char* part) { return file.find(part) != std::string::npos; };
+  if (std::ranges::any_of(std::array{"/lib/python3", "/site-packages/", "/node_modules/", "/pkg/mod/", "/.cargo/"},
+                          has))
+    return {};
+  if (is_within(file, kNodeDirectory)) return node_.native() + file.substr(kNodeDirectory.size());
+  if (!has("/")) return find_by_name(file, frame);
+  const fs::path path = here_ / HereAlias{here_}.real(file);
+  std::error_code error;
+  const bool of_go = fs::exists(file.substr(0, file.rfind("/src/")) + "/src/runtime/proc.go", error);
+  return of_go || (file.starts_with("/usr/") && !file.starts_with(here_.native() + "/")) ? fs::path{} : path;
+}
+
+fs::path SourceLines::own_file(const std::string& text) {
+  if (!place_.matches(text)) return {};
+  const fs::path path = find(place_.group("file").value_or(""), text);
+  std::error_code any_text;
+  return fs::is_regular_file(path, any_text) ? path : fs::path{};
+}
+
+std::string SourceLines::shown(const std::string& text) const {
+  const std::string out = sim::replaced(text, std::string{HereAlias::kName} + "/", "");
+  return cut(here_.has_relative_path() ? sim::replaced(out, here_.native() + "/", "") : out, 300);
 }
 
 std::string SourceLines::with_source(const std::string& text, const std::string& indent) {
-  std::string out = sim::replaced(text, std::string{HereAlias::kName} + "/", "");
-  out = indent + cut(here_.has_relative_path() ? sim::replaced(out, here_.native() + "/", "") : out, 300) + "\n";
-  if (!place_.matches(text)) return out;
-  const fs::path path = find(place_.group("file").value_or(""));
-  if (std::error_code any_text; !fs::is_regular_file(path, any_text)) return out;
+  std::string out = indent + shown(text) + "\n";
+  const fs::path path = own_file(text);
+  if (path.empty()) return out;
   const int number = std::stoi(place_.group("line").value_or("0"));
   std::ifstream file{path};
   std::string line;

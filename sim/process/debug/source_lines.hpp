@@ -13,14 +13,18 @@ class SourceLines {
   // The real directories of the scenario and of the node.
   SourceLines(std::filesystem::path here, std::filesystem::path node);
 
-  // The text with paths as the user knows them, and below it the line, if that is of the user's own code.
+  [[nodiscard]] std::string shown(const std::string& text) const;  // with paths as the user knows them
+  bool is_own(const std::string& text) { return !own_file(text).empty(); }
+  // As shown, and below it the line, if that is of the user's own code.
   std::string with_source(const std::string& text, const std::string& indent);
 
  private:
-  [[nodiscard]] std::filesystem::path find(const std::string& shown);
+  std::filesystem::path own_file(const std::string& text);
+  [[nodiscard]] std::filesystem::path find(const std::string& file, const std::string& frame) const;
+  [[nodiscard]] std::filesystem::path find_by_name(const std::string& name, const std::string& frame) const;
 
   std::filesystem::path here_, node_;
-  std::map<std::string, std::filesystem::path> by_name_;  // below `here`; empty if there are several
+  std::multimap<std::string, std::filesystem::path> by_name_;  // below `here`
   sim::Pattern place_;
 };
 

@@ -1,13 +1,13 @@
 #include "sim/process/debug/stack_dumps.hpp"
 
-#include <elf.h>
 #include <sys/syscall.h>
 
 #include <csignal>
-#include <fstream>
 
 #include "core/base/bad_input.hpp"
 #include "sim/process/computer/computers.hpp"
+#include "sim/process/debug/elf_file.hpp"
+#include "sim/process/debug/function_calls.hpp"
 #include "sim/process/files/plain_files.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/kernel/signals.hpp"
@@ -17,19 +17,26 @@
 namespace tools::program {
 namespace {
 
-std::string section_names(const std::string& executable) {
-  constexpr std::uint64_t kMostBytes = 1 << 16;
-  std::ifstream file{executable, std::ios::binary};
-  const auto bytes = [&](std::uint64_t offset, std::uint64_t size) {
-    std::string text(std::min(size, kMostBytes), '\0');
-    file.seekg(static_cast<std::streamoff>(offset)).read(text.data(), std::ssize(text));
-    return text;
-  };
-  const auto head = value_in<Elf64_Ehdr>(bytes(0, sizeof(Elf64_Ehdr)));
-  const auto names =
-      value_in<Elf64_Shdr>(bytes(head.e_shoff + (head.e_shstrndx * sizeof(Elf64_Shdr)), sizeof(Elf64_Shdr)));
-  return bytes(names.sh_offset, names.sh_size);
-}
+// v8::Isolate::GetCurrent(), v8::Message::PrintCurrentStackTrace(Isolate*, std::ostream&, ...) and std::cerr.
+constexpr std::string_view kCurrentIsolate = "_ZN2v87Isolate10GetCurrentEv",
+                           kPrintJavaScript = "_ZN2v87Message22PrintCurrentStackTraceEPNS_7IsolateERSo",
+                           kErrorStream = "_ZSt4cerr";
+
+// In the format of faulthandler. The task that runs is on the stack of its thread.
+constexpr const char* kPrintTasks = R"py(exec(r"""
+import gc, posix, sys
+gc.disable()
+asyncio = sys.modules.get("asyncio")
+for task in gc.get_objects() if asyncio else []:
+    step = task.get_coro() if issubclass(type(task), asyncio.Task) else None
+    frames = ""
+    while getattr(step, "cr_frame", None) and not step.cr_running:
+        code = step.cr_code
+        frames = f'  File "{code.co_filename}", line {step.cr_frame.f_lineno} in {code.co_name}\n' + frames
+        step = step.cr_await
+    if frames:
+        posix.write(2, f"\ntask {task.get_name()} is suspended\n{frames}".encode())
+""", {}))py";
 
 // Takes what is written to stdout and stderr, wherever they lead. Python and Go would end after their dump.
 class DumpReader final : public Debugger {
@@ -77,21 +84,22 @@ std::string library_directories(pid_t process) {
 }  // namespace
 
 Runtime runtime_of(const Process& process) {
-  if (section_names("/proc/" + std::to_string(process.id) + "/exe").find(".gopclntab") != std::string::npos)
+  if (ElfFile{"/proc/" + std::to_string(process.id) + "/exe"}.section_names().find(".gopclntab") != std::string::npos)
     return Runtime::go;
   for (const Mapping& one : read_mappings(process.id)) {
     const std::string name = std::filesystem::path{one.path}.filename();
     if (name == "libjvm.so") return Runtime::java;
     if (name.starts_with("python3") || name.starts_with("libpython3")) return Runtime::python;
   }
-  return Runtime::native;
+  return find_symbol(process.id, kPrintJavaScript) != 0 ? Runtime::node : Runtime::native;
 }
 
 std::string dump_by_runtime(Machine& machine, const Debugger::Step& step, Process& process, const Thread* held) {
   constexpr core::Duration kLongest = core::Duration::s(2);
   const Runtime runtime = runtime_of(process);
   const int signal = runtime == Runtime::java ? SIGQUIT : SIGABRT;
-  if (runtime == Runtime::native || disposition_of(process.id, signal) == Disposition::ends) return "";
+  if (runtime == Runtime::native || runtime == Runtime::node || disposition_of(process.id, signal) == Disposition::ends)
+    return "";
   for (Process* const one : machine.threads.processes()) one->stopped = one != &process;
   machine.line_trigger = nullptr;
   DumpReader reader{process, held};
@@ -103,6 +111,17 @@ std::string dump_by_runtime(Machine& machine, const Debugger::Step& step, Proces
   }
   machine.debugger = owner;
   return reader.text;
+}
+
+std::string dump_by_function(Runtime runtime, pid_t thread, Address stack) {
+  FunctionCalls functions{thread, stack};
+  if (runtime == Runtime::python && functions.call("Py_IsInitialized").value_or(0) != 0 &&
+      functions.call("PyGILState_Ensure"))
+    functions.call("PyRun_SimpleStringFlags", {functions.push(kPrintTasks)});
+  if (runtime != Runtime::node) return functions.written();
+  if (const Address isolate = functions.call(kCurrentIsolate).value_or(0); isolate != 0)
+    functions.call(kPrintJavaScript, {isolate, find_symbol(thread, kErrorStream)});
+  return "thread " + std::to_string(thread) + "\n" + functions.written();
 }
 
 std::string dump_by_debugger(const Process& process) try {

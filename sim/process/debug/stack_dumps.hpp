@@ -12,6 +12,9 @@ Runtime runtime_of(const Process& process);
 // simulation cannot go on. `held`: a thread that must not make its present call; null: none.
 std::string dump_by_runtime(Machine& machine, const Debugger::Step& step, Process& process, const Thread* held);
 
+// What no signal gets printed: the JavaScript of this thread, or the suspended tasks of asyncio. See FunctionCalls.
+std::string dump_by_function(Runtime runtime, pid_t thread, Address stack);
+
 // By gdb, or else by eu-stack; if neither can, a line that says why. REQUIRES: it is detached.
 std::string dump_by_debugger(const Process& process);
 

@@ -19,15 +19,21 @@ struct DumpFormat {
 DumpFormat format_of(Runtime runtime) {
   switch (runtime) {
     case Runtime::python:
-      return {"hread (?<id>0x[0-9a-f]{1,16}) ", R"re(^  File "(?<file>.*)", line (?<line>\d+) in (?<function>.*))re"};
+      return {"hread (?<id>0x[0-9a-f]{1,16}) |^(?<title>task .*)",
+              R"re(^  File "(?<file>.*)", line (?<line>\d+) in (?<function>.*))re"};
     case Runtime::go:
       return {R"(^(?<title>goroutine \d+ .*\]):$)",
-              R"(^(?<function>\S.*)\([^(]*\)$|^(?<function>created by \S+)|^\t(?<file>.*):(?<line>\d+))"};
+              R"(^(?<function>\S.*)\([^(]*\)$|^(?<function>created by \S+)|)"
+              R"(^\t(?<file>.*):(?<line>\d+)(.* sp=(?<pointer>0x[0-9a-f]{1,16}))?)"};
     case Runtime::java:
-      return {R"(^(?<title>".*") .* nid=(?<id>0x[0-9a-f]{1,8}|\d{1,9}) |^(?<title>Found .* deadlock):)",
+      return {R"(^(?<title>".*") #\d+ \[(?<id>\d{1,9})\] |)"  // the carrier of a virtual thread has no nid
+              R"(^(?<title>".*") .* nid=(?<id>0x[0-9a-f]{1,8}|\d{1,9}) |^(?<title>Found .* deadlock):)",
               R"(^\tat (?<function>.*)\((?<file>.*):(?<line>\d+)\)|^\t(at )?(?<function>.*)|)"
               R"(^(?<function>".*":$|  (waiting|which) .*))",
               "^Java stack information"};
+    case Runtime::node:
+      return {R"(^thread (?<id>\d{1,9})$)", R"(^(?<function>.*?) \((file://)?(?<file>.*):(?<line>\d+):\d+\)$|)"
+                                            R"(^(?<function>)(async )?(file://)?(?<file>.*):(?<line>\d+):\d+$)"};
     case Runtime::native:
       break;
   }
@@ -51,7 +57,9 @@ Stacks read_stacks(Runtime runtime, const std::string& text) {
       stack = id ? &stacks.threads[std::stoull(*id, nullptr, 0)] : &stacks.others.emplace_back();
       *stack = {head.group("title").value_or("")};
     } else if (stack != nullptr && frame.matches(line)) {
-      if (const auto function = frame.group("function")) stack->frames.push_back(*function);
+      if (const auto function = frame.group("function"))
+        stack->frames.push_back(function->empty() ? "<anonymous>" : *function);
+      if (stack->pointer == 0) stack->pointer = std::stoull(frame.group("pointer").value_or("0"), nullptr, 0);
       if (const auto file = frame.group("file"); file && !stack->frames.empty())
         stack->frames.back() += " at " + *file + ":" + frame.group("line").value_or("");
     }

@@ -6,6 +6,7 @@
 #include "sim/process/computer/terminal_text.hpp"
 #include "sim/process/debug/detach.hpp"
 #include "sim/process/debug/stack_dumps.hpp"
+#include "sim/process/debug/stack_text.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/scheduler/waits.hpp"
 #include "sim/process/tracee/memory_map.hpp"
@@ -17,6 +18,7 @@ namespace {
 struct ThreadView {
   pid_t real = 0, shown = 0;
   Address handle = 0;  // its pthread_t
+  Address stack = 0;
   std::string state, place;
 };
 
@@ -26,6 +28,7 @@ struct ProcessView {
   Runtime runtime;
   std::vector<ThreadView> threads{};
   Stacks stacks{};
+  std::string dump{};     // by its runtime
   std::string problem{};  // why there are none
 };
 
@@ -46,8 +49,8 @@ ProcessView view_of(Machine& machine, Process& process, const Culprit& culprit) 
   for (const auto& one : machine.threads.all())
     if (one->process == &process)
       view.threads.insert(one.get() == culprit.thread ? view.threads.begin() : view.threads.end(),
-                          {one->id, one->shown_id, read_registers(one->id).fs_base, state_of(machine, *one, culprit),
-                           code_place(one->id)});
+                          {one->id, one->shown_id, read_registers(one->id).fs_base, read_registers(one->id).rsp,
+                           state_of(machine, *one, culprit), code_place(one->id)});
   return view;
 }
 
@@ -72,29 +75,50 @@ Stacks::Stack stack_of(const ProcessView& view, const ThreadView& thread) {
   return {"", view.problem.empty() ? Frames{} : Frames{thread.place}};
 }
 
-// Those with the same frames stand together, and those without any come last.
-std::string text_of(const ProcessView& view, SourceLines& sources) {
-  std::vector<Stacks::Stack> groups;
-  const auto add = [&](const std::string& title, const Frames& frames) {
-    auto same = std::ranges::find(groups, frames, &Stacks::Stack::frames);
-    if (same == groups.end())
-      same = groups.insert(std::ranges::find(groups, Frames{}, &Stacks::Stack::frames), {"", frames});
-    same->title += "  " + title + "\n";
-  };
-  for (const Stacks::Stack& other : view.stacks.others) add(other.title, other.frames);
+// That of the first thread comes first. If it runs a goroutine, it has its frames.
+std::vector<Stacks::Stack> titled_stacks(const ProcessView& view) {
+  constexpr Address kLargestCall = 512;  // bytes of stack between the innermost frame and the system call
+  std::vector<Stacks::Stack> all, others = view.stacks.others;
   for (const ThreadView& thread : view.threads) {
-    const Stacks::Stack stack = stack_of(view, thread);
-    add("thread " + std::to_string(thread.shown) + (stack.title.empty() ? " " : " " + stack.title + " ") + thread.state,
-        stack.frames);
+    Stacks::Stack stack = stack_of(view, thread);
+    const auto runs = [&](const Stacks::Stack& one) { return one.pointer - thread.stack < kLargestCall; };
+    if (const auto goroutine = std::ranges::find_if(others, runs); goroutine != others.end()) {
+      stack = *goroutine;
+      others.erase(goroutine);
+    }
+    stack.title =
+        "thread " + std::to_string(thread.shown) + (stack.title.empty() ? " " : " " + stack.title + " ") + thread.state;
+    all.push_back(std::move(stack));
   }
-  std::string text = "\n" + sources.with_source(view.title, "") + view.problem;
-  for (const Stacks::Stack& group : groups) {
-    text += group.title;
-    for (const std::string& frame : group.frames) text += sources.with_source(frame, "      ");
-  }
+  all.insert(all.end(), others.begin(), others.end());
+  return all;
+}
+
+std::string text_of(const ProcessView& view, Shown shown, SourceLines& sources) {
+  std::vector<Stacks::Stack> stacks = titled_stacks(view);
+  if (shown != Shown::first) std::ranges::stable_partition(stacks, [](const auto& one) { return !one.frames.empty(); });
+  std::string text = "\n" + sources.with_source(view.title, "") + view.problem + stacks_text(stacks, shown, sources);
+  if (shown == Shown::none) return text;
   if (view.runtime == Runtime::native && !view.stacks.threads.empty() && text.find(" | ") == std::string::npos)
     text += "  for source lines, build it with -g\n";
+  if (view.runtime == Runtime::java && view.dump.find("\"VirtualThread-") != std::string::npos)
+    text += "  virtual threads that wait are not shown: the JVM's dump leaves them out\n";
   return text;
+}
+
+// A process that ends cannot be asked any more. Signals come first, because they need the scheduler.
+void ask_runtimes(std::vector<ProcessView>& views, Machine& machine, const Debugger::Step& step,
+                  const Culprit& culprit) {
+  const auto lives = [&](const ProcessView& view) {
+    return !view.threads.empty() && (culprit.ends == Culprit::Ends::no || culprit.thread->process != view.process);
+  };
+  for (ProcessView& view : views)
+    if (lives(view)) view.dump = dump_by_runtime(machine, step, *view.process, culprit.thread);
+  for (ProcessView& view : views) {
+    if (lives(view) && (view.runtime == Runtime::python || view.runtime == Runtime::node))
+      view.dump += dump_by_function(view.runtime, view.threads.front().real, view.threads.front().stack);
+    view.stacks = read_stacks(view.runtime, view.dump);
+  }
 }
 
 }  // namespace
@@ -109,22 +133,24 @@ std::vector<Process*> processes_to_show(const Machine& machine, const Culprit& c
   return all;
 }
 
-std::string thread_report(Machine& machine, const Debugger::Step& step, const Culprit& culprit, SourceLines& sources) {
+ThreadReport thread_report(Machine& machine, const Debugger::Step& step, const Culprit& culprit, SourceLines& sources,
+                           bool unabridged) {
   std::vector<ProcessView> views;
   for (Process* const process : processes_to_show(machine, culprit))
     views.push_back(view_of(machine, *process, culprit));
-  if (culprit.thread != nullptr && culprit.ends == Culprit::Ends::no)
-    machine.threads.wait(*culprit.thread, {.what = SleepWait{}});
-  for (ProcessView& view : views)
-    if (culprit.ends == Culprit::Ends::no || culprit.thread->process != view.process)
-      view.stacks = read_stacks(view.runtime, dump_by_runtime(machine, step, *view.process, culprit.thread));
+  const bool in_call = culprit.thread != nullptr && culprit.ends == Culprit::Ends::no;
+  if (in_call) machine.threads.wait(*culprit.thread, {.what = SleepWait{}});
+  ask_runtimes(views, machine, step, culprit);
   const DetachedMachine detached{machine};
-  std::string text;
+  ThreadReport report;
+  Shown shown = unabridged ? Shown::unabridged : culprit.thread != nullptr ? Shown::first : Shown::own;
   for (ProcessView& view : views) {
-    if (needs_debugger(view, culprit)) ask_debugger(view);
-    text += text_of(view, sources);
+    if (shown != Shown::none && needs_debugger(view, culprit)) ask_debugger(view);
+    report.text += text_of(view, shown, sources);
+    if (shown == Shown::first) shown = Shown::none;
   }
-  return text;
+  report.stops_in_library = in_call && !has_own_frame(titled_stacks(views.front()).front(), sources);
+  return report;
 }
 
 }  // namespace tools::program

@@ -16,7 +16,13 @@ struct Culprit {
 // The most interesting first: that of the culprit, then servers, then their shells, adapters and commands.
 std::vector<Process*> processes_to_show(const Machine& machine, const Culprit& culprit);
 
+struct ThreadReport {
+  std::string text;
+  bool stops_in_library = false;  // the culprit writes or sends, and none of its frames is the user's
+};
+
 // Afterwards the processes are gone.
-std::string thread_report(Machine& machine, const Debugger::Step& step, const Culprit& culprit, SourceLines& sources);
+ThreadReport thread_report(Machine& machine, const Debugger::Step& step, const Culprit& culprit, SourceLines& sources,
+                           bool unabridged);
 
 }  // namespace tools::program
