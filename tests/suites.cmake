@@ -66,7 +66,8 @@ suite(failed_calls programs 15 ${with_ptrace} ${tests}/disks/failed_calls/run ${
 suite(programs_sample programs 100 ${with_ptrace} $<TARGET_FILE:tools_tests> --filenames-as-tags
   "[programs][#virtual_process_test],[programs][#program_calls_test],[programs][#program_actor_test]")
 suite(servers_sample programs 100 ${tests}/servers/run ${program}
-  -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test)
+  -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test
+  -k test_sample_of)
 
 # Real nodes.
 suite(live quick 12 REAL_TIME PORTS ${program} live scenarios/live/leader-crash.yaml)
