@@ -95,8 +95,7 @@ std::vector<Stacks::Stack> titled_stacks(const ProcessView& view) {
 }
 
 std::string text_of(const ProcessView& view, Shown shown, SourceLines& sources) {
-  std::vector<Stacks::Stack> stacks = titled_stacks(view);
-  if (shown != Shown::first) std::ranges::stable_partition(stacks, [](const auto& one) { return !one.frames.empty(); });
+  const std::vector<Stacks::Stack> stacks = titled_stacks(view);
   std::string text = "\n" + sources.with_source(view.title, "") + view.problem + stacks_text(stacks, shown, sources);
   if (shown == Shown::none) return text;
   if (view.runtime == Runtime::native && !view.stacks.threads.empty() && text.find(" | ") == std::string::npos)
