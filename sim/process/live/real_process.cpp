@@ -71,7 +71,8 @@ RealProcess::RealProcess(const ProgramOptions& options, const RealMachine& machi
     environment = program::make_environment();
     command[0] = program::find_program(command[0], program::programs_path().c_str());
   }
-  Pipe input = open_pipe();
+  Pipe input = open_pipe(on_terminal_);
+  if (on_terminal_) std::swap(input.reader, input.writer);  // this process keeps the master
   Pipe output = open_pipe(on_terminal_);
   Pipe errors = open_pipe();
   const auto prepare = [&] {
