@@ -52,7 +52,7 @@ struct ProgramOptions {
   std::function<void(const std::string&)> print_call{};  // gets a line for each system call
   // Gets one in some hundred calls.
   std::function<void(const std::string& thread, std::string_view call)> sample_call{};
-  program::Boot* boot = nullptr;                         // null: the first
+  program::Boot* boot = nullptr;  // null: the first
   program::LineTrigger* line_trigger = nullptr;
   program::Debugger* debugger = nullptr;
   // In place of `seed`, which then only schedules its threads. So its start is the same in many runs.

@@ -29,6 +29,7 @@ SERVERS = {
     "no_gap": (SECOND % ("1a", "3b"), {"observe": {"deliver": "(?<seq>.)(?<text>.)"}}, HERE_IT_STOPS),
     "integrity": ("print('a')\nprint('a')  # here\nprint('a')", {"observe": {"deliver": "(?<event>.)"}}, HERE_IT_STOPS),
     "server-ended": ("sys.exit(3)", {}, "exits with code 3"),
+    "crash-loop": ("sys.exit(3)", {"restart_after": "300ms"}, "exits with code 3"),
     "setup-failed": ("", {"setup": ["sh -ec 'sleep 2; echo a >a'"],
                           "faults": [{"at": "1s", "disk": {"node": "n1", "fault": "full"}}]}, "exits with code 1"),
     "output-flood": ("while True: print('x' * 500000)  # here", {"nodes": 1}, HERE_IT_STOPS),

@@ -57,7 +57,8 @@ void CrashLoops::end(core::Instant now, core::Effects& out) const {
                            .detail = "a server ended " + std::to_string(loop.ends) + " times in a row within " +
                                      sim::in_seconds(loop.longest_uptime) +
                                      " of its start, with no fault in force; last, " + loop.last.report,
-                           .fact = loop.last.signature});
+                           .fact = loop.last.signature,
+                           .happened = loop.last.at});
   }
 }
 
