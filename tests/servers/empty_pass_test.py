@@ -33,6 +33,11 @@ class Exceptions(Lab):
     def test_a_logged_network_error_is_none(self):
         self.assertEqual(self.printing(HARMLESS, observe={"never": "{exception}"}).warnings, "")
 
+    def test_debug_shows_the_traceback(self):
+        file = self.write(server="sh -c 'cat out; sleep 99'", files={"out": PYTHON + "\n"},
+                          observe={"never": "{exception}"})
+        self.assertIn("line 6, in f", self.call("debug", file))
+
     def test_init_forbids_them(self):
         (self.directory / "out").write_text(PYTHON + "\n")
         (self.directory / "new.yaml").write_text(self.call("init", "--", "sh", "-c", "cat out; sleep 99"))
@@ -60,6 +65,12 @@ class CrashLoops(Lab):
 
 
 class ShrunkFiles(Lab):
+    def test_one_that_only_forbids_demands_some_activity(self):
+        file = self.write(server="sh -c 'echo up; sleep 1; echo BAD; sleep 99'", observe={"never": "BAD"})
+        self.call("shrink", file, "-o", "small.yaml", code=1)
+        self.call("run", "small.yaml", "--set", "server=sleep 99", code=1)
+        self.call("run", "small.yaml", "--set", "server=sh -c 'echo up; sleep 99'")
+
     def test_they_keep_the_rules_that_their_run_has_met(self):
         file = self.write(nodes=2, server="sh -c 'echo leads; sleep 9; echo got a; sleep 99'",
                           observe={"leader": "leads", "follower": "follows", "deliver": "got (?<event>.*)"},

@@ -41,7 +41,7 @@ constexpr const char* kServerStarterTail = R"(
 # network: {loss: 0%}           # else 1% of the packets are lost
 
 observe:                        # regular expressions for its output
-  never: ['{exception}', PANIC] # {exception} is any uncaught one
+  never: ['{exception}', PANIC] # {exception} is any that it prints
   # files: [server.log]
   # ready: 'listening on'
   # leader: 'leader of term (?<epoch>\d+)'     # or 'the coordinator is (?<leader>\w+)'

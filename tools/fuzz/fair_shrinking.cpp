@@ -6,6 +6,7 @@
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/servers.hpp"
 #include "sim/text/json.hpp"
 
 namespace tools {
@@ -75,6 +76,16 @@ void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim:
     if (one.name == "available_within") expect.available_within.reset();
     if (one.name == "final_leader") expect.final_leader.reset();
     if (one.name == "delivered") expect.delivered_all = false;
+  }
+}
+
+void ServerActivity::demand_in(sim::Scenario& shrunk, const sim::Failure& failure) const {
+  if (!shrunk.servers || has_clients(shrunk) || !shrunk.expect.at_least.empty()) return;
+  if (first_.contains(core::Kind::role) || first_.contains(core::Kind::deliver)) return;  // those patterns must match
+  for (const core::Kind kind : {core::Kind::send, core::Kind::log}) {
+    if (!first_.contains(kind) || first_.at(kind) >= failure.at) continue;
+    shrunk.expect.at_least = {{kind, 1}};
+    return;
   }
 }
 

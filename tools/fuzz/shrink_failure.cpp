@@ -56,9 +56,12 @@ std::optional<ShrinkResult> shrink_and_confirm(const sim::Scenario& scenario, co
   sim::Shrunk shrunk = shrink_from_simplest(scenario, before, bench);
   if (node_traits(scenario).serve_requests) tolerate_as_before(scenario, before, shrunk.scenario.expect);
   sim::Outcome outcome;
-  const std::optional<sim::Failure> after = sim::try_out(shrunk.scenario, shrunk.scenario.seed, &outcome);
+  ServerActivity activity;
+  const std::optional<sim::Failure> after =
+      sim::try_out(shrunk.scenario, shrunk.scenario.seed, &outcome, std::array<core::RecordSink*, 1>{&activity});
   if (!after || !is_same(before, *after)) return std::nullopt;
   if (node_traits(scenario).are_observed) excuse_unmet(outcome, *after, shrunk.scenario);
+  activity.demand_in(shrunk.scenario, *after);
   return ShrinkResult{before, std::move(shrunk), *after};
 } catch (const CutShort&) {
   return bench.result_so_far();

@@ -85,7 +85,11 @@ void DebugTarget::aim_at_violation(Breakpoint& point) const {
   if (violation_ != kNoRecord) point.at_violation = graph_.at(violation_).more->text;
   if (completion.record() != kNoRecord) {
     aim_at_record(completion.record(), point);
-    if (point.call && point.at_violation == "never") point.goes_on = lines_after(completion.record());
+    if (!point.call || point.at_violation != "never") return;
+    point.goes_on = lines_after(completion.record());
+    const std::string traceback = traceback_until(completion.record());
+    point.print(traceback);
+    if (!traceback.empty()) point.other_places = "The traceback above shows where the exception was raised.\n";
     return;
   }
   point.print(completion.why_none + "; so there is no call to stop in\n");
@@ -118,6 +122,21 @@ std::vector<std::string> DebugTarget::lines_after(RecordIndex line) const {
     if (const core::Record& r = graph_.at(index); r.kind == core::Kind::log && r.node == graph_.at(line).node)
       lines.push_back(r.more->text);
   return lines;
+}
+
+// Python prints it when the frames are gone, and its message last.
+std::string DebugTarget::traceback_until(RecordIndex line) const {
+  const core::Record& last = graph_.at(line);
+  const auto is_line = [&](const core::Record& r) {
+    return r.kind == core::Kind::log && r.node == last.node && r.at + core::Duration::ms(50) >= last.at;
+  };
+  std::string text;
+  for (RecordIndex index = line; index != kNoRecord; index = graph_.last(is_line, index)) {
+    const std::string& printed = graph_.at(index).more->text;
+    text.insert(0, "  " + cut(printed, 300) + "\n");
+    if (printed.ends_with("Traceback (most recent call last):")) return index == line ? "" : text;
+  }
+  return "";
 }
 
 std::string DebugTarget::nearby_lines(const CallHistory::Entry& call) const {

@@ -21,6 +21,7 @@ class DebugTarget final : private core::RecordSink {
   void aim_at_violation(Breakpoint& point) const;
   void aim_at_record(RecordIndex record, Breakpoint& point) const;
   [[nodiscard]] std::vector<std::string> lines_after(RecordIndex line) const;
+  [[nodiscard]] std::string traceback_until(RecordIndex line) const;  // "": it ends none
   [[nodiscard]] std::string nearby_lines(const CallHistory::Entry& call) const;
 
   const sim::Scenario& scenario_;

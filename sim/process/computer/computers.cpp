@@ -149,10 +149,13 @@ class ServerComputers final : public Computers {
     site_.crash_loops.end(now(), found);
     site_.readiness.end(found);
     for (const core::Record& one : found.facts()) site_.run.parts.recorder.on(one);
-    if (const std::string remark = site_.lan.localhost_remark(); !remark.empty()) site_.run.output.warn(remark);
+    const std::string remark = site_.lan.localhost_remark();
+    if (!remark.empty()) site_.run.output.warn(remark);
 
     const sim::Scenario& scenario = site_.run.scenario;
     std::vector<std::string> notes = notes_on_errors(scenario, computers_, &program::Computer::disk);
+    if (!remark.empty() && site_.run.parts.recorder.count(core::Kind::send) == 0)
+      notes.push_back(sim::untested("the nodes as a group, since none has reached another"));
     if (!scenario.observe.judges() && !has_clients(scenario) && scenario.expect.command.empty() &&
         site_.checked_outputs == 0)
       notes.push_back(sim::untested(

@@ -245,7 +245,8 @@ bool Scheduler::on_watchdog(Thread& thread) {
     if (static_cast<long>(read_registers(thread.id).orig_rax) < 0) step_to_loop_head(thread.id);
     const std::string place = thread.name() + ", thread " + name_of_thread(thread.id) + ", at " + code_place(thread.id);
     machine_.warnings->add(
-        {"computes without ever waiting: its threads share the processor by real time, so two runs can differ",
+        {"computes without ever waiting: its threads share the processor by real time, so two runs can differ, and "
+         "the run may end before the computation does",
          true,
          {machine_.name},
          place,
