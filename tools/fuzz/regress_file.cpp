@@ -1,5 +1,7 @@
 #include "tools/fuzz/regress_file.hpp"
 
+#include <sys/stat.h>
+
 #include <filesystem>
 #include <variant>
 
@@ -118,9 +120,10 @@ std::optional<ShrinkResult> shrink_into_file(ShrinkRequest request, const std::s
                                              const std::string& path) {
   std::optional<TimeLimit> limit;
   if (request.time) limit.emplace(*request.time);
-  std::error_code missing;
-  if (path != "-" && !path.starts_with("/dev/") &&
-      !std::filesystem::is_other(path, missing))  // a stream gets only the result
+  struct stat file {};
+  const bool is_stream =
+      path == "-" || path.starts_with("/dev/") || (stat(path.c_str(), &file) == 0 && !S_ISREG(file.st_mode));
+  if (!is_stream)  // which gets only the result
     request.on_smaller = [&](const ShrinkResult& step) {
       replace_regress_file(path, regress_text(step, program, path));
     };

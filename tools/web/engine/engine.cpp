@@ -11,6 +11,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/page/account.hpp"
+#include "tools/report/recurrence.hpp"
 #include "tools/report/verdict_json.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
@@ -27,6 +28,10 @@ TimeLimit::TimeLimit(core::Duration /*real_time*/) {}
 TimeLimit::~TimeLimit() = default;
 bool interrupted() {
   return false;  // the page ends the whole worker
+}
+void Recurrence::add(const Result& /*result*/) {}  // no run is live
+std::string Recurrence::text(const std::string& /*indent*/) const {
+  return "";
 }
 
 namespace {
