@@ -9,6 +9,7 @@
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/format_group.hpp"
 #include "sim/scenario/format_workload.hpp"
+#include "sim/scenario/request_rates.hpp"
 
 namespace sim {
 namespace {
@@ -19,8 +20,7 @@ constexpr std::size_t kLoad = 10;   // for each submission of a load, since plan
 // Random requests; those that the file lists are events.
 std::size_t requests(const Scenario& scenario) {
   if (!has_clients(scenario) || !scenario.events.empty()) return 0;
-  const TestLoad& test = *scenario.test;
-  return 1 + submissions({.interval = test.interval, .from = {}, .start = test.start, .stop = test.stop});
+  return 1 + static_cast<std::size_t>(expected_requests(*scenario.test));
 }
 
 std::size_t crashes(const DispatchLoad& load) {
@@ -176,7 +176,10 @@ std::vector<Duration*> times_of_events(Scenario& scenario) {
   std::vector<Duration*> moments;
   for (SubmitLoad& load : scenario.workload) moments.insert(moments.end(), {&load.start, &load.stop});
   for (PlannedEvent& event : scenario.events) moments.push_back(&event.at);
-  if (scenario.test) moments.insert(moments.end(), {&scenario.test->start, &scenario.test->stop});
+  if (scenario.test) {
+    moments.insert(moments.end(), {&scenario.test->start, &scenario.test->stop});
+    for (RateChange& change : scenario.test->rate_at) moments.push_back(&change.at);
+  }
   if (scenario.dispatch) {
     moments.insert(moments.end(), {&scenario.dispatch->start, &scenario.dispatch->stop});
     for (DispatchLoad::Away& away : scenario.dispatch->away) moments.push_back(&away.at);

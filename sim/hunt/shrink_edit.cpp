@@ -97,6 +97,7 @@ bool has_valid_times(const Scenario& scenario) {
       std::adjacent_find(leaders.begin(), leaders.end(), [](const auto& a, const auto& b) { return a.at >= b.at; });
   if (out_of_turn != leaders.end()) return false;
   if (scenario.dispatch && scenario.dispatch->start >= scenario.dispatch->stop) return false;
+  if (scenario.test && !std::ranges::is_sorted(scenario.test->rate_at, {}, &RateChange::at)) return false;
   if (scenario.test && !has_valid_requests(scenario)) return false;
   Scenario copy = scenario;
   const std::vector<Duration*> moments = times_of_events(copy);
@@ -188,6 +189,8 @@ Scenario cut_to(Scenario scenario, Duration duration) {
 std::optional<Scenario> completed(Scenario scenario) {
   for (std::size_t i = 0; i < scenario.group.size(); ++i)
     scenario.group.members[i].founder = founds(scenario, static_cast<Member>(i));
+  if (scenario.test)
+    std::erase_if(scenario.test->rate_at, [&](const RateChange& change) { return change.at >= scenario.test->stop; });
   if (!possible(scenario)) return std::nullopt;
   seal(scenario);
   return scenario;

@@ -53,6 +53,7 @@ Scenario with_requests(Scenario scenario, const Observed& run, const std::vector
     scenario.events.push_back(std::move(event));
   }
   scenario.test->interval = TestLoad{}.interval;
+  scenario.test->rate_at.clear();
   return scenario;
 }
 
@@ -143,10 +144,13 @@ void thin_test(ShrinkSearch& search) {
     TestLoad& test = *out.test;
     const std::int64_t factor = std::int64_t{8} >> i / 2;  // 8, 4, 2
     const Duration less = (test.stop - test.start) * (factor - 1) / factor;
-    if (i % 2 == 0)
+    if (i % 2 == 0) {
       test.interval = test.interval * factor;
-    else
-      test.stop = test.stop - less, out.duration = out.duration - less;
+      for (RateChange& change : test.rate_at) change.interval = change.interval * factor;
+    } else {
+      test.stop = test.stop - less;
+      out.duration = out.duration - less;
+    }
     return out;
   };
   while (search.adopt_first(6, thinner)) {

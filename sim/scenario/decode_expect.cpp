@@ -58,26 +58,6 @@ std::optional<Expect::FinalLeader> decode_leader(const yaml::Node& node, std::st
 }
 
 // {20s: n4, 30s: none}. The keys are times, so they are read here and not by Fields.
-void decode_leader_at(const yaml::Node& map, std::vector<Expect::LeaderAt>& out, Context& context) {
-  if (!map.map())
-    return context.problems.add(
-        map, "leader_at: expected times and leaders, as in {20s: n4, 30s: none}, not " + kind_in_words(map));
-  for (std::size_t i = 0; i < map.keys.size(); ++i) {
-    const yaml::Node& key = map.keys[i];
-    if (key.text.starts_with("x-")) continue;
-    const auto at = read(key, "leader_at", parse_duration, context.problems);
-    const auto leader = at ? decode_leader(map.items[i], "leader_at", context) : std::nullopt;
-    if (!leader) continue;
-    const auto same = [&](const Expect::LeaderAt& other) { return other.at == *at; };
-    if (const Duration end = context.scenario.duration; *at > end)
-      context.problems.add(key, "leader_at: " + show(*at) + " is after the end; duration is " + show(end));
-    if (std::any_of(out.begin(), out.end(), same))
-      context.problems.add(key, "leader_at: " + show(*at) + " is here twice; keep one");
-    out.push_back({*at, *leader});
-  }
-  std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.at < b.at; });
-}
-
 // A record cannot appear more often than `at_most` and at least as often as `at_least`.
 void check_counts(const Fields& fields, const Expect& expect, Problems& problems) {
   for (const auto& [kind, most] : expect.at_most)
@@ -101,6 +81,23 @@ std::vector<std::uint32_t> decode_events(const yaml::Node& list, const std::stri
 
 }  // namespace
 
+std::map<Duration, const yaml::Node*> decode_timed_values(const yaml::Node& map, const std::string& key,
+                                                          const std::string& form, Context& context) {
+  if (!map.map()) context.problems.add(map, key + ": expected times and " + form + ", not " + kind_in_words(map));
+  std::map<Duration, const yaml::Node*> values;
+  for (std::size_t i = 0; i < map.keys.size(); ++i) {
+    const yaml::Node& time = map.keys[i];
+    if (time.text.starts_with("x-")) continue;
+    const auto at = read(time, key, parse_duration, context.problems);
+    if (!at) continue;
+    if (const Duration end = context.scenario.duration; *at > end)
+      context.problems.add(time, key + ": " + show(*at) + " is after the end; duration is " + show(end));
+    if (values.contains(*at)) context.problems.add(time, key + ": " + show(*at) + " is here twice; keep one");
+    values.emplace(*at, &map.items[i]);
+  }
+  return values;
+}
+
 void KeyReader::read(std::string_view key, Words& out, format::Rules) const {
   if (const yaml::Node* list = fields_.list(key))
     for (const yaml::Node& item : list->items) decode_invariant(item, key, out, context_);
@@ -111,7 +108,11 @@ void KeyReader::read(std::string_view key, std::optional<Expect::FinalLeader>& o
 }
 
 void KeyReader::read(std::string_view key, std::vector<Expect::LeaderAt>& out, format::LeaderTimes) const {
-  if (const yaml::Node* node = fields_.find(key)) decode_leader_at(*node, out, context_);
+  const yaml::Node* map = fields_.find(key);
+  if (map == nullptr) return;
+  for (const auto& [at, value] :
+       decode_timed_values(*map, std::string{key}, "leaders, as in {20s: n4, 30s: none}", context_))
+    if (const auto leader = decode_leader(*value, key, context_)) out.push_back({at, *leader});
 }
 
 void KeyReader::read(std::string_view key, Expect::Counts& out, format::Counts counts) const {

@@ -148,6 +148,13 @@ void decode_program(const yaml::Node& node, Context& context) {
                                    std::to_string(nodes) + " nodes; give one for each, or a single one for all");
 }
 
+void KeyReader::read(std::string_view key, std::vector<RateChange>& out, format::RateTimes) const {
+  const yaml::Node* map = fields_.find(key);
+  if (map == nullptr) return;
+  for (const auto& [at, value] : decode_timed_values(*map, std::string{key}, "rates, as in {5s: 200/s}", context_))
+    if (const auto interval = sim::read(*value, key, parse_interval, context_.problems)) out.push_back({at, *interval});
+}
+
 void decode_test(Fields& fields, Context& context) {
   TestLoad load;
   load.stop = kNoStop;

@@ -89,6 +89,7 @@ struct Delay {};        // 5ms, 1ms..10ms or a distribution
 struct Rules {};        // a list of invariants, or of rules of the test
 struct Leader {};       // a name, highest, any or none
 struct LeaderTimes {};  // such a leader for each of some times
+struct RateTimes {};    // a rate for each of some times
 struct Events {};       // a list of the names of events
 struct MessageCounts {};  // a number for each of some types of message
 // A number for each of some kinds of record.

@@ -37,6 +37,7 @@ inline constexpr auto test_keys = [](auto&& load, auto&& key) {
       About{"Clients test the programs that the nodes run. The tests are Maelstrom's workloads, and total-order."}
           .always());
   key("rate", load.interval, kRate, {"Operations of all clients together.", "10/s"});
+  key("rate_at", load.rate_at, RateTimes{}, {"Another rate from each of these times on.", "{5s: 200/s, 8s: 1/s}"});
   key("start", load.start, WithinRun{}, {"When clients begin.", "2s"});
   key("stop", load.stop, WithinRun{},
       {"When they make their last request. After that the nodes have up to 10 s to recover; then the clients read once "

@@ -60,6 +60,7 @@ class KeyReader {
     const yaml::Node* node = fields_.find(key);
     if (const auto latency = node != nullptr ? decode_latency(*node, context_) : std::nullopt) out = *latency;
   }
+  void read(std::string_view key, std::vector<RateChange>& out, format::RateTimes) const;  // in decode_programs.cpp
   // In decode_expect.cpp.
   void read(std::string_view key, Words& out, format::Rules) const;
   void read(std::string_view key, std::optional<Expect::FinalLeader>& out, format::Leader) const;
@@ -88,6 +89,10 @@ class KeyReader {
   Allowed nodes_;
   std::string_view skipped_;
 };
+
+// The values of a map whose keys are times within the run, by time. `form`: "leaders, as in {20s: n4}".
+std::map<Duration, const yaml::Node*> decode_timed_values(const yaml::Node& map, const std::string& key,
+                                                          const std::string& form, Context& context);
 
 // When a load ends: `duration - settle`, unless `stop` is given. REQUIRES: `stop` was kNoStop before the keys were
 // read.

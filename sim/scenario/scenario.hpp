@@ -262,6 +262,12 @@ struct ThreadSwitches {
   friend bool operator==(const ThreadSwitches&, const ThreadSwitches&) = default;
 };
 
+// From this time on, the clients of a test have another rate.
+struct RateChange {
+  Duration at, interval;
+  friend bool operator==(const RateChange&, const RateChange&) = default;
+};
+
 // The nodes are programs of others, and clients test them by Maelstrom's protocol (tools/maelstrom). Names are
 // Maelstrom's, too.
 struct TestLoad {
@@ -284,6 +290,7 @@ struct TestLoad {
   Duration ready_by{};             // searches strike no earlier; no file says it: see probe_programs()
   bool no_program_seed = false;    // the file says `program_seed: 0`, so searches add none
   bool in_process = false;         // the programs are shared objects; set with `launcher`
+  std::vector<RateChange> rate_at{};  // by time
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were

@@ -170,13 +170,20 @@ void MaelstromClients::ask_at_random(core::Instant now, std::vector<std::size_t>
   std::erase_if(free, [&](std::size_t i) { return i == first || clients_[i].node != clients_[first].node; });
   free.resize(plan_.burst == 1 ? 0 : std::min<std::size_t>(free.size(), pace_.below(plan_.burst)));
   free.push_back(first);
+  const auto interval_at = [&](core::Instant at) {
+    return sim::interval_at(at - core::Instant{}, plan_.interval, plan_.rate_at);
+  };
+  const core::Duration interval = interval_at(now);
   next_operation_ = now;
   for (const std::size_t i : free) {
     core::Rng rng = core::Rng::stream(seed_, core::Purpose::workload, {history_.size()});
-    const auto gap = static_cast<std::int64_t>(pace_.below(2 * static_cast<std::uint64_t>(plan_.interval.ns)));
+    const auto gap = static_cast<std::int64_t>(pace_.below(2 * static_cast<std::uint64_t>(interval.ns)));
     next_operation_ = next_operation_ + core::Duration{gap};
     start_operation(now, clients_[i], generator_->next(clients_[i].number, rng), false, out);
   }
+  for (const sim::RateChange& change : plan_.rate_at)  // a higher rate begins on time
+    if (const core::Instant at = core::Instant{} + change.at; at > now && interval_at(at) < interval)
+      next_operation_ = std::min(next_operation_, at);
 }
 
 void MaelstromClients::ask_once(core::Instant now, Output& out) {

@@ -7,6 +7,7 @@
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "sim/scenario/request_rates.hpp"
 
 namespace tools {
 
@@ -41,6 +42,7 @@ struct TestPlan {
   bool lacks_cas = false;           // lin-kv: the adapter has no command for it
   // A new client takes the place of one that still waits when its node restarts, or when the final reads begin.
   bool fresh_clients = false;
+  std::vector<sim::RateChange> rate_at{};
 
   // What makes the plan unusable, as a sentence; empty: nothing.
   [[nodiscard]] std::string problem() const;

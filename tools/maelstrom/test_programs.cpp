@@ -289,6 +289,7 @@ TestPlan plan_of(const sim::Scenario& scenario) {
     PlannedRequest request{event.from, core::Instant{} + event.at, event.request};
     plan.requests.insert(std::ranges::upper_bound(plan.requests, request.at, {}, &PlannedRequest::at), request);
   }
+  plan.rate_at = test.rate_at;
   plan.lacks_cas = sim::lacks_cas(scenario);
   if (!has_clients(scenario) && !scenario.servers) {  // programs get `init` all the same
     plan.workload = "echo";

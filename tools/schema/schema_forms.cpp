@@ -62,9 +62,9 @@ Json SchemaOf::operator()(format::Rules) const {
   return array_of({{"enum", names}});
 }
 
-Json SchemaOf::operator()(format::LeaderTimes) const {
+Json SchemaOf::by_time(const Json& values) {
   return {{"type", "object"},
-          {"patternProperties", {{format::kDuration.pattern, (*this)(format::Leader{})}, {"^x-", Json::object()}}},
+          {"patternProperties", {{format::kDuration.pattern, values}, {"^x-", Json::object()}}},
           {"additionalProperties", false}};
 }
 

@@ -58,7 +58,9 @@ struct SchemaOf {
   Json operator()(sim::format::Leader) const { return (*this)(sim::format::Name{}); }
   Json operator()(sim::format::Events) const { return array_of((*this)(sim::format::Name{}), 2); }
   Json operator()(sim::format::Rules) const;
-  Json operator()(sim::format::LeaderTimes) const;
+  Json operator()(sim::format::LeaderTimes) const { return by_time((*this)(sim::format::Leader{})); }
+  Json operator()(sim::format::RateTimes) const { return by_time((*this)(sim::format::kRate)); }
+  static Json by_time(const Json& values);
   Json operator()(sim::format::Counts counts) const;
   Json operator()(sim::format::MessageCounts) const {
     return {{"type", "object"}, {"additionalProperties", (*this)(sim::format::Whole{})}};

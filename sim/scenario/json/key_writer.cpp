@@ -25,6 +25,13 @@ Json KeyWriter::json(const std::vector<sim::Expect::LeaderAt>& value, sim::forma
   return map;
 }
 
+Json KeyWriter::json(const std::vector<sim::RateChange>& value, sim::format::RateTimes) const {
+  Json map;
+  for (const auto& [at, interval] : value)
+    if (at <= scenario.duration) map[sim::show(at)] = sim::show_rate(interval);
+  return map;
+}
+
 Json KeyWriter::json(const sim::Expect::Counts& value, sim::format::Counts) const {
   Json map;
   for (const auto& [kind, count] : value) map[std::string(core::name_of(kind))] = count;

@@ -66,6 +66,7 @@ struct KeyWriter {
   Json json(const std::vector<std::string>& value, sim::format::Rules) const { return value; }
   Json json(const sim::Expect::FinalLeader& value, sim::format::Leader) const;
   Json json(const std::vector<sim::Expect::LeaderAt>& value, sim::format::LeaderTimes) const;
+  Json json(const std::vector<sim::RateChange>& value, sim::format::RateTimes) const;
   Json json(const sim::Expect::Counts& value, sim::format::Counts) const;
   Json json(const sim::Expect::MessageCounts& value, sim::format::MessageCounts) const;
   Json json(const std::vector<std::uint32_t>& value, sim::format::Events) const;
