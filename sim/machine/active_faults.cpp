@@ -28,15 +28,15 @@ void ActiveFaults::end_at(const Members& members) {
     std::erase_if(active.members, [&](Member m) { return std::binary_search(members.begin(), members.end(), m); });
 }
 
-// Calls `use` with the index of each fault in force at the member, oldest first.
+// Calls `use` with the index and the handle of each fault in force at the member, oldest first.
 void ActiveFaults::for_each_at(Member member, auto use) const {
   for (const ActiveFault& active : in_force_)
-    if (std::binary_search(active.members.begin(), active.members.end(), member)) use(active.fault);
+    if (std::binary_search(active.members.begin(), active.members.end(), member)) use(active.fault, active.handle);
 }
 
 std::int32_t ActiveFaults::drift_ppm(Member member) const {
   std::int32_t ppm = 0;
-  for_each_at(member, [&](std::uint32_t fault) {
+  for_each_at(member, [&](std::uint32_t fault, Handle) {
     const auto* clock = std::get_if<ClockFault>(&scenario_.faults[fault].action);
     if (clock != nullptr) ppm = clock->drift_ppm.value_or(ppm);
   });
@@ -46,7 +46,7 @@ std::int32_t ActiveFaults::drift_ppm(Member member) const {
 // Jumps add up.
 Duration ActiveFaults::wall_clock_ahead(Member member) const {
   Duration ahead;
-  for_each_at(member, [&](std::uint32_t fault) {
+  for_each_at(member, [&](std::uint32_t fault, Handle) {
     const auto* clock = std::get_if<ClockFault>(&scenario_.faults[fault].action);
     if (clock != nullptr) ahead = ahead + clock->step;
   });
@@ -55,7 +55,7 @@ Duration ActiveFaults::wall_clock_ahead(Member member) const {
 
 Disk::Condition ActiveFaults::disk(Member member) const {
   Disk::Condition condition;
-  for_each_at(member, [&](std::uint32_t fault) {
+  for_each_at(member, [&](std::uint32_t fault, Handle handle) {
     const auto* disk = std::get_if<DiskFault>(&scenario_.faults[fault].action);
     if (disk == nullptr) return;
     using What = DiskFault::What;
@@ -63,7 +63,7 @@ Disk::Condition ActiveFaults::disk(Member member) const {
     if (disk->what == What::torn_write) condition.on_crash = Disk::OnCrash::torn_write;
     if (disk->what == What::full || (disk->what == What::io_error && node_traits(scenario_).use_simulated_disk))
       condition.full = true;
-    if (disk->what == What::io_error) condition.failing.push_back(disk->file);
+    if (disk->what == What::io_error) condition.failing.push_back({disk->file, disk->once, handle});
     if (disk->what == What::hang) condition.hangs = true;
     if (disk->what == What::slow) condition.slow = &*slow_[fault], condition.slow_by = fault;
   });
@@ -72,7 +72,8 @@ Disk::Condition ActiveFaults::disk(Member member) const {
 
 bool ActiveFaults::lies(Member member) const {
   bool any = false;
-  for_each_at(member, [&](std::uint32_t fault) { any |= has_effect(scenario_.faults[fault].action, effect::kLie); });
+  for_each_at(member,
+              [&](std::uint32_t fault, Handle) { any |= has_effect(scenario_.faults[fault].action, effect::kLie); });
   return any;
 }
 

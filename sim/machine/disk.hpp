@@ -26,6 +26,12 @@ class Disk {
   // or it fails while the cache is being written out in order.
   enum class OnCrash : std::uint8_t { kill, lose_unsynced, torn_write };
 
+  struct SyncError {
+    std::string file;  // a pattern
+    bool once = false;
+    std::uint32_t injection = 0;  // tells it from all others
+  };
+
   // The faults in force.
   struct Condition {
     OnCrash on_crash = OnCrash::kill;
@@ -33,7 +39,7 @@ class Disk {
     bool hangs = false;                  // no sync ends
     const LatencyTable* slow = nullptr;  // latency of a sync, in place of the usual one
     std::uint32_t slow_by = 0;           // slow: index of the fault in the scenario that causes it
-    std::vector<std::string> failing{};  // patterns of the files that cannot be synced
+    std::vector<SyncError> failing{};
   };
 
   // `usual`: latency of a sync; null: none. REQUIRES: it outlives the disk, and so does what a condition refers to.
@@ -44,7 +50,7 @@ class Disk {
   [[nodiscard]] bool hangs() const { return condition_.hangs; }
   [[nodiscard]] bool full() const { return condition_.full; }
   [[nodiscard]] bool slow() const { return condition_.slow != nullptr; }
-  [[nodiscard]] const std::vector<std::string>& failing() const { return condition_.failing; }
+  [[nodiscard]] const std::vector<SyncError>& failing() const { return condition_.failing; }
   // Syncs take no time.
   [[nodiscard]] bool instant() const { return latency() == nullptr && !condition_.hangs; }
 

@@ -71,7 +71,9 @@ void check(const DiskFault& disk, const Fields& fields, Context& context) {
     context.problems.add(fields.key("file"), "'file' goes with flip_bit, cut_file or io_error; leave it out");
   if (fields.has("offset") && !has_effect(disk, effect::kOneFile))
     context.problems.add(fields.key("offset"), "'offset' goes with flip_bit or cut_file; leave it out");
-  for (const std::string key : {"file", "offset"})
+  if (fields.has("once") && disk.what != DiskFault::What::io_error)
+    context.problems.add(fields.key("once"), "'once' goes with io_error; leave it out");
+  for (const std::string key : {"file", "offset", "once"})
     if (fields.has(key) && !context.programs)
       context.problems.add(fields.key(key), key + ": built-in nodes have no files; leave it out");
   need_durable_storage(fields, context);

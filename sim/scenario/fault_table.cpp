@@ -96,7 +96,7 @@ std::span<const FaultType> fault_types() {
        .search = FaultKind::cut_file, .cost = 1},
       {.key = "disk", .variant = "io_error", .blank = DiskFault{Disk::io_error, {}}, .effects = kDisk | kFailWrites,
        .begins = "the disk of {nodes} has errors: the next write will stop the node",
-       .begins_on_files = "the disk of {nodes} has errors: syncs {values}fail", .ends = kDiskWorks,
+       .begins_on_files = "the disk of {nodes} has errors: {values}", .ends = kDiskWorks,
        .search = FaultKind::io_error, .cost = 1},
 
       {.key = "heal", .blank = HealAll{}, .effects = kHeal,

@@ -89,6 +89,7 @@ inline constexpr auto disk_fault_keys = [](auto&& disk, auto&& key) {
       {"With flip_bit or cut_file, one file is drawn from those that match; io_error strikes all of them.",
        "data/*.log", "all files"});
   key("offset", disk.offset, Whole{0}, {"With flip_bit, the byte; with cut_file, the new size.", "4096", "drawn"});
+  key("once", disk.once, Truth{}, About{"With io_error, only the next such sync of each node fails."}.sparse());
 };
 
 inline constexpr std::array kShapes{Word{"halves", Shape::halves}, Word{"one", Shape::one},

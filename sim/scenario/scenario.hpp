@@ -145,6 +145,7 @@ struct DiskFault {
   Latency latency{Latency::Shape::fixed, Duration::ms(50), {}};  // slow: how long a sync takes
   std::string file{};                                            // flip_bit, cut_file, io_error: see file_pattern.hpp
   std::optional<std::uint64_t> offset{};                         // flip_bit, cut_file; no value: it is drawn
+  bool once = false;                                             // io_error: only one sync fails at each node
 };
 // The group removes a member, dead or not: all nodes that run are told to ask for it.
 struct Remove {

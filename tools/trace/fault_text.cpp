@@ -46,8 +46,9 @@ struct ValuesText {
   }
   std::string operator()(const sim::DiskFault& disk) const {
     if (disk.what == sim::DiskFault::What::slow) return without_quotes(latency_json(disk.latency));
-    if (disk.file.empty()) return "";
-    return has_effect(disk, sim::effect::kOneFile) ? " (" + disk.file + ")" : "of " + disk.file + " ";
+    if (disk.what != sim::DiskFault::What::io_error) return disk.file.empty() ? "" : " (" + disk.file + ")";
+    const std::string files = disk.file.empty() ? "" : "of " + disk.file + " ";
+    return disk.once ? "the next sync " + files + "fails" : "syncs " + files + "fail";
   }
   std::string operator()(const sim::RunCommand& run) const { return cut(run.command, kMostValueColumns); }
   std::string operator()(const sim::InputLine& input) const { return cut(input.line, kMostValueColumns); }

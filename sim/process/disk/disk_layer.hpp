@@ -67,7 +67,7 @@ class DiskLayer {
   void change_name(const Call& call, std::string_view type, const std::string& path,
                    const std::string& moved_from = "");
 
-  [[nodiscard]] std::vector<std::string> failing_patterns(const std::string& path) const;  // "": the whole disk
+  [[nodiscard]] std::vector<sim::Disk::SyncError> errors_of(const std::string& path) const;  // "": the whole disk
   bool sync_part(const Call& call, const SyncWait& sync, const SyncWait::Part& part);      // false: it has failed
   void check_mappings(Machine& machine);
 
@@ -76,6 +76,7 @@ class DiskLayer {
   DiskRecords records_;
   core::Instant next_check_;  // of the mappings
   std::set<std::string> failed_patterns_;
+  std::set<std::uint32_t> spent_errors_;
 };
 
 }  // namespace tools::program

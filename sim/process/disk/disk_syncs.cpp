@@ -82,20 +82,25 @@ long DiskLayer::end_sync(const Call& call, const SyncWait& sync, long result) {
   return failed && call.which() != SYS_io_submit && call.which() != SYS_sync ? -EIO : result;
 }
 
-std::vector<std::string> DiskLayer::failing_patterns(const std::string& path) const {
-  std::vector<std::string> patterns = disk_.failing();
-  std::erase_if(patterns,
-                [&](const std::string& one) { return !path.empty() && !file_matches(one, records_.name_of(path)); });
-  return patterns;
+std::vector<sim::Disk::SyncError> DiskLayer::errors_of(const std::string& path) const {
+  std::vector<sim::Disk::SyncError> errors = disk_.failing();
+  std::erase_if(errors, [&](const sim::Disk::SyncError& error) {
+    return spent_errors_.contains(error.injection) ||
+           (!path.empty() && !file_matches(error.file, records_.name_of(path)));
+  });
+  return errors;
 }
 
 bool DiskLayer::sync_part(const Call& call, const SyncWait& sync, const SyncWait::Part& part) {
   Journal& own = *directory_.journal();
-  if (const std::vector<std::string> patterns = failing_patterns(part.path); !patterns.empty()) {
+  if (const auto errors = errors_of(part.path); !errors.empty()) {
     const std::optional<Loss> loss = own.fail_sync(part.inode, {part.from, part.to}, sync.until);
     if (loss) report_write_error(call.machine, part.inode);
     if (loss || part.what != SyncWait::Of::files) {
-      failed_patterns_.insert(patterns.begin(), patterns.end());
+      for (const sim::Disk::SyncError& error : errors) {
+        failed_patterns_.insert(error.file);
+        if (error.once) spent_errors_.insert(error.injection);
+      }
       records_.on_failed_sync(part.path, loss);
       return false;
     }
