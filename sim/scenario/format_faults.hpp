@@ -43,6 +43,8 @@ inline constexpr auto record_keys = [](auto&& when, auto&& key) {
           "programs: the `type` in the body of a message, request or answer.",
           "voters_changed, message, rejected"}
           .only_if(by_kind));
+  key("bytes", when.bytes, Whole{1},
+      {"Of servers: only packets with so many bytes of data count. The trace shows that size.", "48", "any"});
   key("file", when.file, Text{}, {"With call: only those for files that match this pattern count.", "data/*.log"});
   key("log", when.log, Text{},
       {"In place of `kind`: a line of output that matches this regular expression.", "installing snapshot"});

@@ -203,6 +203,7 @@ struct When {
   std::string file{};               // of a call: see file_pattern.hpp
   std::optional<Duration> after{};  // earlier records do not count
   std::string log{};                // of a log record: a pattern for its line
+  std::uint64_t bytes = 0;          // of a packet of servers: the size of its data; 0: any
 };
 using Trigger = std::variant<At, Every, When>;
 

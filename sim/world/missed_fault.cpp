@@ -13,6 +13,7 @@ std::string when_text(const When& when, const core::Config& group) {
   return after + " `" + std::string{core::name_of(when.kind)} + "` record " + std::to_string(when.nth) +
          (when.node == core::kNobody ? "" : " of " + core::name_of(group, when.node)) +
          (when.type.empty() ? "" : ", of the type " + when.type) + (when.file.empty() ? "" : ", for " + when.file) +
+         (when.bytes == 0 ? "" : ", of " + std::to_string(when.bytes) + " bytes") +
          (when.log.empty() ? "" : " like '" + when.log + "'") +
          (when.after ? ", counted from " + core::in_whole_units(*when.after) : "");
 }
