@@ -32,6 +32,7 @@ constexpr FaultEffects kSignal = 1U << 14;      // servers are asked to stop
 constexpr FaultEffects kLoseWrites = 1U << 15;  // that are not synced when the node stops
 constexpr FaultEffects kFailWrites = 1U << 16;
 constexpr FaultEffects kOneFile = 1U << 17;
+constexpr FaultEffects kDelaySyncs = 1U << 18;
 
 constexpr FaultEffects kOnMachine = kClock | kDisk | kLie;  // kept in ActiveFaults
 constexpr FaultEffects kLasting = kPause | kCloseLinks | kDegradeLinks | kOnMachine;

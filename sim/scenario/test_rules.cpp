@@ -30,7 +30,9 @@ const std::vector<InvariantRule>& test_rules() {
       {kMissedFault,
        "Each fault finds its target. Tolerate this, as drawn scenarios do, to drop the expectation `faults`."},
       {"not-repeatable", "With `run --twice`: a second run with the same seed is the same. No file can tolerate it."},
-      {"no-init-answer", "Each program answers `init` within 10 s."},
+      {"no-init-answer",
+       "Each program answers `init` within 10 s. That time begins anew after a pause of its node, a slow or hanging "
+       "disk, and for servers a partition."},
       {"no-topology-answer", "Each program answers `topology` within 10 s, if the test sends it."},
       {"not-json", "Every line on stdout is a JSON object; other output belongs on stderr."},
       {"malformed-message", "Each message has the strings `src` and `dest` and the object `body`."},

@@ -257,6 +257,9 @@ void MaelstromClients::on_timeout(core::Instant now, const OpenRequests::Request
 }
 
 void MaelstromClients::on_setup_timeout(core::Instant now, const OpenRequests::Request& request, Output& out) {
+  OpenRequests::Request extended = request;
+  extended.deadline = std::min(now, stalled_until_(request.node)) + NodeSetup::kTimeout;
+  if (extended.deadline > now) return requests_.reopen(extended);
   const std::string type = setup_.on_timeout(request.node, request.tag);
   if (type.empty()) return;  // it was for a process that has ended
   out.facts.push_back(fact_of(core::Kind::answer, request, nullptr));

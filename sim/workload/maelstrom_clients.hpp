@@ -47,6 +47,10 @@ class MaelstromClients final : public sim::Outside {
 
   // They also wait until this returns true.
   void wait_for(std::function<bool()> ready) { servers_ready_ = std::move(ready); }
+  // A node's time for `init` and `topology` counts from the instant that this returns, if that is later.
+  void allow_for(std::function<core::Instant(core::Member)> stalled_until) {
+    stalled_until_ = std::move(stalled_until);
+  }
   // The process of this node has ended.
   void on_end(core::Member node) { setup_.on_end(node); }
 
@@ -103,6 +107,7 @@ class MaelstromClients final : public sim::Outside {
   const std::uint64_t seed_;
   const HistoryChecker check_;
   std::function<bool()> servers_ready_ = [] { return true; };
+  std::function<core::Instant(core::Member)> stalled_until_ = [](core::Member) { return core::Instant{}; };
   core::Rng pace_, delays_;
   std::unique_ptr<RequestGenerator> generator_;
   Services services_;

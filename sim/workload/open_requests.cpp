@@ -4,10 +4,14 @@ namespace tools {
 
 std::int64_t OpenRequests::open(Request request) {
   request.msg_id = ++newest_[request.client];
+  reopen(request);
+  return request.msg_id;
+}
+
+void OpenRequests::reopen(const Request& request) {
   const Key key{request.client, request.msg_id};
   open_.emplace(key, request);
   deadlines_.emplace(request.deadline, key);
-  return key.second;
 }
 
 std::optional<OpenRequests::Request> OpenRequests::answer(std::uint32_t client, const Json& in_reply_to) {

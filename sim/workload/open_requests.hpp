@@ -26,6 +26,7 @@ class OpenRequests {
 
   // Returns the msg_id. Those of a client are 1, 2, ...: libraries take 0 for "none".
   std::int64_t open(Request request);
+  void reopen(const Request& request);  // one that has expired, with a new deadline
 
   // The request that is answered; it is no longer open. None: it was answered before, has expired or was never made.
   std::optional<Request> answer(std::uint32_t client, const Json& in_reply_to);

@@ -17,6 +17,7 @@
 #include "sim/process/live/live_computers.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/record/timeline.hpp"
+#include "sim/record/troubled_nodes.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/request_commands.hpp"
@@ -123,7 +124,9 @@ class TestPrograms final : public sim::Programs {
       : plan_{plan},
         has_workload_{has_clients(scenario)},
         ends_with_reads_{options.ends_with_reads},
-        check_{checker_for(scenario, plan.node_names, options.availability)} {
+        check_{checker_for(scenario, plan.node_names, options.availability)},
+        stalled_{scenario,
+                 sim::effect::kPause | sim::effect::kDelaySyncs | (scenario.servers ? sim::effect::kCloseLinks : 0)} {
     output_.on_step = [] {
       if (interrupted()) throw CutShort{};
     };
@@ -149,6 +152,8 @@ class TestPrograms final : public sim::Programs {
       return contradictions_;
     });
     clients_->wait_for([this] { return computers_->ready_at() != core::Instant::never(); });
+    parts.recorder.add_sink(stalled_);
+    clients_->allow_for([this](core::Member node) { return stalled_.periods()[node].until; });
     output_.on_end = [this](core::Member node) { clients_->on_end(node); };
   }
 
@@ -218,6 +223,7 @@ class TestPrograms final : public sim::Programs {
   bool has_workload_;
   bool ends_with_reads_;
   HistoryChecker check_;
+  sim::TroubledNodes stalled_;                 // an adapter may wait for a server that waits for its peers
   std::vector<Contradiction> contradictions_;  // that it has found
   std::optional<MaelstromClients> clients_;
   NoClients no_clients_;
