@@ -27,6 +27,14 @@ class Random {
   core::Duration span(core::Duration least, core::Duration most) {
     return ms(least.ns / 1'000'000, std::max(least, most).ns / 1'000'000);
   }
+  // The same on a logarithmic scale: each doubling is equally likely.
+  core::Duration log_span(core::Duration least, core::Duration most) {
+    least = std::max(least, core::Duration::ms(1));
+    std::uint64_t doublings = 1;
+    for (core::Duration end = least * 2; end < most; end = end * 2) ++doublings;
+    const core::Duration from = least * (std::int64_t{1} << below(doublings));
+    return span(from, std::min(from * 2, most));
+  }
   template <class T, std::size_t n>
   T pick(const std::array<T, n>& choices) {
     return choices[below(n)];

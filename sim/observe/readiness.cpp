@@ -26,6 +26,10 @@ void Readiness::on_line(core::Instant now, Member node, const std::string& line)
   if (ready_.matches(line, node)) nodes_[node].matched = now;
 }
 
+core::Instant Readiness::all_started_at() const {
+  return std::ranges::max_element(nodes_, {}, &Node::started)->started;
+}
+
 core::Instant Readiness::all_ready_at() const {
   return std::ranges::max_element(nodes_, {}, &Node::ready_at)->ready_at();
 }

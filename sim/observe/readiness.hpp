@@ -17,6 +17,7 @@ class Readiness {
 
   [[nodiscard]] bool may_begin(Member node) const { return awaited_by(node).empty(); }
   [[nodiscard]] core::Instant all_ready_at() const;  // never(): they are not
+  [[nodiscard]] core::Instant all_started_at() const;
   void end(core::Effects& out) const;
 
  private:

@@ -60,6 +60,7 @@ struct ProgramReport {
   std::vector<RuleAccount> rules{};   // likewise: of the workload, the patterns and the command
   std::vector<PrintedLine> printed;   // all, in order
   core::Instant ready_at{};           // see awaits_readiness(); never(): some node was not
+  core::Instant started_at{};         // likewise, but whatever the servers print
 };
 
 }  // namespace sim

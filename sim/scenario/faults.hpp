@@ -58,11 +58,13 @@ enum class FaultKind : std::uint8_t {
   cut_file,
   corrupt,
   rollback,
-  remove
+  remove,
+  slow,
+  hang
 };
 inline constexpr auto kFaultKindNames = std::to_array<std::string_view>(
     {"partition", "link", "pause", "clock", "crash", "terminate", "power_off", "torn_write", "full", "io_error",
-     "flip_bit", "cut_file", "corrupt", "rollback", "remove"});
+     "flip_bit", "cut_file", "corrupt", "rollback", "remove", "slow", "hang"});
 
 enum class PlayedBy : std::uint8_t { all_nodes, built_in_nodes, servers, group_members };
 

@@ -289,10 +289,11 @@ struct TestLoad {
   ThreadSwitches threads{};
   std::uint64_t program_seed = 0;  // of the random numbers that the programs draw; 0: the seed of the run
   std::string date{};              // at the start: see start_date.hpp; "": the default
-  Duration ready_by{};             // searches strike no earlier; no file says it: see probe_programs()
+  Duration ready_by{};             // most drawn faults come later; no file says it: see probe_programs()
   bool no_program_seed = false;    // the file says `program_seed: 0`, so searches add none
   bool in_process = false;         // the programs are shared objects; set with `launcher`
   std::vector<RateChange> rate_at{};  // by time
+  Duration set_up_by{};               // as `ready_by`, for all drawn faults
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were

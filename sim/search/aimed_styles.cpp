@@ -5,7 +5,7 @@
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/search/draft.hpp"
+#include "sim/search/troubles.hpp"
 
 namespace sim {
 namespace {
@@ -43,16 +43,45 @@ DiskFault disk_fault_of(Draft& draft, FaultEffects any) {
   return {std::get<DiskFault>(type_of(kind).blank).what, only(draft.any_node())};
 }
 
+// A loss of power often takes back the very call.
+void keep_power_on(Draft& draft) {
+  if (!draft.allows(FaultKind::crash)) return;
+  for (Fault& fault : draft.out.faults)
+    if (auto* stop = std::get_if<Crash>(&fault.action)) stop->power_off = false;
+}
+
+// Each node right after its own call. Every other run has the same call for all, since a group may hide one broken
+// node.
+void strike_first_calls(Draft& draft, const Troubles& troubles, std::uint64_t turn) {
+  const Moments& calls = draft.search.probe.start_calls;
+  const Trouble trouble = one_of(draft, troubles);
+  const bool same = draft.random.one_in(2);
+  When when;
+  for (Member node = 0; node < draft.nodes(); ++node) {
+    if (node == 0 || !same) {
+      const Moment& call = calls[node == 0 ? turn % calls.size() : draft.random.below(calls.size())];
+      when = call.when;
+      when.nth = 1 + draft.random.below(std::max<std::uint64_t>(1, call.count / draft.nodes()));
+    }
+    when.node = node;
+    when.after = draft.begin;
+    add_trouble(draft, trouble, struck_node(), when, draft.random.log_span(Duration::ms(20), draft.timeout));
+  }
+  if (draft.random.one_in(2)) keep_power_on(draft);
+}
+
 }  // namespace
 
 void strike(Draft& draft, When when) {
   const bool may_isolate = draft.allows(FaultKind::partition) && draft.nodes() > 1;
   when.plus = draft.short_delay();
   const Duration lasts = draft.random.span(draft.timeout, draft.timeout * 3);
-  if (draft.may_stop() && (!may_isolate || !draft.random.one_in(3)))
+  if (!allowed_of(draft, {Trouble::hanging_disk}).empty() && draft.random.one_in(8))
+    add_trouble(draft, Trouble::hanging_disk, struck_node(), when, lasts);
+  else if (draft.may_stop() && (!may_isolate || !draft.random.one_in(3)))
     draft.add_stop(when, one_or_all(draft));
   else if (draft.allows(FaultKind::pause) && (!may_isolate || draft.random.one_in(4)))
-    draft.add(when, Pause{struck_node()}, std::min(lasts, Duration::s(4)));  // a new node has 10 s to answer
+    draft.add(when, Pause{struck_node()}, lasts);
   else if (may_isolate)
     draft.add(when, Isolate{struck_node()}, lasts);
 }
@@ -80,7 +109,7 @@ void draw_stops_at_messages(Draft& draft) {
   draft.last_for(4);
   const std::vector<Member> ends = draft.shuffled_nodes();
   if (draft.allows(FaultKind::partition) && !draft.random.one_in(4))
-    draft.add(At{}, Cut{only(ends[0]), only(ends[1]), true});
+    draft.add(At{draft.out.servers ? draft.begin : Duration{}}, Cut{only(ends[0]), only(ends[1]), true});
   const Moment& message = draft.rare(draft.search.probe.messages);
   When when = rare_message(draft, message, !draft.random.one_in(4));
   for (std::int64_t left = draft.random.between(2, 4); left > 0; --left) {
@@ -128,21 +157,48 @@ void draw_stops_at_calls(Draft& draft) {
     draft.add_stop(At{at}, only(again.node), Duration::ms(20));
     draft.add_stop(again, struck_node());
   }
-  if (!draft.allows(FaultKind::crash) || !draft.random.one_in(3)) return;
-  for (Fault& fault : draft.out.faults)  // a loss of power often takes back the very call
-    if (auto* stop = std::get_if<Crash>(&fault.action)) stop->power_off = false;
+  if (draft.random.one_in(3)) keep_power_on(draft);
 }
 
-// A disk is full or fails from some call on. What that has left shows at the next start.
+// The runs go through the calls of a first start. In every fourth, some nodes have any trouble while the group forms.
+void draw_first_start(Draft& draft) {
+  using enum Trouble;
+  const Duration started = draft.begin;
+  draft.last_for(1);
+  draft.begin_at_first_start();
+  const Troubles at_calls =
+      allowed_of(draft, draft.is_supervised() ? Troubles{stop, stop, stop, full_disk, io_error} : Troubles{stop});
+  const Troubles any = usual_troubles(draft);
+  if (!at_calls.empty() && !draft.search.probe.start_calls.empty() && (draft.turn % 4 != 3 || any.empty()))
+    return strike_first_calls(draft, at_calls, draft.turn - (any.empty() ? 0 : draft.turn / 4));
+  for (std::int64_t left = draft.random.between(1, 2); left > 0 && !any.empty(); --left) {
+    const Trouble trouble = one_of(draft, any);
+    const Duration at = draft.begin + draft.random.log_span({}, started - draft.begin);
+    const Duration lasts = draft.random.log_span(draft.timeout, draft.timeout * 16);
+    add_trouble(draft, trouble, draft.some_nodes(std::max<std::size_t>(1, draft.nodes() - 1)), At{at}, lasts);
+    draft.until = std::max(draft.until, at + lasts);
+  }
+}
+
+// A disk is full or fails from some call on, or a single sync fails: the next of all, or that of the call's file. What
+// that has left shows at the next start, which may come after much more work.
 void draw_disk_errors(Draft& draft) {
   draft.last_as_given();
   DiskFault fault = disk_fault_of(draft, effect::kFailWrites);
   fault.who = struck_node();
   When when = some_occurrence(draft, draft.rare(draft.search.probe.calls));
-  const Duration lasts = draft.random.span(Duration::ms(10), draft.timeout * 2);
+  const bool stops_late = draft.random.one_in(2);
+  Duration lasts = draft.random.span(Duration::ms(10), draft.timeout * 2);
+  if (fault.what == DiskFault::What::io_error && !draft.random.one_in(3)) {
+    fault.once = true;
+    if (fault.file.empty() && draft.random.one_in(2)) fault.file = when.file;
+    if (stops_late) lasts = draft.until - draft.begin;
+  }
   draft.add(when, fault, lasts);
+  if (!draft.may_stop()) return;
+  if (stops_late) return draft.add_stop(At{draft.until}, everybody());  // the calm starts them on sound disks
   when.plus = lasts + draft.random.span({}, draft.timeout * 2);
-  if (draft.may_stop()) draft.add_stop(when, one_or_all(draft));
+  draft.add_stop(when, one_or_all(draft));
 }
 
 // At one node only, since more may be too much for a right group. Files that are written often are struck most.

@@ -21,6 +21,29 @@ bool Draft::has_fixed_load() const {
   return !has_clients(given) || !given.events.empty() || std::ranges::any_of(given.faults, is_use, &Fault::action);
 }
 
+bool may_disturb_first_start(const ProgramSearch& search) {
+  const auto may_form_group = [&](const Fault& fault) {
+    const auto* at = std::get_if<At>(&fault.trigger);
+    if (!is_use(fault.action) || std::holds_alternative<Every>(fault.trigger)) return false;
+    if (at == nullptr) return true;
+    const bool repeats_at_restart = at->at == Duration{} && std::holds_alternative<InputLine>(fault.action);
+    return !repeats_at_restart && (!has_clients(search.given) || at->at <= search.probe.serves_by + Duration::s(1));
+  };
+  return std::ranges::none_of(search.given.faults, may_form_group);
+}
+
+bool Draft::is_supervised() const {
+  return out.servers && out.servers->restart_after;
+}
+
+// A setup must take as long as in the probe.
+void Draft::begin_at_first_start() {
+  begin = search.probe.set_up_by;
+  if (begin == Duration{}) return;
+  out.disk_latency = search.given.disk_latency;
+  out.test->no_program_seed = search.given.test->program_seed == 0;
+}
+
 void Draft::last_for(std::int64_t timeouts) {
   if (has_fixed_load()) return last_as_given();
   until = begin + random.span(timeout * timeouts, timeout * timeouts * 3 / 2);

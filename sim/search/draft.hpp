@@ -22,6 +22,9 @@ inline Target only(Member member) {
 // Of all nodes. No value: none may be stopped.
 std::optional<Crash> gentlest_stop(const FaultKinds& kinds);
 
+// Not if the file's commands may be what forms the group: nobody would repeat them.
+bool may_disturb_first_start(const ProgramSearch& search);
+
 struct Draft {
   const ProgramSearch& search;
   Random random;
@@ -36,6 +39,9 @@ struct Draft {
   // The file says when each request is made, so the faults must fall there.
   [[nodiscard]] bool has_fixed_load() const;
 
+  [[nodiscard]] bool is_supervised() const;  // servers that end are started again
+
+  void begin_at_first_start();           // REQUIRES: may_disturb_first_start()
   void last_for(std::int64_t timeouts);  // sets `until`
   void last_as_given();
   void add(Trigger trigger, Action action, std::optional<Duration> lasts = {}) {
@@ -56,6 +62,10 @@ struct Draft {
 // The styles; search.cpp says when each can be used.
 void draw_variation(Draft& draft);
 void draw_chain(Draft& draft);
+void draw_overlaps(Draft& draft);
+void draw_absence(Draft& draft);
+void draw_flood(Draft& draft);
+void draw_first_start(Draft& draft);
 void draw_pauses(Draft& draft);
 void draw_operations(Draft& draft);
 void draw_chase(Draft& draft);
@@ -70,6 +80,8 @@ void draw_bridge(Draft& draft);
 void draw_rotation(Draft& draft);
 void draw_pursuit(Draft& draft);
 
+// Requests cost most of a server's run, so there are fewer while no fault begins or ends.
+void thin_load(Draft& draft);
 // Stops, isolates or pauses the node of that record.
 void strike(Draft& draft, When when);
 // After the faults, one node gets the best chance to lead, so that the last reads show what it has.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 
@@ -21,6 +22,7 @@ std::vector<FaultKind> kinds_with(const FaultKinds& kinds, FaultEffects any) {
 FaultKinds kinds_allowed_by(const Scenario& scenario) {
   using enum FaultKind;
   FaultKinds kinds{partition, link, pause, clock};
+  if (node_traits(scenario).make_calls) kinds.insert({slow, hang});
   for (const Fault& fault : scenario.faults)
     if (const auto kind = type_of(fault.action).search) kinds.insert(*kind);
   if (can_lose_writes(scenario)) kinds.insert({crash, power_off});

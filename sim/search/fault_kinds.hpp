@@ -12,7 +12,7 @@ using FaultKinds = std::set<FaultKind>;
 std::optional<FaultKind> fault_kind_named(std::string_view name);
 std::vector<FaultKind> kinds_with(const FaultKinds& kinds, FaultEffects any);
 
-// Those of the network, pauses, clocks, and all that the scenario has.
+// Those of the network, pauses, clocks, slow disks, and all that the scenario has.
 FaultKinds kinds_allowed_by(const Scenario& scenario);
 
 // A sentence on those that are not drawn, though they could be; "": there are none.

@@ -38,7 +38,8 @@ class LateLinks {
                      .nth = 1 + (i * std::max<std::uint64_t>(1, rare_.count / 4)),
                      .plus = plus,
                      .type = rare_.when.type,
-                     .after = draft_.out.servers ? std::optional{start()} : std::nullopt});
+                     .after = draft_.out.servers ? std::optional{start()} : std::nullopt,
+                     .bytes = rare_.when.bytes});
     return all;
   }
 
@@ -50,7 +51,10 @@ class LateLinks {
   }
 
   void restart(const Trigger& trigger, const Target& who) {
-    if (draft_.may_stop()) draft_.add_stop(trigger, who, Duration::us(100));
+    constexpr int kMostOfServers = 4;  // their starts are slow
+    if (!draft_.may_stop() || (draft_.out.servers && restarts_ == kMostOfServers)) return;
+    ++restarts_;
+    draft_.add_stop(trigger, who, Duration::us(100));
   }
   void restart_soon(Duration after, Member node) { restart(At{after + draft_.between(hop, hop * 3)}, only(node)); }
 
@@ -61,6 +65,7 @@ class LateLinks {
   Draft& draft_;
   const Moment& rare_;
   LinkFault all_;
+  int restarts_ = 0;
 };
 
 constexpr Duration kAfterSend = Duration::us(20);
@@ -89,12 +94,14 @@ void write_and_restart(Draft& draft, LateLinks& links, const std::vector<Duratio
 
 }  // namespace
 
-// No partition, but much loss, and a few very late messages.
+// No partition, but much loss, and a few very late messages. A stream would only stall with so much of either.
 void draw_race(Draft& draft) {
   Random& random = draft.random;
   draft.last_for(12);
-  LateLinks links{draft, draft.timeout / 100, random.pick(std::array{40, 300}),
-                  random.pick(std::array{100'000U, 200'000U, 300'000U})};
+  const auto is_stream = [&](const Moment& message) { return draft.out.servers && message.when.type == "TCP"; };
+  const std::uint32_t milder = std::ranges::any_of(draft.search.probe.messages, is_stream) ? 4 : 1;
+  LateLinks links{draft, draft.timeout / 100, random.pick(std::array{40U, 300U}) / milder,
+                  random.pick(std::array{100'000U, 200'000U, 300'000U}) / milder};
   const std::size_t size = random.one_in(2) ? 3 : 5;
   const bool restarts = random.one_in(2);
   for (const Duration at : links.times(20)) {
@@ -146,7 +153,7 @@ void draw_rotation(Draft& draft) {
 
 // A node also falls silent shortly after each rare message.
 void draw_pursuit(Draft& draft) {
-  draft.last_for(24);
+  draft.last_for(draft.out.servers ? 12 : 24);
   LateLinks links{draft, draft.timeout / 50, 3};
   silence_in_turn(draft, links, draft.timeout * 5 / 2);
   for (When when : links.rare_messages(draft.random.one_in(2) ? core::Kind::send : core::Kind::recv, 40)) {

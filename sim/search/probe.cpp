@@ -6,6 +6,7 @@
 #include "sim/check/outages.hpp"
 #include "sim/hunt/failure.hpp"
 #include "sim/hunt/shrink_edit.hpp"
+#include "sim/record/packet_size.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/servers.hpp"
@@ -27,7 +28,7 @@ class MomentCounter {
  public:
   void add(When when, std::uint64_t count = 1) {
     constexpr std::size_t kMost = 300;
-    const std::string key = when.type + '\n' + when.file + when.log;
+    const std::string key = when.type + '\n' + when.file + when.log + '\n' + std::to_string(when.bytes);
     if (all_.size() < kMost || all_.contains(key))
       all_.try_emplace(key, Moment{std::move(when)}).first->second.count += count;
   }
@@ -47,7 +48,11 @@ class MomentCounter {
 class ProbeReader final : public core::RecordSink {
  public:
   ProbeReader(const Scenario& scenario, Duration isolation, Duration restart)
-      : has_clients_{has_clients(scenario)}, isolation_{isolation}, restart_{restart} {}
+      : has_clients_{has_clients(scenario)},
+        has_packets_{node_traits(scenario).use_sockets},
+        stop_{scenario.test->stop},
+        isolation_{isolation},
+        restart_{restart} {}
 
   void on(const core::Record& record) override {
     const Duration now = record.at - core::Instant{};
@@ -58,22 +63,45 @@ class ProbeReader final : public core::RecordSink {
     if (record.kind == Kind::log && under_load && now < restart_)
       if (const std::string pattern = line_pattern(record.more->text); !pattern.empty())
         lines_.add({.kind = Kind::log, .plus = {}, .log = pattern});
-    if (record.kind == Kind::call && under_load)
-      (now < restart_ ? calls_ : recovery_calls_)
-          .add({.kind = Kind::call, .plus = {}, .type = record.more->detail, .file = file_pattern(record.more->file)});
+    if (record.kind == Kind::call) on_call(*record.more, now, under_load);
+    if (under_load && now < stop_) ++load_[record.kind];
   }
 
-  Probe result() {
+  Probe result(Duration set_up_by) {
+    MomentCounter start_calls;
+    for (const auto& [at, call] : early_calls_)
+      if (at >= set_up_by) start_calls.add(call);
+    const Duration served = served_.value_or(Duration{});
     return {.timeout = timeout(),
-            .serves_by = served_.value_or(Duration{}),
-            .messages = messages_.rarest_first(),
+            .serves_by = served,
+            .messages = messages(),
             .answers = answers_.rarest_first(),
             .lines = lines_.rarest_first(),
             .calls = calls_.rarest_first(),
-            .recovery_calls = recovery_calls_.rarest_first()};
+            .recovery_calls = recovery_calls_.rarest_first(),
+            .start_calls = start_calls.rarest_first(),
+            .set_up_by = set_up_by,
+            .sends_per_second = load_[Kind::send] / std::max<std::int64_t>(1, (stop_ - served).ns / Duration::s(1).ns),
+            .work_per_request = (load_[Kind::send] + load_[Kind::call]) / (1 + load_[Kind::request])};
   }
 
  private:
+  void on_call(const core::Details& call, Duration now, bool under_load) {
+    const When when{.kind = Kind::call, .plus = {}, .type = call.detail, .file = file_pattern(call.file)};
+    if (under_load) return (now < restart_ ? calls_ : recovery_calls_).add(when);
+    early_calls_.emplace_back(now, when);
+  }
+
+  // A size that has hardly recurred is no kind of message.
+  [[nodiscard]] Moments messages() const {
+    MomentCounter kinds;
+    for (auto [when, count] : messages_.rarest_first()) {
+      if (count < 2) when.bytes = 0;
+      kinds.add(when, count);
+    }
+    return kinds.rarest_first();
+  }
+
   void on_answer(const std::string& type, Duration now) {
     if (!served_) served_ = now;
     if (type != "error" && type != "read_ok" && type != "poll_ok")
@@ -83,7 +111,10 @@ class ProbeReader final : public core::RecordSink {
   void on_message(const core::Record& record, Duration now) {
     constexpr Duration kReaction = Duration::ms(20);
     if (record.more != nullptr && record.more->fact.find("\"repeated\":true") != std::string::npos) return;  // by TCP
-    messages_.add({.kind = Kind::recv, .plus = {}, .type = std::string{type_of_message(record)}},
+    messages_.add({.kind = Kind::recv,
+                   .plus = {},
+                   .type = std::string{type_of_message(record)},
+                   .bytes = has_packets_ ? packet_size(record) : 0},
                   record.kind == Kind::recv ? 1 : 0);
     const Duration silence = now - std::exchange(talked_.try_emplace(record.node, now).first->second, now);
     if (now > isolation_ && silence > kReaction) silences_.push_back(silence);
@@ -100,8 +131,10 @@ class ProbeReader final : public core::RecordSink {
     return std::clamp(kStep * ((median + kStep / 2).ns / kStep.ns), kStep * 2, kLongestTimeout);
   }
 
-  bool has_clients_;
-  Duration isolation_, restart_;
+  bool has_clients_, has_packets_;
+  Duration stop_, isolation_, restart_;
+  std::map<Kind, std::int64_t> load_;  // records
+  std::vector<std::pair<Duration, When>> early_calls_;
   std::optional<Duration> served_;
   std::map<Member, Duration> talked_;
   std::vector<Duration> silences_;
@@ -164,6 +197,13 @@ Scenario fair_run(ProbePlan plan, const Failure& failure, const Scenario& given,
 
 }  // namespace
 
+bool Probe::saw_syncs() const {
+  const auto has_sync = [](const Moments& moments) {
+    return std::ranges::any_of(moments, [](const Moment& call) { return call.when.type == "sync"; });
+  };
+  return has_sync(calls) || has_sync(recovery_calls) || has_sync(start_calls);
+}
+
 std::string line_pattern(std::string_view line) {
   constexpr int kMostWords = 8;
   std::string pattern;
@@ -212,7 +252,9 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   Outcome outcome;
   const std::optional<Failure> found =
       try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
-  Probe probe = reader.result();
+  const bool was_set_up =
+      given.servers && has_setup(*given.servers) && outcome.programs.started_at != core::Instant::never();
+  Probe probe = reader.result(was_set_up ? Duration::ms(outcome.programs.started_at.ns / 1'000'000) : Duration{});
   if (found && found->signature != kRunaway && !failure_is(found->signature, failure::kOmission))
     probe.finding = {*found, fair_run(plan, *found, given, kinds)};
   if (outcome.programs.ready_at != core::Instant::never())

@@ -25,12 +25,18 @@ struct Probe {
   Duration timeout = Duration::s(1);
   Duration ready_by{};                // see TestLoad
   Duration serves_by{};               // of servers: they are ready, and have answered a request
-  Moments messages{};                 // that arrived, by type
+  Moments messages{};                 // that arrived, by type; packets also by size
   Moments answers{};                  // that acknowledge a change
   Moments lines{};                    // by their words
   Moments calls{}, recovery_calls{};  // that change the disk, by type and file: under load, and after a restart
+  Moments start_calls{};              // likewise, of the first start
+  Duration set_up_by{};               // see TestLoad
+  std::int64_t sends_per_second = 0;  // under load
+  std::int64_t work_per_request = 0;  // messages and calls under load, for each request
   std::string warning{};              // why `timeout` may be too short, or empty
   std::optional<ProbeFinding> finding{};
+
+  [[nodiscard]] bool saw_syncs() const;
 };
 
 // Runs the load without faults. When no request is open, it isolates the leader, if that is observed, to time a

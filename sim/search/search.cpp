@@ -10,6 +10,7 @@
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/request_rates.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/search/draft.hpp"
 
@@ -18,9 +19,9 @@ namespace {
 
 // What a style needs of the search.
 using Need = unsigned;
-constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kDatagrams = 32, kElections = 64,
+constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kFirstStart = 32, kRandomLoad = 64,
                kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096,
-               kPauses = 8192, kTimedFaults = 16384;
+               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768;
 
 struct Style {
   const char* name;
@@ -32,43 +33,52 @@ struct Style {
 
 constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 3, 3},
                              Style{"answers", draw_stops_at_answers, kStops | kAnswers, 1, 1},
-                             Style{"calls", draw_stops_at_calls, kStops | kCalls, 1, 2},
-                             Style{"variation", draw_variation, kFile, 2, 2},
+                             Style{"calls", draw_stops_at_calls, kStops | kCalls, 1, 3},
+                             Style{"variation", draw_variation, kFile, 2, 1},
                              Style{"rotation", draw_rotation, kCuts | kBadLinks | kMessages, 2, 1, true},
-                             Style{"bridge", draw_bridge, kCuts | kBadLinks | kDatagrams, 4, 1, true},
-                             Style{"race", draw_race, kBadLinks | kDatagrams, 3, 1, true},
-                             Style{"chase", draw_chase, kCuts | kElections, 2, 1},
-                             Style{"pursuit", draw_pursuit, kCuts | kBadLinks | kDatagrams, 1, 0, true},
-                             Style{"messages", draw_stops_at_messages, kStops | kDatagrams, 2, 0},
+                             Style{"bridge", draw_bridge, kCuts | kBadLinks | kMessages, 4, 1, true},
+                             Style{"race", draw_race, kBadLinks | kMessages, 3, 1, true},
+                             Style{"chase", draw_chase, kCuts | kMessages, 2, 1},
+                             Style{"pursuit", draw_pursuit, kCuts | kBadLinks | kMessages, 1, 1, true},
+                             Style{"messages", draw_stops_at_messages, kStops | kMessages, 2, 1},
                              Style{"lines", draw_faults_at_lines, kLines | kTimedFaults, 1, 2},
-                             Style{"pauses", draw_pauses, kPauses | kMessages | kAnswers, 1, 1},
-                             Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 3, 3},
-                             Style{"damage", draw_damage, kDamage, 3, 4},
-                             Style{"operations", draw_operations, kOperator, 0, 4}};
+                             Style{"pauses", draw_pauses, kStalls, 1, 2},
+                             Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 3, 4},
+                             Style{"damage", draw_damage, kDamage, 3, 6},
+                             Style{"operations", draw_operations, kOperator, 0, 6},
+                             Style{"start", draw_first_start, kFirstStart, 2, 4},
+                             Style{"overlaps", draw_overlaps, kTimedFaults, 2, 3},
+                             Style{"absence", draw_absence, kAbsences, 1, 1, true},
+                             Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true}};
 
 unsigned needs_met(const ProgramSearch& search) {
   const Scenario& given = search.given;
   const Probe& probe = search.probe;
-  const auto allows = [&](FaultEffects any) { return !kinds_with(search.kinds, any).empty(); };
-  constexpr FaultEffects kAtAnyTime =
-      effect::kCloseLinks | effect::kDegradeLinks | effect::kPause | effect::kClock | effect::kStop;
-  const auto is_datagram = [&](const Moment& one) { return !node_traits(given).use_sockets || one.when.type == "UDP"; };
+  const auto allows = [&](FaultEffects any) {
+    return std::ranges::any_of(kinds_with(search.kinds, any),
+                               [&](FaultKind kind) { return can_have_effect(kind, search); });
+  };
+  const bool has_timed_faults = allows(effect::kCloseLinks | effect::kDegradeLinks | effect::kPause | effect::kClock |
+                                       effect::kStop | effect::kDelaySyncs);
+  const bool may_fail_start = given.servers && given.servers->restart_after && allows(effect::kFailWrites);
   const bool talk = !probe.messages.empty();
-  const std::map<Need, bool> facts{{kFile, !given.file.empty()},
-                                   {kCuts, search.kinds.contains(FaultKind::partition)},
-                                   {kBadLinks, search.kinds.contains(FaultKind::link)},
-                                   {kStops, gentlest_stop(search.kinds).has_value()},
-                                   {kPauses, search.kinds.contains(FaultKind::pause)},
-                                   {kTimedFaults, allows(kAtAnyTime)},
-                                   {kMessages, talk},
-                                   {kDatagrams, std::ranges::any_of(probe.messages, is_datagram)},
-                                   {kElections, talk && (!node_traits(given).use_sockets || observes_leaders(given))},
-                                   {kAnswers, !probe.answers.empty()},
-                                   {kLines, !probe.lines.empty()},
-                                   {kCalls, !probe.calls.empty()},
-                                   {kDiskErrors, allows(effect::kFailWrites)},
-                                   {kDamage, allows(effect::kDamage)},
-                                   {kOperator, any_fault(given, effect::kUse | effect::kRemove)}};
+  const std::map<Need, bool> facts{
+      {kFile, !given.file.empty()},
+      {kCuts, search.kinds.contains(FaultKind::partition)},
+      {kBadLinks, search.kinds.contains(FaultKind::link)},
+      {kStops, gentlest_stop(search.kinds).has_value()},
+      {kStalls, allows(effect::kDelaySyncs) || (allows(effect::kPause) && talk && !probe.answers.empty())},
+      {kTimedFaults, has_timed_faults},
+      {kMessages, talk},
+      {kFirstStart, may_disturb_first_start(search) && (has_timed_faults || may_fail_start)},
+      {kRandomLoad, has_clients(given) && given.events.empty()},
+      {kAbsences, allows(effect::kCloseLinks | effect::kPause | effect::kStop | effect::kDelaySyncs)},
+      {kAnswers, !probe.answers.empty()},
+      {kLines, !probe.lines.empty()},
+      {kCalls, !probe.calls.empty()},
+      {kDiskErrors, allows(effect::kFailWrites)},
+      {kDamage, allows(effect::kDamage)},
+      {kOperator, any_fault(given, effect::kUse | effect::kRemove)}};
   unsigned met = 0;
   for (const auto& [need, holds] : facts) met |= holds ? need : 0U;
   return met;
@@ -76,7 +86,7 @@ unsigned needs_met(const ProgramSearch& search) {
 
 // Each style comes once before any comes again.
 std::vector<const Style*> round_of(const ProgramSearch& search) {
-  constexpr int kMostRuns = 4;
+  constexpr int kMostRuns = 6;
   const unsigned met = needs_met(search);
   std::vector<const Style*> round;
   for (int pass = 0; pass < kMostRuns; ++pass)
@@ -109,6 +119,9 @@ void begin_draft(Draft& draft, const Style& style) {
     out.disk_latency = {Latency::Shape::uniform, Duration::ms(1), random.ms(2, 10)};
   if (draft.allows(FaultKind::torn_write) && random.one_in(2))
     draft.add(At{}, DiskFault{DiskFault::What::torn_write, everybody()});
+  else if (draft.allows(FaultKind::power_off) && draft.allows(FaultKind::crash) && node_traits(out).make_calls &&
+           random.one_in(8))
+    draft.add(At{}, DiskFault{DiskFault::What::lose_unsynced, everybody()});
 }
 
 // Only what is judged at the end needs time there.
@@ -125,7 +138,14 @@ void end_draft(Draft& draft) {
                              out.expect.leader_within || draft.has_fixed_load() || !out.expect.command.empty();
   const Duration rest = given.file.empty() ? out.expect.settle : given.duration - given.test->stop;
   out.duration = out.test->stop + (judged_at_end ? rest : Duration::s(1));
-  if (has_clients(out) && out.events.empty()) draw_races(draft.random, *out.test);
+  for (auto& [kind, most] : out.expect.at_most)
+    most *= static_cast<std::uint64_t>(std::max<std::int64_t>(1, busy_time(out).ns / busy_time(given).ns));
+  if (!has_clients(out) || !out.events.empty()) return;
+  TestLoad& test = *out.test;
+  draw_races(draft.random, test);
+  if (test.concurrency == 0 && test.burst > 1)
+    test.concurrency = test.burst * static_cast<std::uint32_t>(draft.nodes());
+  if (out.servers && test.rate_at.empty() && !draft.has_fixed_load() && !draft.random.one_in(8)) thin_load(draft);
 }
 
 }  // namespace
@@ -134,6 +154,15 @@ std::vector<core::MemberInfo> numbered_from_zero(std::size_t count) {
   std::vector<core::MemberInfo> members = plain_members(count);
   for (std::size_t i = 0; i < count; ++i) members[i].name = "n" + std::to_string(i);
   return members;
+}
+
+bool can_have_effect(FaultKind kind, const ProgramSearch& search) {
+  if (type_of(kind).has(effect::kDelaySyncs)) return search.probe.saw_syncs();
+  return search.given.group.size() > 1 || !type_of(kind).has(effect::kCloseLinks | effect::kDegradeLinks);
+}
+
+Duration busy_time(const Scenario& scenario) {
+  return std::max(scenario.duration, scenario.test->interval * expected_requests(*scenario.test));
 }
 
 std::string styles_of(const ProgramSearch& search) {

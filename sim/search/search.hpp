@@ -18,6 +18,11 @@ struct ProgramSearch {
 Scenario draw_run(const ProgramSearch& search, std::uint64_t seed);
 std::string styles_of(const ProgramSearch& search);  // those that it can use
 
+// A single node has no links, and a disk that nobody syncs cannot be slow.
+bool can_have_effect(FaultKind kind, const ProgramSearch& search);
+// The duration, or after a flood the time that all requests would take at the usual rate.
+Duration busy_time(const Scenario& scenario);
+
 // The scenario with one more fault. With its own seed, it runs as before up to that record, which is of a node.
 Scenario strike_at(const ProgramSearch& search, Scenario scenario, const RecordPlace& place, std::uint64_t seed);
 

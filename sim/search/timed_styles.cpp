@@ -5,41 +5,10 @@
 #include "sim/hunt/swarm_parts.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/search/draft.hpp"
+#include "sim/search/troubles.hpp"
 
 namespace sim {
 namespace {
-
-constexpr Duration kLongestPause = Duration::s(8);  // a node that has just started has 10 s to answer
-
-// Servers have answered before the first fault, so their pauses need no limit unless the run restarts one.
-// REQUIRES: no stop is drawn later.
-Duration longest_pause(const Draft& draft) {
-  const Scenario& run = draft.out;
-  const bool may_be_starting =
-      !run.servers || run.servers->restart_after || any_fault(run, effect::kStop | effect::kRemove);
-  return may_be_starting ? kLongestPause : Duration::forever();
-}
-
-enum class Trouble : std::uint8_t { isolate, partition, cut, link, pause, drift, step, stop };
-using Troubles = std::vector<Trouble>;
-
-Troubles allowed_of(const Draft& draft, Troubles troubles) {
-  using enum FaultKind;
-  constexpr std::array kKinds{partition, partition, partition, link, pause, clock, clock};
-  std::erase_if(troubles, [&](Trouble one) {
-    if (one == Trouble::stop) return !draft.may_stop();
-    const FaultKind kind = kKinds[static_cast<std::size_t>(one)];
-    return !draft.allows(kind) || (draft.nodes() < 2 && type_of(kind).has(effect::kCloseLinks | effect::kDegradeLinks));
-  });
-  return troubles;
-}
-
-Troubles usual_troubles(const Draft& draft) {
-  using enum Trouble;
-  return allowed_of(
-      draft, {isolate, isolate, isolate, partition, partition, cut, link, pause, drift, step, stop, stop, stop, stop});
-}
 
 // Each run has only a few kinds.
 Troubles draw_mix(Draft& draft) {
@@ -56,43 +25,42 @@ Troubles draw_mix(Draft& draft) {
   return mix.empty() ? usual_troubles(draft) : mix;
 }
 
-Action draw_link_fault(Draft& draft, Trouble trouble) {
-  constexpr std::array kShapes{Shape::halves, Shape::one, Shape::bridge, Shape::ring};
-  Random& random = draft.random;
-  if (trouble == Trouble::partition)
-    return ShapedPartition{kShapes[random.below(draft.nodes() < 3 ? 2 : kShapes.size())]};
-  const std::vector<Member> ends = draft.shuffled_nodes();
-  if (trouble == Trouble::cut) return Cut{only(ends[0]), only(ends[1]), random.one_in(2)};
-  LinkPatch patch;
-  if (random.one_in(2)) patch.latency = draw_latency(random, Duration::ms(800));
-  if (!patch.latency || random.one_in(2)) patch.loss_ppm = 100'000 + random.ppm(800'000);
-  return LinkFault{only(ends[0]), only(ends[1]), patch, random.one_in(2)};
-}
-
-void add_trouble(Draft& draft, Trouble trouble, const Target& who, Duration at, Duration lasts) {
-  switch (trouble) {
-    case Trouble::isolate:
-      return draft.add(At{at}, Isolate{who}, lasts);
-    case Trouble::pause:
-      return draft.add(At{at}, Pause{who}, std::min(lasts, draft.may_stop() ? kLongestPause : longest_pause(draft)));
-    case Trouble::drift:
-      return draft.add(At{at}, ClockFault{who, static_cast<std::int32_t>(draft.random.between(-50'000, 50'000)), {}},
-                       lasts);
-    case Trouble::step:
-      return draft.add(At{at}, ClockFault{who, {}, draft.random.ms(-5'000, 5'000)}, lasts);
-    case Trouble::stop:
-      return draft.add_stop(At{at}, who, lasts);
-    default:
-      return draft.add(At{at}, draw_link_fault(draft, trouble), lasts);
-  }
-}
-
+// It is over at the end of that time, even without a calm.
 void add_any_trouble(Draft& draft, Duration at, Duration lasts) {
-  const Troubles troubles = usual_troubles(draft);
+  Troubles troubles = usual_troubles(draft);
+  std::erase(troubles, Trouble::rolling_restart);
   if (troubles.empty()) return;
-  const Trouble trouble = troubles[draft.random.below(troubles.size())];
-  add_trouble(draft, trouble, trouble == Trouble::stop && draft.random.one_in(3) ? everybody() : draft.minority(), at,
-              lasts);
+  const Trouble trouble = one_of(draft, troubles);
+  add_trouble(draft, trouble, trouble == Trouble::stop && draft.random.one_in(3) ? everybody() : draft.minority(),
+              At{at}, lasts);
+}
+
+// One to three kinds. A server may refuse to start on a failing disk, so that needs `restart_after`.
+Troubles draw_overlapping_mix(Draft& draft, bool at_start) {
+  using enum Trouble;
+  Troubles mix;
+  const Troubles usual = usual_troubles(draft);
+  const Troubles errors = allowed_of(draft, {full_disk, io_error});
+  for (std::int64_t left = draft.random.between(1, 3); left > 0 && !usual.empty(); --left)
+    mix.push_back(one_of(draft, usual));
+  const bool starts = at_start || std::ranges::count(mix, stop) > 0 || std::ranges::count(mix, rolling_restart) > 0;
+  if (!errors.empty() && (!starts || draft.is_supervised()) && draft.random.one_in(2))
+    mix.push_back(one_of(draft, errors));
+  return mix;
+}
+
+// `times`: when faults begin here and at other nodes too.
+void draw_timeline(Draft& draft, Trouble trouble, const Target& who, std::vector<Duration> times) {
+  for (std::int64_t left = draft.random.between(times.empty() ? 1 : 0, 2); left > 0; --left)
+    times.push_back(draft.random.span(draft.begin, draft.until));
+  std::ranges::sort(times);
+  Duration free{};
+  for (const Duration at : times) {
+    if (at < free) continue;
+    const Duration lasts = draft.random.log_span(draft.timeout / 8, draft.timeout * 16);
+    add_trouble(draft, trouble, who, At{at}, lasts);
+    free = at + lasts + Duration::ms(10);
+  }
 }
 
 // On a slow network messages overtake each other, a few come when all has changed, and several nodes time out before
@@ -151,13 +119,13 @@ void draw_chain(Draft& draft) {
   const Troubles mix = draw_mix(draft);
   Target last;
   for (Duration at = draft.begin + draft.random.span({}, draft.timeout); at < draft.until && !mix.empty();) {
-    const Trouble trouble = mix[draft.random.below(mix.size())];
+    const Trouble trouble = one_of(draft, mix);
     const Duration lasts =
         std::min(draft.random.span(draft.timeout * 9 / 10, draft.timeout * (of_servers ? 3 : 2)), draft.until - at);
     Target who = draft.minority();
     while (draft.nodes() > 1 && !last.empty() && who[0].who == Atom::Who::member && who[0].member == last[0].member)
       who = draft.minority();
-    add_trouble(draft, trouble, who, at, lasts);
+    add_trouble(draft, trouble, who, At{at}, lasts);
     last = who;
     if (trouble == Trouble::pause) at = at + Duration::ms(50);  // else it might never run between two pauses
     at = at + (trouble == Trouble::drift || trouble == Trouble::step ? lasts / 4 + Duration::ms(1) : lasts);
@@ -167,22 +135,43 @@ void draw_chain(Draft& draft) {
   if (of_servers && draft.random.one_in(2)) favour(draft, draft.any_node());
 }
 
+// Each node, and the leader, has a timeline of its own for each kind of fault. So faults overlap, and nodes that fail
+// together return in any order.
+void draw_overlaps(Draft& draft) {
+  draft.last_for(10);
+  const bool at_start = draft.turn % 4 == 3 && may_disturb_first_start(draft.search);
+  if (at_start) draft.begin_at_first_start();
+  for (const Trouble trouble : draw_overlapping_mix(draft, at_start)) {
+    std::vector<Duration> together(draft.random.below(3));
+    for (Duration& at : together) at = draft.random.span(draft.begin, draft.until);
+    if (trouble == Trouble::rolling_restart || trouble == Trouble::partition) {  // these strike all nodes
+      draw_timeline(draft, trouble, draft.minority(), {});
+      continue;
+    }
+    for (Member node = 0; node < draft.nodes(); ++node) draw_timeline(draft, trouble, only(node), together);
+    if (observes_leaders(draft.out)) draw_timeline(draft, trouble, current_leader(), {});
+  }
+}
+
 // A node sleeps until the others have gone on without it. It wakes to waiting requests, often before it hears of that.
 // An adapter may take one request at a time, and then spends that moment on those that have expired. So every other run
-// of servers keeps that backlog short.
+// of servers keeps that backlog short. Beside a disk that hangs or is slow, only some threads sleep.
 void draw_pauses(Draft& draft) {
   draft.last_for(10);
   TestLoad& test = *draft.out.test;
-  const bool short_backlog = draft.out.servers && draft.turn % 2 == 0;
+  using enum Trouble;
+  const Troubles stalls = allowed_of(draft, {hanging_disk, pause, slow_disk, pause, hanging_disk});
+  const Trouble stall = stalls[draft.turn % stalls.size()];
+  const bool short_backlog = stall == pause && draft.out.servers && draft.turn % 2 == 0;
   const Duration shortest = short_backlog ? draft.timeout : draft.timeout * 2;
   if (!short_backlog) test.concurrency = std::max(test.concurrency, static_cast<std::uint32_t>(draft.nodes()) * 8);
-  const bool cuts = draft.allows(FaultKind::partition) && draft.random.one_in(2);
+  const bool cuts = stall == pause && !allowed_of(draft, {isolate}).empty() && draft.random.one_in(2);
   std::size_t node = draft.any_node();
   for (Duration at = draft.begin + draft.timeout; at < draft.until; node = (node + 1) % draft.nodes()) {
     const Target who = observes_leaders(draft.out) ? current_leader() : only(static_cast<Member>(node));
-    const Duration lasts = std::min(draft.random.span(shortest, shortest * 2), longest_pause(draft));
+    const Duration lasts = draft.random.log_span(shortest, shortest * (stall == pause ? 2 : 8));
     if (cuts) draft.add(At{at}, Isolate{who}, lasts + draft.timeout / 2);
-    draft.add(At{at}, Pause{who}, lasts);
+    add_trouble(draft, stall, who, At{at}, lasts);
     at = at + lasts + draft.timeout;
   }
 }
@@ -222,7 +211,7 @@ void favour(Draft& draft, Member node) {
     if (restarts) {  // its timer runs out first
       draft.add(At{at}, Crash{only(one), stop->power_off}, one == node ? Duration::ms(20) : draft.timeout);
     } else if (one != node && draft.allows(FaultKind::pause)) {
-      const Duration lasts = std::min(draft.timeout * 5 / 2, longest_pause(draft));
+      const Duration lasts = draft.timeout * 5 / 2;
       draft.add(At{at}, Pause{only(one)}, lasts);
       at = at + lasts + draft.timeout / 2;
     }

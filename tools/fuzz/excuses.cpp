@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/pattern_rules.hpp"
@@ -48,12 +49,28 @@ bool passes_without_trouble(const sim::Scenario& scenario, std::uint64_t seed) {
   return only_follower_is_unmatched(outcome) && !failure_of(tolerating_unmatched(calm), outcome);
 }
 
+bool never_served(const sim::Scenario& scenario, const sim::ProgramReport& report) {
+  const auto has_succeeded = [](const sim::OperationStats::Count& count) { return count.ok > 0; };
+  return report.ready_at == core::Instant::never() || (has_clients(scenario) && scenario.events.empty() &&
+                                                       std::ranges::none_of(report.operations.counts, has_succeeded));
+}
+
+// The start was slower than in the probe, so a fault has come before the moment that it was drawn for.
+bool struck_too_early(const sim::Scenario& scenario, const sim::ProgramReport& report) {
+  const core::Duration trouble = first_trouble(scenario);
+  const auto precedes = [&](core::Duration expected, core::Instant actual) {
+    return expected > core::Duration{} && trouble >= expected && core::Instant{} + trouble < actual;
+  };
+  return precedes(scenario.test->ready_by, report.ready_at) || precedes(scenario.test->set_up_by, report.started_at);
+}
+
 // If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
 // about the programs. Nor does it if that is for the seed: a short test may have no write that could succeed.
 bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
-  const core::Duration trouble = first_trouble(scenario);
-  const bool too_early = trouble >= scenario.test->ready_by && core::Instant{} + trouble < outcome.programs.ready_at;
+  const bool too_early = struck_too_early(scenario, outcome.programs);
+  if (!too_early && never_served(scenario, outcome.programs) && missing_time_to_start(scenario) <= core::Duration{})
+    return false;
   const auto is = [&](unsigned trait) { return sim::failure_is(run.failure->signature, trait); };
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
   const bool unreachable =
@@ -80,11 +97,23 @@ bool blame_missing_leader(const sim::Outcome& outcome, FuzzRun& run) {
 
 }  // namespace
 
+// The bound is that of `no-recovery`, besides the time of a usual start.
+core::Duration missing_time_to_start(const sim::Scenario& scenario) {
+  using core::Duration;
+  const sim::TestLoad& test = *scenario.test;
+  const Duration calm = sim::time_of_calm(scenario);
+  const Duration needed = std::max({scenario.expect.settle, Duration::s(15), test.interval * 20}) +
+                          std::min(calm, Duration::s(120)) + test.ready_by;
+  return std::max(calm, test.start) + needed - test.stop;
+}
+
 void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun& run) {
   excuse_missing_follower(outcome, run);
   if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run)) return;
   run.warnings.insert(kTooFewAnswers);
   run.notes = {{kTooFewAnswers, 1}};
+  if (never_served(scenario, outcome.programs))
+    run.recovery_needs = std::max(run.recovery_needs, missing_time_to_start(scenario));
   std::swap(run.failure, run.excused);
 }
 

@@ -12,4 +12,8 @@ void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outco
 // With too many runs like this one, the search would pass without having tested what the file asks for.
 bool is_excused_too_often(const FuzzRun& run, const CampaignStats& stats);
 
+// How much longer the run must go on after its faults, so that a group that has never served is to blame for that.
+// Zero or less: it is long enough.
+core::Duration missing_time_to_start(const sim::Scenario& scenario);
+
 }  // namespace tools

@@ -8,6 +8,7 @@
 #include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/text/json.hpp"
+#include "tools/fuzz/excuses.hpp"
 
 namespace tools {
 namespace {
@@ -44,6 +45,12 @@ void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::
 }  // namespace
 
 bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
+  const auto has_time_to_start = [](const sim::Scenario& one) {
+    return one.events.empty() && missing_time_to_start(one) <= core::Duration{};
+  };
+  if (sim::failure_is(signature, sim::failure::kMayBeUntested) && has_time_to_start(given) &&
+      !has_time_to_start(smaller))
+    return false;
   if (!node_traits(given).are_observed || !sim::failure_is(signature, sim::failure::kOmission)) return true;
   if (sim::failure_is(signature, sim::failure::kNeedsWholeRun) && smaller.duration < given.duration) return false;
   return std::ranges::all_of(given.faults, [&](const sim::Fault& use) {

@@ -48,6 +48,7 @@ sim::ProgramSearch plan_search(const sim::Scenario& given, const FuzzOptions& op
   search.probe = probe_programs(given, search.kinds);
   if (!search.probe.warning.empty()) warnings.insert(search.probe.warning);
   search.given.test->ready_by = search.probe.ready_by;
+  search.given.test->set_up_by = search.probe.set_up_by;
   std::cerr << "faults are scaled to a timeout of " << sim::show(search.probe.timeout) << '\n'
             << "styles: " << styles_of(search) << '\n';
   return search;

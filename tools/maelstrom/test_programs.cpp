@@ -16,6 +16,7 @@
 #include "sim/process/debug/breakpoint.hpp"
 #include "sim/process/live/live_computers.hpp"
 #include "sim/process/virtual_process.hpp"
+#include "sim/record/recorder.hpp"
 #include "sim/record/timeline.hpp"
 #include "sim/record/troubled_nodes.hpp"
 #include "sim/scenario/faults.hpp"
@@ -194,7 +195,8 @@ class TestPrograms final : public sim::Programs {
             .notes = std::move(notes_),
             .rules = std::move(rules_),
             .printed = std::move(output_.printed),
-            .ready_at = computers_->ready_at()};
+            .ready_at = computers_->ready_at(),
+            .started_at = computers_->started_at()};
   }
 
  private:

@@ -176,6 +176,7 @@ class ServerComputers final : public Computers {
     return rules;
   }
   [[nodiscard]] core::Instant ready_at() const override { return site_.readiness.all_ready_at(); }
+  [[nodiscard]] core::Instant started_at() const override { return site_.readiness.all_started_at(); }
   NodeFiles files_of(core::Member member) override {
     if (!computers_.contains(member)) return {};
     program::NodeDirectory& directory = computers_.at(member).directory();

@@ -35,6 +35,7 @@ class Computers : public sim::Hardware {
   virtual std::vector<std::string> end() { return {}; }
   [[nodiscard]] virtual std::vector<sim::RuleAccount> accounts() const { return {}; }  // of the patterns
   [[nodiscard]] virtual core::Instant ready_at() const { return {}; }                  // see sim::Readiness
+  [[nodiscard]] virtual core::Instant started_at() const { return {}; }                // likewise
 
   struct NodeFiles {
     std::filesystem::path directory;
