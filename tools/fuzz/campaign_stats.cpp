@@ -54,6 +54,7 @@ void CampaignStats::add(const FuzzRun& run) {
   add_counts(records, run.records);
   add_counts(tested, run.tested);
   add_counts(notes, run.notes);
+  add_counts(reached, run.reached);
   for (const FirstHit& hit : run.first_hits) features.insert(hit.feature);
   warnings.insert(run.warnings.begin(), run.warnings.end());
   if (!run.failure) return;
@@ -77,6 +78,7 @@ void CampaignStats::add(const CampaignStats& other) {
   add_counts(records, other.records);
   add_counts(tested, other.tested);
   add_counts(notes, other.notes);
+  add_counts(reached, other.reached);
   features.add(other.features);
   warnings.insert(other.warnings.begin(), other.warnings.end());
   for (const auto& [signature, more] : other.failures) {
@@ -99,7 +101,7 @@ Json CampaignStats::json() const {
   return {{"runs", runs},         {"done_twice", repeated},        {"settled", settled},         {"halted", halted},
           {"events", events},     {"simulated_ns", simulated.ns},  {"faults", faults},           {"records", records},
           {"warnings", warnings}, {"failures", std::move(failed)}, {"features", features.hex()}, {"tested", tested},
-          {"notes", notes},       {"ended_early", ended_early}};
+          {"notes", notes},       {"ended_early", ended_early},    {"reached", reached}};
 }
 
 CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
@@ -115,6 +117,7 @@ CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
   if (json.contains("warnings")) json.at("warnings").get_to(out.warnings);  // not in shards of version 1
   json.value("tested", Json::object()).get_to(out.tested);                  // nor in all of version 2
   json.value("notes", Json::object()).get_to(out.notes);
+  json.value("reached", Json::object()).get_to(out.reached);
   out.ended_early = json.value("ended_early", std::uint64_t{0});
   for (const auto& [signature, same] : json.at("failures").items()) out.failures.emplace(signature, failures_of(same));
   out.features = Features::from_hex(json.at("features").get<std::string>());

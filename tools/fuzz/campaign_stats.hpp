@@ -39,6 +39,7 @@ class CampaignStats {
   core::Duration simulated;
   Counts faults, records;
   Counts tested, notes;  // runs, by rule and by topic
+  Counts reached;        // runs; see reach.hpp
   Features features;
   std::set<std::string> warnings;                // see FuzzRun
   std::map<std::string, FailureGroup> failures;  // by signature

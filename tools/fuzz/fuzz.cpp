@@ -24,6 +24,7 @@
 #include "tools/fuzz/excuses.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
 #include "tools/fuzz/learner.hpp"
+#include "tools/fuzz/reach.hpp"
 #include "tools/fuzz/saved_failures.hpp"
 #include "tools/fuzz/search_plan.hpp"
 #include "tools/fuzz/shard_files.hpp"
@@ -35,6 +36,7 @@ namespace tools {
 namespace {
 
 constexpr std::uint64_t kNoEnd = 1'000'000'000;  // runs, when only the time is limited
+constexpr std::uint64_t kRepeatedRun = 6;        // of programs: it shows whether they are deterministic
 
 ExitCode exit_code(const CampaignStats& stats, bool complete) {
   if (!complete) return ExitCode::interrupted;
@@ -163,8 +165,9 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
     Drawn drawn = learner ? learner->draw(seed) : draw(seed);
     drawn.shared_starts = !options.fresh_starts;
-    if (!plan.test) return run_drawn(std::move(drawn), seed, place == 0);
-    return place == 0 ? tests.run_first(drawn, seed, *base) : tests.run(drawn, seed, false);
+    if (!plan.test) return run_drawn(std::move(drawn), seed);
+    const bool twice = place + 1 == std::min(kRepeatedRun, plan.runs.value_or(kNoEnd));
+    return place == 0 ? tests.run_first(drawn, seed, *base) : tests.run(drawn, seed, twice);
   };
   work.use = [&](FuzzRun run) {
     if (run.excused && is_excused_too_often(run, stats)) run.failure = run.excused;
@@ -250,6 +253,7 @@ ExitCode fuzz(const FuzzOptions& options) {
       stats.warnings.insert(sim::untested(list_text(dropped) + " of `expect`, since variations have other faults"));
   std::optional<sim::ProgramSearch> search;
   if (base != nullptr) search = plan_search(*base, options, stats.warnings);
+  if (search && plan.test && !plan.shuffle) stats.reached = aims_of(*search);
   SearchTime time{options.time};
   run_all(plan, shard, options, search ? &*search : nullptr, time, stats);
   shrink_saved(plan, {options.out, options.program, options.threads, time.deadline()}, stats);

@@ -5,6 +5,7 @@
 #include "sim/check/names.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
+#include "tools/fuzz/reach.hpp"
 #include "tools/jobs/repeat_command.hpp"
 #include "tools/report/sometimes.hpp"
 
@@ -115,6 +116,8 @@ std::string fuzz_text(const Campaign& campaign, const Style& style, bool details
   for (const std::string& warning : stats.warnings)
     if (!stats.notes.contains(warning) && topics.insert(sim::topic_of(warning)).second)
       out += style.yellow(inert_text(warning)) + "\n";
+  if (const std::string missing = not_reached(stats.reached); !missing.empty() && stats.failures.empty())
+    out += style.yellow(missing) + "\n";
   for (const auto& [note, runs] : stats.notes) out += style.yellow(note) + " (" + sim::counted(runs, "run") + ")\n";
   if (!campaign.complete) out += "interrupted; what was done until then is above\n";
   const std::uint64_t in_vain = stats.notes.contains(kTooFewAnswers) ? stats.notes.at(kTooFewAnswers) : 0;
@@ -144,6 +147,7 @@ Json fuzz_json(const Campaign& campaign) {
             {"failures", std::move(failures)},
             {"tested", stats.tested},
             {"notes", stats.notes}};
+  if (campaign.plan.test) json["reached"] = stats.reached;
   if (!campaign.complete) json["interrupted"] = true;
   return json;
 }

@@ -6,11 +6,13 @@
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format_faults.hpp"
+#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/world/send_limit.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/fuzz/excuses.hpp"
 #include "tools/fuzz/program_coverage.hpp"
+#include "tools/fuzz/reach.hpp"
 #include "tools/maelstrom/other_model.hpp"
 
 namespace tools {
@@ -68,7 +70,6 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
 
 void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   run.simulated = outcome.end - core::Instant{};
-  run.recovery_needs = outcome.judgement.recovery_needs;
   run.events = outcome.events;
   run.halted = outcome.judgement.halted;
   run.settled = outcome.judgement.settled_at_end && !run.halted;
@@ -105,21 +106,23 @@ Drawn draw_plain(const sim::ProgramSearch* search, std::uint64_t seed) {
   return drawn;
 }
 
-std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
+std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
   FuzzRun run;
   run.seed = seed;
   run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn.scenario));
   const std::shared_ptr<const sim::Scenario> as_drawn = run.scenario;
   const sim::Scenario& scenario = *as_drawn;
   const bool of_processes = sim::node_traits(scenario).are_processes;
-  run.repeated = of_processes ? first : is_repeated(seed);
+  run.repeated = of_processes ? twice : is_repeated(seed);
   Coverage coverage(scenario.group.size());
   ProgramCoverage of_programs(scenario.group.size());
   FaultCounter faults(scenario);
   InterruptSink interrupt;
   const bool have_roles = sim::node_traits(scenario).have_roles;
-  core::RecordSink* const sinks[] = {have_roles ? static_cast<core::RecordSink*>(&coverage) : &of_programs, &faults,
-                                     &interrupt};
+  Reach reach{scenario};
+  using Sinks = std::vector<core::RecordSink*>;
+  const Sinks sinks =
+      have_roles ? Sinks{&coverage, &faults, &interrupt} : Sinks{&of_programs, &reach, &faults, &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
   sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from, drawn.shared_starts};
   sim::Outcome outcome;
@@ -134,16 +137,20 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
+    run.recovery_needs = outcome.judgement.recovery_needs;
     excuse_if_untested(scenario, outcome, run);
-    if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
+    const bool is_final = run.failure && !(drawn.may_be_lengthened &&
+                                           sim::failure_is(run.failure->signature, sim::failure::kMayNeedTime));
+    if (is_final && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
       compare(scenario, shortcuts, outcome, run);
-    if (run.failure && outcome.count(core::Kind::loss) > 0)
+    if (is_final && outcome.count(core::Kind::loss) > 0)
       if (const auto advice = advice_on_model(scenario, scenario.seed)) run.failure->detail += "\n  " + *advice;
   } catch (const CutShort&) {
     return std::nullopt;
   }
   add_figures(outcome, run);
   run.faults = std::move(faults.counts);
+  run.reached = reach.reached();
   run.first_hits = have_roles ? coverage.take() : of_programs.take();
   return run;
 }

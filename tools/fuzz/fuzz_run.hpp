@@ -22,6 +22,7 @@ struct Drawn {
   sim::Scenario scenario;
   core::Duration ends_at_rest_from = core::Duration::forever();  // see sim::Shortcuts
   bool shared_starts = false;                                    // likewise
+  bool may_be_lengthened = false;  // then a failure that more time may cure is not confirmed
 };
 
 struct FuzzRun {
@@ -41,6 +42,7 @@ struct FuzzRun {
   Counts records;          // records by kind
   Counts tested;           // by rule: 1 if it has judged anything, else 0
   Counts notes;            // of what was not tested: 1 for each topic
+  Counts reached;          // see reach.hpp
   std::vector<FirstHit> first_hits;
   std::set<std::string> warnings;  // what could not be repeated or simulated of programs, each a sentence
 };
@@ -62,8 +64,8 @@ core::Duration earliest_end(const sim::Scenario& scenario);
 // expectations for the time after a calm.
 Drawn draw_plain(const sim::ProgramSearch* search, std::uint64_t seed);
 
-// Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only the `first` of
-// the campaign. nullopt: interrupted by Ctrl-C.
-std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool first = false);
+// Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only if asked
+// to. nullopt: interrupted by Ctrl-C.
+std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice = false);
 
 }  // namespace tools

@@ -45,16 +45,22 @@ double message_rate_of(const sim::Scenario& scenario, bool shared_starts) {
   return static_cast<double>(half.sent) / pair_seconds(scenario, end - core::Instant{});
 }
 
+// The clients only have to see whether the nodes serve by then.
 Drawn lengthened(Drawn drawn, core::Duration by) {
-  drawn.scenario.test->stop = drawn.scenario.test->stop + by;
+  constexpr core::Duration kThinLoad = core::Duration::ms(250);
+  sim::TestLoad& test = *drawn.scenario.test;
+  std::erase_if(test.rate_at, [&](const sim::RateChange& change) { return change.at >= test.stop; });
+  if (has_clients(drawn.scenario) && drawn.scenario.events.empty() && test.interval < kThinLoad)
+    test.rate_at.push_back({test.stop, kThinLoad});
+  test.stop = test.stop + by;
   drawn.scenario.duration = drawn.scenario.duration + by;
   return drawn;
 }
 
-// Something is missing at the end. Retries that back off, as those of TCP, may stay silent for as long as the faults
-// have lasted.
-bool may_need_time(const sim::Scenario& scenario, const sim::Failure& failure) {
-  return node_traits(scenario).use_sockets && sim::failure_is(failure.signature, sim::failure::kMayNeedTime);
+// Retries that back off, as those of TCP, may stay silent for as long as the faults
+// have lasted. Programs get more time only after a long absence or a flood.
+bool may_need_time(const sim::Scenario& scenario) {
+  return node_traits(scenario).use_sockets || !scenario.test->rate_at.empty();
 }
 
 // Whether all is delivered shows only after a long idle end, so two of three runs of programs are judged without it.
@@ -78,17 +84,19 @@ std::uint64_t TestRuns::limit_for(const Drawn& drawn, Siblings siblings) {
     const double a = rate_of(1), b = rate_of(2);
     usual_rate_ = a == b ? a : std::clamp(rate_of(3), std::min(a, b), std::max(a, b));  // the median
   }
-  const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(drawn.scenario, drawn.scenario.duration);
-  return std::max(sim::kLeastSendLimit, static_cast<std::uint64_t>(most));
+  const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(drawn.scenario, busy_time(drawn.scenario));
+  const auto minutes = static_cast<std::uint64_t>(busy_time(drawn.scenario).ns / core::Duration::s(60).ns);
+  return std::max(sim::kLeastSendLimit * std::max<std::uint64_t>(1, minutes), static_cast<std::uint64_t>(most));
 }
 
 // Few runs reach the least limit, so the siblings are measured only then.
-std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint64_t seed, bool first) try {
+std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice) try {
   const auto of_sends = [](const auto& bound) { return bound.first == core::Kind::send; };
-  if (std::ranges::any_of(drawn.scenario.expect.at_most, of_sends)) return run_drawn(drawn, seed, first);
+  if (std::ranges::any_of(drawn.scenario.expect.at_most, of_sends)) return run_drawn(drawn, seed, twice);
   const auto within = [&](std::uint64_t most) {
-    return run_drawn({with_send_limit(drawn.scenario, most), drawn.ends_at_rest_from, drawn.shared_starts}, seed,
-                     first);
+    Drawn limited = drawn;
+    limited.scenario = with_send_limit(drawn.scenario, most);
+    return run_drawn(std::move(limited), seed, twice);
   };
   const std::uint64_t limit = limit_for(drawn, Siblings::if_measured);
   std::optional<FuzzRun> run = within(limit);
@@ -105,29 +113,32 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
   return std::nullopt;
 }
 
-std::optional<FuzzRun> TestRuns::run_long_enough(const Drawn& drawn, std::uint64_t seed, bool first) {
+std::optional<FuzzRun> TestRuns::run_long_enough(Drawn drawn, std::uint64_t seed, bool twice) {
   constexpr core::Duration kTimeouts = core::Duration::s(16);  // of the requests before and after the outage
+  drawn.may_be_lengthened = may_need_time(drawn.scenario);
   const std::optional<Drawn> brief = without_idle_end(drawn, seed);
-  std::optional<FuzzRun> run = run_within_limit(brief.value_or(drawn), seed, first);
-  if (brief && run && run->failure) run = run_within_limit(drawn, seed, first);
+  std::optional<FuzzRun> run = run_within_limit(brief.value_or(drawn), seed, twice);
+  if (brief && run && run->failure) run = run_within_limit(drawn, seed, twice);
   if (run && !run->failure && run->recovery_needs > core::Duration{} && drawn.scenario.events.empty())
-    run = run_within_limit(lengthened(drawn, run->recovery_needs + kTimeouts), seed, first);
-  if (run && run->failure && may_need_time(drawn.scenario, *run->failure)) {
+    run = run_within_limit(lengthened(drawn, run->recovery_needs + kTimeouts), seed, twice);
+  if (run && run->failure && drawn.may_be_lengthened &&
+      sim::failure_is(run->failure->signature, sim::failure::kMayNeedTime)) {
+    drawn.may_be_lengthened = false;
     const std::string rule = run->failure->signature;
     run = run_within_limit(
-        lengthened(drawn, run->scenario->duration - drawn.scenario.duration + drawn.scenario.test->stop), seed, first);
+        lengthened(drawn, run->scenario->duration - drawn.scenario.duration + drawn.scenario.test->stop), seed, twice);
     if (run && !run->failure)
       run->warnings.insert("slow recovery: some runs ended with " + rule + ", and passed with twice the time");
   }
   return run;
 }
 
-std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool first) {
+std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool twice) {
   drawn.shared_starts = drawn.shared_starts && drawn.scenario.test->program_seed != 0;
-  std::optional<FuzzRun> run = run_long_enough(drawn, seed, first);
+  std::optional<FuzzRun> run = run_long_enough(drawn, seed, twice);
   if (run && run->failure && !run->confirmed && drawn.shared_starts) {
     drawn.shared_starts = false;
-    run = run_long_enough(drawn, seed, first);
+    run = run_long_enough(drawn, seed, twice);
   }
   if (run) return run;
   const std::scoped_lock lock{mutex_};
@@ -136,7 +147,7 @@ std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool first
 }
 
 std::optional<FuzzRun> TestRuns::run_first(Drawn drawn, std::uint64_t seed, const sim::ProgramSearch& search) {
-  std::optional<FuzzRun> first = run(std::move(drawn), seed, true);
+  std::optional<FuzzRun> first = run(std::move(drawn), seed, false);
   if (!first || first->failure || !search.probe.finding) return first;
   auto [failure, scenario] = *search.probe.finding;
   scenario.test->ready_by = search.probe.ready_by;

@@ -16,7 +16,7 @@ class TestRuns {
   explicit TestRuns(std::function<sim::Scenario(std::uint64_t)> sibling) : sibling_{std::move(sibling)} {}
 
   // As run_drawn(). A run fails only if it does so with fresh starts.
-  std::optional<FuzzRun> run(Drawn drawn, std::uint64_t seed, bool first);
+  std::optional<FuzzRun> run(Drawn drawn, std::uint64_t seed, bool twice);
 
   // The first run of a search. If it passes and the probe has failed, the repetition of that failure takes its place.
   std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, const sim::ProgramSearch& search);
@@ -27,8 +27,8 @@ class TestRuns {
  private:
   enum class Siblings : bool { if_measured, measure };
 
-  std::optional<FuzzRun> run_long_enough(const Drawn& drawn, std::uint64_t seed, bool first);
-  std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool first);
+  std::optional<FuzzRun> run_long_enough(Drawn drawn, std::uint64_t seed, bool twice);
+  std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice);
   std::uint64_t limit_for(const Drawn& drawn, Siblings siblings);
 
   std::function<sim::Scenario(std::uint64_t)> sibling_;
