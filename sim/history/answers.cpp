@@ -57,6 +57,9 @@ std::string value_problem(const sim::RequestForm& expected, const Json& request,
       return unless(is_list(value), "a list");
     case Form::offsets:
       return unless(value.is_object() && all_of_json(value, is_integer), "an object with an integer for each key");
+    case Form::balances:
+      return unless(value.is_structured() && all_of_json(value, is_integer),
+                    "a list or an object with an integer for each account");
     case Form::messages:
       return unless(value.is_object() && all_of_json(value, is_message_list),
                     "an object with a list of [offset, message] for each key");

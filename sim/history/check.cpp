@@ -28,6 +28,10 @@ void check_model(sim::DataModel model, const History& history, const HistoryRule
       return check_list_append(history, options, found);
     case sim::DataModel::txn_registers:
       return check_rw_register(history, options, found);
+    case sim::DataModel::locks:
+      return check_mutex(history, options, found);
+    case sim::DataModel::accounts:
+      return check_bank(history, options, found);
     case sim::DataModel::events:  // judged by the records of the run: sim/workload/ordered_events.hpp
     case sim::DataModel::none:
       return;
@@ -51,7 +55,7 @@ bool is_workload(std::string_view name) {
 }
 
 std::vector<Contradiction> check_history(const std::string& workload, const History& history,
-                                         const HistoryRules& options) {
+                                         const HistoryRules& options, std::set<std::string>* notes) {
   const sim::TestWorkload& tested = sim::workload_named(workload);
   if (!is_workload(workload)) return {{std::string{kNotDecided}, "not decided: unknown workload " + workload, {}}};
   Contradictions found{options};
@@ -62,11 +66,12 @@ std::vector<Contradiction> check_history(const std::string& workload, const Hist
     check_model(tested.model, without_answers(history, malformed), options, found);
   }
   std::vector<Contradiction> all = found.take();
+  if (all.empty() && notes != nullptr) notes->insert(found.notes().begin(), found.notes().end());
   if (!all.empty() || options.further_models.empty() || !tested.has_transactions()) return all;
   HistoryRules next = options;
   next.model = next.further_models.back();
   next.further_models.pop_back();
-  return check_history(workload, history, next);
+  return check_history(workload, history, next, notes);
 }
 
 }  // namespace tools

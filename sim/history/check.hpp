@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,8 @@ struct HistoryRules {
   bool timed = true;                   // false: a time is the number of an entry, in nanoseconds
   Json initial{};                      // lin-kv: the value of each key at first; null: it has none
   bool fresh_reads = false;            // counters: each read has all adds that were acknowledged before it
+  std::optional<std::int64_t> total{};  // bank: of all balances; nothing: as in the first read
+  bool negative_balances = false;       // bank: they are allowed
 
   // `names`: with commas between them. REQUIRES: one is known.
   void set_models(std::string_view names) {
@@ -39,8 +42,9 @@ constexpr std::string_view kNotDecided = "not-decided";
 bool is_workload(std::string_view name);
 
 // Of each rule at most a few contradictions; the last one says how many more there are. Empty: the history is valid.
+// Then `notes` gets what the checker could not test.
 // REQUIRES: is_workload(workload). An operation that was answered with an error is not `ok`.
 std::vector<Contradiction> check_history(const std::string& workload, const History& history,
-                                         const HistoryRules& options);
+                                         const HistoryRules& options, std::set<std::string>* notes = nullptr);
 
 }  // namespace tools

@@ -16,5 +16,7 @@ void check_lin_kv(const History& history, const HistoryRules& options, Contradic
 void check_kafka(const History& history, const HistoryRules& options, Contradictions& found);
 void check_list_append(const History& history, const HistoryRules& options, Contradictions& found);
 void check_rw_register(const History& history, const HistoryRules& options, Contradictions& found);
+void check_mutex(const History& history, const HistoryRules& options, Contradictions& found);
+void check_bank(const History& history, const HistoryRules& options, Contradictions& found);
 
 }  // namespace tools

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/verdict.hpp"
+
 namespace tools {
 
 void Contradictions::add(const std::string& rule, std::string detail, std::vector<std::size_t> operations) {
@@ -14,6 +16,10 @@ void Contradictions::add(const std::string& rule, std::string detail, std::vecto
 
 void Contradictions::add_not_decided(const std::string& why) {
   add(std::string{kNotDecided}, "not decided: " + why, {});
+}
+
+void Contradictions::add_untested(const std::string& what) {
+  notes_.push_back(sim::untested(what));
 }
 
 std::vector<Contradiction> Contradictions::take() {

@@ -19,6 +19,9 @@ class Contradictions {
 
   void add(const std::string& rule, std::string detail, std::vector<std::size_t> operations);
   void add_not_decided(const std::string& why);  // a clause: "no final read was answered"
+  void add_untested(const std::string& what);    // no contradiction, but a note
+  [[nodiscard]] bool empty() const { return kept_.empty(); }
+  [[nodiscard]] const std::vector<std::string>& notes() const { return notes_; }
   [[nodiscard]] std::vector<Contradiction> take();
 
   [[nodiscard]] std::string node(const Operation& operation) const;  // that was asked: "n1"
@@ -29,6 +32,7 @@ class Contradictions {
 
   const HistoryRules* options_;
   std::vector<Contradiction> kept_;
+  std::vector<std::string> notes_;
   std::map<std::string, std::size_t> counts_;  // by rule
 };
 

@@ -28,8 +28,16 @@ constexpr std::array<CycleKind, 8> kCycleKinds{{{"G0", Type::write_write},
                                                 {"G-nonadjacent-realtime", Type::read_write, true, true},
                                                 {"G2-realtime", Type::read_write, false, true}}};
 
-bool is_read_write(const Dependency& dependency) {
-  return dependency.type == Type::read_write || dependency.type == Type::overlooked;
+constexpr std::size_t kLevels = kCycleKinds.size() / 2;
+
+// The kind that includes all forbidden ones.
+std::size_t widest_kind(const Forbidden& forbidden) {
+  return static_cast<std::size_t>(forbidden.level) + (forbidden.order == Forbidden::Order::none ? 0 : kLevels);
+}
+
+// From snapshot isolation on, a fractured read is a cycle like others.
+bool has_rule_for_fractured_reads(const Forbidden& forbidden) {
+  return forbidden.fractured_reads && forbidden.level < Forbidden::Level::broken_snapshots;
 }
 
 bool allows(const CycleKind& kind, const Dependency& dependency) {
@@ -43,12 +51,21 @@ bool allows(const CycleKind& kind, const Dependency& dependency) {
 class CycleSearch {
  public:
   CycleSearch(const std::vector<Dependencies>& from, const CycleKind& kind)
-      : from_{from}, kind_{kind}, before_(2 * from.size()), incoming_(2 * from.size()) {
+      : from_{from}, kind_{kind}, before_(2 * from.size()), incoming_(2 * from.size()) {}
+
+  [[nodiscard]] bool has_cycle() {
     remove_sources();
+    return left_ != 0;
   }
 
-  [[nodiscard]] bool has_cycle() const { return left_ != 0; }
+  Dependencies through(std::uint32_t transaction, std::uint64_t& steps) {
+    Dependencies cycle = cycle_through(Node{2} * transaction);
+    if (cycle.empty() && kind_.apart) cycle = cycle_through(Node{2} * transaction + 1);
+    steps += steps_ + from_.size();
+    return cycle;
+  }
 
+  // REQUIRES: has_cycle() was called once.
   Dependencies shortest() {
     Dependencies best;
     steps_ = 0;
@@ -72,8 +89,8 @@ class CycleSearch {
 
   void each_next(Node node, auto&& use) const {
     for (const Dependency& each : from_[node / 2]) {
-      if (!allows(kind_, each) || (node % 2 == 1 && is_read_write(each))) continue;
-      use(Node{2} * each.to + (kind_.apart && is_read_write(each) ? 1 : 0), each);
+      if (!allows(kind_, each) || (node % 2 == 1 && each.is_read_write())) continue;
+      use(Node{2} * each.to + (kind_.apart && each.is_read_write() ? 1 : 0), each);
     }
   }
 
@@ -145,7 +162,7 @@ Dependencies without_detours(Dependencies cycle) {
 }
 
 std::string anomaly_name(const CycleKind& kind, const Dependencies& cycle) {
-  const bool single = std::count_if(cycle.begin(), cycle.end(), is_read_write) == 1;
+  const bool single = std::ranges::count_if(cycle, &Dependency::is_read_write) == 1;
   if (!kind.apart || !single) return kind.name;
   return kind.real_time ? "G-single-realtime" : "G-single";
 }
@@ -158,23 +175,44 @@ void DependencyGraph::add(const Dependency& dependency) {
   ++size_;
 }
 
-// A transaction has seen one write of another, and missed a second one.
-DependencyCycle DependencyGraph::fractured_read() const {
-  for (const Dependencies& of_writer : from_)
-    for (const Dependency& seen : of_writer)
-      if (seen.type == Type::write_read)
-        for (const Dependency& missed : from_[seen.to])
-          if (missed.type == Type::read_write && missed.to == seen.from) return {"G-single", {seen, missed}};
+void DependencyGraph::remove(const Dependency& dependency) {
+  Dependencies& all = from_[dependency.from];
+  const auto found = std::find(all.rbegin(), all.rend(), dependency);
+  if (found == all.rend()) return;
+  all.erase(found.base() - 1);
+  --size_;
+}
+
+// A transaction has seen one write of the writer, and missed a second one.
+Dependencies DependencyGraph::fractured_read_of(std::uint32_t writer, std::uint64_t& steps) const {
+  for (const Dependency& seen : from_[writer]) {
+    if (seen.type != Type::write_read) continue;
+    steps += from_[seen.to].size();
+    for (const Dependency& missed : from_[seen.to])
+      if (missed.type == Type::read_write && missed.to == writer) return {seen, missed};
+  }
   return {};
 }
 
+DependencyCycle DependencyGraph::fractured_read() const {
+  std::uint64_t steps = 0;
+  for (std::uint32_t writer = 0; writer < from_.size(); ++writer)
+    if (Dependencies cycle = fractured_read_of(writer, steps); !cycle.empty()) return {"G-single", std::move(cycle)};
+  return {};
+}
+
+Dependencies DependencyGraph::cycle_through(std::uint32_t transaction, const Forbidden& forbidden,
+                                            std::uint64_t& steps) const {
+  if (has_rule_for_fractured_reads(forbidden))
+    if (Dependencies cycle = fractured_read_of(transaction, steps); !cycle.empty()) return cycle;
+  return CycleSearch{from_, kCycleKinds[widest_kind(forbidden)]}.through(transaction, steps);
+}
+
 DependencyCycle DependencyGraph::forbidden_cycle(const Forbidden& forbidden) const {
-  constexpr std::size_t kLevels = kCycleKinds.size() / 2;
   const auto level = static_cast<std::size_t>(forbidden.level);
-  const std::size_t last = forbidden.order == Forbidden::Order::none ? level : kLevels + level;
+  const std::size_t last = widest_kind(forbidden);
   if (!CycleSearch{from_, kCycleKinds[last]}.has_cycle())
-    return forbidden.fractured_reads && forbidden.level < Forbidden::Level::broken_snapshots ? fractured_read()
-                                                                                             : DependencyCycle{};
+    return has_rule_for_fractured_reads(forbidden) ? fractured_read() : DependencyCycle{};
   for (std::size_t i = 0; i <= last; ++i) {
     if (i % kLevels > level) continue;
     CycleSearch search{from_, kCycleKinds[i]};

@@ -23,6 +23,9 @@ struct Dependency {
   std::uint32_t from = 0, to = 0;  // transactions
   Type type = Type::write_write;
   std::uint32_t key = 0;  // has no meaning for real_time
+
+  [[nodiscard]] bool is_read_write() const { return type == Type::read_write || type == Type::overlooked; }
+  bool operator==(const Dependency&) const = default;
 };
 
 struct DependencyCycle {
@@ -36,13 +39,18 @@ class DependencyGraph {
 
   // Does nothing if both are the same transaction, or if the graph is full.
   void add(const Dependency& dependency);
+  void remove(const Dependency& dependency);  // undoes one add()
   // Dependencies may be missing. Only histories that contradict themselves everywhere have so many.
   [[nodiscard]] bool full() const { return size_ == kMost; }
   // A short cycle of the worst kind that the model forbids.
   [[nodiscard]] DependencyCycle forbidden_cycle(const Forbidden& forbidden) const;
+  // Any forbidden cycle that has this transaction, or none. Adds its work to `steps`.
+  [[nodiscard]] std::vector<Dependency> cycle_through(std::uint32_t transaction, const Forbidden& forbidden,
+                                                      std::uint64_t& steps) const;
 
  private:
   [[nodiscard]] DependencyCycle fractured_read() const;
+  [[nodiscard]] std::vector<Dependency> fractured_read_of(std::uint32_t writer, std::uint64_t& steps) const;
 
   static constexpr std::size_t kMost = 10'000'000;  // 160 MB
 

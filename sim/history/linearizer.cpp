@@ -210,10 +210,24 @@ class Linearizer {
                                          : type == RegisterAccess::compare_and_set && from == state.value;
   }
 
+  // Of operations that do the same, the one that ends first can as well take effect first.
+  [[nodiscard]] bool has_earlier_twin(const RegisterState& state, Index i) const {
+    const RegisterOperation& one = operations_[i];
+    return std::ranges::any_of(open_, [&](Index k) {
+      const RegisterOperation& other = operations_[k];
+      return other.to == one.to && other.from == one.from && other.type == one.type &&
+             std::pair{other.end, k} < std::pair{one.end, i} && !std::ranges::binary_search(state.done, k);
+    });
+  }
+
   void expand(const RegisterState& state) {
     for (const Index i : open_) {
       if (!can_follow(state, operations_[i].type, operations_[i].from)) continue;
       if (std::binary_search(state.done.begin(), state.done.end(), i)) continue;
+      if (has_earlier_twin(state, i)) {
+        work_ += open_.size() / 16;
+        continue;
+      }
       RegisterState after{operations_[i].to, false, state.done, state.use};
       mark_done(after, i);
       on_state(std::move(after));

@@ -2,8 +2,8 @@
 //  - a key has no value before all writes;
 //  - a transaction that reads a key and then writes it replaces what it read;
 //  - strict serializability: a write that began after another one was acknowledged comes later.
-// So a history that is found valid may be wrong all the same. Nothing is known about writes under read-uncommitted.
-// (Kingsbury, Alvaro: "Elle", VLDB 2020.)
+// Nothing is known about writes under read-uncommitted. (Kingsbury, Alvaro: "Elle", VLDB 2020.) If that shows no
+// anomaly, the orders that remain are tried: version_orders.hpp.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -30,6 +30,7 @@ class RegisterChecker {
       }
     }
     rules_.check_cycles();
+    rules_.check_version_orders(written_versions());
   }
 
  private:
@@ -90,6 +91,19 @@ class RegisterChecker {
         if (each.write && (writers.empty() || writers.back() != i)) writers.push_back(i);
       }
     }
+  }
+
+  [[nodiscard]] VersionsByKey written_versions() const {
+    VersionsByKey written;
+    for (std::uint32_t i = 0; i < transactions_.all().size(); ++i) {
+      if (!transactions_[i].committed) continue;
+      for (const Access& each : transactions_[i].accesses) {
+        if (!each.write || !transactions_.writer(each.key, each.values.front())->last) continue;
+        const auto uses = versions_.find({each.key, each.values.front()});
+        written[each.key].push_back({each.key, i, uses == versions_.end() ? Indices{} : uses->second.readers});
+      }
+    }
+    return written;
   }
 
   void add_read_writes(std::uint32_t key, const Indices& readers, const Indices& later) {

@@ -122,8 +122,39 @@ void TransactionRules::check_cycles() {
     return;
   }
   std::vector<std::size_t> operations;
+  operations.reserve(cycle.dependencies.size());
   for (const Dependency& each : cycle.dependencies) operations.push_back(transactions_[each.from].operation);
-  found_.add(cycle.anomaly, describe(cycle), std::move(operations));
+  found_.add(cycle.anomaly, "these transactions fit no order: " + describe(cycle), std::move(operations));
+}
+
+// Weaker models do not mind what a read has missed. There, writes can follow any order of the transactions.
+void TransactionRules::check_version_orders(const VersionsByKey& versions) {
+  if (!forbidden_.fractured_reads || !found_.empty()) return;
+  VersionOrders orders = try_version_orders(versions, transactions_, forbidden_, graph_);
+  if (!orders.decided)
+    found_.add_untested("the writes have too many orders to try them all, so the check may miss anomalies");
+  if (!orders.cycles.empty()) report_orders(std::move(orders.cycles));
+}
+
+// The anomaly is named after the mildest cycle, since no worse one is proved.
+void TransactionRules::report_orders(std::vector<std::vector<Dependency>> cycles) {
+  constexpr std::size_t kShown = 4;
+  std::ranges::stable_sort(cycles, std::greater{}, [](const std::vector<Dependency>& cycle) {
+    return std::pair{std::ranges::count_if(cycle, &Dependency::is_read_write),
+                     std::ranges::max(cycle, {}, &Dependency::type).type};
+  });
+  std::string anomaly, text = "in every order of the writes, the transactions form a cycle";
+  std::vector<std::size_t> operations;
+  for (std::size_t i = 0; i < std::min(cycles.size(), kShown); ++i) {
+    DependencyGraph alone{transactions_.all().size()};
+    for (const Dependency& each : cycles[i]) alone.add(each);
+    const DependencyCycle cycle = alone.forbidden_cycle(forbidden_);
+    if (i == 0) anomaly = cycle.anomaly;
+    text += (i == 0 ? ". Either " : ". Or ") + describe(cycle);
+    for (const Dependency& each : cycle.dependencies) operations.push_back(transactions_[each.from].operation);
+  }
+  if (cycles.size() > kShown) text += ". Other orders have " + counted(cycles.size() - kShown, "more cycle");
+  found_.add(anomaly, std::move(text), std::move(operations));
 }
 
 // Each transaction has its node and time where it is named first.
@@ -134,7 +165,7 @@ std::string TransactionRules::describe(const DependencyCycle& cycle) const {
     return named.insert(transaction).second ? transaction_text(history_, found_, operation)
                                             : "transaction " + std::to_string(operation);
   };
-  std::string text = "these transactions fit no order: ";
+  std::string text;
   for (const Dependency& each : cycle.dependencies) {
     const std::string from = name(each.from), to = name(each.to);
     text += (&each == &cycle.dependencies.front() ? "" : "; ") + describe(each, from, to);

@@ -10,6 +10,7 @@
 
 #include "sim/history/dependencies.hpp"
 #include "sim/history/transactions.hpp"
+#include "sim/history/version_orders.hpp"
 
 namespace tools {
 
@@ -34,12 +35,15 @@ class TransactionRules {
   void add(const Dependency& dependency);
   // All dependencies were added, except those of real time.
   void check_cycles();
+  // After that, for registers, whose reads do not show the order of writes.
+  void check_version_orders(const VersionsByKey& versions);
 
  private:
   void add_real_time();
   void add_sessions();
   void check_future_reads();
   void check_lost_updates();
+  void report_orders(std::vector<std::vector<Dependency>> cycles);
   [[nodiscard]] std::string describe(const DependencyCycle& cycle) const;
   [[nodiscard]] std::string describe(const Dependency& dependency, const std::string& from,
                                      const std::string& to) const;

@@ -62,6 +62,13 @@ const std::vector<InvariantRule>& test_rules() {
       {"not-linearizable",
        "lin-kv: the answers are those of a single store that executes one operation after another, each between its "
        "request and its answer. Errors 20 and 22 are answers, too: the key is missing, or has another value."},
+      {"two-holders", "mutex: nobody acquires a lock that is held."},
+      {"not-held", "mutex: only a held lock is refused with error 22, or released without an owner."},
+      {"wrong-total", "bank: the balances in each read have the same total as at first."},
+      {"negative-balance", "bank: no read shows a balance below 0."},
+      {"unknown-account", "bank: a read shows only accounts that exist."},
+      {"wrong-balance", "bank: when the faults are over, each node has the balances that the transfers leave.",
+       kMayNeedTime},
       {"two-messages-at-one-offset", "kafka: an offset of a log belongs to one message."},
       {"offsets-not-ascending",
        "kafka: a poll returns messages in the order of their offsets, and what one client sends gets ascending ones."},

@@ -41,6 +41,11 @@ const std::vector<TestWorkload>& workloads() {
        .requests = {{"txn", {{"txn", Field::writes}}, "txn", registers}}},
       {.name = "total-order", .model = DataModel::events,
        .requests = {{"submit", {{"event", Field::text}, {"depends_on", Field::texts}}}}},
+      {.name = "mutex", .model = DataModel::locks,
+       .requests = {{"acquire", {{"key"}, {"owner"}}}, {"release", {{"key"}, {"owner"}}}}, .fits_commands = true},
+      {.name = "bank", .model = DataModel::accounts,
+       .requests = {{"transfer", {{"from"}, {"to"}, {"amount", Field::amount}}}, {"read", {}, "value", balances}},
+       .reads_at_end = true, .fits_commands = true},
   };
   // clang-format on
   return all;

@@ -21,11 +21,17 @@ enum class DataModel : std::uint8_t {
   logs,
   txn_lists,
   txn_registers,
-  events
+  events,
+  locks,
+  accounts
 };
 
+// The accounts of `bank` are numbered from 0.
+constexpr std::uint32_t kBankAccounts = 5;
+constexpr std::int64_t kFirstBalance = 20;
+
 enum class FieldType : std::uint8_t { any, text, texts, amount, difference, offsets, appends, writes };
-enum class AnswerType : std::uint8_t { nothing, any, integer, list, offsets, messages, appends, registers };
+enum class AnswerType : std::uint8_t { nothing, any, integer, list, offsets, messages, appends, registers, balances };
 
 struct RequestField {
   std::string name;

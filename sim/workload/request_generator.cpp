@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/scenario/workloads.hpp"
+#include "sim/workload/lock_requests.hpp"
 #include "sim/workload/log_requests.hpp"
 #include "sim/workload/moving_keys.hpp"
 
@@ -111,6 +112,16 @@ class TxnRequests final : public RequestGenerator {
   MovingKeys keys_;
 };
 
+// The amounts are so high that an account often cannot pay.
+class BankRequests final : public RequestGenerator {
+  Json next(std::uint32_t /*client*/, core::Rng& rng) override {
+    if (rng.below(2) == 0) return {{"type", "read"}};
+    const std::uint64_t from = rng.below(sim::kBankAccounts);
+    const std::uint64_t to = (from + 1 + rng.below(sim::kBankAccounts - 1)) % sim::kBankAccounts;
+    return {{"type", "transfer"}, {"from", from}, {"to", to}, {"amount", 1 + rng.below(sim::kFirstBalance)}};
+  }
+};
+
 // Events with the names of their requests. Most depend on one or two that were acknowledged lately, by any node.
 class EventRequests final : public RequestGenerator {
   Json next(std::uint32_t client, core::Rng& rng) override {
@@ -181,6 +192,10 @@ std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan) {
       return std::make_unique<TxnRequests>(plan, "w");
     case sim::DataModel::events:
       return std::make_unique<EventRequests>();
+    case sim::DataModel::locks:
+      return std::make_unique<LockRequests>(plan);
+    case sim::DataModel::accounts:
+      return std::make_unique<BankRequests>();
     case sim::DataModel::none:
       break;
   }

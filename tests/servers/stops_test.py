@@ -114,6 +114,12 @@ HISTORIES = {
     "unsent-element": ({"test": "g-set"}, [step("read", {"value": [7]})]),
     "wrong-sum": ({"test": "g-counter"}, [step("read", {"value": 7})]),
     "not-linearizable": ({"test": "lin-kv"}, [step("write", key=1, value=1), step("read", {"value": 2}, key=1)]),
+    "two-holders": ({"test": "mutex"}, [step("acquire", key=1, owner=one) for one in (1, 2)]),
+    "not-held": ({"test": "mutex"}, [step("acquire", {"type": "error", "code": 22}, key=1, owner=1)]),
+    "wrong-total": ({"test": "bank"}, [step("read", {"value": [99]})]),
+    "negative-balance": ({"test": "bank"}, [step("read", {"value": [101, -1]})]),
+    "unknown-account": ({"test": "bank"}, [step("read", {"value": {"9": 100}})]),
+    "wrong-balance": ({"test": "bank"}, [("n1", {"type": "transfer", "from": 0, "to": 1, "amount": 1}, {})]),
     "two-messages-at-one-offset": ({"test": "kafka"}, sent(0, 0)),
     "offsets-not-ascending": ({"test": "kafka"}, sent(1, 0)),
     "skipped-offset": ({"test": "kafka"}, [*sent(0, 1), polled(0, 1), polled(1)]),
@@ -143,7 +149,8 @@ SCRIPTED = """answers = [answer for to, _, answer in %r if to == me][len(seen) -
     if me != "n1": time.sleep(int(me[1]) / 4)
     reply.__code__ = reply.__code__.replace(co_name=f"{asked['src']}:{body['msg_id']}")
     reply(**(answers + [%r])[0])"""
-LAST_READS = {"broadcast": {"messages": []}, "g-set": {"value": []}, "g-counter": {"value": 0}, "kafka": {"msgs": {}}}
+LAST_READS = {"broadcast": {"messages": []}, "g-set": {"value": []}, "g-counter": {"value": 0}, "kafka": {"msgs": {}},
+              "bank": {"value": [20] * 5}}
 
 
 class Stops(Lab):

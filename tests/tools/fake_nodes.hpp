@@ -116,6 +116,7 @@ class SharedMemoryNode {
     std::map<std::string, Json> values, logs;
     std::map<std::string, std::int64_t> committed;
     std::vector<Json> events;
+    std::vector<std::int64_t> balances{20, 20, 20, 20, 20};
     std::map<std::string, std::size_t> delivered;  // by node
   };
 
@@ -137,14 +138,33 @@ class SharedMemoryNode {
     if (type == "add" && body.contains("element")) memory_->set.push_back(body["element"]);
     if (type == "add" && body.contains("delta")) memory_->sum += body["delta"].get<std::int64_t>();
     if (type == "read" && !body.contains("key")) return read_all();
+    if (type == "transfer") return transfer(body);
+    if (body.contains("owner")) return lock_fields(type, body);
     if (type == "txn") return {{"txn", transact(body["txn"])}};
     if (type == "send" || type == "poll" || type.ends_with("offsets")) return log_fields(type, body);
     return body.contains("key") ? register_fields(type, body) : Json::object();
   }
 
   Json read_all() const {
+    if (workload_ == "bank") return {{"value", memory_->balances}};
     if (workload_ == "broadcast") return {{"messages", memory_->set}};
     return {{"value", workload_ == "g-set" ? memory_->set : Json(memory_->sum)}};
+  }
+
+  Json transfer(const Json& body) {
+    const auto amount = body["amount"].get<std::int64_t>();
+    std::int64_t& from = memory_->balances[body["from"].get<std::size_t>()];
+    if (from < amount) return {{"error", 22}};
+    from -= amount;
+    memory_->balances[body["to"].get<std::size_t>()] += amount;
+    return Json::object();
+  }
+
+  Json lock_fields(const std::string& type, const Json& body) {
+    Json& holder = memory_->values[body["key"].dump()];
+    if (holder != (type == "acquire" ? Json() : body["owner"])) return {{"error", 22}};
+    holder = type == "acquire" ? body["owner"] : Json();
+    return Json::object();
   }
 
   Json register_fields(const std::string& type, const Json& body) {

@@ -104,6 +104,25 @@ TEST_CASE("nodes that keep everything to themselves are found out in every workl
   }
 }
 
+TEST_CASE("a lock that stays held after a timeout does not end the test") {
+  const std::string late = GENERATE("acquire", "release");
+  TestPlan plan = small_plan("mutex");
+  plan.time_limit = core::Duration::s(40);
+  SharedMemoryNode right(plan.workload);
+  Json first;  // acquire, whose releases never take effect
+  const auto serve = [&](const Json& message) -> std::vector<std::string> {
+    const Json& body = message["body"];
+    if (first.is_null() && body["type"] == "acquire") first = message;
+    if (first.is_null() || body["owner"] != first["body"]["owner"]) return right(message);
+    if (body["type"] == "release") return {};
+    const std::vector<std::string> answer = right(message);
+    return late == "acquire" ? std::vector<std::string>{} : answer;
+  };
+  const TestRun test = run(plan, after_setup(serve), 1, by_the_rules);
+  CHECK(test.problems.empty());
+  CHECK(std::ranges::count(test.history, Result::ok, &Operation::result) > 200);
+}
+
 TEST_CASE("equal seeds give equal lines, other seeds give others") {
   const TestPlan plan = small_plan("txn-list-append");
   const TestRun first = run(plan, SharedMemoryNode(plan.workload), 7);

@@ -319,12 +319,12 @@ TEST_CASE("registers are judged as the definitions say if each key is read befor
   CHECK(std::min(result.right, result.wrong) > kHistories / 10);
 }
 
-TEST_CASE("what is reported of registers is never wrong") {
+TEST_CASE("small histories of registers are decided exactly") {
   const auto model = GENERATE(ConsistencyModel::strict_serializable, ConsistencyModel::snapshot_isolation);
   const Agreement result = compare("txn-rw-register", {"w", false, false, 50, 3}, model);
   CAPTURE(static_cast<int>(model), result.right, result.wrong, result.missed);
   CHECK(result.false_alarms == 0);
-  CHECK(result.missed < result.wrong);
+  CHECK(result.missed == 0);
 }
 
 TEST_CASE("long histories of transactions are judged fast") {

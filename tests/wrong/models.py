@@ -95,6 +95,31 @@ class Order(Model):
         return self.events.append(event)
 
 
+class Locks(Model):
+    def acquire(self, key, owner):
+        return None if self.keys.setdefault(key, owner) == owner else error(22)
+
+    def release(self, key, owner):
+        if self.keys.get(key) == owner:
+            del self.keys[key]
+
+
+class Bank(Model):
+    def __init__(self):
+        super().__init__()
+        self.keys = dict.fromkeys(range(5), 20)
+
+    def transfer(self, to, amount, **source):
+        if self.keys[source["from"]] < amount:
+            return error(22)
+        self.keys[source["from"]] -= amount
+        self.keys[to] = self.keys.get(to, 0) + amount
+        return None
+
+    def read(self):
+        return {"value": dict(self.keys)}
+
+
 MODELS = {"echo": Echo, "unique-ids": Ids, "broadcast": Broadcast, "g-set": Set, "g-counter": Counter,
           "pn-counter": Counter, "lin-kv": Registers, "kafka": Logs, "txn-list-append": Transactions,
-          "txn-rw-register": Transactions, "total-order": Order}
+          "txn-rw-register": Transactions, "total-order": Order, "mutex": Locks, "bank": Bank}

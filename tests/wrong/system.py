@@ -14,7 +14,7 @@ from models import MODELS
 
 WORKLOAD, WAY, ROLE = [*sys.argv[1:], "program"][:3]
 SERVER, ADAPTER = 5000, 5001
-UPDATES = {"echo", "generate", "broadcast", "add", "write", "send", "txn", "submit"}
+UPDATES = {"echo", "generate", "broadcast", "add", "write", "send", "txn", "submit", "acquire", "transfer"}
 
 
 def invented(value, key=""):
@@ -25,7 +25,7 @@ def invented(value, key=""):
         return {name: invented(one, name) for name, one in value.items()}
     if key in ("echo", "event"):
         return value + "000"
-    return value + 10**6 if key in ("message", "element", "delta", "value", "msg") else value
+    return value + 10**6 if key in ("message", "element", "delta", "value", "msg", "owner", "to") else value
 
 
 class Node:

@@ -19,7 +19,7 @@ std::vector<std::pair<std::string, std::string>> history_workloads() {
   names.emplace_back("register", kCasRegister);
   names.emplace_back(kCounter, kCounter);
   names.emplace_back("set", "g-set");
-  names.emplace_back("set-full", "g-set");
+  names.emplace_back(kSetFull, kSetFull);
   names.emplace_back("list-append", "txn-list-append");
   names.emplace_back("rw-register", "txn-rw-register");
   return names;
@@ -36,6 +36,9 @@ void add_history(CLI::App& command, Invocation& invocation) {
                 [options](const std::string& /*flag*/, const std::string& text) {
                   options->initial = Json::accept(text) ? Json::parse(text) : Json(text);
                 });
+  add_number(command, "--total-amount", options->total, {0, 1'000'000'000'000'000},
+             "For bank: the sum of all balances (default: that of the first read)");
+  command.add_flag("--allow-negative-balances", options->negative_balances, "For bank: accounts may be overdrawn");
   command.add_flag("--json", options->json, "Print the verdict as one JSON document");
   command.footer(
       "Each operation has two entries, as Jepsen writes them and elle-cli reads them:\n"

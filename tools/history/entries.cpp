@@ -47,7 +47,8 @@ Json value_in_body(Json body) {
 Json value_of(const Operation& operation, bool answered) {
   const Json& request = operation.request;
   const bool tells = answered && operation.result == Operation::Result::ok && operation.answer.size() > 1;
-  if (!request.contains("key") || request["type"] == "send") return value_in_body(tells ? operation.answer : request);
+  if (!request.contains("key") || request["type"] == "send" || request.contains("owner"))
+    return value_in_body(tells ? operation.answer : request);
   if (request["type"] == "cas") return Json::array({request["key"], Json::array({request["from"], request["to"]})});
   return Json::array({request["key"], (tells ? operation.answer : request).value("value", Json())});
 }
@@ -72,6 +73,21 @@ Json steps_in(Json steps, const std::string& workload) {
   if (steps.is_array() && std::all_of(steps.begin(), steps.end(), fits)) return steps;
   throw BadEntry("`value` is " + shortened(canonical(steps)) + "; " + workload + R"( expects [["r", key, value], [")" +
                  write + "\", key, value], ...]. Is -w right?");
+}
+
+// Jepsen's locks have no owners. Their values mean nothing, except as [key, value] in a test of several locks.
+Json lock_in(const Json& entry) {
+  const Json& value = entry["value"];
+  if (value.is_object() && value.contains("key")) return {{"key", value["key"]}, {"owner", value["owner"]}};
+  return {{"key", value.is_array() && value.size() == 2 ? value[0] : entry["key"]}, {"owner", nullptr}};
+}
+
+// Some tests add fields of their own.
+Json transfer_in(const Json& value) {
+  Json transfer = Json::object();
+  for (const char* field : {"from", "to", "amount"})
+    if (value.is_object() && value.contains(field)) transfer[field] = value[field];
+  return transfer;
 }
 
 // Maelstrom names an error first in a list. Only these two tell something about the store.
@@ -129,6 +145,8 @@ Json EntryForm::request(const Json& entry) const {
   if (sim::has_model(workload, sim::DataModel::registers))
     body["key"] = keyed ? pair_in(value, "[key, value]")[0] : entry.value("key", Json(0));
   if (keyed) value = Json(value[1]);
+  if (sim::has_model(workload, sim::DataModel::locks)) value = lock_in(entry);
+  if (place.f == "transfer") value = transfer_in(value);
   if (place.f == "cas") body["from"] = pair_in(value, "[old, new]")[0], body["to"] = value[1];
   if (place.request == "*" && value.is_object() && !value.contains("type")) body.update(value);
   if (place.request != "*" && !place.request.empty()) body[std::string{place.request}] = std::move(value);

@@ -54,7 +54,13 @@ class EntrySurvey {
   bool has_invocations_ = false, all_have_keys_ = true, ascending_ = true;
 };
 
-// Where none is marked: the last read of each process, if it began after all else had ended.
+void mark_last_read(History& history) {
+  const auto last = std::find_if(history.rbegin(), history.rend(), [](const Operation& each) {
+    return each.request["type"] == "read" && each.result == Operation::Result::ok;
+  });
+  if (last != history.rend()) last->last = true;
+}
+
 void mark_final_reads(History& history) {
   core::Instant quiet;
   for (const Operation& each : history) {
@@ -128,7 +134,7 @@ class OperationPairs {
 }  // namespace
 
 // The entries are parsed twice, since all of them together would take ten times the memory of their text.
-HistoryFile read_history(const std::string& path, const std::string& workload) {
+HistoryFile read_history(const std::string& path, const std::string& workload, FinalReads final_reads) {
   constexpr std::size_t kMostMib = 256;
   const std::string text = read_text_file(path, kMostMib, "judge parts of it, such as each key");
   const auto is_of_client = [](const FileEntry& entry) { return keyword_in(entry.json, "process") != "nemesis"; };
@@ -147,7 +153,10 @@ HistoryFile read_history(const std::string& path, const std::string& workload) {
     }
   });
   HistoryFile file = pairs.take();
-  if (sim::reads_at_end(workload)) mark_final_reads(file.history);
+  if (final_reads == FinalReads::last_of_all)
+    mark_last_read(file.history);
+  else if (sim::reads_at_end(workload))
+    mark_final_reads(file.history);
   return file;
 }
 

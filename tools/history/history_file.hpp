@@ -14,7 +14,14 @@ struct HistoryFile {
   HistoryRules rules;  // with the names of the processes
 };
 
-// REQUIRES: the workload is one of Maelstrom's. Throws BadInput.
-HistoryFile read_history(const std::string& path, const std::string& workload);
+// Which reads must show all that was known before them, beside those that the file marks.
+enum class FinalReads : std::uint8_t {
+  after_all_updates,  // if it marks none: the last one of each process, if it began after all else had ended
+  last_of_all,        // the answered one that began last
+};
+
+// REQUIRES: is_workload(workload). Throws BadInput.
+HistoryFile read_history(const std::string& path, const std::string& workload,
+                         FinalReads final_reads = FinalReads::after_all_updates);
 
 }  // namespace tools

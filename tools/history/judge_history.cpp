@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <iostream>
+#include <set>
 
 #include "sim/check/names.hpp"
 #include "sim/check/verdict.hpp"
+#include "sim/history/values.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/workloads.hpp"
 #include "sim/text/group_text.hpp"
@@ -19,18 +21,50 @@
 namespace tools {
 namespace {
 
-Json judge_history(const HistoryOptions& options) {
+// Whose checker judges the history.
+std::string workload_of(const HistoryOptions& options) {
   std::string workload = options.workload;
   if (workload == kCasRegister) workload = "lin-kv";
   if (workload == kCounter) workload = "pn-counter";
+  if (workload == kSetFull) workload = "g-set";
   if (!sim::has_model(workload, sim::DataModel::registers) && !options.initial.is_null())
     wrong_usage("--initial is for lin-kv and cas-register");
-  HistoryFile file = read_history(options.file, workload);
+  if (!sim::has_model(workload, sim::DataModel::accounts) && (options.total || options.negative_balances))
+    wrong_usage("--total-amount and --allow-negative-balances are for bank");
+  return workload;
+}
+
+// Jepsen's other outcomes, where no element is lost. One is stable if all reads from some time on have it.
+void judge_stability(const History& history, const LatencyStats& stable, std::vector<Contradiction>& found,
+                     std::set<std::string>& notes) {
+  if (stable.count == 0)
+    return found.push_back({std::string{kNotDecided}, "not decided: no read shows that any element was kept", {}});
+  std::set<std::string> never_read;
+  for (const Operation& each : history)
+    if (each.result == Operation::Result::ok && each.request["type"] == "add")
+      never_read.insert(canonical(each.request["element"]));
+  for (const Operation& each : history)
+    if (each.result == Operation::Result::ok && each.last)
+      for (const Json& element : each.answer["value"]) never_read.erase(canonical(element));
+  if (!never_read.empty())
+    notes.insert(sim::untested(sim::counted(never_read.size(), "acknowledged add") + " that no read followed"));
+  if (stable.max > core::Duration{})
+    notes.insert("some reads were stale: they lacked an element that was known before, and that later reads have");
+}
+
+Json judge_history(const HistoryOptions& options) {
+  const std::string workload = workload_of(options);
+  const bool set_full = options.workload == kSetFull;
+  HistoryFile file =
+      read_history(options.file, workload, set_full ? FinalReads::last_of_all : FinalReads::after_all_updates);
   file.rules.set_models(options.models);
   file.rules.initial = options.initial;
   file.rules.fresh_reads = options.workload == kCounter;
+  file.rules.total = options.total;
+  file.rules.negative_balances = options.negative_balances;
+  const OperationStats stats = stats_of(file.history);
   Json problems = Json::array(), notes = Json::array(), counts = Json::object();
-  for (const OperationStats::Count& count : stats_of(file.history).counts) {
+  for (const OperationStats::Count& count : stats.counts) {
     counts[count.type] = {{"ok", count.ok}, {"failed", count.failed}, {"unknown", count.unknown}};
     if (count.ok == 0) notes.push_back(sim::untested("no \"" + count.type + "\" succeeded"));
   }
@@ -38,8 +72,11 @@ Json judge_history(const HistoryOptions& options) {
     std::erase_if(file.history, [](const Operation& each) {
       return each.answer.contains("value") && each.answer["value"].is_null();
     });
-  std::vector<Contradiction> found = check_history(workload, file.history, file.rules);
+  std::set<std::string> checker_notes;
+  std::vector<Contradiction> found = check_history(workload, file.history, file.rules, &checker_notes);
   if (notes.size() == counts.size()) found.push_back({"nothing-answered", "no operation succeeded", {}});
+  if (set_full && found.empty()) judge_stability(file.history, stats.visibility, found, checker_notes);
+  for (const std::string& note : checker_notes) notes.push_back(note);
   for (const Contradiction& contradiction : found) {
     Json entries = Json::array();
     for (const std::size_t i : contradiction.operations) entries.push_back(file.history[i].msg_id);

@@ -71,15 +71,16 @@ bool nodes_always_answer(const sim::Scenario& scenario) {
          scenario.test->stop + plan_of(scenario).request_timeout() <= scenario.duration;
 }
 
-HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes, double availability) {
+HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes, double availability,
+                           std::set<std::string>* notes) {
   const sim::TestLoad& test = *scenario.test;
   HistoryRules rules{.nodes = nodes};
   rules.set_models(test.consistency_model);
   // In Maelstrom, an echo without an answer is a wrong one.
   const bool total =
       test.total_availability || (sim::workload_named(test.test).always_available && nodes_always_answer(scenario));
-  return [rules, total, availability](const std::string& workload, const History& history) {
-    std::vector<Contradiction> found = check_history(workload, history, rules);
+  return [rules, total, availability, notes](const std::string& workload, const History& history) {
+    std::vector<Contradiction> found = check_history(workload, history, rules, notes);
     if (total) check_availability(history, 1, found);
     if (availability < 1) check_availability(history, availability, found);
     return found;
@@ -125,7 +126,7 @@ class TestPrograms final : public sim::Programs {
       : plan_{plan},
         has_workload_{has_clients(scenario)},
         ends_with_reads_{options.ends_with_reads},
-        check_{checker_for(scenario, plan.node_names, options.availability)},
+        check_{checker_for(scenario, plan.node_names, options.availability, &checker_notes_)},
         stalled_{scenario,
                  sim::effect::kPause | sim::effect::kDelaySyncs | (scenario.servers ? sim::effect::kCloseLinks : 0)} {
     output_.on_step = [] {
@@ -187,6 +188,7 @@ class TestPrograms final : public sim::Programs {
     const History none, &history = clients_ ? clients_->history() : none;
     end_store();
     for (std::string& note : unanswered_types(history, plan_).notes) notes_.push_back(std::move(note));
+    notes_.insert(notes_.end(), checker_notes_.begin(), checker_notes_.end());
     return {.operations = stats_of(history),
             .service_messages = clients_ ? clients_->service_messages() : 0,
             .requests = requests_in(history),
@@ -224,6 +226,7 @@ class TestPrograms final : public sim::Programs {
   std::unique_ptr<StoredRun> store_;
   bool has_workload_;
   bool ends_with_reads_;
+  std::set<std::string> checker_notes_;
   HistoryChecker check_;
   sim::TroubledNodes stalled_;                 // an adapter may wait for a server that waits for its peers
   std::vector<Contradiction> contradictions_;  // that it has found

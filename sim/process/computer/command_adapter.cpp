@@ -47,6 +47,10 @@ std::string with_fields(std::string_view word, const sim::RequestForm& form, con
   return out;
 }
 
+bool has_many_lines(Prints form) {
+  return form == Prints::list || form == Prints::balances;
+}
+
 // No value: the lines do not have that form.
 std::optional<Json> printed_value(Prints form, const std::vector<std::string>& lines) {
   Json values = Json::array();
@@ -54,7 +58,7 @@ std::optional<Json> printed_value(Prints form, const std::vector<std::string>& l
     values.push_back(form == Prints::any ? Json(line) : Json::parse_or_discard(line));
     if (form != Prints::any && !values.back().is_number_integer()) return std::nullopt;
   }
-  if (form == Prints::list) return values;
+  if (has_many_lines(form)) return values;
   if (form == Prints::integer && values.empty()) return Json(0);
   return values.size() == 1 ? std::optional{values.front()} : std::nullopt;
 }
@@ -107,7 +111,7 @@ Json CommandAdapter::result_of(const Request& request, const NodeProcess::End& e
     return answer;
   }
   const std::string rule = "the command for `" + type + "` must print only " +
-                           (form.answer == Prints::list ? "one number a line" : "its result, on one line") +
+                           (has_many_lines(form.answer) ? "one number a line" : "its result, on one line") +
                            ", or fail by its exit code";
   node_.site.run.output.warn(rule);
   return error_answer(kUnknownResult, rule + "; its first line is " + excerpt_of(first));
