@@ -5,23 +5,21 @@ import json
 import socket
 import sys
 
-from adapter import NAME, Body, error, send, serve
+from adapter import NAME, Body, connections, error, send, serve
 
 next_seq, delivered = 1, 0
-link: socket.socket | None = None
 
 
 def call(request: Body) -> Body:
     """After an error the next call connects anew, so no late answer is taken for its own."""
-    global link
-    mine, link = link or socket.create_connection((NAME, 8888), timeout=2), None
-    mine.sendall(json.dumps(request).encode() + b"\n")
+    link = connections().pop("node", None) or socket.create_connection((NAME, 8888), timeout=2)
+    link.sendall(json.dumps(request).encode() + b"\n")
     line = b""
     while not line.endswith(b"\n"):
-        if not (more := mine.recv(1 << 20)):
+        if not (more := link.recv(1 << 20)):
             raise OSError("closed")
         line += more
-    link = mine
+    connections()["node"] = link
     return dict(json.loads(line))
 
 
@@ -52,4 +50,4 @@ def handle(request: Body) -> Body:
     return error(20, "no key") if answer["value"] is None else error(22, "another value")
 
 
-serve(handle, None if "lin-kv" in sys.argv else report_deliveries)
+serve(handle, None if "lin-kv" in sys.argv else report_deliveries, concurrent=True)

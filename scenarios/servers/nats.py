@@ -32,4 +32,4 @@ def handle(request: Body) -> Body:
     return {}
 
 
-serve(handle)
+serve(handle, concurrent=True)

@@ -4,9 +4,7 @@ import io
 import os
 import socket
 
-from adapter import Body, serve
-
-idle: list[io.BufferedRWPair] = []
+from adapter import Body, connections, serve
 
 
 def exchange(link: io.BufferedRWPair, kind: bytes, content: bytes) -> list[int]:
@@ -37,10 +35,10 @@ def connect() -> io.BufferedRWPair:
 def handle(request: Body) -> Body:
     reads = request["type"] == "read"
     query = "select element from elements" if reads else f"insert into elements values ({request['element']})"
-    link = idle.pop() if idle else connect()
+    link = connections().pop("primary", None) or connect()
     rows = exchange(link, b"Q", query.encode() + b"\0")
-    idle.append(link)
+    connections()["primary"] = link
     return {"value": rows} if reads else {}
 
 
-serve(handle)
+serve(handle, concurrent=True)

@@ -3,9 +3,7 @@
 import socket
 from typing import Any, BinaryIO
 
-from adapter import Body, serve
-
-links: dict[tuple[str, str], socket.socket] = {}
+from adapter import Body, connections, serve
 
 
 def read(stream: BinaryIO) -> Any:
@@ -19,10 +17,10 @@ def read(stream: BinaryIO) -> Any:
 
 def call(host: str, port: str, command: str) -> Any:
     """A connection is used again only if its last command succeeded."""
-    link = links.pop((host, port), None) or socket.create_connection((host, int(port)), timeout=2)
+    link = connections().pop(f"{host}:{port}", None) or socket.create_connection((host, int(port)), timeout=2)
     link.sendall(f"{command}\r\n".encode())
     result = read(link.makefile("rb"))
-    links[host, port] = link
+    connections()[f"{host}:{port}"] = link
     return result
 
 
@@ -34,4 +32,4 @@ def handle(request: Body) -> Body:
     return {}
 
 
-serve(handle)
+serve(handle, concurrent=True)

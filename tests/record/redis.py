@@ -15,4 +15,4 @@ def handle(request):
     return {"value": [int(line) for line in lines[1::2]]} if reads else {}
 
 
-serve(handle)
+serve(handle, concurrent=True)
