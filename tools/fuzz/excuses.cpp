@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/names.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
@@ -69,8 +70,6 @@ bool struck_too_early(const sim::Scenario& scenario, const sim::ProgramReport& r
 bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
   const bool too_early = struck_too_early(scenario, outcome.programs);
-  if (!too_early && never_served(scenario, outcome.programs) && missing_time_to_start(scenario) <= core::Duration{})
-    return false;
   const auto is = [&](unsigned trait) { return sim::failure_is(run.failure->signature, trait); };
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
   const bool unreachable =
@@ -95,6 +94,19 @@ bool blame_missing_leader(const sim::Outcome& outcome, FuzzRun& run) {
   return true;
 }
 
+// The group serves without faults, and has had time enough after them.
+bool blame_failed_start(const sim::Outcome& outcome, FuzzRun& run) {
+  const sim::Scenario& scenario = *run.scenario;
+  if (!never_served(scenario, outcome.programs) || struck_too_early(scenario, outcome.programs)) return false;
+  const core::Duration missing = missing_time_to_start(scenario);
+  run.recovery_needs = std::max(run.recovery_needs, missing);
+  if (missing > core::Duration{}) return false;
+  run.failure->detail += "\n  The run passes without its faults. They have ended at " +
+                         sim::in_seconds(sim::time_of_calm(scenario)) +
+                         ", so the first start does not recover from them.";
+  return true;
+}
+
 }  // namespace
 
 // The bound is that of `no-recovery`, besides the time of a usual start.
@@ -109,11 +121,10 @@ core::Duration missing_time_to_start(const sim::Scenario& scenario) {
 
 void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun& run) {
   excuse_missing_follower(outcome, run);
-  if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run)) return;
+  if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run) || blame_failed_start(outcome, run))
+    return;
   run.warnings.insert(kTooFewAnswers);
   run.notes = {{kTooFewAnswers, 1}};
-  if (never_served(scenario, outcome.programs))
-    run.recovery_needs = std::max(run.recovery_needs, missing_time_to_start(scenario));
   std::swap(run.failure, run.excused);
 }
 
