@@ -21,6 +21,7 @@ class LinkFitness {
 
   // Every trial is passed at once, without messages.
   void skip_trials() { skips_trials_ = true; }
+  [[nodiscard]] bool skips_trials() const { return skips_trials_; }
 
   // Too few voters have answered its claim, or its probes while it led.
   void on_unanswered() { unfit_ = true; }
