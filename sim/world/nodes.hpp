@@ -37,8 +37,8 @@ class Nodes {
 
   // A new process of a member.
   virtual std::unique_ptr<Actor> start(const NodeStart& start) = 0;
-  virtual Devices& devices() = 0;    // lives as long as this
-  virtual Hardware& hardware() = 0;  // likewise
+  virtual Devices& devices() = 0;                                     // lives as long as this
+  virtual Hardware& hardware() = 0;                                   // likewise
   [[nodiscard]] virtual std::string directory() const { return ""; }  // see CommandLauncher
   // Their test has nothing left to do, and the run may end before its time.
   [[nodiscard]] virtual bool done() const { return false; }

@@ -28,7 +28,7 @@ class InotifyQueue {
   void end_watches_of_removed(const std::function<bool(FileKey)>& is_in_use);
 
   void collect(std::uint32_t hidden = 0);  // without these kinds of event
-  std::string take(std::size_t room);  // whole events
+  std::string take(std::size_t room);      // whole events
 
  private:
   struct Watch {

@@ -129,7 +129,8 @@ void IpcObjects::show_status(const Call& call, const Object& object) {
     auto status = read_value<shmid_ds>(call.thread.id, call.argument(argument));
     show(status.shm_perm, {&status.shm_atime, &status.shm_dtime, &status.shm_ctime}, {&status.shm_lpid});
     status.shm_cpid = object.creator;
-    if (object.attached != nullptr) --status.shm_nattch;
+    if (object.attached != nullptr)
+      --status.shm_nattch;
     else
       status.shm_perm.mode |= SHM_DEST;
     answer_with(call, argument, status);
