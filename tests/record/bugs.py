@@ -7,22 +7,26 @@ class Bug(typing.NamedTuple):
     version: str
     cause: list  # patterns that the trace must have
     fixed: str = ""
-    fixed_flags: str = ""
+    decisive: str = ""  # without a fixed version: a pattern for the faults that the failure must need
     missed: bool = False  # no search has found it yet
 
 
 ZOOKEEPER, SYNCOBJ = "/usr/share/java/zookeeper.jar", "/usr/lib/python3/dist-packages/pysyncobj"
 LOST, EMPTY_LOG = '"invariant":"lost-add"', r"FileHeader\.deserialize"
+NETWORK = "(isolate|partition|cut|link):"
 BUGS = {
     "etcd-14370": Bug("etcd-single.yaml", "etcd=3.4.16", ['"invariant":"not-linearizable"'], fixed="etcd"),
-    "etcd-20418": Bug("etcd.yaml", "etcd", ['"invariant":"not-linearizable"', '"kind":"pause"'], missed=True),
+    "etcd-20418": Bug("etcd.yaml", "etcd", ['"invariant":"not-linearizable"', '"kind":"pause"'], decisive="pause",
+                      missed=True),
     "redis-10737": Bug("redis.yaml", "redis-server=7.0.0", [LOST, "loses the (re)?name .*appendonly"],
                        fixed="redis-server"),
-    "nats-7564": Bug("nats.yaml --faults power_off", "nats-server", [LOST, r'bytes of [^"]*\.blk']),
-    "nats-7549": Bug("nats.yaml --faults crash,flip_bit", "nats-server", [LOST, r'"loss".*streams/set/msgs/\d+\.blk']),
-    "nats-diverges": Bug("nats.yaml", "nats-server", [LOST, r'"closed":\[\[|"name":"link"']),
-    "zookeeper-1621": Bug("zookeeper.yaml --faults full", ZOOKEEPER, ["No space left", EMPTY_LOG]),
-    "zookeeper-2332": Bug("zookeeper.yaml", ZOOKEEPER, [EMPTY_LOG]),
-    "syncobj-84": Bug("syncobj.yaml --faults power_off", SYNCOBJ, [LOST, "msync of journal"]),
-    "syncobj-169": Bug("syncobj.yaml --faults partition,link,pause", SYNCOBJ, [LOST], missed=True),
+    "nats-7564": Bug("nats.yaml --faults power_off", "nats-server", [LOST, r'bytes of [^"]*\.blk'],
+                     decisive="power_off"),
+    "nats-7549": Bug("nats.yaml --faults crash,flip_bit", "nats-server", [LOST, r'"loss".*streams/set/msgs/\d+\.blk'],
+                     decisive="flip_bit"),
+    "nats-diverges": Bug("nats.yaml", "nats-server", [LOST], decisive=NETWORK),
+    "zookeeper-1621": Bug("zookeeper.yaml --faults full", ZOOKEEPER, ["No space left", EMPTY_LOG], decisive="full"),
+    "zookeeper-2332": Bug("zookeeper.yaml", ZOOKEEPER, [EMPTY_LOG], decisive="crash|rolling_restart"),
+    "syncobj-84": Bug("syncobj.yaml --faults power_off", SYNCOBJ, [LOST, "msync of journal"], decisive="power_off"),
+    "syncobj-169": Bug("syncobj.yaml --faults partition,link,pause", SYNCOBJ, [LOST], decisive=NETWORK, missed=True),
 }
