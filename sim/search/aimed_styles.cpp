@@ -5,6 +5,8 @@
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/workloads.hpp"
+#include "sim/search/collisions.hpp"
 #include "sim/search/troubles.hpp"
 
 namespace sim {
@@ -48,6 +50,8 @@ void keep_power_on(Draft& draft) {
   if (!draft.allows(FaultKind::crash)) return;
   for (Fault& fault : draft.out.faults)
     if (auto* stop = std::get_if<Crash>(&fault.action)) stop->power_off = false;
+  std::erase_if(draft.out.faults,
+                [](const Fault& fault) { return type_of(fault.action).search == FaultKind::power_off; });
 }
 
 // Each node right after its own call. Every other run has the same call for all, since a group may hide one broken
@@ -119,15 +123,25 @@ void draw_stops_at_messages(Draft& draft) {
   }
 }
 
+// A later write may hide a lost one, so every other run writes each key once. A slow disk widens the moment.
 void draw_stops_at_answers(Draft& draft) {
   draft.last_for(8);
   const Moments& answers = draft.search.probe.answers;
+  const bool fresh_keys =
+      draft.turn % 2 == 0 && !draft.has_fixed_load() && has_model(draft.out.test->test, DataModel::registers);
+  if (!allowed_of(draft, {Trouble::slow_disk}).empty() && draft.random.one_in(3))
+    draft.add(At{draft.begin}, DiskFault{DiskFault::What::slow, everybody()});
   for (Duration at = draft.begin + draft.random.span({}, draft.timeout); at < draft.until;
        at = at + draft.random.span(draft.timeout * 3, draft.timeout * 4)) {
     When when = answers[draft.random.below(answers.size())].when;
+    if (fresh_keys) when.type = "write_ok";
     when.after = at;
     draft.add_stop(when, draft.random.one_in(4) ? struck_node() : everybody());
   }
+  if (!fresh_keys) return;
+  Collisions writes{draft, draft.timeout / 100};
+  for (Duration at = draft.begin; at < draft.until; at = at + draft.timeout / 3) writes.add(at, {draft.any_node()});
+  writes.end();
 }
 
 // Many lines need some trouble first.
@@ -157,7 +171,8 @@ void draw_stops_at_calls(Draft& draft) {
     draft.add_stop(At{at}, only(again.node), Duration::ms(20));
     draft.add_stop(again, struck_node());
   }
-  if (draft.random.one_in(3)) keep_power_on(draft);
+  const std::uint64_t runs = (probe.calls.size() + kEachRun - 1) / kEachRun;  // of one pass through the calls
+  if (((draft.turn % runs) + (draft.turn / runs)) % 2 == 1) keep_power_on(draft);
 }
 
 // The runs go through the calls of a first start. In every fourth, some nodes have any trouble while the group forms.

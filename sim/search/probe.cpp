@@ -195,6 +195,12 @@ Scenario fair_run(ProbePlan plan, const Failure& failure, const Scenario& given,
   return cut_to(run, run.test->stop + std::max(given.duration - given.test->stop, given.expect.settle));
 }
 
+// Somewhat early, since each command starts after a random delay.
+Duration end_of_setups(const Scenario& given, const ProgramReport& report) {
+  if (!given.servers || !has_setup(*given.servers) || report.started_at == core::Instant::never()) return {};
+  return Duration::ms(std::max<std::int64_t>(1, (report.started_at.ns / 1'000'000) - 100));
+}
+
 }  // namespace
 
 bool Probe::saw_syncs() const {
@@ -252,9 +258,7 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   Outcome outcome;
   const std::optional<Failure> found =
       try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
-  const bool was_set_up =
-      given.servers && has_setup(*given.servers) && outcome.programs.started_at != core::Instant::never();
-  Probe probe = reader.result(was_set_up ? Duration::ms(outcome.programs.started_at.ns / 1'000'000) : Duration{});
+  Probe probe = reader.result(end_of_setups(given, outcome.programs));
   if (found && found->signature != kRunaway && !failure_is(found->signature, failure::kOmission))
     probe.finding = {*found, fair_run(plan, *found, given, kinds)};
   if (outcome.programs.ready_at != core::Instant::never())

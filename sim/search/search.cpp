@@ -32,8 +32,8 @@ struct Style {
 };
 
 constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 3, 3},
-                             Style{"answers", draw_stops_at_answers, kStops | kAnswers, 1, 1},
-                             Style{"calls", draw_stops_at_calls, kStops | kCalls, 1, 3},
+                             Style{"answers", draw_stops_at_answers, kStops | kAnswers, 1, 2},
+                             Style{"calls", draw_stops_at_calls, kStops | kCalls, 1, 4},
                              Style{"variation", draw_variation, kFile, 2, 1},
                              Style{"rotation", draw_rotation, kCuts | kBadLinks | kMessages, 2, 1, true},
                              Style{"bridge", draw_bridge, kCuts | kBadLinks | kMessages, 4, 1, true},
@@ -43,10 +43,10 @@ constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 3, 3},
                              Style{"messages", draw_stops_at_messages, kStops | kMessages, 2, 1},
                              Style{"lines", draw_faults_at_lines, kLines | kTimedFaults, 1, 2},
                              Style{"pauses", draw_pauses, kStalls, 1, 2},
-                             Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 3, 4},
-                             Style{"damage", draw_damage, kDamage, 3, 6},
-                             Style{"operations", draw_operations, kOperator, 0, 6},
-                             Style{"start", draw_first_start, kFirstStart, 2, 4},
+                             Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 4, 8},
+                             Style{"damage", draw_damage, kDamage, 4, 16},
+                             Style{"operations", draw_operations, kOperator, 0, 8},
+                             Style{"start", draw_first_start, kFirstStart, 2, 3},
                              Style{"overlaps", draw_overlaps, kTimedFaults, 2, 3},
                              Style{"absence", draw_absence, kAbsences, 1, 1, true},
                              Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true}};
@@ -84,15 +84,18 @@ unsigned needs_met(const ProgramSearch& search) {
   return met;
 }
 
-// Each style comes once before any comes again.
+// Each style comes once before any comes again, and then at even distances.
 std::vector<const Style*> round_of(const ProgramSearch& search) {
-  constexpr int kMostRuns = 6;
+  constexpr int kPlaces = 1'000;
   const unsigned met = needs_met(search);
+  std::multimap<int, const Style*> places;
+  for (const Style& style : kStyles) {
+    const int runs = search.given.servers ? style.for_servers : style.for_programs;
+    for (int run = 0; run < runs && (style.needs & ~met) == 0; ++run) places.emplace(kPlaces * run / runs, &style);
+  }
   std::vector<const Style*> round;
-  for (int pass = 0; pass < kMostRuns; ++pass)
-    for (const Style& style : kStyles)
-      if ((style.needs & ~met) == 0 && pass < (search.given.servers ? style.for_servers : style.for_programs))
-        round.push_back(&style);
+  round.reserve(places.size());
+  for (const auto& [place, style] : places) round.push_back(style);
   if (round.empty()) round.push_back(kStyles.data());
   return round;
 }

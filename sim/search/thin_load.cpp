@@ -4,13 +4,14 @@
 namespace sim {
 namespace {
 
-// From and until when a fault may begin or end. One that waits for a record mostly comes early in the load.
+// From and until when a fault may begin or end. One that waits for a record mostly comes in the first two thirds.
 std::multimap<Duration, Duration> times_of_change(const Draft& draft) {
   std::multimap<Duration, Duration> spans;
   for (const Fault& fault : draft.out.faults) {
     if (const auto* when = std::get_if<When>(&fault.trigger)) {
       const Duration from = when->after.value_or(draft.begin);
-      spans.emplace(from, when->kind == core::Kind::answer ? from : from + (draft.until - from) * 2 / 3);
+      spans.emplace(from,
+                    when->kind == core::Kind::answer ? from : from + Duration::ms((draft.until - from).ns / 1'500'000));
     } else if (const auto* at = std::get_if<At>(&fault.trigger)) {
       for (const Duration time : {at->at, std::min(draft.until, at->at + fault.lasts.value_or(Duration{}))})
         spans.emplace(time, time);
@@ -23,7 +24,7 @@ std::multimap<Duration, Duration> times_of_change(const Draft& draft) {
 
 void thin_load(Draft& draft) {
   TestLoad& test = *draft.out.test;
-  const Duration thin = std::min(test.interval * 5, draft.timeout / 4);
+  const Duration thin = std::min(test.interval * 5, Duration::ms(250));
   const Duration margin = draft.timeout / 4;
   if (thin < test.interval * 2) return;
   Duration dense_until{};

@@ -57,19 +57,20 @@ bool never_served(const sim::Scenario& scenario, const sim::ProgramReport& repor
 }
 
 // The start was slower than in the probe, so a fault has come before the moment that it was drawn for.
-bool struck_too_early(const sim::Scenario& scenario, const sim::ProgramReport& report) {
-  const core::Duration trouble = first_trouble(scenario);
-  const auto precedes = [&](core::Duration expected, core::Instant actual) {
-    return expected > core::Duration{} && trouble >= expected && core::Instant{} + trouble < actual;
-  };
-  return precedes(scenario.test->ready_by, report.ready_at) || precedes(scenario.test->set_up_by, report.started_at);
+bool struck_too_early(const FuzzRun& run, const sim::ProgramReport& report) {
+  const sim::TestLoad& test = *run.scenario->test;
+  const core::Duration trouble = first_trouble(*run.scenario);
+  if (run.failure && run.failure->signature == "setup-failed" && trouble >= test.set_up_by &&
+      core::Instant{} + trouble < report.started_at)
+    return true;
+  return test.ready_by > core::Duration{} && trouble >= test.ready_by && core::Instant{} + trouble < report.ready_at;
 }
 
 // If it is only for the faults that no operation succeeds, or that too many have an open result, the run says nothing
 // about the programs. Nor does it if that is for the seed: a short test may have no write that could succeed.
 bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
-  const bool too_early = struck_too_early(scenario, outcome.programs);
+  const bool too_early = struck_too_early(run, outcome.programs);
   const auto is = [&](unsigned trait) { return sim::failure_is(run.failure->signature, trait); };
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
   const bool unreachable =
@@ -94,10 +95,20 @@ bool blame_missing_leader(const sim::Outcome& outcome, FuzzRun& run) {
   return true;
 }
 
+// As `sleep 99` does, which is enough for all other runs.
+bool ends_before_long_fault(const FuzzRun& run) {
+  const auto is_regular_end = [](const std::optional<sim::Failure>& failure) {
+    return failure && failure->signature == "server-ended" && failure->detail.find("exit code 0") != std::string::npos;
+  };
+  const auto is_long = [](const sim::Fault& fault) { return fault.lasts >= core::Duration::s(30); };
+  return is_regular_end(run.failure) && std::ranges::any_of(run.scenario->faults, is_long) &&
+         is_regular_end(sim::try_out(sim::without_trouble(*run.scenario), run.scenario->seed));
+}
+
 // The group serves without faults, and has had time enough after them.
 bool blame_failed_start(const sim::Outcome& outcome, FuzzRun& run) {
   const sim::Scenario& scenario = *run.scenario;
-  if (!never_served(scenario, outcome.programs) || struck_too_early(scenario, outcome.programs)) return false;
+  if (!never_served(scenario, outcome.programs) || struck_too_early(run, outcome.programs)) return false;
   const core::Duration missing = missing_time_to_start(scenario);
   run.recovery_needs = std::max(run.recovery_needs, missing);
   if (missing > core::Duration{}) return false;
@@ -121,6 +132,11 @@ core::Duration missing_time_to_start(const sim::Scenario& scenario) {
 
 void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun& run) {
   excuse_missing_follower(outcome, run);
+  if (ends_before_long_fault(run)) {
+    run.failure.reset();
+    run.recovery_needs = {};
+    run.notes = {{sim::untested("long faults, since a server ends by itself before they do"), 1}};
+  }
   if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run) || blame_failed_start(outcome, run))
     return;
   run.warnings.insert(kTooFewAnswers);
