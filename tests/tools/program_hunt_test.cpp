@@ -71,10 +71,12 @@ TEST_CASE("each style draws valid files, whose faults are allowed and end in tim
                   .answers = moment(core::Kind::answer, "add_ok"),
                   .lines = moment(core::Kind::log, "", "saves"),
                   .calls = moment(core::Kind::call, "sync"),
-                  .recovery_calls = moment(core::Kind::call, "rename")};
+                  .recovery_calls = moment(core::Kind::call, "rename"),
+                  .start_calls = moment(core::Kind::call, "create")};
   using K = sim::FaultKind;
   search.kinds =
       GENERATE(sim::FaultKinds{K::partition, K::link, K::pause, K::clock}, sim::FaultKinds{K::crash},
+               sim::FaultKinds{K::slow, K::hang, K::io_error},
                sim::FaultKinds{K::partition, K::link, K::power_off, K::torn_write, K::full, K::flip_bit, K::rollback});
   sim::FaultKinds drawn;
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
