@@ -88,7 +88,7 @@ void Recorder::write_violations() {
 bool Recorder::fits(const When& when, const core::Record& record) const {
   return when.kind == record.kind && (when.node == core::kNobody || when.node == record.node) &&
          (when.type.empty() || when.type == type_of(record)) && record.at.ns >= when.after.value_or(Duration{}).ns &&
-         (when.bytes == 0 || (scenario_.servers && when.bytes == packet_size(record))) &&
+         (when.bytes == 0 || when.bytes == packet_size(record)) &&
          (when.file.empty() || file_matches_(when.file, record.more->file)) &&
          (when.log.empty() || line_matcher_->matches(when.log, record.node, record.more->text));
 }

@@ -89,6 +89,7 @@ void refuse_server_keys(const yaml::Node& root, Problems& problems) {
   for (const char* key : format::own_server_keys()) refuse_in(root, key);
   for (const char* key : format::names_in(format::kServerKeys, Servers{})) refuse_in(root, key);
   for (const yaml::Node& fault : value_in(root, "faults").items) {
+    refuse_in(value_in(fault, "when"), "bytes");
     for (const FaultType& type : fault_types()) {
       const yaml::Node* value = type.played_by == PlayedBy::servers ? given_in(fault, type.key) : nullptr;
       if (value == nullptr) continue;

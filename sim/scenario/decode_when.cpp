@@ -54,9 +54,8 @@ void decode_call(Fields& record, When& when, Context& context) {
                            "call: built-in nodes have no files; wait for a record, as in {kind: commit}");
   }
   if (when.kind == Kind::call && when.type == "any") when.type.clear();
-  if (record.has("bytes") && (!core::is_about_message(when.kind) || !context.programs))
-    context.problems.add(record.key("bytes"),
-                         "'bytes' goes with the kinds send, recv and drop of servers; leave it out");
+  if (record.has("bytes") && !core::is_about_message(when.kind))
+    context.problems.add(record.key("bytes"), "'bytes' goes with the kinds send, recv and drop; leave it out");
   if (when.kind != Kind::call && record.has("file"))
     context.problems.add(record.key("file"), "'file' goes with 'call', which is not given");
 }

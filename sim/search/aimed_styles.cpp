@@ -232,9 +232,8 @@ void draw_damage(Draft& draft) {
   if (draft.may_stop()) draft.add_stop(At{at}, only(node), Duration::ms(20));
   if (all_stop && draft.nodes() > 1)
     draft.add_stop(At{at}, everybody(), draft.random.span(Duration::ms(20), draft.timeout));
-  for (std::int64_t left = draws_files ? draft.random.between(1, 3) : 1; left > 0; --left) {
-    if (draws_files)
-      fault.file = calls[calls.size() - 1 - draft.random.below(1 + draft.random.below(calls.size()))].when.file;
+  for (std::int64_t left = draws_files && draft.random.one_in(3) ? 3 : 1; left > 0; --left) {
+    if (draws_files) fault.file = draft.frequent(calls).when.file;
     draft.add(At{goes_back ? draft.random.span(draft.begin, at) : at}, fault);
   }
   if (!all_stop) favour(draft, node);

@@ -63,21 +63,23 @@ class ProbeReader final : public core::RecordSink {
     if (record.kind == Kind::log && under_load && now < restart_)
       if (const std::string pattern = line_pattern(record.more->text); !pattern.empty())
         lines_.add({.kind = Kind::log, .plus = {}, .log = pattern});
-    if (record.kind == Kind::call) on_call(*record.more, now, under_load);
+    if (record.kind == Kind::call) on_call(*record.more, now);
     if (under_load && now < stop_) ++load_[record.kind];
   }
 
-  Probe result(Duration set_up_by) {
+  Probe result(Duration set_up_by, Duration ready_at) {
     MomentCounter start_calls;
-    for (const auto& [at, call] : early_calls_)
-      if (at >= set_up_by) start_calls.add(call);
+    MomentCounter calls;
+    const Duration started = served_.value_or(std::max(ready_at, set_up_by + Duration::s(1)));
+    for (const auto& [at, call] : calls_)
+      if (at >= set_up_by) (at <= started ? start_calls : calls).add(call);
     const Duration served = served_.value_or(Duration{});
     return {.timeout = timeout(),
             .serves_by = served,
             .messages = messages(),
             .answers = answers_.rarest_first(),
             .lines = lines_.rarest_first(),
-            .calls = calls_.rarest_first(),
+            .calls = calls.rarest_first(),
             .recovery_calls = recovery_calls_.rarest_first(),
             .start_calls = start_calls.rarest_first(),
             .set_up_by = set_up_by,
@@ -86,10 +88,10 @@ class ProbeReader final : public core::RecordSink {
   }
 
  private:
-  void on_call(const core::Details& call, Duration now, bool under_load) {
+  void on_call(const core::Details& call, Duration now) {
     const When when{.kind = Kind::call, .plus = {}, .type = call.detail, .file = file_pattern(call.file)};
-    if (under_load) return (now < restart_ ? calls_ : recovery_calls_).add(when);
-    early_calls_.emplace_back(now, when);
+    if (now >= restart_) return recovery_calls_.add(when);
+    calls_.emplace_back(now, when);
   }
 
   // A size that has hardly recurred is no kind of message.
@@ -133,12 +135,12 @@ class ProbeReader final : public core::RecordSink {
 
   bool has_clients_, has_packets_;
   Duration stop_, isolation_, restart_;
-  std::map<Kind, std::int64_t> load_;  // records
-  std::vector<std::pair<Duration, When>> early_calls_;
+  std::map<Kind, std::int64_t> load_;             // records
+  std::vector<std::pair<Duration, When>> calls_;  // before the restart
   std::optional<Duration> served_;
   std::map<Member, Duration> talked_;
   std::vector<Duration> silences_;
-  MomentCounter messages_, answers_, lines_, calls_, recovery_calls_;
+  MomentCounter messages_, answers_, lines_, recovery_calls_;
 };
 
 // The run of a probe, and when its phases begin.
@@ -195,6 +197,12 @@ Scenario fair_run(ProbePlan plan, const Failure& failure, const Scenario& given,
   return cut_to(run, run.test->stop + std::max(given.duration - given.test->stop, given.expect.settle));
 }
 
+// As in "BaBYppCQ".
+bool has_random_case(std::string_view word) {
+  const auto capitals = std::ranges::count_if(word, [](char letter) { return letter >= 'A' && letter <= 'Z'; });
+  return capitals > 2 && std::ranges::any_of(word, [](char letter) { return letter >= 'a' && letter <= 'z'; });
+}
+
 // Somewhat early, since each command starts after a random delay.
 Duration end_of_setups(const Scenario& given, const ProgramReport& report) {
   if (!given.servers || !has_setup(*given.servers) || report.started_at == core::Instant::never()) return {};
@@ -229,7 +237,7 @@ std::string file_pattern(std::string_view file) {
   for (std::size_t at = 0; at < file.size();) {
     const std::size_t end = std::max(at + 1, std::min(file.find_first_not_of(kWordSigns, at), file.size()));
     const std::string_view word = file.substr(at, end - at);
-    const std::size_t varies = word.find_first_of("0123456789*?[\\");
+    const std::size_t varies = has_random_case(word) ? 0 : word.find_first_of("0123456789*?[\\");
     const bool is_id = word.find_first_not_of("0123456789abcdefABCDEF") == std::string_view::npos ||
                        word.find_first_of(kLetters, varies) != std::string_view::npos;
     pattern +=
@@ -258,7 +266,7 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   Outcome outcome;
   const std::optional<Failure> found =
       try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
-  Probe probe = reader.result(end_of_setups(given, outcome.programs));
+  Probe probe = reader.result(end_of_setups(given, outcome.programs), outcome.programs.ready_at - core::Instant{});
   if (found && found->signature != kRunaway && !failure_is(found->signature, failure::kOmission))
     probe.finding = {*found, fair_run(plan, *found, given, kinds)};
   if (outcome.programs.ready_at != core::Instant::never())

@@ -87,9 +87,13 @@ class Reach(Lab):
         self.call("fuzz", file, "--runs", 30, "--set", "env.BUG=none", *flags)
 
     def test_a_crash_during_the_first_start(self):
-        for setup in None, ["sh -c 'sleep 2; mkdir other'"]:
-            with self.subTest(setup):
-                self.check_found("nothing-answered", self.adapter(FIRST_START, {"test": "g-set"}, setup=setup), "--crashes")
+        self.check_found("nothing-answered", self.adapter(FIRST_START, {"test": "g-set"}), "--crashes")
+
+    def test_a_crash_between_the_setup_and_readiness(self):
+        source = FIRST_START.partition("    def handle")[0] + "    os.path.exists('data/log') and print('ready')"
+        file = self.write(source, setup=["sh -c 'sleep 2; mkdir other'"], observe={"ready": "ready"},
+                          env={"BUG": "yes", "PYTHONPATH": str(SHIPPED)})
+        self.check_found("never-ready", file, "--crashes")
 
     def test_a_slow_disk(self):
         self.check_found("wrong-sum", self.adapter(SLOW_SYNC, {"test": "g-counter"}), "--no-shrink")

@@ -115,6 +115,7 @@ TEST_CASE("lines and files that differ only in their numbers have one pattern") 
   CHECK(sim::line_pattern("22:13:20 n1 [raft] saved snapshot 9f3a (12 ms)") == "raft.*?saved.*?snapshot");
   CHECK(sim::file_pattern("data/version-2/log.a1") == "data/version-*/log.*");
   CHECK(sim::file_pattern("segment10") == "segment*");
+  CHECK(sim::file_pattern("S-BaBYppCQ/MANIFEST") == "S-*/MANIFEST");
 }
 
 TEST_CASE("a single request has any body that JSON can have", "[programs]") {
