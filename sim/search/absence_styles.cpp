@@ -8,9 +8,10 @@
 namespace sim {
 namespace {
 
-// 1, 2, 1, 4, 1, 2, 1, 8: each size gets about the same share of the work.
+// 1, 2, 1, 4, 1, 2, 1, 8: each size gets about the same share of the work. Programs often copy their whole log for
+// each request, so their sizes grow more slowly.
 std::int64_t size_in_turn(const Draft& draft) {
-  return std::int64_t{1} << std::min(3, std::countr_one(draft.turn));
+  return std::int64_t{1} << std::min(3, std::countr_one(draft.turn) / (draft.out.servers ? 1 : 2));
 }
 
 // Returns when it begins. Sometimes another fault strikes while the minority catches up.

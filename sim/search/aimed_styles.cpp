@@ -54,6 +54,15 @@ void keep_power_on(Draft& draft) {
                 [](const Fault& fault) { return type_of(fault.action).search == FaultKind::power_off; });
 }
 
+// So that sooner or later the clients see what this node has.
+void stop_other_leaders(Draft& draft, Member node, Duration from) {
+  When elected{.kind = core::Kind::log, .plus = draft.timeout / 4, .after = from, .log = draft.out.observe.leader};
+  for (elected.node = 0; elected.node < draft.nodes(); ++elected.node)
+    for (elected.nth = 1; elected.nth <= 2 && elected.node != node; ++elected.nth)
+      draft.add_stop(elected, struck_node(), draft.timeout);
+  draft.until = draft.until + draft.timeout * 4;
+}
+
 // Each node right after its own call. Every other run has the same call for all, since a group may hide one broken
 // node.
 void strike_first_calls(Draft& draft, const Troubles& troubles, std::uint64_t turn) {
@@ -236,7 +245,8 @@ void draw_damage(Draft& draft) {
     if (draws_files) fault.file = draft.frequent(calls).when.file;
     draft.add(At{goes_back ? draft.random.span(draft.begin, at) : at}, fault);
   }
-  if (!all_stop) favour(draft, node);
+  if (!all_stop) return favour(draft, node);
+  if (observes_leaders(draft.out) && draft.nodes() > 2) stop_other_leaders(draft, node, at);
 }
 
 }  // namespace sim
