@@ -129,7 +129,7 @@ TEST_CASE("silent voters are asked again") {
   Claimant c;
   c.promise(0, {}), c.refuse(1, Refusal::promised);
   core::LogSync sync;
-  CHECK(c.claim.on_timer(c.part.next(), c.log, sync) == Result::open);
+  CHECK(c.claim.on_timer(c.part.next(), c.log, sync, true) == Result::open);
   CHECK(tests::sent<Claim>(c.part.out).size() == 2);  // n3 and n4
 }
 
