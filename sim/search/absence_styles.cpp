@@ -55,11 +55,13 @@ void draw_absence(Draft& draft) {
 // The less work a request causes, the more of them. They begin when the others have noticed the absence.
 void draw_flood(Draft& draft) {
   constexpr std::int64_t kWork = 4'000;
-  constexpr std::int64_t kLeast = 250;
+  constexpr std::int64_t kFew = 250;
+  constexpr std::int64_t kMost = 8'000;
   TestLoad& test = *draft.out.test;
-  const bool starts_processes = test.program.empty();  // one for each request
-  const std::int64_t affordable = starts_processes ? 0 : kWork / (3 + draft.search.probe.work_per_request);
-  const std::int64_t least = std::max(affordable, kLeast) * size_in_turn(draft);
+  std::int64_t least = std::max(kFew, kWork / (3 + draft.search.probe.work_per_request));
+  if (reads_at_end(test.test)) least = kFew * 8;  // a node may queue only its own writes
+  if (test.program.empty()) least = kFew;         // each request starts a process
+  least = std::min(least * size_in_turn(draft), kMost);
   const Duration interval = std::min(test.interval, Duration::ms(5));
   const Duration flood = interval * draft.random.between(least, least * 3 / 2);
   const Duration failover = draft.timeout * 3;

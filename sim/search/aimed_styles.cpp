@@ -54,6 +54,19 @@ void keep_power_on(Draft& draft) {
                 [](const Fault& fault) { return type_of(fault.action).search == FaultKind::power_off; });
 }
 
+// The two files that are written most, then the first three, and so on. "": the probe saw none.
+std::string file_in_turn(const Draft& draft) {
+  const Moments& calls = draft.search.probe.calls;
+  std::vector<std::string> files;
+  for (std::size_t i = calls.size(); i-- > 0;)
+    if (std::ranges::count(files, calls[i].when.file) == 0) files.push_back(calls[i].when.file);
+  if (files.empty()) return "";
+  constexpr std::uint64_t kTurns = 35;  // up to the first eight
+  std::uint64_t place = draft.turn / kinds_with(draft.search.kinds, effect::kDamage).size() % kTurns;
+  for (std::uint64_t first = 2; place >= first; ++first) place -= first;
+  return files[place % files.size()];
+}
+
 // So that sooner or later the clients see what this node has.
 void stop_other_leaders(Draft& draft, Member node, Duration from) {
   When elected{.kind = core::Kind::log, .plus = draft.timeout / 4, .after = from, .log = draft.out.observe.leader};
@@ -230,21 +243,17 @@ void draw_damage(Draft& draft) {
   draft.last_for(2);
   DiskFault fault = disk_fault_of(draft, effect::kDamage);
   const Member node = fault.who.front().who == Atom::Who::member ? fault.who.front().member : draft.any_node();
-  const Moments& calls = draft.search.probe.calls;
   fault.who = only(node);
   fault.offset.reset();
-  const bool draws_files =
-      has_effect(fault, effect::kOneFile) && fault.file.empty() && !calls.empty() && !draft.random.one_in(4);
+  if (has_effect(fault, effect::kOneFile) && fault.file.empty() && !draft.random.one_in(6))
+    fault.file = file_in_turn(draft);
   const bool goes_back = fault.what == DiskFault::What::rollback;
   const Duration at = std::max(draft.begin, draft.until - draft.timeout);
   const bool all_stop = draft.may_stop() && !draft.random.one_in(3);  // and the damaged node is back first
   if (draft.may_stop()) draft.add_stop(At{at}, only(node), Duration::ms(20));
   if (all_stop && draft.nodes() > 1)
     draft.add_stop(At{at}, everybody(), draft.random.span(Duration::ms(20), draft.timeout));
-  for (std::int64_t left = draws_files && draft.random.one_in(3) ? 3 : 1; left > 0; --left) {
-    if (draws_files) fault.file = draft.frequent(calls).when.file;
-    draft.add(At{goes_back ? draft.random.span(draft.begin, at) : at}, fault);
-  }
+  draft.add(At{goes_back ? draft.random.span(draft.begin, at) : at}, fault);
   if (!all_stop) return favour(draft, node);
   if (observes_leaders(draft.out) && draft.nodes() > 2) stop_other_leaders(draft, node, at);
 }

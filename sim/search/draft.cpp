@@ -8,17 +8,6 @@
 #include "sim/world/resolved_fault.hpp"
 
 namespace sim {
-namespace {
-
-const Moment& weighted(Random& random, const Moments& moments, const auto& weight) {
-  std::uint64_t total = 0;
-  for (const Moment& moment : moments) total += weight(moment);
-  auto drawn = moments.begin();
-  for (std::uint64_t ticket = random.below(total); ticket >= weight(*drawn); ++drawn) ticket -= weight(*drawn);
-  return *drawn;
-}
-
-}  // namespace
 
 std::optional<Crash> gentlest_stop(const FaultKinds& kinds) {
   using enum FaultKind;
@@ -103,11 +92,12 @@ Target Draft::minority() {
 
 const Moment& Draft::rare(const Moments& moments) {
   constexpr std::uint64_t kRarest = 1'000'000;
-  return weighted(random, moments, [](const Moment& moment) { return 1 + (kRarest / (2 + moment.count)); });
-}
-
-const Moment& Draft::frequent(const Moments& moments) {
-  return weighted(random, moments, [](const Moment& moment) { return 1 + moment.count; });
+  const auto weight = [](const Moment& moment) { return 1 + (kRarest / (2 + moment.count)); };
+  std::uint64_t total = 0;
+  for (const Moment& moment : moments) total += weight(moment);
+  auto drawn = moments.begin();
+  for (std::uint64_t ticket = random.below(total); ticket >= weight(*drawn); ++drawn) ticket -= weight(*drawn);
+  return *drawn;
 }
 
 Duration Draft::short_delay() {

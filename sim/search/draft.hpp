@@ -56,7 +56,6 @@ struct Draft {
   Target some_nodes(std::size_t most);
   Target minority();  // one node, or several that are less than half; often the leader, if that is known
   const Moment& rare(const Moments& moments);  // the likelier, the rarer. REQUIRES: there is one
-  const Moment& frequent(const Moments& moments);  // the opposite
   Duration short_delay();                      // none, within a sync, or up to a few round trips
 };
 

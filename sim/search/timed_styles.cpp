@@ -41,8 +41,8 @@ Troubles draw_overlapping_mix(Draft& draft, bool at_start) {
   Troubles mix;
   const Troubles usual = usual_troubles(draft);
   const Troubles errors = allowed_of(draft, {full_disk, io_error});
-  for (std::int64_t left = draft.random.between(1, 3); left > 0 && !usual.empty(); --left)
-    mix.push_back(one_of(draft, usual));
+  for (std::int64_t left = draft.random.between(1, 3); left > 0; --left) mix.push_back(one_of(draft, usual));
+  if (draft.may_stop() && draft.turn % 2 == 0) mix.back() = stop;
   const bool starts = at_start || std::ranges::count(mix, stop) > 0 || std::ranges::count(mix, rolling_restart) > 0;
   if (!errors.empty() && (!starts || draft.is_supervised()) && draft.random.one_in(2))
     mix.push_back(one_of(draft, errors));
@@ -136,19 +136,23 @@ void draw_chain(Draft& draft) {
 }
 
 // Each node, and the leader, has a timeline of its own for each kind of fault. So faults overlap, and nodes that fail
-// together return in any order.
+// together return in any order. Sometimes one node has a single fault all the while.
 void draw_overlaps(Draft& draft) {
-  draft.last_for(10);
+  draft.last_for(draft.random.one_in(2) ? 8 : 16);
   const bool at_start = draft.turn % 4 == 3 && may_disturb_first_start(draft.search);
   if (at_start) draft.begin_at_first_start();
-  for (const Trouble trouble : draw_overlapping_mix(draft, at_start)) {
+  const Troubles mix = draw_overlapping_mix(draft, at_start);
+  const Member absent = draft.nodes() > 1 && draft.turn % 3 == 0 ? draft.any_node() : core::kNobody;
+  if (absent != core::kNobody) add_trouble(draft, mix.back(), only(absent), At{draft.begin}, draft.until - draft.begin);
+  for (const Trouble trouble : mix) {
     std::vector<Duration> together(draft.random.below(3));
     for (Duration& at : together) at = draft.random.span(draft.begin, draft.until);
     if (trouble == Trouble::rolling_restart || trouble == Trouble::partition) {  // these strike all nodes
       draw_timeline(draft, trouble, draft.minority(), {});
       continue;
     }
-    for (Member node = 0; node < draft.nodes(); ++node) draw_timeline(draft, trouble, only(node), together);
+    for (Member node = 0; node < draft.nodes(); ++node)
+      if (node != absent) draw_timeline(draft, trouble, only(node), together);
     if (observes_leaders(draft.out)) draw_timeline(draft, trouble, current_leader(), {});
   }
 }
@@ -173,7 +177,14 @@ void draw_pauses(Draft& draft) {
     if (cuts) draft.add(At{at}, Isolate{who}, lasts + draft.timeout / 2);
     add_trouble(draft, stall, who, At{at}, lasts);
     at = at + lasts + draft.timeout;
+    if (stall != pause) draft.until = std::max(draft.until, at);
   }
+  if (stall == pause || !draft.may_stop()) return;
+  const Duration last = draft.until + draft.timeout;  // this time, the disks never catch up
+  draft.until = last + draft.random.span(draft.timeout * 4, draft.timeout * 8);
+  add_trouble(draft, stall, everybody(), At{last}, draft.until - last + draft.timeout);
+  draft.add(At{draft.until}, draft.allows(FaultKind::power_off) ? Crash{everybody(), true}
+                                                                : gentlest_stop(draft.search.kinds).value_or(Crash{}));
 }
 
 // The operator's commands keep their times. A fault lasts through several of them, or begins while one is under way.

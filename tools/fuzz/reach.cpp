@@ -70,7 +70,7 @@ Counts aims_of(const sim::ProgramSearch& search) {
   if (is_group && search.given.servers) aims.emplace(kAtLeader, 0);
   for (const auto& length : kLengths) aims.emplace(length.second, 0);
   for (const auto& backlog : kBacklogs)
-    if (is_group) aims.emplace(backlog.second, 0);
+    if (is_group && has_clients(search.given)) aims.emplace(backlog.second, 0);
   return aims;
 }
 
