@@ -41,4 +41,5 @@ def handle(request: Body) -> Body:
     return {"value": rows} if reads else {}
 
 
-serve(handle, concurrent=True)
+if __name__ == "__main__":
+    serve(handle, concurrent=True)

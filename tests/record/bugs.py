@@ -29,4 +29,17 @@ BUGS = {
     "zookeeper-2332": Bug("zookeeper.yaml", ZOOKEEPER, [EMPTY_LOG], decisive="crash|rolling_restart"),
     "syncobj-84": Bug("syncobj.yaml --faults power_off", SYNCOBJ, [LOST, "msync of journal"], decisive="power_off"),
     "syncobj-169": Bug("syncobj.yaml --faults partition,link,pause", SYNCOBJ, [LOST], decisive=NETWORK, missed=True),
+
+    # Chosen without knowledge of the search. Beside each scenario, NAME-by-hand.yaml shows its bug.
+    "leveldb-manifest": Bug("held_out/leveldb-ranges.yaml", "leveldb=1.22",
+                            ['"kind":"loss".*MANIFEST-000001', "no meta-nextfile entry"], fixed="leveldb=1.23"),
+    "duckdb-checkpoint": Bug("held_out/duckdb-table.yaml", "python-duckdb=1.4.4",
+                             [LOST, "Failed to create checkpoint.*No space left"], fixed="python-duckdb=1.5.1"),
+    "seaweedfs-8677": Bug("held_out/seaweedfs-masters.yaml", "seaweedfs=4.09",
+                          ["start from previous saved state", r"epoch [1-9]\d* is led by n\d and by"], fixed="seaweedfs=4.18"),
+    "etcd-11888": Bug("held_out/etcd-cluster.yaml", "etcd=3.4.7", [r"state\.commit \d+ is out of range"], fixed="etcd=3.4.9"),
+    "tarantool-5185": Bug("held_out/tarantool-sync.yaml", "tarantool",
+                          ["Quorum collection .* is timed out", "on n1 was killed by signal 11"], decisive="hang|slow"),
+    "postgres-contrecord": Bug("held_out/postgres-standby.yaml", "postgresql=13.3",
+                               ['"node":"n2".*invalid contrecord length'], fixed="postgresql=13.5"),
 }
