@@ -110,14 +110,16 @@ class Reach(Lab):
         report = self.call("fuzz", file, "--runs", 30)
         self.assertNotIn("first start", report)
         self.assertIn("not tested: long faults, since a server ends", report)
-        self.assertIn("server-ended", self.call("fuzz", self.write(server="sh -c 'sleep 99; exit 1'"), "--no-shrink", code=1))
+        file = self.write(server="sh -c 'sleep 99; exit 1'")
+        self.assertIn("server-ended", self.call("fuzz", file, "--no-shrink", code=1))
 
     def test_the_rate_changes_on_time(self):
         run = self.replay(self.adapter(ECHO, {"test": "echo", "rate": "1/h", "rate_at": {"3s": "1/h", "2s": "100/s"}}))
         seconds = [one["at"] // 10**9 for one in run.records if one["kind"] == "request"]
         self.assertAlmostEqual(seconds.count(2), 100, delta=20)
         self.assertLess(len(seconds) - seconds.count(2), 4)
-        self.assertIn("after the end", self.call("run", self.adapter(ECHO, {"test": "echo", "rate_at": {"1h": "1/s"}}), code=2))
+        file = self.adapter(ECHO, {"test": "echo", "rate_at": {"1h": "1/s"}})
+        self.assertIn("after the end", self.call("run", file, code=2))
 
     def test_one_sync_fails(self):
         source = """
@@ -130,7 +132,8 @@ class Reach(Lab):
                     print("failed")
             """
         for once, last in (True, "synced"), (False, "failed"):
-            run = self.simulate(source, faults=[{"at": "1.5s", "disk": {"node": "n1", "fault": "io_error", "once": once}}])
+            error = {"node": "n1", "fault": "io_error", "once": once}
+            run = self.simulate(source, faults=[{"at": "1.5s", "disk": error}])
             self.assertEqual(run.lines(), ["synced", "failed", last])
 
     def test_a_fault_waits_for_a_size_of_packet(self):
@@ -150,7 +153,8 @@ class Reach(Lab):
 
     def test_the_adapter_overlaps_requests_if_asked_to(self):
         def answers(**env):
-            run = self.replay(self.adapter(ECHO, {"test": "echo", "rate": "100/s", "concurrency": 4}, {"WORK": "1"} | env))
+            load = {"test": "echo", "rate": "100/s", "concurrency": 4}
+            run = self.replay(self.adapter(ECHO, load, {"WORK": "1"} | env))
             return sum(one["kind"] == "answer" and one["at"] < 10**10 for one in run.records)
         self.assertGreater(answers(THREADS="yes"), 3 * answers())
         run = self.replay(self.adapter(ECHO, {"test": "echo"}, {"WORK": "no number", "THREADS": "yes"}), code=1)

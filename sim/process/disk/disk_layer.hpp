@@ -68,7 +68,7 @@ class DiskLayer {
                    const std::string& moved_from = "");
 
   [[nodiscard]] std::vector<sim::Disk::SyncError> errors_of(const std::string& path) const;  // "": the whole disk
-  bool sync_part(const Call& call, const SyncWait& sync, const SyncWait::Part& part);      // false: it has failed
+  bool sync_part(const Call& call, const SyncWait& sync, const SyncWait::Part& part);        // false: it has failed
   void check_mappings(Machine& machine);
 
   NodeDirectory& directory_;

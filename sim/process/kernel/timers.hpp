@@ -24,7 +24,7 @@ struct Timer {
   std::uint64_t value = 0;  // that comes with the signal
   std::weak_ptr<TimerFile> file{};
   core::Instant due = core::Instant::never();
-  core::Duration interval{};  // 0: once
+  core::Duration interval{};     // 0: once
   std::int64_t expirations = 0;  // since its signal was last taken
   int overruns = 0;              // of that signal
 };
