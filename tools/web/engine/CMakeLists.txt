@@ -35,7 +35,8 @@ foreach(folder core/base core/json core/group core/detect core/order core/messag
 endforeach()
 unit(trace tools/trace/json* tools/trace/record_* tools/trace/*_text tools/trace/map_json tools/page/account)
 unit(jobs tools/base/inert_text tools/base/style tools/base/status_line tools/jobs/*)
-unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file tools/fuzz/fair_shrinking)
+unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file tools/fuzz/fair_shrinking
+  tools/fuzz/excuses)
 unit(probe sim/search/probe sim/search/failover_reader sim/search/draft)
 unit(yaml ${yaml}/src/d* ${yaml}/src/ex* ${yaml}/src/null ${yaml}/src/parser ${yaml}/src/r* ${yaml}/src/s* ${yaml}/src/tag)
 
