@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "sim/hunt/concrete.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/world/resolved_fault.hpp"
@@ -40,6 +41,8 @@ bool Draft::is_supervised() const {
 void Draft::begin_at_first_start() {
   begin = search.probe.set_up_by;
   if (begin == Duration{}) return;
+  out.network = plain_network();
+  out.links.clear();
   out.disk_latency = search.given.disk_latency;
   out.test->no_program_seed = search.given.test->program_seed == 0;
 }

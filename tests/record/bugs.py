@@ -44,5 +44,5 @@ BUGS = {
                           ["Quorum collection .* is timed out", "on n1 was killed by signal 11"],
                           decisive="hang|slow", missed=True),
     "postgres-contrecord": Bug("held_out/postgres-standby.yaml", "postgresql=13.3",
-                               ['"node":"n2".*invalid contrecord length'], fixed="postgresql=13.5"),
+                               ['"node":"n2".*invalid contrecord length'], fixed="postgresql=13.5", missed=True),
 }

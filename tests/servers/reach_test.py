@@ -1,5 +1,6 @@
 """Faults that are early, long or narrow: scenarios can say them, and `fuzz` finds the bugs that need them."""
 import json
+import sys
 
 from lab import SHIPPED, Lab
 
@@ -94,6 +95,12 @@ class Reach(Lab):
         file = self.write(source, setup=["sh -c 'sleep 2; mkdir other'"], observe={"ready": "ready"},
                           env={"BUG": "yes", "PYTHONPATH": str(SHIPPED)})
         self.check_found("never-ready", file, "--crashes")
+
+    def test_a_setup_that_cannot_be_repeated_is_no_finding(self):
+        setup = f"{sys.executable} -S -c 'import os, time; assert time.time() % 100 < 0.04; os.mkdir(\"a\")'"
+        file = self.write(setup=[setup])
+        report = self.call("fuzz", file, "--faults", "crash", "--runs", 5, "--no-shrink")
+        self.assertIn("too few answers or lines", report)
 
     def test_a_slow_disk(self):
         self.check_found("wrong-sum", self.adapter(SLOW_SYNC, {"test": "g-counter"}), "--no-shrink")

@@ -43,8 +43,15 @@ void excuse_missing_follower(const sim::Outcome& outcome, FuzzRun& run) {
   }
 }
 
+// The limit on messages is that of a run in which the faults may have stopped all work.
+sim::Scenario untroubled(const sim::Scenario& scenario) {
+  sim::Scenario calm = sim::without_trouble(scenario);
+  calm.expect.at_most.clear();
+  return calm;
+}
+
 bool passes_without_trouble(const sim::Scenario& scenario, std::uint64_t seed) {
-  const sim::Scenario calm = sim::without_trouble(scenario);
+  const sim::Scenario calm = untroubled(scenario);
   sim::Outcome outcome;
   if (!sim::try_out(calm, seed, &outcome)) return true;
   return only_follower_is_unmatched(outcome) && !failure_of(tolerating_unmatched(calm), outcome);
@@ -102,7 +109,7 @@ bool ends_before_long_fault(const FuzzRun& run) {
   };
   const auto is_long = [](const sim::Fault& fault) { return fault.lasts >= core::Duration::s(30); };
   return is_regular_end(run.failure) && std::ranges::any_of(run.scenario->faults, is_long) &&
-         is_regular_end(sim::try_out(sim::without_trouble(*run.scenario), run.scenario->seed));
+         is_regular_end(sim::try_out(untroubled(*run.scenario), run.scenario->seed));
 }
 
 // The group serves without faults, and has had time enough after them.
