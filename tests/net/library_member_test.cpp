@@ -329,7 +329,8 @@ TEST_CASE("Member: an event waits for its cause, and a bad cause is named") {
   std::future<Decision> reply = group[1].submit_after({"a:1", "b:1"}, {"reply"});
   CHECK(reply.wait_for(100ms) == std::future_status::timeout);
   group[0].submit({"question"}, {});
-  CHECK(lines_of(std::move(reply)) == "b:1 from b\na:1 from a\nb:2 from b after a:1 after b:1\n");
+  const std::string lines = lines_of(std::move(reply));
+  CHECK(lines == "b:1 from b\na:1 from a\nb:2 from b after a:1 after b:1\n");
 
   for (const std::string cause : {"", "a", "a:0", "z:1", "c1:1", "@1:1", "b:3", "a:18446744073709551615"}) {
     const Decision decision = decided(group[1].submit_after({"a:1", cause}, {"reply"}));

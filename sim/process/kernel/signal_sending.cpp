@@ -24,11 +24,11 @@ void tell_parent(Machine& machine, Process& child, int status) {
 
 // Linux takes all threads of a stopped process out of their calls. Most are resumed unseen; these are not.
 void interrupt_for_stop(ThreadTable& threads, Thread& thread) {
-  if (thread.awaits<EpollWait>() != nullptr || (thread.wait->interruptible && thread.row->has(kNeverRestarts)))
-    threads.wake(thread, Resume::answer, -EINTR);
-  else if (thread.transferred > 0)
+  const bool always_fails =
+      thread.awaits<EpollWait>() != nullptr || (thread.wait->interruptible && thread.row->has(kNeverRestarts));
+  if (thread.transferred > 0 && !always_fails)
     threads.wake(thread, Resume::answer, static_cast<long>(thread.transferred));
-  else if (!thread.wait->restarts)
+  else if (always_fails || !thread.wait->restarts)
     threads.wake(thread, Resume::answer, -EINTR);
   else if (auto* const fifo = thread.awaits<FifoWait>())
     fifo->was_stopped = true;
