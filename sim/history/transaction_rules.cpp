@@ -139,15 +139,17 @@ void TransactionRules::check_version_orders(const VersionsByKey& versions) {
 // The anomaly is named after the mildest cycle, since no worse one is proved.
 void TransactionRules::report_orders(std::vector<std::vector<Dependency>> cycles) {
   constexpr std::size_t kShown = 4;
-  std::ranges::stable_sort(cycles, std::greater{}, [](const std::vector<Dependency>& cycle) {
+  const auto mildness = [](const std::vector<Dependency>& cycle) {
     return std::pair{std::ranges::count_if(cycle, &Dependency::is_read_write),
                      std::ranges::max(cycle, {}, &Dependency::type).type};
-  });
+  };
   std::string anomaly, text = "in every order of the writes, the transactions form a cycle";
   std::vector<std::size_t> operations;
   for (std::size_t i = 0; i < std::min(cycles.size(), kShown); ++i) {
+    const auto next = cycles.begin() + static_cast<std::ptrdiff_t>(i);
+    std::iter_swap(next, std::ranges::max_element(next, cycles.end(), {}, mildness));
     DependencyGraph alone{transactions_.all().size()};
-    for (const Dependency& each : cycles[i]) alone.add(each);
+    for (const Dependency& each : *next) alone.add(each);
     const DependencyCycle cycle = alone.forbidden_cycle(forbidden_);
     if (i == 0) anomaly = cycle.anomaly;
     text += (i == 0 ? ". Either " : ". Or ") + describe(cycle);

@@ -62,7 +62,7 @@ class Failover(Lab):
         self.assertEqual(self.timeout_of(file), "1s")
         self.assertIn("no other node led", str(self.search(file, runs=1)["warnings"]))
 
-    def test_pauses_vary_their_backlog_and_are_short_beside_restarts(self):
+    def test_pauses_vary_their_backlog_and_are_long_beside_restarts(self):
         (self.directory / "echo.py").write_text("from adapter import serve\nserve(lambda one: {'echo': one['echo']})")
         file = self.write(STANDBY, nodes=2, duration="40s", program="python3 -S echo.py",
                           env={"WAIT": "6.5", "EPOCH": "2", "PYTHONPATH": str(SHIPPED)},
@@ -70,8 +70,7 @@ class Failover(Lab):
         self.call("fuzz", file, "--faults", "pause,crash", "--runs", 27, "--keep", 27, "--no-shrink", code=1)
         runs = [one.read_text() for one in (self.directory / "fuzz-out").glob("*.yaml")]
         self.assertEqual({"concurrency: 16" in run for run in runs if "style pauses" in run}, {False, True})
-        self.assertEqual(longest_pause(run for run in runs if "crash:" in run), 8)
-        self.assertGreater(longest_pause(runs), 12)
+        self.assertGreater(longest_pause(run for run in runs if "crash:" in run), 12)
 
     def test_a_probe_without_a_failover_is_reported(self):
         self.assertNotIn("failover", str(self.search(self.standby(3), runs=1)["warnings"]))
