@@ -76,8 +76,8 @@ Json companions(const std::string& pointer, const std::string& key) {
     if (key == "to") return {{"request", {{"type", "read"}}}, {"at", "1s"}};
     if (key == "join" || key == "leave") return {{"at", "1s"}};
     if (key == "lights" || key == "dispatch" || key == "test") return Json::object();
-    for (const char* of_test : {"rate", "concurrency", "burst", "topology", "availability", "consistency_models",
-                                "key_count", "max_txn_length", "max_writes_per_key"})
+    for (const char* of_test : {"rate", "rate_at", "concurrency", "burst", "topology", "availability",
+                                "consistency_models", "key_count", "max_txn_length", "max_writes_per_key"})
       if (key == of_test) return {{"test", "echo"}};
     return key == "at" ? Json{{"leave", "n1"}} : Json{{"submit", "1/s"}};
   }
@@ -100,6 +100,8 @@ Json companions(const std::string& pointer, const std::string& key) {
     return key == "crash_after" ? Json{{"submit", "n1"}} : Json::object();
   }
   if (pointer.ends_with("/clock")) return {{"node", "n1"}, {"drift", "1ppm"}};
+  if (key == "once") return {{"node", "n1"}, {"fault", "io_error"}};
+  if (key == "bytes") return {{"kind", "send"}};
   if (pointer.ends_with("/items/properties/disk"))
     return {{"node", "n1"}, {"fault", key == "latency" ? "slow" : "flip_bit"}};
   if (pointer.ends_with("/when") && key == "log") return Json::object();
@@ -120,8 +122,9 @@ std::string problems_of(const Place& place, const std::string& map) {
   const bool needs_test = place.pointer.ends_with("/workload/items") && map.find("\"request\"") != std::string::npos;
   text.replace(text.find('$'), 1, (needs_test ? R"({"test": "echo"}, )" : "") + map);
   for (const char* of_servers :
-       {"env", "files", "localhost", "removal", "here", "date", "program_seed", "command", "server", "call", "file",
-        "offset", "log", "copy", "setup", "restart_after", "tested", "terminate"}) {
+       {"env",     "files",  "localhost", "removal",       "here",   "date",     "program_seed",
+        "command", "server", "call",      "file",          "offset", "once",     "bytes",
+        "log",     "copy",   "setup",     "restart_after", "tested", "terminate"}) {
     if (map.find('"' + std::string{of_servers} + "\":") == std::string::npos ||
         place.pointer.ends_with("/messages/items"))
       continue;
