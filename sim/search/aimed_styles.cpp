@@ -67,6 +67,18 @@ std::string file_in_turn(const Draft& draft) {
   return files[place % files.size()];
 }
 
+bool may_write_fresh_keys(const Draft& draft) {
+  return !draft.has_fixed_load() && has_model(draft.out.test->test, DataModel::registers);
+}
+
+// A later write may hide a lost one, so these clients write each key once.
+void write_fresh_keys(Draft& draft) {
+  Collisions writes{draft, draft.timeout / 100};
+  for (Duration at = draft.begin; at < draft.until; at = at + draft.timeout / (draft.nodes() == 1 ? 3 : 2))
+    for (Member node = 0; node < draft.nodes(); ++node) writes.add(at, {node});
+  writes.end();
+}
+
 // So that sooner or later the clients see what this node has.
 void stop_other_leaders(Draft& draft, Member node, Duration from) {
   When elected{.kind = core::Kind::log, .plus = draft.timeout / 4, .after = from, .log = draft.out.observe.leader};
@@ -130,6 +142,22 @@ void draw_chase(Draft& draft) {
   }
 }
 
+// A leader works for a while, the second gets nothing out, and the third has about a heartbeat to spread what the first
+// has left.
+void draw_succession(Draft& draft) {
+  constexpr std::uint64_t kLeaders = 9;
+  draft.last_for(8);
+  write_fresh_keys(draft);
+  const std::array terms{draft.timeout * 3 / 4, Duration{}, draft.timeout / 12};
+  When elected{.kind = core::Kind::log, .plus = {}, .after = draft.begin, .log = draft.out.observe.leader};
+  draft.add(At{draft.begin}, Isolate{current_leader()}, draft.timeout * 4);
+  for (; elected.nth <= kLeaders; ++elected.nth) {
+    elected.plus = terms.at((elected.nth - 1) % terms.size());
+    draft.add(elected, HealAll{});
+    draft.add(elected, Isolate{struck_node()}, draft.timeout * 4);
+  }
+}
+
 // Mostly, two nodes do not hear each other, and both turn to a third.
 void draw_stops_at_messages(Draft& draft) {
   draft.last_for(4);
@@ -145,12 +173,11 @@ void draw_stops_at_messages(Draft& draft) {
   }
 }
 
-// A later write may hide a lost one, so every other run writes each key once. A slow disk widens the moment.
+// A slow disk widens the moment.
 void draw_stops_at_answers(Draft& draft) {
   draft.last_for(8);
   const Moments& answers = draft.search.probe.answers;
-  const bool fresh_keys =
-      draft.turn % 2 == 0 && !draft.has_fixed_load() && has_model(draft.out.test->test, DataModel::registers);
+  const bool fresh_keys = draft.turn % 2 == 0 && may_write_fresh_keys(draft);
   if (!allowed_of(draft, {Trouble::slow_disk}).empty() && draft.random.one_in(3))
     draft.add(At{draft.begin}, DiskFault{DiskFault::What::slow, everybody()});
   for (Duration at = draft.begin + draft.random.span({}, draft.timeout); at < draft.until;
@@ -160,10 +187,7 @@ void draw_stops_at_answers(Draft& draft) {
     when.after = at;
     draft.add_stop(when, draft.random.one_in(4) ? struck_node() : everybody());
   }
-  if (!fresh_keys) return;
-  Collisions writes{draft, draft.timeout / 100};
-  for (Duration at = draft.begin; at < draft.until; at = at + draft.timeout / 3) writes.add(at, {draft.any_node()});
-  writes.end();
+  if (fresh_keys) write_fresh_keys(draft);
 }
 
 // Many lines need some trouble first.

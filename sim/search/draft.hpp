@@ -69,6 +69,7 @@ void draw_first_start(Draft& draft);
 void draw_pauses(Draft& draft);
 void draw_operations(Draft& draft);
 void draw_chase(Draft& draft);
+void draw_succession(Draft& draft);
 void draw_stops_at_messages(Draft& draft);
 void draw_stops_at_answers(Draft& draft);
 void draw_faults_at_lines(Draft& draft);

@@ -21,7 +21,7 @@ namespace {
 using Need = unsigned;
 constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kFirstStart = 32, kRandomLoad = 64,
                kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096,
-               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768;
+               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768, kLeaders = 65536;
 
 struct Style {
   const char* name;
@@ -49,7 +49,8 @@ constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 6, 3},
                              Style{"start", draw_first_start, kFirstStart, 4, 3},
                              Style{"overlaps", draw_overlaps, kTimedFaults, 3, 3},
                              Style{"absence", draw_absence, kAbsences, 1, 1, true},
-                             Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true}};
+                             Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true},
+                             Style{"succession", draw_succession, kCuts | kMessages | kLeaders | kRandomLoad, 10, 1}};
 
 unsigned needs_met(const ProgramSearch& search) {
   const Scenario& given = search.given;
@@ -70,6 +71,7 @@ unsigned needs_met(const ProgramSearch& search) {
       {kStalls, allows(effect::kDelaySyncs) || (allows(effect::kPause) && talk && !probe.answers.empty())},
       {kTimedFaults, has_timed_faults},
       {kMessages, talk},
+      {kLeaders, observes_leaders(given)},
       {kFirstStart, may_disturb_first_start(search) && (has_timed_faults || may_fail_start)},
       {kRandomLoad, has_clients(given) && given.events.empty()},
       {kAbsences, allows(effect::kCloseLinks | effect::kPause | effect::kStop | effect::kDelaySyncs)},
