@@ -45,11 +45,12 @@ class FirstStart(Lab):
         self.assertEqual((times(run, "log"), times(run, "request")[2]), ([3, 6], 6))
         self.assertEqual(self.simulate(observe={"ready": "is up"}, code=1, **keys).violated, {"never-ready"})
 
-    def test_drawn_faults_wait_too(self):
-        keys = dict(server=f"sh -ec 'mkdir data && sleep 9 && touch data/ok; cat data/ok; echo up; {IDLE}'",
-                    duration="20s", faults=[{"at": "10s", "crash": "n1", "for": "1s"}])
-        self.call("fuzz", self.write(**keys), "--runs", 20, "--no-shrink", code=1)
-        self.assertNotIn("too few", self.call("fuzz", self.write(observe={"ready": "up"}, **keys), "--runs", 20))
+    def test_drawn_faults_wait_for_the_setup_but_not_for_readiness(self):
+        prepare, serve = "mkdir data && sleep 9 && touch data/ok", f"cat data/ok; echo up; {IDLE}"
+        keys = dict(observe={"ready": "up"}, duration="20s", faults=[{"at": "10s", "crash": "n1", "for": "1s"}])
+        self.call("fuzz", self.write(server=f"sh -ec '{prepare}; {serve}'", **keys), "--no-shrink", code=1)
+        file = self.write(setup=[f"sh -ec '{prepare}'"], server=f"sh -ec '{serve}'", **keys)
+        self.assertNotIn("too few", self.call("fuzz", file, "--runs", 20))
 
 
 class Ends(Lab):

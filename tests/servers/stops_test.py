@@ -156,6 +156,8 @@ LAST_READS = {"broadcast": {"messages": []}, "g-set": {"value": []}, "g-counter"
 class Stops(Lab):
     def check(self, rule, source, keys, wanted):
         others = [one for one in RULES if one not in (rule, "not-repeatable")]
+        if rule == "crash-loop":  # a file that lets servers end may have a loop too
+            others.remove("server-ended")
         file = self.write(source, **keys | {"expect": keys.get("expect", {}) | {"tolerated": others}})
         told = self.call("debug", file)
         self.assertRegex(told, f"^{rule} at ")
