@@ -107,7 +107,14 @@ Trouble one_of(Draft& draft, const Troubles& troubles) {
 
 void add_trouble(Draft& draft, Trouble trouble, const Target& who, const Trigger& trigger, Duration lasts) {
   if (trouble == Trouble::stop) return draft.add_stop(trigger, who, lasts);
-  draft.add(trigger, draw_action(draft, trouble, who), lasts);
+  Action action = draw_action(draft, trouble, who);
+  if (auto* rolling = std::get_if<RollingRestart>(&action)) {  // each node has its turn before the run ends
+    const Duration left = std::max(draft.until - std::get<At>(trigger).at, draft.timeout);
+    const Duration step = Duration::ms(1 + (left.ns / 2'000'000 / static_cast<std::int64_t>(draft.nodes())));
+    rolling->wait = std::min(rolling->wait, step);
+    lasts = std::min(lasts, step);
+  }
+  draft.add(trigger, std::move(action), lasts);
 }
 
 }  // namespace sim

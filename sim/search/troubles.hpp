@@ -27,7 +27,7 @@ Troubles allowed_of(const Draft& draft, Troubles troubles);
 Troubles usual_troubles(const Draft& draft);             // the allowed ones; the likelier, the more often
 Trouble one_of(Draft& draft, const Troubles& troubles);  // REQUIRES: there is one
 
-// `who`: for links, one end or side.
+// `who`: for links, one end or side. REQUIRES: a rolling restart has a time as its trigger.
 void add_trouble(Draft& draft, Trouble trouble, const Target& who, const Trigger& trigger, Duration lasts);
 
 }  // namespace sim
