@@ -91,7 +91,10 @@ void stop_other_leaders(Draft& draft, Member node, Duration from) {
 // Each node right after its own call. Every other run has the same call for all, since a group may hide one broken
 // node.
 void strike_first_calls(Draft& draft, const Troubles& troubles, std::uint64_t turn) {
-  const Moments& calls = draft.search.probe.start_calls;
+  Moments calls = draft.search.probe.start_calls;
+  std::size_t renames = 0;  // they come first, since each ends a step of the start
+  for (Moment& call : calls)
+    if (call.when.type == "rename") std::swap(call, calls[renames++]);
   const Trouble trouble = one_of(draft, troubles);
   const bool same = draft.random.one_in(2);
   When when;
@@ -105,7 +108,7 @@ void strike_first_calls(Draft& draft, const Troubles& troubles, std::uint64_t tu
     when.after = draft.begin;
     add_trouble(draft, trouble, struck_node(), when, draft.random.log_span(Duration::ms(20), draft.timeout));
   }
-  if (draft.random.one_in(2)) keep_power_on(draft);
+  if (draft.random.one_in(2) || turn < renames) keep_power_on(draft);
 }
 
 }  // namespace
