@@ -83,6 +83,8 @@ void draw_pursuit(Draft& draft);
 
 // Requests cost most of a server's run, so there are fewer while no fault begins or ends.
 void thin_load(Draft& draft);
+Target one_or_all(Draft& draft);                           // the struck node, or all
+When some_occurrence(Draft& draft, const Moment& moment);  // one of its records after `begin`
 // Stops, isolates or pauses the node of that record.
 void strike(Draft& draft, When when);
 // After the faults, one node gets the best chance to lead, so that the last reads show what it has.
