@@ -21,7 +21,8 @@ Duration add_absence(Draft& draft, Duration lasts) {
   if (ways.empty()) ways = {slow_disk};
   const Duration at = draft.begin + draft.random.span({}, draft.timeout * 2);
   const Target who = draft.minority();
-  add_trouble(draft, ways[draft.turn % ways.size()], who, At{at}, lasts);
+  const std::size_t cycle = ways.size() | 1U;  // odd, so that each way meets each size
+  add_trouble(draft, ways[draft.turn % cycle % ways.size()], who, At{at}, lasts);
   if (draft.has_fixed_load()) draft.last_as_given();
   draft.until = std::max(draft.until, at + lasts + draft.timeout);
   if (draft.random.one_in(2)) {
