@@ -38,7 +38,9 @@ std::string kinds_left_out(const Scenario& scenario, const FaultKinds& kinds) {
     if (possible && !kinds.contains(kind)) names.append(names.empty() ? "" : ", ").append(kFaultKindNames[i]);
   }
   if (names.empty()) return "";
-  return "left out: " + names + "; allow more with --crashes or --power-loss, or list all that you want with --faults";
+  std::string flags = kinds.contains(FaultKind::crash) ? "--power-loss" : "--crashes or --power-loss";
+  flags = kinds.contains(FaultKind::power_off) ? "" : "allow more with " + flags + ", or ";
+  return "left out: " + names + "; " + flags + "list all that you want with --faults";
 }
 
 std::vector<std::string> advice_on_kinds(const Scenario& scenario, const FaultKinds& kinds) {
