@@ -26,6 +26,19 @@ std::vector<sim::Scenario> runs_of_servers() {
   return runs;
 }
 
+std::vector<sim::Target> stops_during(const sim::Scenario& run, const sim::Fault& fault) {
+  std::vector<sim::Target> stopped;
+  const auto* begin = std::get_if<sim::At>(&fault.trigger);
+  if (begin == nullptr || !fault.lasts) return stopped;
+  for (const sim::Fault& other : run.faults) {
+    const auto* at = std::get_if<sim::At>(&other.trigger);
+    const auto* stop = std::get_if<sim::Crash>(&other.action);
+    if (stop != nullptr && at != nullptr && at->at > begin->at && at->at < begin->at + *fault.lasts)
+      stopped.push_back(stop->who);
+  }
+  return stopped;
+}
+
 }  // namespace
 
 TEST_CASE("some search draws each fault of the table") {
@@ -63,4 +76,19 @@ TEST_CASE("a node is away early, briefly and for long, also if it leads") {
     CHECK(ways[name] == std::set<std::string>{"early", "brief", "long", "leader"});
   }
   CHECK(most_requests > 5'000);
+}
+
+TEST_CASE("nodes lose power while all disks hang, and restart while another stays down") {
+  std::set<std::string> seen;
+  for (const sim::Scenario& run : runs_of_servers()) {
+    for (const sim::Fault& fault : run.faults) {
+      const std::vector<sim::Target> stopped = stops_during(run, fault);
+      const std::string_view name = type_of(fault.action).name();
+      if (name == "hang" && nodes_of(fault.action) == sim::everybody() &&
+          stopped == std::vector<sim::Target>{sim::everybody()})
+        seen.insert("hang");
+      if (name == "power_off" && fault.lasts >= Duration::s(16) && stopped.size() > 3) seen.insert("down");
+    }
+  }
+  CHECK(seen == std::set<std::string>{"down", "hang"});
 }
