@@ -59,10 +59,13 @@ std::uint32_t relaxed(const Config& config, std::uint32_t answers, Duration lead
          static_cast<std::uint32_t>(std::min<std::int64_t>(leaders.ns * 5 / slow_pace(config).ns, answers - kAnswers));
 }
 
-// Of the probes before the last one that the peer has answered, several are missing.
+// Of the probes before the last one that a peer has answered, several are missing: at this peer, or at most others.
 bool shows_loss(const LinkTrial& trial, Member peer) {
-  const std::uint32_t answers = trial.answers().at(peer);
-  return std::cmp_greater(std::bit_width(answers), std::popcount(answers) + 1);
+  const auto has_gaps = [](const auto& one) {
+    return std::cmp_greater(std::bit_width(one.second), std::popcount(one.second) + 1);
+  };
+  const auto& answers = trial.answers();
+  return has_gaps(*answers.find(peer)) || std::ranges::count_if(answers, has_gaps) * 2 > std::ssize(answers);
 }
 
 // A node submits one window, half of which waits for the commit to come back. So the leader's need not be full.
@@ -89,7 +92,8 @@ bool LinkFitness::is_slow(const Config& config, std::uint64_t rate) {
 
 void LinkFitness::on_new_leader(const Context& c, Member leader) {
   trial_.reset();
-  next_trial_ = {};
+  // By then, a follower knows whether its disk has taken the promise.
+  next_trial_ = leader == c.self ? Instant{} : c.now + c.config.timing.heartbeat_interval;
   from_leader_ = {};
   log_end_ = 0;
   asked_ = false;
@@ -149,15 +153,17 @@ void LinkFitness::on_leading(const Context& c, const ReplicatedLog& log) {
   loss_.on_trial(*trial_, limit, log.quorum(c.config));
 }
 
-// The two clocks may differ in rate by half. A queue that grows more slowly lets the leader's own report through.
-void LinkFitness::on_message_of_leader(Instant now, const Message& message) {
+// The two clocks may differ in rate by half. A queue that grows more slowly lets the leader's first report through.
+// After that, the queue is the likelier reason.
+void LinkFitness::on_message_of_leader(const Context& c, const Message& message, std::uint64_t reported) {
   FromLeader& last = from_leader_;
   last.bytes += size_of(message);
   if (skips_trials_ || message.sent < last.sent) return;
   const Duration apart = std::min(message.sent - last.sent, Duration::s(3'600));
-  last.queued = std::max(last.queued + (now - last.arrived) - apart * 3 / 2, Duration{});
+  const Duration drift = pace_at(reported) > c.config.timing.heartbeat_interval ? apart / 8 : apart / 2;
+  last.queued = std::max(last.queued + (c.now - last.arrived) - apart - drift, Duration{});
   last.sent = message.sent;
-  last.arrived = now;
+  last.arrived = c.now;
 }
 
 std::uint64_t LinkFitness::leaders_rate(const Config& config, std::uint64_t reported) const {
@@ -186,8 +192,7 @@ void LinkFitness::on_following(const Context& c, std::uint64_t waiting) {
 // One empty probe goes first, so that a full trial never joins a queue that the last one has left.
 bool LinkFitness::challenge(const Context& c, Challenge kind, std::uint64_t leaders_rate, const MemberSet& voters,
                             std::size_t quorum) {
-  const bool same_link = kind == Challenge::match && voters.count() == 2;  // whichever of the two leads
-  if (skips_trials_ || quorum == 1 || same_link) {
+  if (skips_trials_ || quorum == 1) {
     on_passed(c.now);
     return true;
   }
@@ -235,7 +240,7 @@ void LinkFitness::begin_full_trial(const Context& c, Duration limit, Duration ro
     demand.limit = std::min(demand.limit, round_trip * 2 + sending);
   }
   bursts_ = under_load || own_rate(c.config) != 0 ? 2 : 1;  // once may be chance
-  if (!outdoes && demand.answers == kMostAnswers) bursts_ = 4;
+  if (!outdoes && demand.answers > kAnswersUnderLoad) bursts_ = 4;
   // Large probes that have failed before occupy the links for long, and would leave no room for anything else.
   const bool burdens = failures_ > 0 && padding > kMostPadding / 2;
   next_trial_ = c.now + (burdens ? c.config.timing.election_timeout : interval * kPause);
@@ -245,11 +250,12 @@ void LinkFitness::begin_full_trial(const Context& c, Duration limit, Duration ro
 std::optional<Challenge> LinkFitness::on_probe_ack(const Context& c, Member from, const ProbeAck& m,
                                                    std::size_t quorum) {
   loss_.on_answer(from, m);
+  if (doubted_) doubted_->count_answer(from, m);
   if (!trial_ || !trial_->on_answer(c.now, from, m, quorum)) return std::nullopt;
   const Duration time = trial_->elapsed(c.now);
   LinkTrial::Demand demand = trial_->demand();
   const bool lossy = shows_loss(*trial_, from);
-  trial_.reset();
+  std::optional<LinkTrial> passed = std::exchange(trial_, std::nullopt);
   if (!challenge_) {
     set_pace(c.config, time);
     asked_ = asked_ || lossy;
@@ -265,11 +271,15 @@ std::optional<Challenge> LinkFitness::on_probe_ack(const Context& c, Member from
   }
   --bursts_;
   const std::uint32_t stricter = relaxed(c.config, kAnswersUnderLoad, leaders_pace_ * 2);
-  if (lossy && demand.answers < stricter) {  // the easy trial lets a node pass that loses 40%
+  const std::uint32_t shown = std::max(demand.answers, demand.usual_answers);
+  if (lossy && shown < stricter) {  // the easy trial lets a node pass that loses 40%
     demand.padding = demand.padding * demand.answers / stricter;
-    demand.answers = stricter;
-    bursts_ = 3;
-    failures_ = 0;  // the leader may not have measured its own loss yet
+    demand.usual_answers = stricter;      // among many links, one would nearly always fall short
+    failures_ = std::min(failures_, 4U);  // the leader may not have measured its own loss yet
+    bursts_ = 3 + (failures_ / 2);
+    doubted_ = std::move(passed);
+  } else if (demand.usual_answers != 0 && doubted_ && doubted_->peers_with(kProbes) + 1 >= quorum) {
+    bursts_ = 0;  // its answers were only reordered
   }
   if (bursts_ > 0) {
     trial_.emplace(c, demand, voters_);

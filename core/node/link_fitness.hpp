@@ -19,7 +19,7 @@ class LinkFitness {
   // Heartbeats tell a leader's pace as a rate: the bytes per second of one send window per pace. 0: it is quick.
   [[nodiscard]] static bool is_slow(const Config& config, std::uint64_t rate);
 
-  // Every trial is passed at once, without messages.
+  // Every trial is passed at once, without messages. Such a node does not time a third CLAIM either.
   void skip_trials() { skips_trials_ = true; }
   [[nodiscard]] bool skips_trials() const { return skips_trials_; }
 
@@ -36,7 +36,7 @@ class LinkFitness {
   // The same, or less if many probes are lost: lost messages cost time too.
   [[nodiscard]] std::uint64_t reported_rate(const Config& config) const;
 
-  void on_message_of_leader(Instant now, const Message& message);
+  void on_message_of_leader(const Context& c, const Message& message, std::uint64_t reported);
   // What the leader has reported, or less if its messages to this node wait in a queue, and that report with them.
   [[nodiscard]] std::uint64_t leaders_rate(const Config& config, std::uint64_t reported) const;
   // With each heartbeat of another node. `waiting`: the bytes of its own undecided events.
@@ -70,6 +70,7 @@ class LinkFitness {
   bool skips_trials_ = false;
 
   std::optional<LinkTrial> trial_;
+  std::optional<LinkTrial> doubted_;    // an earlier burst of that trial, which seemed to show loss
   std::optional<Challenge> challenge_;  // that the trial serves; none: a leader measures its pace
   MemberSet voters_;                    // of that challenge
   Instant next_trial_;

@@ -2,6 +2,7 @@
 // them in time. So latency, queues, bandwidth and loss all show in one result, in both directions.
 #pragma once
 
+#include <algorithm>
 #include <bit>
 #include <map>
 #include <string>
@@ -18,6 +19,7 @@ class LinkTrial {
     std::uint32_t probes = 1;  // at most 32
     std::uint32_t answers = 1;
     std::uint64_t padding = 0;  // of each probe
+    std::uint32_t usual_answers = 0;  // more than `answers`: of a quorum, or of most peers that have given those
   };
 
   // The times in the probes differ by a nanosecond each, so that an answer that arrives twice counts once.
@@ -41,7 +43,13 @@ class LinkTrial {
   bool on_answer(Instant now, Member from, const ProbeAck& m, std::size_t quorum) {
     if (has_failed(now) || !count_answer(from, m)) return false;
     if (std::cmp_equal(std::popcount(answers_[from]), demand_.answers)) ++reached_;
-    return reached_ >= quorum;
+    if (reached_ < quorum) return false;
+    const std::size_t usual = peers_with(demand_.usual_answers);
+    return usual + 1 >= quorum || usual * 2 >= reached_;
+  }
+  [[nodiscard]] std::size_t peers_with(std::uint32_t answers) const {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        answers_, [&](const auto& peer) { return std::cmp_greater_equal(std::popcount(peer.second), answers); }));
   }
   [[nodiscard]] bool has_failed(Instant now) const { return now >= begun_ + demand_.limit; }
   [[nodiscard]] Duration elapsed(Instant now) const { return std::min(now - begun_, demand_.limit); }

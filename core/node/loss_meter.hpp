@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <vector>
 
@@ -21,7 +22,7 @@ class LossMeter {
   void on_answer(Member from, const ProbeAck& m) {
     if (sample_) sample_->count_answer(from, m);
   }
-  // In thousandths, of the worst link in the best quorum.
+  // In thousandths, the mean over the links of the best quorum.
   [[nodiscard]] std::int64_t loss() const { return loss_; }
 
  private:
@@ -34,7 +35,9 @@ class LossMeter {
       losses.push_back(of_peer_[peer]);
     }
     std::ranges::sort(losses);
-    if (losses.size() >= quorum) loss_ = losses[quorum - 1];
+    if (losses.size() < quorum) return;
+    losses.resize(quorum);
+    loss_ = std::reduce(losses.begin(), losses.end()) / (std::ssize(losses) - 1);
   }
 
   std::optional<LinkTrial> sample_;

@@ -38,6 +38,11 @@ bool Electorate::on(const Record& record) {
       leaving_.insert(record.node);
       return false;
     case Kind::role:
+      if (record.role == core::Role::learner) {  // it has its own removal again, which its entries had replaced
+        for (Proposed& change : proposed_)
+          if (!change.voters.has(record.node)) change.replaced_by.erase(record.node);
+        update(record.at);
+      }
       return record.role != core::Role::recovering && recover(record);
     default:
       return false;

@@ -84,7 +84,8 @@ Duration Fitness::fetching_time(Member member) const {
   std::uint64_t bytes = 0;
   for (const SubmitLoad& load : scenario_.workload) bytes = std::max<std::uint64_t>(bytes, load.size + kEventOverhead);
   const auto time = Duration::us(static_cast<std::int64_t>(bytes * 8'000'000 / worst_link_of(member).bits_per_second));
-  return std::min(time * 2, conditions_.claim_timeout());
+  const Duration round_trip = std::max(worst_link_of(member).pace - conditions_.sync(member), Duration{});
+  return std::min(time * 2 + round_trip, conditions_.claim_timeout());
 }
 
 Duration Fitness::queueing_time(const BitSet& members) const {

@@ -54,7 +54,8 @@ struct Tried {
   }
   void receive(std::int64_t sent_ms, std::size_t bytes = 0) {
     const core::Instant sent = core::Instant{} + Duration::ms(sent_ms);
-    fitness.on_message_of_leader(part.now, {.from = 1, .body = core::Probe{{}, std::string(bytes, ' ')}, .sent = sent});
+    fitness.on_message_of_leader(part.context(),
+                                 {.from = 1, .body = core::Probe{{}, std::string(bytes, ' ')}, .sent = sent}, 0);
   }
   [[nodiscard]] bool is_slow() const { return LinkFitness::is_slow(part.config, fitness.reported_rate(part.config)); }
 };
