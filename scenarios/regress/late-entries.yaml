@@ -22,5 +22,5 @@ faults:
   - {at: 16500ms, cut: {from: n1, to: n3, both: true}, for: 10s}
   - {at: 19s, link: {from: n2, to: n3, latency: 400ms}, for: 8s}
 messages:
-  - {from: n2, to: n3, type: ENTRIES, nth: 1, at: 22450ms}
+  - {from: n2, to: n3, type: ENTRIES, nth: 1, at: 22660ms}
 expect: {final_leader: n3, delivered: all}
