@@ -18,7 +18,7 @@ class LinkTrial {
     Duration limit;
     std::uint32_t probes = 1;  // at most 32
     std::uint32_t answers = 1;
-    std::uint64_t padding = 0;  // of each probe
+    std::uint64_t padding = 0;        // of each probe
     std::uint32_t usual_answers = 0;  // more than `answers`: of a quorum, or of most peers that have given those
   };
 
