@@ -44,14 +44,6 @@ void Reserve::on_disk_delay(const Config& config, Duration delay) {
   if (delay > longest_wait(config.timing)) waited_ = true;
 }
 
-// A disk that is seldom written stalls too seldom to count as slow, and yet the voters do not wait for it.
-void Reserve::on_claim_in_vain(const Context& c) {
-  if (steady()) return;
-  score_ = kMost;
-  slow_ = true;
-  slow_until_ = c.now + c.config.timing.election_timeout * 2;
-}
-
 bool Reserve::stalls() const {
   return score_ >= kSlow;
 }

@@ -20,8 +20,6 @@ class Reserve {
   void on_stall(const Config& config, Duration length);
   // Its messages have waited for its disk for so long.
   void on_disk_delay(const Config& config, Duration delay);
-  // Its claim has only made the same leader begin a new term.
-  void on_claim_in_vain(const Context& c);
   // This node sends a heartbeat. `proving`: it has failed repeatedly and has not been well for long enough since.
   void on_heartbeat(const Context& c, bool proving);
 
@@ -29,6 +27,8 @@ class Reserve {
   [[nodiscard]] bool holds(Role role) const { return role == Role::leader ? stalls() : slow_ || behind_ || proving_; }
   // It has stalled again and again, and must show that it does not any more.
   [[nodiscard]] bool slow() const { return slow_; }
+  // It may be about to count as slow.
+  [[nodiscard]] bool has_stalled_lately() const { return score_ > 0; }
   // From then on it does not count as slow.
   [[nodiscard]] Instant slow_until() const { return slow_until_; }
   // For long it has not even been near a stall, so it would do better than a slow leader.
