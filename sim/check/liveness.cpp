@@ -111,12 +111,30 @@ void LivenessChecker::leadership_changed(Instant at) {
     const Member before = tenures_[i].leader;
     if (before != kNobody && !sources_.conditions.links_alike() && sources_.fitness.is_slow(before))
       replaced_by_ = at + sources_.scenario.expect.settle;
+    if (relieves_slow_disk(tenures_[i], leader)) relieved_at_ = at;
     tenures_[i] = {leader, at, tenures_[i].leader, tenures_[i].since};
   }
   // Only the built-in protocol promises a leader on any links.
   if (leaderless && node_traits(sources_.scenario).are_observed && !sources_.connectivity.clean())
     leaderless = links_are_usable(sources_.connectivity, sources_.conditions);
   set_leaderless(leaderless, at);
+}
+
+// `next` follows a leader with a slower disk, which had led since before the group settled.
+bool LivenessChecker::relieves_slow_disk(const Tenure& last, Member next) const {
+  const bool gap = last.leader == kNobody;
+  const Member leader = gap ? last.before : last.leader;
+  return leader != kNobody && (gap ? last.before_since : last.since) <= settled_from() &&
+         sources_.fitness.has_slower_disk(leader, next);
+}
+
+// It has `expect.settle` once it has the log. If two of its syncs take as long as one slow one, it cannot know that it
+// would do better than a slow leader, so that time begins when another has relieved that leader.
+Instant LivenessChecker::takeover_due(Member member, Instant now) const {
+  Instant able = sources_.fitness.lagged_at(member, settled_from(), now);
+  if (sources_.conditions.sync(member) > sources_.scenario.group.timing.heartbeat_interval / 4)
+    able = std::max(able, relieved_at_);
+  return able + sources_.scenario.expect.settle;
 }
 
 // A slow disk shows only while there is something to write. So a member that is passed over for it may take over at any
@@ -126,7 +144,7 @@ void LivenessChecker::leadership_changed(Instant at) {
 // late that comes: then the group has the same time as after a pause of the leader.
 bool LivenessChecker::hands_over(const Tenure& gap, Member next, Instant at) const {
   if (gap.leader != kNobody || gap.before == kNobody || next == kNobody) return false;
-  const bool relieved = gap.before_since <= settled_from() && sources_.fitness.has_slower_disk(gap.before, next);
+  const bool relieved = relieves_slow_disk(gap, next);
   if (relieved && !sources_.connectivity.live(gap.before)) return at - gap.since <= sources_.scenario.expect.settle;
   // A leader renews its term when a member with bad links or a hanging disk has raised the epoch on old news.
   const bool by_links =
@@ -142,7 +160,7 @@ bool LivenessChecker::hands_over(const Tenure& gap, Member next, Instant at) con
 bool LivenessChecker::has_caught_up(Member next, const Tenure& gap) const {
   const core::Config& group = sources_.scenario.group;
   return group.takeover != core::Takeover::never && group.outranks(next, gap.before) &&
-         sources_.fitness.lagged_at(next, settled_from(), gap.since) + sources_.scenario.expect.settle >= gap.since;
+         takeover_due(next, gap.since) >= gap.since;
 }
 
 // The period ends when nobody leads. Some member may be about to.
@@ -230,10 +248,11 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
     if (!sources_.electorate.may_lead(member) || (may_lead && !group.outranks(member, tenure.leader))) return;
     if (sources_.fitness.troubled().has(member)) return;
     if (passed_over != kNobody && !group.outranks(member, passed_over)) return;
-    const Instant caught_up = sources_.fitness.lagged_at(member, settled_from(), until);
-    const Instant from = std::max(begin, caught_up + sources_.scenario.expect.settle);
+    const Instant due = takeover_due(member, until);
+    const Instant from = std::max(begin, due);
     const bool slow = sources_.fitness.is_slow(member) || sources_.fitness.has_slower_disk(member, tenure.leader);
-    exempt = slow ? Exemption::slow_node : Exemption::catching_up;
+    const bool after_relief = due > begin && due == relieved_at_ + sources_.scenario.expect.settle;
+    exempt = slow || after_relief ? Exemption::slow_node : Exemption::catching_up;
     if (from < until && !slow) passed_over = member, since = from;
   });
   if (exempt) bully_times_.book(*exempt, (passed_over == kNobody ? until : since) - begin);

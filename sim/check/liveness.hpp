@@ -85,6 +85,8 @@ class LivenessChecker {
   [[nodiscard]] bool has_bad_link() const;
   [[nodiscard]] bool may_hold(const Tenure& tenure, core::Instant at) const;
   void end_tenure(const Component& component, const Tenure& tenure, bool hand_over, core::Instant until);
+  [[nodiscard]] bool relieves_slow_disk(const Tenure& last, core::Member next) const;
+  [[nodiscard]] core::Instant takeover_due(core::Member member, core::Instant now) const;
   [[nodiscard]] bool hands_over(const Tenure& gap, core::Member next, core::Instant at) const;
   [[nodiscard]] bool has_caught_up(core::Member next, const Tenure& gap) const;
   [[nodiscard]] bool is_handing_over(const Component& component, const Tenure& gap, core::Instant at) const;
@@ -109,6 +111,7 @@ class LivenessChecker {
   core::Instant next_look_;  // for late events: a node that catches up decides thousands at once
   core::Instant hold_expired_;
   core::Instant replaced_by_;  // a leader with bad links has lost the lead: until then, any other will do, or none
+  core::Instant relieved_at_;  // a leader with a slow disk was replaced
   core::Instant booked_until_;
   std::optional<Exemption> exempt_;  // since then, whether the group has settled or not
 };
