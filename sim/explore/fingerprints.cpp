@@ -16,6 +16,7 @@ void hash_disk(StateHasher& hasher, const core::PersistentState& disk) {
   hash(hasher, disk.promised), hash(hasher, disk.vote), hash(hasher, disk.log), hash(hasher, disk.pending);
   hash(hasher, disk.last_number), hash(hasher, disk.crashes), hash(hasher, disk.takeover_backoff);
   hash(hasher, disk.applied());
+  if (disk.snapshot != nullptr) hasher.word(disk.snapshot->checksum);  // the log may lack its entries
 }
 
 void hash_output(StateHasher& hasher, const Output& output) {
