@@ -1,6 +1,7 @@
 #include "sim/check/membership.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/group/voters.hpp"
 #include "sim/check/names.hpp"
@@ -29,6 +30,9 @@ void MembershipChecker::on(const core::Record& record) {
     for (const core::Member member : record.more->nodes)
       if (member < members_.size()) members_[member].removal_until = end_of_request(scenario_, record.at);
   if (record.kind == core::Kind::restart && !members_[record.node].votes) members_[record.node].restarted = record.at;
+  // Only a learner asks for a vote. Otherwise that answers a JOIN from before the restart, and a LEAVE may follow it.
+  if (record.kind == core::Kind::role && record.role == core::Role::learner)
+    members_[record.node].rejoins = members_[record.node].restarted;
   if (record.kind != core::Kind::leave) return;
   findings_.exercised(Invariant::membership);
   if (was_asked(record.node, record.at)) return;
@@ -42,8 +46,8 @@ void MembershipChecker::on_voters(const core::Record& delivery) {
   const core::MemberSet voters = core::voters_in(delivery.event->payload, members_.size());
   for (core::Member member = 0; member < members_.size(); ++member) {
     Requests& requests = members_[member];
-    requests.votes = voters.has(member);
-    if (requests.votes) requests.used_up = requests.restarted;
+    const bool voted = std::exchange(requests.votes, voters.has(member));
+    if (requests.votes && !voted) requests.used_up = requests.rejoins;
   }
 }
 

@@ -23,6 +23,7 @@ class MembershipChecker {
   struct Requests {
     core::Instant removal_until{-1};  // the others ask for its removal until then
     core::Instant restarted{};        // for the last time without a vote
+    core::Instant rejoins{};          // the last such restart after which it was a learner
     core::Instant used_up{};          // requests before this time
     bool votes = false;
   };

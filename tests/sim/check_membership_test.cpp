@@ -19,10 +19,13 @@ TEST_CASE("membership: a member leaves only if it was asked to, and only once fo
   run.put(core::Kind::fault, core::kNobody, {.more = &removal});
   CHECK(may_leave(1));
   run.deliver_voters({3}, 1, core::EventId::made_in(1, 1), "1 2 3").put(core::Kind::crash, 0, {});
+  // As a follower it asks for no vote: that one answers a JOIN from before the crash.
+  const core::Role role = GENERATE(core::Role::learner, core::Role::follower);
   run.at_s(3)
       .put(core::Kind::restart, 0, {.number = 2})
+      .role(0, role, 1)
       .deliver_voters({3}, 2, core::EventId::made_in(1, 2), "0 1 2 3");
-  CHECK_FALSE(may_leave(0));
+  CHECK(may_leave(0) == (role == core::Role::follower));
 }
 
 TEST_CASE("membership: a requested change completes, if the others can do without the member") {
