@@ -24,10 +24,6 @@ constexpr std::uint32_t kManyFailures = 6;
 constexpr std::uint32_t kMostFailures = 8;
 constexpr std::int64_t kSlowLoss = 280;  // thousandths of the round trips; well links lose up to 190
 
-Duration pace_at(std::uint64_t rate) {
-  return {rate == 0 ? 0 : static_cast<std::int64_t>(kRateTimesPace / rate)};
-}
-
 // This pace is always good enough.
 Duration quick_pace(const Timing& timing) {
   return std::min(timing.heartbeat_interval, claim_timeout(timing) / 2);
@@ -76,6 +72,12 @@ bool fills_window(const ReplicatedLog& log) {
   return bytes >= kWindowBytes / 4;
 }
 
+// A longer pace shows a queue in the links: neither jitter nor the CPU time of the waiting entries explains it.
+Duration unqueued_pace(const Timing& timing, Duration round_trip, const ReplicatedLog& log) {
+  const auto waiting = static_cast<std::int64_t>(log.entries().size() - log.commit());
+  return round_trip * 4 + timing.heartbeat_interval / 16 + Duration::us(500) * waiting;
+}
+
 bool has_just_committed_large_entry(const ReplicatedLog& log) {
   constexpr Seq kRecent = 256;
   const Log& entries = log.entries();
@@ -86,8 +88,16 @@ bool has_just_committed_large_entry(const ReplicatedLog& log) {
 
 }  // namespace
 
+Duration LinkFitness::pace_at(std::uint64_t rate) {
+  return {rate == 0 ? 0 : static_cast<std::int64_t>(kRateTimesPace / rate)};
+}
+
 bool LinkFitness::is_slow(const Config& config, std::uint64_t rate) {
   return pace_at(rate) > slow_pace(config);
+}
+
+std::uint64_t LinkFitness::slow_rate(const Config& config) {
+  return rate_at(config.timing, slow_pace(config) * 3);
 }
 
 void LinkFitness::on_new_leader(const Context& c, Member leader) {
@@ -98,9 +108,13 @@ void LinkFitness::on_new_leader(const Context& c, Member leader) {
   log_end_ = 0;
   asked_ = false;
   saturated_ = 0;
-  if (leader != c.self) return;
+}
+
+void LinkFitness::on_lead(const Context& c, Duration claim) {
+  on_new_leader(c, c.self);
   set_pace(c.config, {});
   loss_ = {};
+  claim_ = claim;
 }
 
 void LinkFitness::set_pace(const Config& config, Duration pace) {
@@ -121,8 +135,11 @@ std::uint64_t LinkFitness::own_rate(const Config& config) const {
   return rate_at(config.timing, pace_);
 }
 
+// Long trials measure loss only slowly, while each repeat costs seconds.
 std::uint64_t LinkFitness::reported_rate(const Config& config) const {
-  return rate_at(config.timing, std::max(pace_, slow_pace(config) / kSlowLoss * loss_.loss()));
+  const bool distant = pace_ > config.timing.heartbeat_interval * 2 && !was_slow(config);
+  const Duration with_repeats = distant ? pace_ + pace_ / 1'000 * loss_.loss() * 3 : pace_;
+  return rate_at(config.timing, std::max(with_repeats, slow_pace(config) / kSlowLoss * loss_.loss()));
 }
 
 // The limit doubles with each failure. So a leader counts as slow only in its third trial, not after a short outage.
@@ -130,20 +147,22 @@ void LinkFitness::on_leading(const Context& c, const ReplicatedLog& log) {
   const Timing& timing = c.config.timing;
   if (skips_trials_ || log.quorum(c.config) == 1) return set_pace(c.config, {});
   const bool entries_wait = log.commit() < std::exchange(log_end_, log.entries().size());
+  const bool full = fills_window(log);
   // Probes pass between the fragments of large entries, so they do not show that these fill the links.
   const auto is_idle = [&](Member peer) { return !c.large.is_sending(peer); };
-  saturated_ = !entries_wait || log.is_quorum(c.config, c.self, is_idle) ? std::max(saturated_, 2U) - 2
-                                                                         : std::min(saturated_ + 1, kLongSaturated + 4);
-  // A single one is no lasting load, and a successor would only begin the same transfer again.
-  const bool overloaded = saturated_ >= kLongSaturated && has_just_committed_large_entry(log);
+  const bool sends_large = entries_wait && !log.is_quorum(c.config, c.self, is_idle);
+  const bool queued = full && pace_ > unqueued_pace(timing, claim_, log);
+  saturated_ = sends_large || queued ? std::min(saturated_ + 1, kLongSaturated + 4) : std::max(saturated_, 2U) - 2;
+  // A single large entry is no lasting load, and a successor would only begin the same transfer again.
+  const bool overloaded =
+      saturated_ >= kLongSaturated && ((queued && !sends_large) || has_just_committed_large_entry(log));
   const bool limits_throughput = pace_ > timing.heartbeat_interval || overloaded;
-  if (limits_throughput && !trial_ && fills_window(log))
-    set_pace(c.config, std::max(pace_, slow_pace(c.config) / 8 * 9));
+  if (limits_throughput && !trial_ && full) set_pace(c.config, std::max(pace_, slow_pace(c.config) / 8 * 9));
   if (trial_) {
     set_pace(c.config, std::max(pace_, trial_->elapsed(c.now)));
     if (!trial_->has_failed(c.now)) return;
   }
-  const bool wanted = entries_wait || asked_ || own_rate(c.config) != 0 || loss_.loss() > kSlowLoss / 8;
+  const bool wanted = entries_wait || full || asked_ || own_rate(c.config) != 0 || loss_.loss() > kSlowLoss / 8;
   const bool urgent = unfit() || loss_.loss() > kSlowLoss / 3;
   if (!wanted || (c.now < next_trial_ && !urgent)) return;
   asked_ = false;
@@ -218,7 +237,7 @@ std::uint32_t LinkFitness::answers_under_load(const Config& config) const {
 // carry four times the load, and twice the load after this node was slow itself, or has failed so often that it
 // might pass by chance.
 void LinkFitness::begin_full_trial(const Context& c, Duration limit, Duration round_trip) {
-  constexpr std::uint64_t kMostPadding = 20 << 10;
+  constexpr std::uint64_t kMostPadding = LinkTrial::kMostPadding;
   const Duration interval = c.config.timing.heartbeat_interval;
   LinkTrial::Demand demand{limit, kProbes, kAnswers};
   Duration carried = std::min(limit - round_trip, interval) / 2;  // the load of so much time
@@ -270,7 +289,7 @@ std::optional<Challenge> LinkFitness::on_probe_ack(const Context& c, Member from
     return std::nullopt;
   }
   --bursts_;
-  const std::uint32_t stricter = relaxed(c.config, kAnswersUnderLoad, leaders_pace_ * 2);
+  const std::uint32_t stricter = relaxed(c.config, kAnswersUnderLoad, leaders_pace_);
   const std::uint32_t shown = std::max(demand.answers, demand.usual_answers);
   if (lossy && shown < stricter) {  // the easy trial lets a node pass that loses 40%
     demand.padding = demand.padding * demand.answers / stricter;

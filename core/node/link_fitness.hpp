@@ -17,7 +17,10 @@ enum class Challenge : std::uint8_t { match, outdo };
 class LinkFitness {
  public:
   // Heartbeats tell a leader's pace as a rate: the bytes per second of one send window per pace. 0: it is quick.
+  [[nodiscard]] static Duration pace_at(std::uint64_t rate);
   [[nodiscard]] static bool is_slow(const Config& config, std::uint64_t rate);
+  // For a leader that is slow although its pace does not show it.
+  [[nodiscard]] static std::uint64_t slow_rate(const Config& config);
 
   // Every trial is passed at once, without messages. Such a node does not time a third CLAIM either.
   void skip_trials() { skips_trials_ = true; }
@@ -26,6 +29,8 @@ class LinkFitness {
   // Too few voters have answered its claim, or its probes while it led.
   void on_unanswered() { unfit_ = true; }
   void on_new_leader(const Context& c, Member leader);
+  // It leads now. Its claim has taken so long.
+  void on_lead(const Context& c, Duration claim);
 
   // With each heartbeat of a leader. It measures its pace only while entries wait, or when it is asked to.
   void on_leading(const Context& c, const ReplicatedLog& log);
@@ -51,6 +56,7 @@ class LinkFitness {
   [[nodiscard]] bool unfit() const { return unfit_; }
   [[nodiscard]] bool was_slow(const Config& config) const;  // when it last led
   [[nodiscard]] Instant fit_since() const { return fit_since_; }
+  [[nodiscard]] std::uint64_t load() const { return load_; }
 
   static void fields(auto& m, auto&& visit) {
     visit("unfit", m.unfit_);
@@ -79,9 +85,10 @@ class LinkFitness {
 
   Duration pace_;    // when it last led
   LossMeter loss_;   // likewise
+  Duration claim_;   // likewise: a round trip before the load
   Seq log_end_ = 0;  // at the last heartbeat
   bool asked_ = false;
-  std::uint32_t saturated_ = 0;  // grows with each heartbeat at which large entries are on their way to the quorum
+  std::uint32_t saturated_ = 0;  // grows with each heartbeat at which entries fill the links to the quorum
 
   struct FromLeader {
     Instant sent;                        // the newest message, by the leader's clock

@@ -14,6 +14,8 @@ namespace core {
 
 class LinkTrial {
  public:
+  static constexpr std::uint64_t kMostPadding = 20 << 10;
+
   struct Demand {
     Duration limit;
     std::uint32_t probes = 1;  // at most 32

@@ -21,6 +21,10 @@ EventId LocalEvents::accept(const Context& c, const Submission& submission, std:
   return id;
 }
 
+void LocalEvents::restart_wait(const Context& c) {
+  outbox_.repeat.restart(c.now, std::max(outbox_.repeat.wait, c.config.timing.retransmit));
+}
+
 void LocalEvents::forward(const Context& c, Member next_hop) {
   next_hop_ = next_hop;
   const auto send_up_to = [&](std::uint64_t last, After after) {
@@ -76,7 +80,7 @@ void LocalEvents::on_timer(const Context& c, Member next_hop) {
   } else {
     std::vector<EventRef> oldest = outbox_.oldest();
     const std::uint64_t last = oldest.back()->id.number;
-    repeated_ = last;
+    repeated_ = outbox_.any_sent() ? outbox_.newest_sent()->id.number : last;
     c.send(next_hop, Submit{0, std::move(oldest)});
     // By the newest one the leader sees what else is lost, and asks for all of it at once.
     if (outbox_.any_sent() && outbox_.newest_sent()->id.number > last && !large)
@@ -100,12 +104,18 @@ void LocalEvents::on_delivered(const Context& c, const Entry& entry, std::uint64
   const EventId id = rejected ? event.rejects : event.id;
   if (id.origin != origin || !outbox_.resolve(id.number)) return;
   c.out.persist(EventsDecided{id.number});
-  // If events that were repeated together come back one by one, they were late and not lost. Then the wait stays long
-  // (Karn, Partridge, SIGCOMM 1987), or repeats would fill a thin link. Of one that fills a repeat alone, assume so.
-  const bool alone = id.number == repeated_ && event.payload.size() > kRepairBytes / 2 && outbox_.any_sent();
-  const bool late = id.number < repeated_ || alone;
-  if (!late) repeated_ = longest_waits_ = 0;
-  outbox_.repeat.restart(c.now, late ? outbox_.repeat.wait : c.config.timing.retransmit);
+  // The events may have been late and not lost. Then the repeat is still queued behind them, and will delay the next
+  // one. So the wait stays long until that is back (Karn, Partridge, SIGCOMM 1987), or repeats would fill a thin link.
+  // There, the time of one in a queue, or of one of some kilobytes, is a better wait than `retransmit`.
+  const bool costly = event.payload.size() > kRepairBytes / 4 && !is_large(event);
+  const bool late = id.number <= repeated_ && (outbox_.any_sent() || costly);
+  Duration wait = outbox_.repeat.wait;
+  if (!late) {
+    repeated_ = longest_waits_ = 0;
+    const bool timed = (costly || outbox_.any_sent()) && outbox_.repeat.due != Instant::never();
+    wait = timed ? std::min(wait, (c.now - outbox_.repeat.begun()) * 2) : Duration{};
+  }
+  outbox_.repeat.restart(c.now, std::max(wait, c.config.timing.retransmit));
   c.timers.set(Timer::submit, outbox_.repeat.due);
   if (rejected)
     c.out.fact(Record{.kind = Kind::reject, .node = c.self, .id = id}, Details{.text = event.payload});

@@ -21,6 +21,8 @@ class LocalEvents {
 
   // REQUIRES: the outbox is not full.
   EventId accept(const Context& c, const Submission& submission, std::uint64_t origin);
+  // The outbox was empty: the wait for a repeat counts from now, not from the last decision.
+  void restart_wait(const Context& c);
 
   // Sends all that the window allows and that was not sent yet. Events that have waited for the window are on the disk
   // by then, and need not wait for later writes. To know that, the node sends an empty SUBMIT to itself.
@@ -59,7 +61,7 @@ class LocalEvents {
  private:
   Outbox outbox_;                    // durable
   std::uint32_t longest_waits_ = 0;  // that have passed since one of its events was decided
-  std::uint64_t repeated_ = 0;       // the last of the oldest events that were sent again, until it is decided
+  std::uint64_t repeated_ = 0;       // the newest event that was under way at the last repeat
   Member next_hop_ = kNobody;        // to the leader, when last used
   // Numbers of events. Those up to `synced_` are on the disk, and no SUBMIT waits that they could overtake. The same
   // will hold for `syncing_` when the empty SUBMIT is back; 0: none is under way.

@@ -78,6 +78,8 @@ void draw_troubled_minority(Random& random, Scenario& out, Duration calm) {
                    .start = random.ms(0, 10'000),
                    .stop = random.one_in(8) ? Duration::s(15) : lasting,
                    .size = static_cast<std::uint32_t>(magnitude(random, 10, 7))}};
+  if (random.one_in(4))
+    out.workload.front().from = {{.who = Atom::Who::member, .member = healthy[random.below(healthy.size())]}};
 }
 
 }  // namespace sim

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../schema.json
+#
+# The round trip of n5 alone is just short of slow, and its loss takes many such trials to show.
+version: 1
+name: distant-and-lossy
+description: A leader that is both distant and lossy is replaced.
+seed: 2
+duration: 60s
+nodes: [{name: n1, id: 3}, {name: n2, id: 2}, {name: n3, id: 1}, {name: n4, id: 4}, {name: n5, id: 5}]
+group: {takeover: never, storage: volatile, snapshot_every: 26}
+network:
+  default: {loss: 0%, reorder: 49354ppm, bandwidth: 4Mbit}
+workload:
+  - {submit: 5/s, start: 9344ms, stop: 60s, size: 481}
+faults:
+  - {at: 7427ms, link: {from: all, to: n5, both: true, latency: 893ms, loss: 18%}}
