@@ -53,6 +53,12 @@ int epoch_at(const Group& group, std::size_t i) {
   return said.is_null() ? 0 : said["nodes"][i]["epoch"].get<int>();
 }
 
+bool is_connected_to_all(const Group& group, std::size_t i) {
+  const json said = group.status(i);
+  if (said.is_null() || !said["nodes"][i].contains("peers")) return false;
+  return std::ranges::all_of(said["nodes"][i]["peers"], [](const json& peer) { return peer["connected"] == true; });
+}
+
 }  // namespace
 
 TEST_CASE("a stranger cannot speak for a member, nor admit or remove one", "[live]") {
@@ -90,6 +96,9 @@ TEST_CASE("the key of a group is changed while it runs", "[live]") {
   for (std::size_t i = 0; i < 3; ++i)
     group.start(i, {"--expect", "3", "--seed", group.at(0), "--key", group.path("n" + std::to_string(i + 1) + ".key")});
   group.until([&] { return group.leader(0, 3) == "n3"; });
+  // While a member starts or stops, its two connections may make it seem to come and go several times.
+  group.until([&] { return is_connected_to_all(group, 2); });
+  const std::size_t settled = group.folder.read("n3.err").size();
   std::size_t changes = 0;
   for (const std::string& keys : {first + second, second + first, second}) {
     ++changes;
@@ -99,10 +108,12 @@ TEST_CASE("the key of a group is changed while it runs", "[live]") {
       group.until([&] { return tests::count(group.folder.read(name + ".err"), "as they are now") == changes; });
     }
   }
+  const std::string log = group.folder.read("n3.err").substr(settled);
+  INFO(log);
+  CHECK_FALSE(has(log, "suspects n1"));
   CHECK(group.nodes[0]->end(SIGTERM) == 0);
   group.start(0, {"--key", group.path("new.key")});
   group.until([&] { return group.leader(0, 3) == "n3"; });
-  CHECK(tests::count(group.folder.read("n3.err"), "hears n1 again") <= 2);  // when it was founded, and now
   CHECK(group.nodes[1]->end(SIGTERM) == 0);
   group.start(1, {"--key", group.path("old.key")});
   group.until([&] { return has(group.folder.read("n2.err"), "does not have this group's key"); });
