@@ -68,3 +68,15 @@ TEST_CASE("a healthy majority keeps its leader and is served", "[long]") {
   }
   CHECK(acks > 1'000);
 }
+
+TEST_CASE("beside a troubled minority, one node of a large group may submit all events") {
+  int single = 0;
+  for (std::uint64_t seed = 1; seed <= 1'000; ++seed) {
+    if (!sim::has_troubled_minority(seed)) continue;
+    const sim::Scenario scenario = sim::swarm(seed);
+    for (const sim::SubmitLoad& load : scenario.workload)
+      if (scenario.group.size() >= 5 && load.from.size() == 1 && load.from.front().who == sim::Atom::Who::member)
+        ++single;
+  }
+  CHECK(single > 0);
+}
