@@ -138,7 +138,7 @@ std::uint64_t LinkFitness::own_rate(const Config& config) const {
 // Long trials measure loss only slowly, while each repeat costs seconds.
 std::uint64_t LinkFitness::reported_rate(const Config& config) const {
   const bool distant = pace_ > config.timing.heartbeat_interval * 2 && !was_slow(config);
-  const Duration with_repeats = distant ? pace_ + pace_ / 1'000 * loss_.loss() * 3 : pace_;
+  const Duration with_repeats = distant ? pace_ + pace_ / 1'000 * loss_.loss() * 6 : pace_;
   return rate_at(config.timing, std::max(with_repeats, slow_pace(config) / kSlowLoss * loss_.loss()));
 }
 
@@ -229,8 +229,9 @@ bool LinkFitness::challenge(const Context& c, Challenge kind, std::uint64_t lead
 std::uint32_t LinkFitness::answers_under_load(const Config& config) const {
   const Duration slow = slow_pace(config);
   if (challenge_ == Challenge::outdo) return leaders_pace_ < slow * 2 ? kMostAnswers : kAnswersUnderLoad;
-  const bool lossy = loss_.loss() > kSlowLoss * 3 / 4 || failures_ >= kMostFailures;
-  return std::min(lossy ? kMostAnswers : kAnswersUnderLoad, relaxed(config, kMostAnswers, leaders_pace_));
+  const bool lossy = loss_.loss() > kSlowLoss * 3 / 4;
+  const std::uint32_t usual = failures_ >= kMostFailures ? kAnswersUnderLoad + 1 : kAnswersUnderLoad;
+  return std::min(lossy ? kMostAnswers : usual, relaxed(config, kMostAnswers, leaders_pace_));
 }
 
 // Idle links say nothing about their bandwidth, so the probes carry a part of the load. To replace a slow leader they
@@ -286,6 +287,8 @@ std::optional<Challenge> LinkFitness::on_probe_ack(const Context& c, Member from
     const bool too_far = time > claim_timeout(c.config.timing) && time <= slow_pace(c.config);
     if (unfit_ && too_far && challenge_ == Challenge::match) return std::nullopt;
     begin_full_trial(c, demand.limit, time);
+    // A loss that has cost it the lead stands. Measured anew, it would at some time be low by chance.
+    if (trial_ && !was_slow(c.config)) loss_.on_trial(*trial_, demand.limit, quorum);
     return std::nullopt;
   }
   --bursts_;

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../schema.json
 #
-# The write of each claim of n4 is almost over by its next heartbeat, which therefore finds the disk quick.
+# The write of a claim of n4 would be almost over by its next heartbeat, which would then find the disk quick.
 version: 1
 name: claim-between-heartbeats
-description: A claimant times the write of its claim.
+description: A node times a write before it claims.
 seed: 203
 duration: 40s
 nodes: 4
