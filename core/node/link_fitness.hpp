@@ -22,7 +22,8 @@ class LinkFitness {
   // For a leader that is slow although its pace does not show it.
   [[nodiscard]] static std::uint64_t slow_rate(const Config& config);
 
-  // Every trial is passed at once, without messages. Such a node does not time a third CLAIM either.
+  // Every trial is passed at once, without messages. The model checker and the recordings of earlier releases need
+  // this. Such a node also sends no third CLAIM, and does not restart the timer of SUBMIT with a new event.
   void skip_trials() { skips_trials_ = true; }
   [[nodiscard]] bool skips_trials() const { return skips_trials_; }
 
@@ -84,8 +85,8 @@ class LinkFitness {
   std::uint32_t bursts_ = 0;  // that it must still pass in a row
 
   Duration pace_;    // when it last led
-  LossMeter loss_;   // likewise
   Duration claim_;   // likewise: a round trip before the load
+  LossMeter loss_;   // likewise, and in its trials since then, unless it was slow
   Seq log_end_ = 0;  // at the last heartbeat
   bool asked_ = false;
   std::uint32_t saturated_ = 0;  // grows with each heartbeat at which entries fill the links to the quorum

@@ -154,3 +154,14 @@ TEST_CASE("a follower notices a growing queue from the leader, but not distance 
   node.receive(10'400);
   CHECK(node.fitness.leaders_rate(node.part.config, 0) == 0);
 }
+
+TEST_CASE("a node that has become a quorum by itself measures no loss") {
+  tests::Part part{2, 1};
+  const core::LinkTrial trial{part.context(), {Duration::s(1), 8, 5}, core::MemberSet::all(2)};
+  core::LossMeter meter;
+  meter.on_trial(trial, {}, 2);
+  meter.on_answer(0, {part.now, 0});
+  const std::size_t quorum = GENERATE(1U, 2U);
+  meter.on_trial(trial, {}, quorum);
+  CHECK((meter.loss() == 0) == (quorum == 1));
+}
