@@ -1,6 +1,7 @@
 #include "sim/check/fitness.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sim {
 namespace {
@@ -11,6 +12,13 @@ std::uint64_t largest_event(const Scenario& scenario) {
   std::uint64_t largest = 0;
   for (const PlannedEvent& event : scenario.events) largest = std::max<std::uint64_t>(largest, event.size);
   return largest;
+}
+
+// Each snapshot needs a sync of its own. Under all loads together, these take more than half of the time.
+bool is_busy_with_snapshots(const Scenario& scenario, Duration sync) {
+  std::int64_t percent = 0;  // of an event, per sync
+  for (const SubmitLoad& load : scenario.workload) percent += sync.ns / ((load.interval.ns / 100) + 1);
+  return scenario.group.snapshot_every > 0 && std::cmp_greater_equal(percent / 50, scenario.group.snapshot_every);
 }
 
 }  // namespace
@@ -111,8 +119,9 @@ WellQuorum Fitness::worst_link_of(Member member) const {
 
 bool Fitness::has_slower_disk(Member member, Member leader) const {
   const Duration sync = conditions_.sync(member);
-  return leader != core::kNobody && sync > scenario_.group.timing.heartbeat_interval / 2 &&
-         conditions_.sync(leader) <= sync / 2;
+  const Duration interval = scenario_.group.timing.heartbeat_interval;
+  const bool slow = sync > interval / 2 || (sync > interval / 4 && is_busy_with_snapshots(scenario_, sync));
+  return leader != core::kNobody && slow && conditions_.sync(leader) <= sync / 2;
 }
 
 // The time until a quorum has answered, over links that are not lossy; forever() if there is none.

@@ -34,7 +34,8 @@ class Fitness {
   [[nodiscard]] bool is_slow(Member member) {
     return troubled_.has(member) || is_late(member) || is_usually_worse(member);
   }
-  // A sync takes it more than half of `heartbeat_interval`, and the leader half as long at most.
+  // A sync takes it more than half of `heartbeat_interval`, or a quarter if snapshots keep the disk busy. It takes the
+  // leader half as long at most.
   [[nodiscard]] bool has_slower_disk(Member member, Member leader) const;
   // How long an event waits for the member's disk before it is delivered there: up to four syncs, one after the other.
   [[nodiscard]] Duration writing_time(Member member) const { return conditions_.sync(member) * 4; }

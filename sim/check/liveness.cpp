@@ -111,6 +111,7 @@ void LivenessChecker::leadership_changed(Instant at) {
     const Member before = tenures_[i].leader;
     if (before != kNobody && !sources_.conditions.links_alike() && sources_.fitness.is_slow(before))
       replaced_by_ = at + sources_.scenario.expect.settle;
+    if (before != kNobody) former_leader_ = {before, at};
     if (relieves_slow_disk(tenures_[i], leader)) relieved_at_ = at;
     tenures_[i] = {leader, at, tenures_[i].leader, tenures_[i].since};
   }
@@ -263,11 +264,18 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
   });
 }
 
+// A large event that was in time on the thin links of a leader is not late at the moment when that leader is replaced.
+Duration LivenessChecker::transfer_time(const Tenure& tenure, Instant at) const {
+  const bool recent = at < former_leader_.until + sources_.scenario.group.timing.election_timeout;
+  return std::max(sources_.fitness.transfer_time(tenure.leader),
+                  sources_.fitness.transfer_time(recent ? former_leader_.member : kNobody));
+}
+
 void LivenessChecker::check_deliveries(const Component& component, const Tenure& tenure, Instant until,
                                        Duration extra) {
   const core::Timing& timing = sources_.scenario.group.timing;
-  const Instant latest = until - (timing.election_timeout + timing.hold_timeout +
-                                  sources_.fitness.transfer_time(tenure.leader) + time_to_relay() + extra);
+  const Instant latest =
+      until - (timing.election_timeout + timing.hold_timeout + transfer_time(tenure, until) + time_to_relay() + extra);
   const BitSet healthy = component.members.minus(sources_.fitness.troubled());
   const BitSet due = sources_.history.accepted(latest, healthy);
   healthy.each([&](std::size_t member) {

@@ -92,6 +92,7 @@ class LivenessChecker {
   [[nodiscard]] bool is_handing_over(const Component& component, const Tenure& gap, core::Instant at) const;
   [[nodiscard]] bool must_relay(core::Instant at) const;
   [[nodiscard]] Duration time_to_relay() const;
+  [[nodiscard]] Duration transfer_time(const Tenure& tenure, core::Instant at) const;
   void check_deliveries(const Component& component, const Tenure& tenure, core::Instant until, Duration extra = {});
   void set_leaderless(bool leaderless, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;
@@ -110,6 +111,10 @@ class LivenessChecker {
   JudgedTime liveness_times_{name_of(Invariant::liveness)}, bully_times_{name_of(Invariant::bully)};
   core::Instant next_look_;  // for late events: a node that catches up decides thousands at once
   core::Instant hold_expired_;
+  struct FormerLeader {
+    core::Member member = core::kNobody;
+    core::Instant until;
+  } former_leader_;
   core::Instant replaced_by_;  // a leader with bad links has lost the lead: until then, any other will do, or none
   core::Instant relieved_at_;  // a leader with a slow disk was replaced
   core::Instant booked_until_;

@@ -68,6 +68,17 @@ TEST_CASE("of three nodes, one bad link excuses its lower end") {
   CHECK(run.broken().empty() == (served == n2));
 }
 
+TEST_CASE("the time for a large event outlasts a leader with thin links by one election timeout") {
+  HandMadeRun run{3};
+  sim::LinkPatch patch;
+  patch.bits_per_second = 500'000;
+  run.scenario.links.push_back({{{sim::Atom::Who::member, n3}}, {{sim::Atom::Who::all}}, patch, true});
+  run.scenario.events.emplace_back().size = 800'000;
+  const int later = GENERATE(4, 6);
+  run.start_all().lead(n3, 1).submit(kFirst).at_s(30).follow(n3, 1).lead(n2, 2).at_s(30 + later);
+  CHECK(run.broken().contains("liveness") == (later > 5));
+}
+
 TEST_CASE("stability: a third term within 16 election timeouts needs a reason") {
   HandMadeRun run{5};
   run.start_all().lead(n5, 1).at_s(20).follow(n5, 1).lead(n5, 2).at_s(30).follow(n5, 2).lead(n5, 3);

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../schema.json
+#
+# n3 is replaced while it sends the second event, and its fault ends just then. The mutant large-not-resubmitted still
+# violates `liveness`.
+version: 1
+name: relieved-during-a-transfer
+description: A large event is not late at the moment when a leader with thin links is replaced.
+seed: 1
+duration: 50s
+nodes: 3
+network: {loss: 0%}
+workload:
+  - {event: first, from: n2, at: 6s, size: 840000}
+  - {event: second, from: n1, at: 10s, size: 720000}
+faults:
+  - {at: 5s, link: {from: n3, to: all, both: true, bandwidth: 870kbit}}
+  - {when: {kind: send, type: COORDINATOR, node: n2}, plus: 20ms, heal: all}
