@@ -229,9 +229,8 @@ bool LinkFitness::challenge(const Context& c, Challenge kind, std::uint64_t lead
 std::uint32_t LinkFitness::answers_under_load(const Config& config) const {
   const Duration slow = slow_pace(config);
   if (challenge_ == Challenge::outdo) return leaders_pace_ < slow * 2 ? kMostAnswers : kAnswersUnderLoad;
-  const bool lossy = loss_.loss() > kSlowLoss * 3 / 4;
-  const std::uint32_t usual = failures_ >= kMostFailures ? kAnswersUnderLoad + 1 : kAnswersUnderLoad;
-  return std::min(lossy ? kMostAnswers : usual, relaxed(config, kMostAnswers, leaders_pace_));
+  const bool lossy = loss_.loss() > kSlowLoss * 3 / 4 || failures_ >= kMostFailures;
+  return std::min(lossy ? kMostAnswers : kAnswersUnderLoad, relaxed(config, kMostAnswers, leaders_pace_));
 }
 
 // Idle links say nothing about their bandwidth, so the probes carry a part of the load. To replace a slow leader they
@@ -249,6 +248,12 @@ void LinkFitness::begin_full_trial(const Context& c, Duration limit, Duration ro
     demand.answers = answers_under_load(c.config);
     carried = demand.limit * (outdoes ? 4 : 2);
   }
+  bursts_ = under_load || own_rate(c.config) != 0 ? 2 : 1;  // once may be chance
+  if (!outdoes && demand.answers > kAnswersUnderLoad) {
+    // Many easy bursts stop a node that loses 24% as surely as few strict ones, and let one pass that loses 13%.
+    bursts_ = (demand.answers - kAnswersUnderLoad) * (voters_.count() <= 3 ? 4 : 2);  // more links, less chance
+    demand.answers = kAnswersUnderLoad + 1;
+  }
   const auto percent = static_cast<std::uint64_t>(carried.ns / std::max<std::int64_t>(interval.ns / 100, 1));
   const std::uint64_t margin =
       std::min<std::uint64_t>(load_ / 2, 400);  // very thin links also carry heartbeats and repeats
@@ -259,8 +264,6 @@ void LinkFitness::begin_full_trial(const Context& c, Duration limit, Duration ro
         demand.limit * static_cast<std::int64_t>(kMostPadding) / static_cast<std::int64_t>(padding);
     demand.limit = std::min(demand.limit, round_trip * 2 + sending);
   }
-  bursts_ = under_load || own_rate(c.config) != 0 ? 2 : 1;  // once may be chance
-  if (!outdoes && demand.answers > kAnswersUnderLoad) bursts_ = 4;
   // Large probes that have failed before occupy the links for long, and would leave no room for anything else.
   const bool burdens = failures_ > 0 && padding > kMostPadding / 2;
   next_trial_ = c.now + (burdens ? c.config.timing.election_timeout : interval * kPause);
@@ -287,8 +290,6 @@ std::optional<Challenge> LinkFitness::on_probe_ack(const Context& c, Member from
     const bool too_far = time > claim_timeout(c.config.timing) && time <= slow_pace(c.config);
     if (unfit_ && too_far && challenge_ == Challenge::match) return std::nullopt;
     begin_full_trial(c, demand.limit, time);
-    // A loss that has cost it the lead stands. Measured anew, it would at some time be low by chance.
-    if (trial_ && !was_slow(c.config)) loss_.on_trial(*trial_, demand.limit, quorum);
     return std::nullopt;
   }
   --bursts_;

@@ -85,8 +85,8 @@ class LinkFitness {
   std::uint32_t bursts_ = 0;  // that it must still pass in a row
 
   Duration pace_;    // when it last led
+  LossMeter loss_;   // likewise
   Duration claim_;   // likewise: a round trip before the load
-  LossMeter loss_;   // likewise, and in its trials since then, unless it was slow
   Seq log_end_ = 0;  // at the last heartbeat
   bool asked_ = false;
   std::uint32_t saturated_ = 0;  // grows with each heartbeat at which entries fill the links to the quorum

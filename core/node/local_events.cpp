@@ -60,10 +60,11 @@ void LocalEvents::on_heard_again(const Context& c) {
   c.timers.set(Timer::submit, outbox_.repeat.due);
 }
 
-// The oldest events may be lost, and the others wait for them. All are sent again only when nothing has moved for long,
-// and then more and more rarely: otherwise a slow link would be filled with repeats of events that are merely late, and
-// might never be empty again. A large event is not repeated while it, or the answer to it, is on its way.
-void LocalEvents::on_timer(const Context& c, Member next_hop) {
+// The oldest events may be lost, and the others wait for them. All are sent again only through a relay, where the
+// leader cannot ask for them, when nothing has moved for long, and then more and more rarely. Otherwise a slow link
+// would be filled with repeats of events that are merely late, and might never be empty again. A large event is not
+// repeated while it, or the answer to it, is on its way.
+void LocalEvents::on_timer(const Context& c, Member next_hop, bool relayed) {
   if (outbox_.empty()) return outbox_.repeat.stop();
   const auto is_large_event = [](const EventRef& event) { return is_large(*event); };
   const bool large = c.large.is_sending(next_hop) ||
@@ -72,7 +73,8 @@ void LocalEvents::on_timer(const Context& c, Member next_hop) {
     outbox_.repeat.restart(c.now, outbox_.repeat.wait);
     return c.timers.set(Timer::submit, outbox_.repeat.due);
   }
-  const bool long_since = !large && outbox_.repeat.wait >= Backoff::kMost && std::has_single_bit(++longest_waits_);
+  const bool long_since =
+      relayed && !large && outbox_.repeat.wait >= Backoff::kMost && std::has_single_bit(++longest_waits_);
   outbox_.repeat.again(c.now);
   if (long_since) {
     outbox_.rewind();
@@ -108,11 +110,14 @@ void LocalEvents::on_delivered(const Context& c, const Entry& entry, std::uint64
   // one. So the wait stays long until that is back (Karn, Partridge, SIGCOMM 1987), or repeats would fill a thin link.
   // There, the time of one in a queue, or of one of some kilobytes, is a better wait than `retransmit`.
   const bool costly = event.payload.size() > kRepairBytes / 4 && !is_large(event);
-  const bool late = id.number <= repeated_ && (outbox_.any_sent() || costly);
+  // The wait for a cause says nothing about the link. Where repeats are cheap, that is taken to be the reason.
+  const bool held = (rejected || !event.depends_on.empty()) && !costly && outbox_.bytes() < kRepairBytes / 4;
+  const bool queued = costly || (outbox_.any_sent() && !held);
+  const bool late = id.number <= repeated_ && queued;
   Duration wait = outbox_.repeat.wait;
   if (!late) {
     repeated_ = longest_waits_ = 0;
-    const bool timed = (costly || outbox_.any_sent()) && outbox_.repeat.due != Instant::never();
+    const bool timed = queued && outbox_.repeat.due != Instant::never();
     wait = timed ? std::min(wait, (c.now - outbox_.repeat.begun()) * 2) : Duration{};
   }
   outbox_.repeat.restart(c.now, std::max(wait, c.config.timing.retransmit));

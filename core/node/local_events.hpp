@@ -42,7 +42,7 @@ class LocalEvents {
   // The next hop did not hear this node for a while: what was sent is lost, and has been repeated more and more rarely.
   void on_heard_again(const Context& c);
   // Nothing has come back for some time.
-  void on_timer(const Context& c, Member next_hop);
+  void on_timer(const Context& c, Member next_hop, bool relayed);
   void stop_repeating() { outbox_.repeat.stop(); }
   // The leader lacks some numbers.
   void resend(const Context& c, Member leader, const Resubmit& m) const;

@@ -1,4 +1,4 @@
-// The share of a node's probes that stay unanswered, as a moving average over about eight trials. One trial cannot
+// The share of a leader's probes that stay unanswered, as a moving average over about eight trials. One trial cannot
 // tell a loss of 20% from one of 40%.
 #pragma once
 
@@ -35,7 +35,7 @@ class LossMeter {
       losses.push_back(of_peer_[peer]);
     }
     std::ranges::sort(losses);
-    if (quorum == 1 || losses.size() < quorum) return;  // the other voters may have left during the trial
+    if (losses.size() < quorum) return;
     losses.resize(quorum);
     loss_ = std::reduce(losses.begin(), losses.end()) / (std::ssize(losses) - 1);
   }

@@ -8,7 +8,7 @@ namespace {
 
 // The last entry that was sent is so large that to repeat it takes a share of a thin link.
 bool is_costly_to_repeat(const Replication::Progress& p, const Log& log) {
-  return p.next - 1 > log.base().seq && size_of(*log.at(p.next - 1).event) > kRepairBytes;
+  return p.next - 1 > log.base().seq && size_of(*log.at(p.next - 1).event) > kRepairBytes / 4;
 }
 
 // On a thin link, ACKs come as far apart as an entry takes. If each of these gaps caused a repeat, repeats would take

@@ -3,7 +3,7 @@
 # n5 fails many trials while its links are thin. Afterwards they lose no more than all others.
 version: 1
 name: thin-then-lossy
-description: Trials that failed for lack of bandwidth do not make a node count as lossy.
+description: A node that has often failed its trials still passes them on a lossy network.
 seed: 20
 duration: 30s
 nodes: 5

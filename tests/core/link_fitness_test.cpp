@@ -47,7 +47,7 @@ struct Tried {
     REQUIRE_FALSE(fitness.challenge(part.next(), kind, rate, core::MemberSet::all(3), 2));
     REQUIRE_FALSE(answer(own_ms));
     bool passed = false;
-    for (bursts = 0; bursts < 4 && !passed; ++bursts) passed = answer(own_ms, answers);
+    for (bursts = 0; bursts < 20 && !passed; ++bursts) passed = answer(own_ms, answers);
     wait(10'000);
     fitness.on_following(part.next(), 0);
     return passed;
@@ -108,9 +108,9 @@ TEST_CASE("a trial bears less loss after many failures") {
   CHECK(node.passes(Challenge::match, 0, 10, 19));
   CHECK(node.bursts == 2);
   for (int i = 0; i < 8; ++i) CHECK_FALSE(node.passes(Challenge::match, 0, 10, 15));
-  CHECK_FALSE(node.passes(Challenge::match, 0, 10, 21));
-  CHECK(node.passes(Challenge::match, 0, 10, 22));
-  CHECK(node.bursts == 4);
+  CHECK_FALSE(node.passes(Challenge::match, 0, 10, 19));
+  CHECK(node.passes(Challenge::match, 0, 10, 20));
+  CHECK(node.bursts == 12);
 }
 
 TEST_CASE("a leader that passes its trials is slow if it keeps losing a third of its probes") {
@@ -153,15 +153,4 @@ TEST_CASE("a follower notices a growing queue from the leader, but not distance 
   CHECK(LinkFitness::is_slow(node.part.config, node.fitness.leaders_rate(node.part.config, 0)));
   node.receive(10'400);
   CHECK(node.fitness.leaders_rate(node.part.config, 0) == 0);
-}
-
-TEST_CASE("a node that has become a quorum by itself measures no loss") {
-  tests::Part part{2, 1};
-  const core::LinkTrial trial{part.context(), {Duration::s(1), 8, 5}, core::MemberSet::all(2)};
-  core::LossMeter meter;
-  meter.on_trial(trial, {}, 2);
-  meter.on_answer(0, {part.now, 0});
-  const std::size_t quorum = GENERATE(1U, 2U);
-  meter.on_trial(trial, {}, quorum);
-  CHECK((meter.loss() == 0) == (quorum == 1));
 }

@@ -123,7 +123,7 @@ TEST_CASE("silence makes a node repeat its oldest events, and the leader gets th
   for (int i = 0; i < 3; ++i) e.accept();
   e.events.forward(e.part.next(), 2);
   e.part.now = e.part.timers.due(core::Timer::submit);
-  e.events.on_timer(e.part.next(), 2);
+  e.events.on_timer(e.part.next(), 2, false);
   CHECK(tests::sent<Submit>(e.part.out).size() == 1);
   e.events.resend(e.part.next(), 2, {.epoch = 1, .origin = kOrigin, .first = 2, .last = 2});
   const std::vector<Submit> sent = tests::sent<Submit>(e.part.out);
@@ -140,7 +140,8 @@ TEST_CASE("all numbers that the leader lacks are sent, in as many messages as th
   CHECK(tests::sent<Submit>(e.part.out).size() == 2);
 }
 
-TEST_CASE("when nothing moves for long, all events are repeated, but ever more rarely") {
+TEST_CASE("when nothing moves for long, all events are repeated through a relay, but ever more rarely") {
+  const bool relayed = GENERATE(false, true);
   Events e;
   for (int i = 0; i < 200; ++i) e.events.accept(e.part.next(), {{}, "test", std::string(10'000, 'x')}, kOrigin);
   e.events.forward(e.part.next(), 2);
@@ -148,10 +149,10 @@ TEST_CASE("when nothing moves for long, all events are repeated, but ever more r
   int all = 0, some = 0;
   for (int i = 0; i < 40; ++i) {
     e.part.now = e.part.now + core::Backoff::kMost;
-    e.events.on_timer(e.part.next(), 2);
+    e.events.on_timer(e.part.next(), 2, relayed);
     ++(tests::sent<Submit>(e.part.out).size() > 2 ? all : some);
   }
-  CHECK((all >= 4 && all <= 7));
+  CHECK((relayed ? all >= 4 && all <= 7 : all == 0));
   CHECK(some >= 30);
 }
 
@@ -168,7 +169,7 @@ TEST_CASE("who hears this node again gets soon what was repeated ever more rarel
   CHECK(due() == first);  // that is soon
   for (int i = 0; i < 10; ++i) {
     e.part.now = due();
-    e.events.on_timer(e.part.next(), 2);
+    e.events.on_timer(e.part.next(), 2, false);
   }
   e.part.now = e.part.now + core::Duration::ms(1);
   e.events.on_heard_again(e.part.next());
