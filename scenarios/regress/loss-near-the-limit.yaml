@@ -4,7 +4,7 @@
 version: 1
 name: loss-near-the-limit
 description: A leader that was replaced for its loss keeps the strictest trial.
-seed: 119
+seed: 27
 duration: 90s
 nodes: 3
 group: {takeover: eager}

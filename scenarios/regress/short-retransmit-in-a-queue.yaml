@@ -4,7 +4,7 @@
 version: 1
 name: short-retransmit-in-a-queue
 description: The wait for a repeat stays long while events come back slowly.
-seed: 960101036
+seed: 40
 duration: 61s
 nodes: [{name: n1, id: 1}, {name: n2, id: 2}, {name: n3, id: 3}, {name: n4, id: 4}]
 group: {storage: volatile}
