@@ -1,6 +1,7 @@
 // Converts the values in messages to JSON and back.
 #pragma once
 
+#include <limits>
 #include <string>
 #include <string_view>
 
