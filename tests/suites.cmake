@@ -24,7 +24,10 @@ function(suite name stage seconds)
   elseif(arg_PORTS)
     list(APPEND properties RESOURCE_LOCK loopback)
   endif()
-  add_test(NAME ${name} COMMAND ${prefix} ${arg_UNPARSED_ARGUMENTS} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  if(NOT stage STREQUAL quick)  # a plain `ctest` leaves it out; the presets pass `-C all`
+    set(on_request CONFIGURATIONS all)
+  endif()
+  add_test(NAME ${name} COMMAND ${prefix} ${arg_UNPARSED_ARGUMENTS} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} ${on_request})
   set_tests_properties(${name} PROPERTIES LABELS ${stage} SKIP_RETURN_CODE 77 COST ${seconds} ${properties})
   set_property(TEST ${name} PROPERTY ENVIRONMENT_MODIFICATION
     XDG_STATE_HOME=set:${PROJECT_BINARY_DIR}/state  # nodes without --key store one there
