@@ -24,6 +24,11 @@ def until(condition, seconds=40):
     return result
 
 
+def severity(exit_code):
+    """A failure counts for more than a skip."""
+    return {0: 0, 77: 1}.get(exit_code, 2)
+
+
 def shell(command):
     subprocess.run(command, shell=True, check=True)
 
