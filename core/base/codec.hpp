@@ -9,6 +9,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -55,6 +56,11 @@ class Writer {
   template <class A, class B>
   void put(const std::pair<A, B>& value) {
     put(value.first), put(value.second);
+  }
+  template <class T>
+  void put(const std::optional<T>& value) {
+    put(value.has_value());
+    if (value) put(*value);
   }
   template <class T>
   void put(const std::shared_ptr<const T>& value) {  // REQUIRES: not null
@@ -138,6 +144,13 @@ class Reader {
   template <class A, class B>
   void get(std::pair<A, B>& value) {
     get(value.first), get(value.second);
+  }
+  template <class T>
+  void get(std::optional<T>& value) {
+    bool present = false;
+    get(present);
+    value.reset();
+    if (present) get(value.emplace());
   }
   template <class T>
   void get(std::shared_ptr<const T>& value) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,7 +17,7 @@ struct Event {
   std::vector<EventId> depends_on;  // delivered before this one, or this one is rejected
   std::string type;                 // the application's; for the group's own: "epoch_started", "rejected"
   std::string payload;              // opaque bytes; for "rejected": the reason, in words
-  EventId rejects;                  // "rejected" only: the event that is rejected
+  EventId rejects;                  // "rejected": the event that is rejected; otherwise see since_of()
   // A client may number its events itself. Then it can submit one again, at any member, and the group orders it once.
   std::string client{};             // empty: it does not; "rejected": of the event that is rejected
   std::uint64_t client_number = 0;  // ascending
@@ -27,6 +28,20 @@ struct Event {
   }
   friend bool operator==(const Event&, const Event&) = default;
 };
+
+// A numbered event may name a position in the order, its `since`: no copy of the event was decided up to there. The
+// position travels in the field `rejects`, which members of all releases store and pass on unchanged.
+inline EventId encode_since(std::optional<Seq> since) {
+  return since ? EventId::made_in(0, *since + 1) : EventId{};
+}
+inline std::optional<Seq> since_of(const Event& event) {
+  if (event.id.internal() || event.rejects.number == 0) return std::nullopt;
+  return event.rejects.number - 1;
+}
+// The event that this entry rejects; null if the entry is no rejection.
+inline EventId rejected_by(const Event& entry) {
+  return entry.id.internal() ? entry.rejects : EventId{};
+}
 
 // The type of the events by which a live group admits a member: see net/discovery/membership.hpp.
 constexpr std::string_view kMemberAdmitted = "member_admitted";

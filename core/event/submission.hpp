@@ -1,6 +1,7 @@
 // An event before it has a number.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ struct Submission {
   std::string payload;
   std::string client{};  // see Event
   std::uint64_t client_number = 0;
+  std::optional<Seq> since{};  // see since_of()
 };
 
 }  // namespace core

@@ -56,6 +56,8 @@ Settings settings_of(const Config& config) {
                     {"timing.retransmit", in_whole_units(t.retransmit)},
                     {"timing.hold_timeout", in_whole_units(t.hold_timeout)},
                     {"timing.clock_drift_max", std::to_string(t.clock_drift_max_ppm) + "ppm"}};
+  if (config.remembered_clients != kRememberedClients)  // released members compute the digest without this setting
+    settings.emplace_back("group.remembered_clients", std::to_string(config.remembered_clients));
   for (auto& setting : config.apps.settings()) settings.push_back(std::move(setting));
   return settings;
 }

@@ -12,7 +12,7 @@ EventId LocalEvents::accept(const Context& c, const Submission& submission, std:
                                                    .depends_on = submission.depends_on,
                                                    .type = submission.type,
                                                    .payload = submission.payload,
-                                                   .rejects = {},
+                                                   .rejects = encode_since(submission.since),
                                                    .client = submission.client,
                                                    .client_number = submission.client_number});
   c.out.persist(EventAccepted{event});
@@ -136,7 +136,7 @@ void LocalEvents::on_snapshot(const Context& c, const ClientTable& clients, std:
   for (const EventRef& event : pending)
     if (event->id.number <= last && clients.rejected(event->id))
       c.out.fact(Record{.kind = Kind::reject, .node = c.self, .id = event->id},
-                 Details{.text = "rejected while this node was away"});
+                 Details{.text = std::string{kRejectedWhileAway}});
 }
 
 }  // namespace core

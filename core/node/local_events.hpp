@@ -12,6 +12,9 @@
 
 namespace core {
 
+// The reason of a `reject` record if the node knows the decision only from a snapshot.
+constexpr std::string_view kRejectedWhileAway = "rejected while this node was away";
+
 class LocalEvents {
  public:
   explicit LocalEvents(Outbox outbox) : outbox_{std::move(outbox)} {}

@@ -17,6 +17,7 @@ ReplicatedLog::ReplicatedLog(const Config& config, Log entries, SnapshotRef snap
   }
   read_voter_changes(config, delivered_ + 1);
   compacted_change_ = delivered_;
+  clients_.limit_clients(config.remembered_clients);
 }
 
 // A change of the voters counts as soon as it is in the log.
@@ -116,6 +117,7 @@ void ReplicatedLog::install(const Context& c, Snapshot snapshot) {
   read_voter_changes(c.config, at.seq + 1);
   commit_ = delivered_ = at.seq;
   clients_ = snapshot_->state.clients;
+  clients_.limit_clients(c.config.remembered_clients);
   learn_crashes(c, clients_.crashes());
   c.out.fact(Record{.kind = Kind::snapshot, .node = c.self, .epoch = at.epoch, .seq = at.seq});
   sender_ = {};

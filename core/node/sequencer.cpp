@@ -22,7 +22,7 @@ Duration wait_for_next_ack(const Context& c, const Replication::Progress& p, con
 
 Sequencer::Sequencer(const Context& c, Epoch epoch, const ReplicatedLog& log)
     : epoch_{epoch},
-      buffer_{log.clients_at_end()},
+      buffer_{log.clients_at_end(), log.entries()},
       replication_{c.config.size(), log.entries().size() + 1},
       moved_{c.now} {}
 

@@ -7,7 +7,7 @@
 namespace core {
 
 Event rejection_of(const Event& event, std::string reason, EventId id) {
-  const bool repeated = reason == kRepeated;
+  const bool repeated = reason == kRepeated || reason == kUncertain;
   return {.id = id,
           .depends_on = {},
           .type = std::string{kRejected},
@@ -49,7 +49,7 @@ void ClientTable::keep_result(const Event& event, Seq seq) {
   results.emplace(place, event.client_number, std::move(result));
   client.newest = ++numbered_;
   ++results_;
-  if (clients_.size() > kMostClients) forget_idle_client();
+  if (clients_.size() > most_clients_) forget_idle_client();
   if (results_ > kMostResults) forget_a_result(client);
 }
 
@@ -77,9 +77,17 @@ const ClientTable::Result* ClientTable::result_of(const std::string& client, std
   return result == found->second.results.end() || result->first != number ? nullptr : &result->second;
 }
 
-bool ClientTable::repeats(const Event& event) const {
-  const auto client = clients_.find(event.client);
-  return client != clients_.end() && client->second.results.rbegin()->first >= event.client_number;
+bool ClientTable::repeats(const std::string& client, std::uint64_t number) const {
+  const auto found = clients_.find(client);
+  return found != clients_.end() && found->second.results.back().first >= number;
+}
+
+// Only a full table has forgotten clients, and their last events precede the last event of each client that is left.
+bool ClientTable::is_complete_after(Seq position) const {
+  const auto is_idle_since = [&](const auto& client) {
+    return client.second.results.back().second.seq <= position + 1;
+  };
+  return clients_.size() < most_clients_ || std::ranges::any_of(clients_, is_idle_since);
 }
 
 bool ClientTable::consistent() const {

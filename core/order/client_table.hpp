@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "core/event/event.hpp"
+#include "core/group/config.hpp"
 #include "core/group/voters.hpp"
 #include "core/order/rejected_ids.hpp"
 
@@ -16,8 +17,10 @@ namespace core {
 constexpr std::string_view kRejected = "rejected";                            // type of the entry that rejects an event
 constexpr std::string_view kRepeated = "its client has submitted it before";  // reason to reject an event
 constexpr std::string_view kEpochStarted = "epoch_started";                   // type of the first entry of an epoch
+// The reason to reject an event that can no longer be told from a repetition.
+constexpr std::string_view kUncertain = "it may be a repetition: the group has forgotten clients since it was sent";
 
-// The entry with this id that rejects the event. A repeated event has no result of its own.
+// The entry with this id that rejects the event. A repeated or uncertain event has no result of its own.
 Event rejection_of(const Event& event, std::string reason, EventId id);
 
 class ClientTable {
@@ -27,7 +30,10 @@ class ClientTable {
   // Of events that clients have numbered. When there are more, the client that has most of them loses its oldest: so a
   // busy client never makes the group forget what another one has submitted.
   static constexpr std::size_t kMostResults = 10'000;
-  static constexpr std::size_t kMostClients = 1'000;  // then the one that has been idle for longest is forgotten
+  static constexpr std::size_t kMostClients = kRememberedClients;  // by default
+
+  // Beyond this number, the client that has been idle for longest is forgotten. It is not part of a snapshot.
+  void limit_clients(std::uint64_t most) { most_clients_ = most; }
 
   // `seq`: of the event in the log; 0: not known yet.
   void apply(const Event& event, Seq seq = 0);
@@ -44,7 +50,10 @@ class ClientTable {
   // Null: it is not decided, or its result is not kept any more.
   [[nodiscard]] const Result* result_of(const std::string& client, std::uint64_t number) const;
   // An event with this number of its client is decided, or one with a higher number.
-  [[nodiscard]] bool repeats(const Event& event) const;
+  [[nodiscard]] bool repeats(const Event& event) const { return repeats(event.client, event.client_number); }
+  [[nodiscard]] bool repeats(const std::string& client, std::uint64_t number) const;
+  // The table still has every client of which an event was decided after this position.
+  [[nodiscard]] bool is_complete_after(Seq position) const;
 
   // The origin's numbers up to this one are ordered or rejected.
   [[nodiscard]] std::uint64_t last_of(std::uint64_t origin) const;
@@ -81,6 +90,7 @@ class ClientTable {
   std::map<std::string, Client> clients_;
   std::uint64_t results_ = 0;   // of all clients together
   std::uint64_t numbered_ = 0;  // events that clients have numbered, so far
+  std::uint64_t most_clients_ = kMostClients;
 };
 
 }  // namespace core

@@ -113,19 +113,24 @@ Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnec
   const std::size_t bytes =
       kMaxRequestId + request.event.payload.size() + request.event.depends_on.size() * sizeof(core::EventId);
   held_bytes_ += bytes;
+  if (node_.has_caught_up()) set_since(request.event);
   held_[connection].push_back({request, connection, requests_held_++, bytes});
   node_.start_hold_timer();
   return {};
 }
 
-std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {
+std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
+                                          bool overdue) {
   core::Submission& event = request.event;
+  if (awaits_catching_up(event)) return std::nullopt;
+  set_since(event);
   const auto last = last_.find(connection);
   const bool chained = request.chain && last != last_.end();
   if (chained) event.depends_on.push_back(last->second);
   const core::CauseReport causes = node_.check_causes(event.depends_on);
   if (causes.state == core::CauseReport::State::awaited) {
     if (chained) event.depends_on.pop_back();
+    if (overdue) return refuse_finally(request, connection, "its causes did not come within hold_timeout");
     return std::nullopt;
   }
   if (causes.state == core::CauseReport::State::impossible) return refusal(causes.reason, true);
@@ -151,11 +156,26 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
   return Json();
 }
 
+// A node that is behind cannot tell how full the store is. And with its old position as `since`, the event of a new
+// client might be rejected as uncertain.
+bool ClientApi::awaits_catching_up(const core::Submission& event) const {
+  const bool lacks_since = !event.client.empty() && !event.since;
+  return (lacks_since || node_.counts_against_quota(event)) && !node_.has_caught_up() && !node_.retiring();
+}
+
+// The node answers for a client that names no position. If it knows of an earlier copy, no position is free of one.
+void ClientApi::set_since(core::Submission& event) const {
+  if (event.client.empty()) return;
+  if (!event.since || *event.since >= core::kCounterLimit) event.since = node_.position();
+  if (node_.clients().repeats(event.client, event.client_number)) event.since = 0;
+}
+
 // A repetition changes nothing, so it is accepted even where a new event is not.
 Json ClientApi::objection_to(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {
   const core::Submission& event = request.event;
   const Acceptance acceptance = node_.acceptance_of(event);
-  if (acceptance.when == Acceptance::When::now || node_.result_of(event.client, event.client_number) != nullptr)
+  if (acceptance.when == Acceptance::When::now ||
+      node_.clients().result_of(event.client, event.client_number) != nullptr)
     return {};
   if (acceptance.when == Acceptance::When::never) return refuse_finally(request, connection, acceptance.reason);
   on_refused(connection, event.client, event.client_number);
@@ -206,31 +226,33 @@ void ClientApi::drop_first(std::deque<Held>& held) {
   held.pop_front();
 }
 
-void ClientApi::submit_held() {
-  for (auto& [client, queue] : held_) {
-    while (!queue.empty() && !queue.front().connection->is_open()) drop_first(queue);
-    while (!queue.empty()) {
-      Held& held = queue.front();
-      const std::optional<Json> answer = try_submit(held.request, held.connection);
-      if (!answer) break;
-      if (!answer->is_null()) held.connection->send(answer_line(held.request.id, *answer));
-      drop_first(queue);
-    }
+void ClientApi::submit_from(std::deque<Held>& queue) {
+  while (!queue.empty() && !queue.front().connection->is_open()) drop_first(queue);
+  while (!queue.empty()) {
+    Held& held = queue.front();
+    const std::optional<Json> answer = try_submit(held.request, held.connection, held.number < hold_timers_);
+    if (!answer) break;
+    if (!answer->is_null()) held.connection->send(answer_line(held.request.id, *answer));
+    drop_first(queue);
   }
+}
+
+void ClientApi::submit_held() {
+  for (auto& [client, queue] : held_) submit_from(queue);
   std::erase_if(held_, [](const auto& one) { return one.second.empty(); });
 }
 
-// All events wait for the same time, so the timers are due in the order of the events.
+// All timers run for the same time, so they are due in the order of the events. An event gets its `since` now at the
+// latest, for its client may be trying another node.
 void ClientApi::on_hold_timer() {
   const std::uint64_t number = hold_timers_++;
   for (auto& [client, queue] : held_) {
-    if (queue.front().number != number) continue;
-    const Held& held = queue.front();
-    const Json answer = refuse_finally(held.request, held.connection, "its causes did not come within hold_timeout");
-    held.connection->send(answer_line(held.request.id, answer));
-    drop_first(queue);
+    const auto held = std::ranges::lower_bound(queue, number, {}, &Held::number);
+    if (held == queue.end() || held->number != number) continue;
+    set_since(held->request.event);
+    submit_from(queue);
     if (queue.empty()) held_.erase(client);
-    return submit_held();
+    return;
   }
 }
 
@@ -268,7 +290,7 @@ void ClientApi::answer_waiting(core::EventId id, core::Seq seq, std::string_view
   waiting_.erase(found);
   if (!waiting.connection->is_open()) return;
   const core::ClientTable::Result* const first =
-      seq != 0 || waiting.client.empty() ? nullptr : node_.result_of(waiting.client, waiting.client_number);
+      seq != 0 || waiting.client.empty() ? nullptr : node_.clients().result_of(waiting.client, waiting.client_number);
   if (first == nullptr) return send_decision(waiting, id, seq, reason);
   if (first->event != id && first->reason.empty()) return answer_repetition(waiting, *first);
   send_decision(waiting, first->event, first->seq, first->reason);
@@ -277,9 +299,7 @@ void ClientApi::answer_waiting(core::EventId id, core::Seq seq, std::string_view
 void ClientApi::send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const {
   std::string event = core::name_of(node_.config(), id);
   ClientConnection& client = *waiting.connection;
-  if (!reason.empty())
-    return client.send(
-        dumped({{"type", "REJECT"}, {"request", Json::parse(waiting.id)}, {"event", event}, {"reason", reason}}));
+  if (!reason.empty()) return client.send(dumped(rejection(waiting, id, reason)));
   const EventResults::Result* const found = results_.find(seq);
   if (found == nullptr)
     return client.send(
@@ -287,6 +307,17 @@ void ClientApi::send_decision(const Waiting& waiting, core::EventId id, core::Se
   client.send_when_read([request = waiting.id, operation = waiting.operation, event, result = *found] {
     return ack_line(request, {event, result.seq, result.text()}, operation);
   });
+}
+
+// A snapshot does not say why it rejects an event, so the reason alone does not show that a copy may be ordered.
+Json ClientApi::rejection(const Waiting& waiting, core::EventId id, std::string_view reason) const {
+  Json answer{{"type", "REJECT"},
+              {"request", Json::parse(waiting.id)},
+              {"event", core::name_of(node_.config(), id)},
+              {"reason", reason}};
+  const bool forgotten = !waiting.client.empty() && !node_.clients().repeats(waiting.client, waiting.client_number);
+  if (reason == core::kUncertain || (reason == core::kRejectedWhileAway && forgotten)) answer["uncertain"] = true;
+  return answer;
 }
 
 void ClientApi::answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const {

@@ -43,9 +43,13 @@ class NodeApi {
   virtual core::EventId submit(const core::Submission& event) = 0;
   // Why the key-value store cannot be used yet; empty: it can. Throws BadValue if the group has none.
   [[nodiscard]] virtual std::string store_problem() const = 0;
-  // What became of an event that its client has numbered; null: unknown, or not any more.
-  [[nodiscard]] virtual const core::ClientTable::Result* result_of(const std::string& client,
-                                                                   std::uint64_t number) const = 0;
+  // The last sequence number that the node has delivered, and the client table as of then.
+  [[nodiscard]] virtual core::Seq position() const = 0;
+  [[nodiscard]] virtual const core::ClientTable& clients() const = 0;
+  // False after a start, and during the transfer of a snapshot.
+  [[nodiscard]] virtual bool has_caught_up() const = 0;
+  // acceptance_of() the event depends on how full the key-value store is.
+  [[nodiscard]] virtual bool counts_against_quota(const core::Submission& event) const = 0;
   // Whether an event with these causes could be submitted now.
   [[nodiscard]] virtual core::CauseReport check_causes(const std::vector<core::EventId>& causes) const = 0;
   // Has ClientApi::on_hold_timer() called after hold_timeout.
@@ -83,15 +87,15 @@ class ClientApi final : public LineHandler {
   // be called after all records of that snapshot, which include those of rejected events.
   void acknowledge_covered();
   [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
-  // Events wait for causes that may still come. To be called when the node has delivered events.
+  // Events wait for causes that may still come, or until the node has caught up.
   [[nodiscard]] bool holds_events() const { return !held_.empty(); }
-  void submit_held();
+  void submit_held();  // to be called when either may have happened
   // The oldest held event has waited for hold_timeout.
   void on_hold_timer();
 
  private:
   Json answer(const std::string& type, const Json& request, const std::shared_ptr<ClientConnection>& connection);
-  // An event that waits for its causes.
+  // An event that waits for its causes, or for the node to catch up.
   struct Held {
     EventRequest request;
     std::shared_ptr<ClientConnection> connection;
@@ -116,10 +120,14 @@ class ClientApi final : public LineHandler {
   using Connection = std::weak_ptr<ClientConnection>;
 
   void drop_first(std::deque<Held>& held);
+  void submit_from(std::deque<Held>& queue);
+  [[nodiscard]] bool awaits_catching_up(const core::Submission& event) const;
+  void set_since(core::Submission& event) const;
   // Submits it, holds it, or refuses it. Returns the answer; null if that comes later.
   Json submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
-  // The same, but in place of holding it returns nothing.
-  std::optional<Json> try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
+  // The same, but in place of holding it returns nothing. `overdue`: it has been held for hold_timeout.
+  std::optional<Json> try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
+                                 bool overdue = false);
   // The answer to an event that is not submitted; null: it is.
   Json objection_to(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
   // The answer to an event that only an operator or another client can make acceptable.
@@ -129,6 +137,7 @@ class ClientApi final : public LineHandler {
   // `seq`: 0 if it is unknown, or the event is rejected. `reason`: empty unless it is rejected.
   void answer_waiting(core::EventId id, core::Seq seq, std::string_view reason);
   void send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const;
+  [[nodiscard]] Json rejection(const Waiting& waiting, core::EventId id, std::string_view reason) const;
   void answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const;
   // A numbered event was not accepted, but may be later.
   void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number,

@@ -66,6 +66,8 @@ EventRequest read_event_request(const Json& request, const core::Config& config,
   if (request.contains("client") || request.contains("number")) {
     event.client = name_at(request, "client");
     event.client_number = number_at(request, "number");
+    // Earlier releases ignored this field, whatever it held.
+    if (request.value("since", Json()).is_number_unsigned()) event.since = number_at(request, "since");
   }
   read.may_skip = request.contains("may_skip") && truth_at(request, "may_skip");
   if (event.payload.size() > kMaxPayload)
@@ -89,6 +91,7 @@ std::optional<EventRequest> read_plain_request(std::string_view line, std::strin
     if (key == "group") return in.word(word) && word == group;
     if (key == "client") return in.text(read.event.client) && wrong_in_name(read.event.client).empty();
     if (key == "number") return has_number = in.number(read.event.client_number);
+    if (key == "since") return !read.event.client.empty() && in.number(read.event.since.emplace());
     if (key == "may_skip") return in.truth(read.may_skip);
     if (key == "event") return !std::exchange(has_event, true) && read_plain_event(in, read);
     std::uint64_t id = 0;

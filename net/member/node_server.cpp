@@ -106,10 +106,10 @@ void NodeServer::start_member(core::Member self) {
     runtime_->recovered.durable = {};  // the engine has its own copy
     services_.reset(new Services{{io_, *runtime_, data_, throttled_log_, key_.credentials(), introduce},
                                  {io_, *runtime_, *file.membership, log_, key_.credentials()},
-                                 {io_, *runtime_, log_},
+                                 {io_, *runtime_, log_, [this] { submit_held_soon(); }},
                                  {*runtime_, *file.membership, file},
                                  {*runtime_, file}});
-    store_.emplace(runtime_->engine, file, services_->checks, services_->progress, options_.quota_mb);
+    store_.emplace(runtime_->engine, file, services_->checks, options_.quota_mb);
     runtime_->begin(early_listener_.release(), options_.udp_port, *this, *file.membership);
     for (const auto& extension : extensions_) extension->on_started();
     services_->checks.begin();
@@ -211,16 +211,20 @@ void NodeServer::on(const core::Record& record) {
 
 // The members are saved at each snapshot, so that every admission is in the log or in the group's file.
 void NodeServer::on_delivery(const core::Record& delivery) {
-  if (api_.holds_events() && !std::exchange(submits_held_, true))
-    asio::post(io_, [this] {
-      submits_held_ = false;
-      api_.submit_held();
-    });
+  submit_held_soon();
   const bool saved = membership_.on_delivery(delivery);
   services_->admissions.on_delivery(*delivery.event);
   services_->backups.drop_abandoned();
   const bool durable = runtime_->recovered.store != nullptr;
   if (!saved && durable && runtime_->delivered.at_snapshot()) data_.save();
+}
+
+void NodeServer::submit_held_soon() {
+  if (!api_.holds_events() || std::exchange(submits_held_, true)) return;
+  asio::post(io_, [this] {
+    submits_held_ = false;
+    api_.submit_held();
+  });
 }
 
 bool NodeServer::on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) {
@@ -236,6 +240,7 @@ void NodeServer::send(const core::DeviceCommand& command) {
 
 void NodeServer::on_retire() {
   retiring_ = true;
+  submit_held_soon();
   for (const auto& extension : extensions_) extension->on_retire();
 }
 

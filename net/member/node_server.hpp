@@ -65,9 +65,13 @@ class NodeServer final : public Session,
   [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
     return core::check_causes(runtime_->engine.node().parts(), runtime_->config, runtime_->self, causes);
   }
-  [[nodiscard]] const core::ClientTable::Result* result_of(const std::string& client,
-                                                           std::uint64_t number) const override {
-    return runtime_->engine.node().parts().log.clients().result_of(client, number);
+  [[nodiscard]] core::Seq position() const override { return runtime_->engine.node().parts().log.delivered(); }
+  [[nodiscard]] const core::ClientTable& clients() const override {
+    return runtime_->engine.node().parts().log.clients();
+  }
+  [[nodiscard]] bool has_caught_up() const override { return services_->progress.has_caught_up(); }
+  [[nodiscard]] bool counts_against_quota(const core::Submission& event) const override {
+    return store_->counts_against_quota(event);
   }
   void start_hold_timer() override;
   [[nodiscard]] net::Json events_from(core::Seq from) const override;
@@ -82,6 +86,7 @@ class NodeServer final : public Session,
 
   void on(const core::Record& record) override;
   void on_delivery(const core::Record& delivery);
+  void submit_held_soon();
   void on_membership_change(core::Member place);
   bool on_line(std::string_view line, const std::shared_ptr<net::ClientConnection>& connection) override;
   void send(const core::DeviceCommand& command) override;

@@ -2,6 +2,8 @@
 // it.
 #pragma once
 
+#include <functional>
+
 #include "net/member/next_tick.hpp"
 #include "net/member/node_runtime.hpp"
 
@@ -9,9 +11,10 @@ namespace tools {
 
 class ProgressWatch {
  public:
-  // REQUIRES: all outlive this.
-  ProgressWatch(boost::asio::io_context& io, const NodeRuntime& runtime, const Log& log)
-      : runtime_{runtime}, log_{log}, timer_{io} {
+  // `on_check` is called after each periodic check: a member can catch up without delivering anything.
+  // REQUIRES: the others outlive this.
+  ProgressWatch(boost::asio::io_context& io, const NodeRuntime& runtime, const Log& log, std::function<void()> on_check)
+      : runtime_{runtime}, log_{log}, on_check_{std::move(on_check)}, timer_{io} {
     on_timer();
   }
 
@@ -83,6 +86,7 @@ class ProgressWatch {
                  ", though later ones wait; check its disk, and TCP between the members";
       log_(problem_);
     }
+    on_check_();
     timer_.expires_at(next_tick(std::chrono::milliseconds(100)));
     timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
       if (!error) on_timer();
@@ -91,6 +95,7 @@ class ProgressWatch {
 
   const NodeRuntime& runtime_;
   const Log& log_;
+  std::function<void()> on_check_;
   core::Seq delivered_ = 0;
   std::uint64_t received_ = 0;     // of a snapshot
   std::optional<core::Seq> goal_;  // the end of the log when this member began to follow

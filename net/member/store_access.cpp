@@ -27,6 +27,12 @@ std::uint64_t StoreAccess::possible_version(const core::OnDemandStore& store) co
   return present == core::OnDemandStore::kNewest ? present : std::max(present, checks_.common_store_version());
 }
 
+bool StoreAccess::counts_against_quota(const core::Submission& event) const {
+  using enum core::KeyValueOperation::Kind;
+  const auto kind = core::key_value_kind(event.type);
+  return (kind == put || kind == cas) && store_for(event) != nullptr;
+}
+
 // Near the quota, a write has to wait for this node's undecided events, which may take the room.
 net::Acceptance StoreAccess::acceptance_of(const core::Submission& event) const {
   using enum net::Acceptance::When;
@@ -36,8 +42,6 @@ net::Acceptance StoreAccess::acceptance_of(const core::Submission& event) const 
   const auto kind = core::key_value_kind(event.type);
   if (kind == erase && possible_version(*store) < core::OnDemandStore::kWithDelete)
     return {not_yet, "keys can be deleted once all members are upgraded and running"};
-  if ((kind == put || kind == cas) && !progress_.has_caught_up())
-    return {not_yet, "this node has not caught up yet, so it cannot tell how full the store is"};
   const core::Outbox& undecided = engine_.node().parts().events.outbox();
   const std::uint64_t used = store->values().bytes(), quota = quota_mb_ << 20;
   if (used + undecided.bytes() + event.payload.size() <= quota) return {};

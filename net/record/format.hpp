@@ -13,9 +13,16 @@
 
 namespace net {
 
-constexpr std::string_view kRecordingMagic = "bellwether-recording 9\n";
+constexpr std::string_view kRecordingMagic = "bellwether-recording 10\n";
 // The versions that can be read. A new one begins whenever a released node would answer some input differently.
-enum class RecordingVersion : char { b5195b8f = '4', c8f2b2e2 = '6', r54085717 = '7', r5d8b98a2 = '8', current = '9' };
+enum class RecordingVersion : std::uint8_t {
+  b5195b8f = 4,
+  c8f2b2e2 = 6,
+  r54085717 = 7,
+  r5d8b98a2 = 8,
+  d8e60bbd = 9,
+  current = 10
+};
 constexpr std::size_t kBlockHead = 12, kOutputSize = 3;
 constexpr std::uint8_t kUnrecorded = 0x7F, kOutput = 0x80;
 

@@ -38,6 +38,7 @@ void config_fields(auto& config, auto&& visit, RecordingVersion version = Record
   visit(city);
   if (version != RecordingVersion::b5195b8f) visit(config.apps.template of<core::KeyValuePlan>().on);
   if (version >= RecordingVersion::r54085717) visit(city.dispatch.grace.ns);
+  if (version > RecordingVersion::d8e60bbd) visit(config.remembered_clients);
 }
 
 void node_fields(auto& initial_state, auto&& visit) {
@@ -147,6 +148,7 @@ std::optional<InitialState> decode_initial_state(std::string_view bytes, Recordi
   const bool on_demand = in.left() == std::string_view{&kWithStoreOnDemand, 1};
   initial_state.config.apps.of<core::KeyValuePlan>().on_demand = on_demand;
   if (!(on_demand || in.done()) || !valid(initial_state)) return std::nullopt;
+  if (initial_state.config.remembered_clients == 0) return std::nullopt;
   if (version >= RecordingVersion::r5d8b98a2) core::set_synonym(initial_state.config);
   return initial_state;
 }

@@ -24,7 +24,8 @@ Input empty_input(std::size_t kind, std::index_sequence<Index...>) {
 struct Filler {
   core::Reader& in;
   std::size_t members;
-  bool old;  // of release b5195b8f
+  RecordingVersion version;
+  bool old = version == RecordingVersion::b5195b8f;
 
   bool operator()(core::Message& message) const {
     std::optional<core::Message> read = old ? get_old_message(in, members) : core::get_binary(in, members);
@@ -42,6 +43,7 @@ struct Filler {
     if (old) return true;
     in.get(event.client);
     in.get(event.client_number);
+    if (version > RecordingVersion::d8e60bbd) in.get(event.since);
     return true;
   }
   bool operator()(DeviceReport& input) const {
@@ -58,21 +60,30 @@ struct Filler {
   bool operator()(auto&) const { return true; }
 };
 
+// With its newline, unless it is longer than that of a recording.
+std::string read_first_line(RecordingFileReader& file) {
+  std::string line;
+  for (char next = 0; next != '\n' && line.size() < kRecordingMagic.size() && file.read(&next, 1) == 1;) line += next;
+  return line;
+}
+
+// Throws BadRecording.
+RecordingVersion version_in(const std::string& first_line, const std::string& path) {
+  using enum RecordingVersion;
+  const std::string kind{kRecordingMagic.substr(0, kRecordingMagic.find(' ') + 1)};
+  for (const RecordingVersion version : {b5195b8f, c8f2b2e2, r54085717, r5d8b98a2, d8e60bbd, current})
+    if (first_line == kind + std::to_string(static_cast<int>(version)) + '\n') return version;
+  throw BadRecording(path + (first_line.starts_with(kind) ? ": is a recording of another version of bellwether"
+                                                          : ": is not a recording of bellwether"));
+}
+
 }  // namespace
 
 RecordingReader::RecordingReader(std::string path) : path_{std::move(path)}, file_{path_} {
-  std::array<char, kRecordingMagic.size()> magic{};
   if (!file_.ok()) throw BadRecording(path_ + ": cannot be read");
-  const std::string_view begin(magic.data(), file_.read(magic.data(), magic.size()));
-  const std::string_view kind = kRecordingMagic.substr(0, kRecordingMagic.size() - 2);
+  const std::string begin = read_first_line(file_);
   if (begin.empty()) throw EmptyRecording(path_ + ": is not a recording of bellwether");
-  using enum RecordingVersion;
-  version_ = RecordingVersion{magic[kind.size()]};
-  if (!begin.starts_with(kind) || magic.back() != '\n' ||
-      (version_ != b5195b8f && (version_ < c8f2b2e2 || version_ > current))) {
-    throw BadRecording(path_ + (begin.starts_with(kind) ? ": is a recording of another version of bellwether"
-                                                        : ": is not a recording of bellwether"));
-  }
+  version_ = version_in(begin, path_);
   position_ = begin.size();
   std::optional<InitialState> initial_state;
   if (read_block()) initial_state = decode_initial_state(block_, version_);
@@ -147,8 +158,7 @@ RecordedInput RecordingReader::read_input() {
   recorded.now = last_ = last_ + core::Duration{static_cast<std::int64_t>(passed)};
   recorded.at = recorded.now + ahead_;
   recorded.input = empty_input(kind, std::make_index_sequence<std::variant_size_v<Input>>{});
-  if (!std::visit(Filler{in, initial_state_.config.size(), version_ == RecordingVersion::b5195b8f}, recorded.input) ||
-      !in.ok())
+  if (!std::visit(Filler{in, initial_state_.config.size(), version_}, recorded.input) || !in.ok())
     wrong("an invalid input");
   left_ = in.left();
   return recorded;

@@ -29,6 +29,7 @@ struct Contents {
     out.put(event.payload);
     out.put(event.client);
     out.put(event.client_number);
+    out.put(event.since);
   }
   void operator()(const DeviceReport& report) const { out.put(as_lamp(report)); }
   void operator()(const Remove& request) const { out.put(request.member); }

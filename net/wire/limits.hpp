@@ -14,7 +14,7 @@ constexpr std::size_t kMaxDispatchLine = 4 << 10;    // of a car, an ambulance o
 constexpr std::size_t kMaxHandshake = 16 << 10;      // of TLS; that of a member has some hundred
 constexpr std::size_t kMaxRequestId = 1 << 10;       // the `request` that a node keeps until it answers
 constexpr std::size_t kMaxClientBuffers = 64 << 20;  // incomplete lines and unread answers of all clients together
-constexpr std::size_t kMaxHeldBytes = 32 << 20;      // events of all clients that wait for their causes
+constexpr std::size_t kMaxHeldBytes = 32 << 20;      // events of all clients that wait to be accepted
 
 // Of one JSON text. Depth costs stack, and the keys of an object cost quadratic time, since they keep their order.
 constexpr std::size_t kMaxJsonDepth = 100;
@@ -24,7 +24,7 @@ constexpr std::size_t kMaxJsonValues = kMaxPayload * 5 / 4;  // a payload may be
 
 // Counts.
 constexpr std::size_t kMaxCauses = 1'000;            // of an event
-constexpr std::size_t kMaxHeld = 1'000;              // events of one connection that wait for their causes
+constexpr std::size_t kMaxHeld = 10'000;             // events of one connection that wait to be accepted
 constexpr std::size_t kMaxClientNames = 100;         // of one connection, whose refused events it has to repeat
 constexpr std::size_t kMaxDispatchClients = 10'000;  // at one node
 constexpr std::size_t kMaxConnections = 4'096;       // of clients at a node's port

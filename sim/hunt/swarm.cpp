@@ -331,6 +331,7 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   }
   if (out.group.size() > 2 && calm >= Duration::s(12) && !bulk && (is_strained(seed) || aims_at_exchanges(seed))) {
     is_strained(seed) ? draw_strain(random, out, calm) : draw_exchanges(random, out, calm);
+    draw_forgotten_clients(seed, out, calm);
     core::seal(out.group);
     return out;
   }
@@ -341,6 +342,7 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   }
   bulk ? draw_bulk(random, out, calm) : draw_loads(random, out, calm, scale.haste);
   draw_events(random, out, calm);
+  draw_forgotten_clients(seed, out, calm);
   const Duration begin = draw_silence(random, out, scale.haste);
   Flags stays = draw_moves(random, out, calm);
   for (int i = 0; i < scale.draws_of_faults; ++i) draw_all_faults(random, out, begin, calm);

@@ -61,6 +61,8 @@ void draw_troubled_minority(Random& random, Scenario& out, Duration calm);
 
 // Likewise, with faults that aim at the rare exchanges of messages.
 void draw_exchanges(Random& random, Scenario& scenario, Duration end);
+// In some scenarios: a tiny client table, and more clients than it holds, which submit their events at several nodes.
+void draw_forgotten_clients(std::uint64_t seed, Scenario& out, Duration end);
 
 // About the silence after which a node is suspected.
 Duration rough_detection_time(const core::Timing& timing);

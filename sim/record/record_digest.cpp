@@ -16,7 +16,7 @@ void absorb(core::Hasher& hasher, const core::Event& event) {
   hasher.word(event.depends_on.size());
   for (const core::EventId& cause : event.depends_on) absorb(hasher, cause);
   hasher.text(event.type);
-  absorb(hasher, event.rejects);
+  absorb(hasher, rejected_by(event));
 }
 
 void absorb(core::Hasher& hasher, const core::Details& more) {

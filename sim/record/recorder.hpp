@@ -82,6 +82,7 @@ class Recorder final : public core::RecordSink {
   TriggeredFault take_triggered();
 
   [[nodiscard]] bool at_rest() const { return judge_.at_rest(); }
+  [[nodiscard]] core::Seq delivered() const { return judge_.delivered(); }
 
   // Ends the run. `events`: see Outcome; `fault_problems`, `planned`: see Judge::judgement.
   Outcome end(std::uint64_t events, const std::vector<std::string>& fault_problems,

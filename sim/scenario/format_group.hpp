@@ -29,6 +29,8 @@ inline constexpr auto group_keys = [](auto&& group, auto&& key) {
       {"durable: a node remembers its state across restarts; volatile: a restart forgets everything."});
   key("snapshot_every", group.snapshot_every, Whole{0, 1'000'000'000},
       {"Log entries between two snapshots; 0: no snapshots.", "100"});
+  key("remembered_clients", group.remembered_clients, Whole{1, core::kRememberedClients},
+      About{"How many clients a snapshot remembers, to recognise events that they submit again.", "2"}.sparse());
 };
 
 inline constexpr auto timing_keys = [](auto&& timing, auto&& key) {

@@ -55,6 +55,8 @@ class Machines {
   [[nodiscard]] virtual core::EventId newest_submission(std::uint32_t load) const = 0;
   // The event's `submit` record was written, by the present process of its node or by one that this one remembers.
   [[nodiscard]] virtual bool submitted(core::EventId id) const = 0;
+  // The highest sequence number that any node has delivered.
+  [[nodiscard]] virtual core::Seq delivered() const = 0;
 
   [[nodiscard]] virtual std::vector<NodeStatus> statuses() const = 0;
   [[nodiscard]] virtual ProcessState state(Member member) const = 0;

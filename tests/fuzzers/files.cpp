@@ -89,7 +89,7 @@ void stores(std::string_view bytes) {
 
 void recordings(std::string_view bytes) try {
   std::string file(bytes);
-  for (std::size_t at = net::kRecordingMagic.size(); at + net::kBlockHead <= file.size();) {
+  for (std::size_t at = file.find('\n') + 1; at + net::kBlockHead <= file.size();) {
     const std::size_t size = net::get_fixed(&file[at], 4);
     net::put_fixed(&file[at + 4], net::hash64(bytes.substr(at + net::kBlockHead, size)), 8);
     at += net::kBlockHead + size;

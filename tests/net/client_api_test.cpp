@@ -142,14 +142,14 @@ TEST_CASE("a number whose causes did not come in time holds back the later ones"
 
 TEST_CASE("an event that its client submits again gets the first answer") {
   Fixture fixture;
-  fixture.node.clients.apply({.id = core::EventId::of(0, 5),
-                              .depends_on = {},
-                              .type = "message",
-                              .payload = "x",
-                              .rejects = {},
-                              .client = "c",
-                              .client_number = 3},
-                             17);
+  fixture.node.table.apply({.id = core::EventId::of(0, 5),
+                            .depends_on = {},
+                            .type = "message",
+                            .payload = "x",
+                            .rejects = {},
+                            .client = "c",
+                            .client_number = 3},
+                           17);
   fixture.node.delivered[17].type = "message", fixture.node.delivered[17].payload = "x";
   REQUIRE(fixture.say(R"({"type":"SUBMIT_EVENT","request":1,"client":"c","number":3,"event":{"payload":"x"}})"));
   REQUIRE(fixture.node.events.size() == 1);
@@ -307,4 +307,33 @@ TEST_CASE("another event with the same id is not acknowledged in place of the su
   fixture.api.on_record({.kind = core::Kind::ack, .seq = 2, .id = old.id});
   REQUIRE(fixture.connection->answers.size() == 1);
   CHECK(fixture.connection->answers[0]["type"] == "REJECT");
+}
+
+TEST_CASE("a numbered event gets the position of its client, or else that of the node") {
+  Fixture fixture;
+  fixture.node.last_delivered = 70;
+  fixture.node.table.apply({core::EventId::of(0, 1), {}, "message", "x", {}, "old", 1}, 60);
+  for (const std::string fields : {R"("client":"a","since":5)", R"("client":"b")", R"("client":"old")"})
+    fixture.say(R"({"type":"SUBMIT_EVENT","number":1,"event":{"payload":"x"},)" + fields + "}");
+  REQUIRE(fixture.node.events.size() == 3);
+  CHECK(fixture.node.events[0].since == 5);
+  CHECK(fixture.node.events[1].since == 70);
+  CHECK(fixture.node.events[2].since == 0);
+}
+
+TEST_CASE("a put waits until the node has caught up, but its position waits only for hold_timeout") {
+  Fixture fixture;
+  fixture.node.behind = true;
+  fixture.node.last_delivered = 10;
+  for (const std::string client : {"a", "b"})
+    fixture.say(R"({"type":"KV_PUT","key":"k","value":"v","number":1,"client":")" + client + "\"}");
+  fixture.api.on_hold_timer();
+  CHECK(fixture.node.events.empty());
+  fixture.node.behind = false;
+  fixture.node.last_delivered = 90;
+  fixture.api.submit_held();
+  CHECK(fixture.connection->answers.empty());
+  REQUIRE(fixture.node.events.size() == 2);
+  CHECK(fixture.node.events[0].since == 10);
+  CHECK(fixture.node.events[1].since == 90);
 }

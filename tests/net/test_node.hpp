@@ -22,10 +22,11 @@ struct TestNode final : net::NodeApi {
   core::Config members = tests::group_of(3);
   std::vector<core::Submission> events;
   std::vector<net::Peer> admitted;
-  bool full = false, stopping = false;
+  bool full = false, stopping = false, behind = false;
   std::map<core::EventId, core::CauseReport> reports;  // of causes that are not there
   int hold_timers = 0;
-  core::ClientTable clients;
+  core::ClientTable table;
+  core::Seq last_delivered = 0;
   std::map<core::Seq, core::Event> delivered;
   std::uint64_t settled = 0;  // numbers up to this one are decided
 
@@ -46,9 +47,11 @@ struct TestNode final : net::NodeApi {
         worst = found->second;
     return worst;
   }
-  [[nodiscard]] const core::ClientTable::Result* result_of(const std::string& client,
-                                                           std::uint64_t number) const override {
-    return clients.result_of(client, number);
+  [[nodiscard]] core::Seq position() const override { return last_delivered; }
+  [[nodiscard]] const core::ClientTable& clients() const override { return table; }
+  [[nodiscard]] bool has_caught_up() const override { return !behind; }
+  [[nodiscard]] bool counts_against_quota(const core::Submission& event) const override {
+    return event.type == "kv.put";
   }
   [[nodiscard]] net::Json events_from(core::Seq from) const override { return {{"type", "GONE"}, {"next", from + 1}}; }
   Json on_check(const Json&) override { return status(); }

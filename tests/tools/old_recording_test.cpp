@@ -13,7 +13,7 @@ TEST_CASE("an output that differs in a recording of the last release is no failu
       "tar -xf '" SOURCE_DIR "/tests/releases/c8f2b2e2.tar.gz' -C '" + folder.path.string() + "'";
   REQUIRE(std::system(unpack.c_str()) == 0);
   std::string bytes = folder.read("recordings/n3.1.rec");
-  char* batch = bytes.data() + net::kRecordingMagic.size();
+  char* batch = bytes.data() + bytes.find('\n') + 1;
   batch += net::kBlockHead + net::get_fixed(batch, 4);
   const std::size_t size = net::get_fixed(batch, 4);
   batch[net::kBlockHead + size - 1] ^= 1;  // in the checksum of its last output

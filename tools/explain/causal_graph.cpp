@@ -42,7 +42,7 @@ void CausalGraph::on(const Record& record) {
   Record& kept = records_.back();
   if (record.event != nullptr) {
     const core::Event& event = *record.event;
-    kept.event = &events_.emplace_back(core::Event{event.id, event.depends_on, event.type, {}, event.rejects});
+    kept.event = &events_.emplace_back(core::Event{event.id, event.depends_on, event.type, {}, rejected_by(event)});
   }
   if (record.more != nullptr) kept.more = &details_.emplace_back(*record.more);
   before_.push_back(kNoRecord);

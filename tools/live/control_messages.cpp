@@ -19,6 +19,7 @@ struct Put {
     const core::Submission& event = message.submission;
     out.put(message.ticket), out.put(event.depends_on), out.put(event.type), out.put(event.payload);
     out.put(event.client), out.put(event.client_number);
+    out.put(event.since);
   }
   void operator()(const core::LampReport& report) const { out.put(report); }
   void operator()(const RemoveMember& request) const { out.put(request.member); }
@@ -32,6 +33,7 @@ struct Get {
     core::Submission& event = message.submission;
     in.get(message.ticket), in.get(event.depends_on), in.get(event.type), in.get(event.payload);
     in.get(event.client), in.get(event.client_number);
+    in.get(event.since);
   }
   void operator()(core::LampReport& report) const { in.get(report); }
   void operator()(RemoveMember& request) const { in.get(request.member); }

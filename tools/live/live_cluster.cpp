@@ -92,6 +92,7 @@ void LiveCluster::on_record(core::Record& record) {
   Node& node = nodes_[record.node];
   if (record.kind == Kind::role) node.status.leads = record.role == core::Role::leader ? record.epoch : 0;
   if (record.kind == Kind::submit) node.submitted = record.id;
+  if (record.kind == Kind::deliver) delivered_ = std::max(delivered_, record.seq);
   if (record.kind != Kind::submit && record.kind != Kind::reject) return;
   for (Newest& newest : newest_)
     if (record.number != 0 && newest.ticket == record.number) newest.id = record.id;

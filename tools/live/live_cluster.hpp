@@ -43,6 +43,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void submit(core::Member member, std::uint32_t load, const core::Submission& submission) override;
   [[nodiscard]] core::EventId newest_submission(std::uint32_t load) const override { return newest_[load].id; }
   [[nodiscard]] bool submitted(core::EventId id) const override;
+  [[nodiscard]] core::Seq delivered() const override { return delivered_; }
   [[nodiscard]] std::vector<sim::NodeStatus> statuses() const override;
   [[nodiscard]] sim::ProcessState state(core::Member member) const override { return nodes_[member].status.state; }
   [[nodiscard]] bool present(core::Member member) const override { return nodes_[member].status.present; }
@@ -85,6 +86,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   std::vector<Node> nodes_;
   std::vector<Newest> newest_;  // by load
   std::uint64_t ticket_ = 0;    // of the newest submission
+  core::Seq delivered_ = 0;
   std::vector<std::string> problems_;
 };
 

@@ -32,6 +32,9 @@ void decode(sim::yaml::Node root, const std::vector<std::string>& keys, ConfigFi
   if (root.kind == sim::yaml::Node::Kind::null) return;
   sim::Fields fields(root, "", context.problems);
   if (const auto* group = fields.find("group")) sim::decode_group(*group, context);
+  // A table that is enlarged later would not know that it has forgotten clients.
+  if (context.scenario.group.remembered_clients != core::kRememberedClients)
+    context.problems.add(fields.key("group"), "remembered_clients: this is only for scenarios; leave it out");
   if (const auto* timing = fields.find("timing")) sim::decode_timing(*timing, context.scenario.group.timing, context);
   if (const auto* lights = fields.find("lights")) sim::decode_lights(*lights, context);
   for (const std::string& key : keys)

@@ -42,8 +42,8 @@ ExitCode print_outcome(const KeyValueOptions& options, net::Json answer) {
 
 }  // namespace
 
-// A write is sent again only if it was certainly not accepted. A node that has crashed with it may order it much later,
-// when the group would no longer know it for a repetition.
+// A write is sent again only if it was certainly not accepted. It has no client's number, so the group could not
+// recognise a repetition.
 ExitCode run_key_value(const KeyValueOptions& options) {
   const bool reads = options.operation.kind == Verb::get;
   ServingNode node{options.contact, options.timeout};

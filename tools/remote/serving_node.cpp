@@ -9,6 +9,13 @@
 
 namespace tools {
 
+std::string why_not_serving(const net::Json& status) {
+  if (status.contains("stalled")) return "is stalled";
+  if (!status.value("leader", net::Json()).is_string()) return "knows no leader";
+  const std::string not_ready = net::text_or_empty(status, "not_ready");
+  return not_ready == "has no vote" ? "" : not_ready;
+}
+
 ServingNode::ServingNode(const ContactOptions& contact, core::Duration timeout)
     : nodes_{contact, timeout},
       socket_{contact},
@@ -37,8 +44,9 @@ std::optional<net::Json> ServingNode::next() {
       problem_ = address_ + ' ' + why;
       continue;
     }
-    if (status["leader"].is_string() && !status.contains("stalled")) return status;
-    problem_ = address_ + (status.contains("stalled") ? " is stalled" : " knows no leader");
+    const std::string why = why_not_serving(status);
+    if (why.empty()) return status;
+    problem_ = address_ + ' ' + why;
   }
   return std::nullopt;
 }

@@ -6,6 +6,9 @@
 
 namespace tools {
 
+// Why events would have to wait at the node with this status, as a clause that follows its address; empty: it serves.
+std::string why_not_serving(const net::Json& status);
+
 class ServingNode {
  public:
   // Throws BadInput.

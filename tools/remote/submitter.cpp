@@ -16,6 +16,7 @@
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/remote/serving_node.hpp"
 
 namespace tools {
 namespace {
@@ -26,6 +27,7 @@ constexpr core::Duration kGiveUpAfter = core::Duration::s(15);  // without a suc
 constexpr core::Duration kConnectInterval = core::Duration::ms(50);
 constexpr core::Duration kStatusTimeout = core::Duration::s(2);  // for a node's first answer
 constexpr core::Duration kShowProblemAfter = core::Duration::s(1);
+constexpr core::Duration kElectionTime = core::Duration::s(5);  // with default timers, and some to spare
 constexpr int kPollMs = 500;
 constexpr const char* kStoreProbe = "store probe";  // the `request` of such a request
 
@@ -123,6 +125,33 @@ void Submitter::greet() {
   socket_.send(R"({"type":"STATUS"})");
 }
 
+void Submitter::on_status(const Json& status) {
+  session_.is_node = true;
+  std::string why = nodes_.learn(status);
+  if (why.empty() && status.contains("leader")) {
+    session_.leaderless = status["leader"].is_null();
+    // With a newer position, a later line could be ordered where a pending one is rejected as uncertain.
+    if (!pending_.empty()) return;
+    if (const Json delivered = status.value("delivered", Json()); delivered.is_number_unsigned())
+      position_ = std::max(position_, delivered.get<core::Seq>());
+    why = why_not_serving(status);
+    if (why.empty() && queued_.empty()) search_ends_.reset();
+    if (!why.empty() && !looks_for_serving_node()) return;
+  }
+  if (why.empty()) return;
+  problem_ = net::text_of(session_.node) + ' ' + why;
+  session_.closing = true;
+}
+
+// Whether to leave a node that does not serve. If no other is found in the time of an election, the lines wait at any.
+bool Submitter::looks_for_serving_node() {
+  const core::Instant now = net::machine_time();
+  if (!search_ends_) search_ends_ = now + kElectionTime;
+  if (nodes_.size() == 1 || now > *search_ends_) return false;
+  last_success_ = now;
+  return true;
+}
+
 void Submitter::on_store_probe(const Json& answer) {
   const std::string reason = net::text_or_empty(answer, "reason");
   if (reason.ends_with("which this group does not run")) session_.without_store = true;
@@ -172,7 +201,10 @@ void Submitter::wait_for_input() {
   const bool room = has_room() && !input_.ended();
   if (socket_.wait(kPollMs, room ? input_.descriptor() : -1).other) input_.read();
   read_answers();
-  if (!pending_.empty() && net::machine_time() - session_.last_answer > options_.timeout) on_timeout();
+  if (pending_.empty()) return;
+  const core::Duration silence = net::machine_time() - session_.last_answer;
+  if (silence > options_.timeout) return on_timeout();
+  if (silence > kElectionTime && session_.leaderless && looks_for_serving_node()) disconnect("knows no leader");
 }
 
 void Submitter::read_answers() {
@@ -227,6 +259,8 @@ void Submitter::submit(Line line) {
   session_.submitted = true;
   net::append_json(request_ += R"(},"request":)", line.number);
   net::append_json(request_ += R"(,"number":)", line.number);
+  if (!line.submitted) line.since = position_;
+  net::append_json(request_ += R"(,"since":)", line.since);
   socket_.send(request_ += '}');
   if (pending_.empty()) session_.last_answer = net::machine_time();
   pending_.push_back(std::move(line));
@@ -248,6 +282,7 @@ bool Submitter::on_plain_ack(std::string_view text) {
   held_bytes_ -= pending_.front().text.size();
   pending_.pop_front();
   last_event_ = event;
+  position_ = std::max(position_, seq);
   print_accepted(line, seq, "");
   return true;
 }
@@ -256,20 +291,14 @@ void Submitter::on_success() {
   session_.last_answer = last_success_ = net::machine_time();
   timeouts_ = 0;
   problem_shown_ = false;
+  search_ends_.reset();
 }
 
 void Submitter::on_answer(const std::string& text) {
   const Json answer = net::parse_received(text);
   if (!answer.is_object()) return;
   const Json type = answer.value("type", Json());
-  if (type == "STATUS") {
-    if (const std::string why = nodes_.learn(answer); !why.empty()) {
-      problem_ = net::text_of(session_.node) + ' ' + why;
-      session_.closing = true;
-    }
-    session_.is_node = true;
-    return;
-  }
+  if (type == "STATUS") return on_status(answer);
   const Json request = answer.value("request", Json());
   if (request == kStoreProbe) return on_store_probe(answer);
   const auto found = request.is_number_unsigned()
@@ -283,7 +312,10 @@ void Submitter::on_answer(const std::string& text) {
   const bool refused =
       type == "REJECT" && answer.value("event", Json()).is_null() && answer.value("final", Json()) != true;
   const bool closed = type == "ERROR" && answer.value("closed", Json()) == true;
-  if (!refused && !closed) return on_decision(answer, line);
+  // The group cannot tell whether it has ordered another copy, but this run has sent none.
+  const bool too_old = type == "REJECT" && answer.contains("uncertain") && !line.submitted;
+  if (too_old) last_success_ = session_.last_answer;
+  if (!refused && !closed && !too_old) return on_decision(answer, line);
   on_refusal(std::move(line), net::text_or_empty(answer, "reason"));
 }
 
@@ -296,8 +328,11 @@ void Submitter::on_decision(const Json& answer, const Line& line) {
   }
   if (answer.value("type", Json()) != "ACK") {
     const std::string reason = answer.contains("reason") ? net::text_or_empty(answer, "reason") : "no reason given";
+    if (answer.contains("uncertain")) return print_failed(line.number, {{"uncertain", true}}, "uncertain: " + reason);
     return print_failed(line.number, {{"rejected", reason}}, "rejected: " + reason);
   }
+  if (const Json own = answer.value("seq", Json()); own.is_number_unsigned())
+    position_ = std::max(position_, own.get<core::Seq>());
   const Json ack = uses_store() ? with_result(answer, line) : answer;
   last_event_ = net::text_or_empty(ack, "event");
   const Json seq = ack.value("seq", Json()), result = ack.value("result", Json());
@@ -325,6 +360,7 @@ Json Submitter::with_result(const Json& ack, const Line& line) {
     found = lookup_.read_again(request);
   } else if (operation_ != Verb::put && !ack.value("seq", Json()).is_null()) {
     request["number"] = line.number;
+    request["since"] = line.since;
     found = lookup_.find(request, session_.node);
   }
   return found.is_null() ? ack : found;

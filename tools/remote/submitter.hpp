@@ -34,6 +34,7 @@ class Submitter {
     std::uint64_t number = 0;  // from 1
     std::string text;
     bool submitted = false;  // it may be ordered, by way of an earlier connection
+    core::Seq since = 0;     // the group's position before any copy was sent that may be ordered
   };
   // The connection to the present node.
   struct Session {
@@ -43,6 +44,7 @@ class Submitter {
     bool submitted = false;                    // a line, since it was connected
     bool repeated = false;                     // the last line was submitted before
     bool closing = false;                      // the node accepts no more lines
+    bool leaderless = false;                   // by its last status
     bool without_store = false;                // its group runs none, so kv.* events belong to another application
   };
 
@@ -59,6 +61,8 @@ class Submitter {
   void read_answers();
   void on_timeout();
   void on_answer(const std::string& answer);
+  void on_status(const net::Json& status);
+  bool looks_for_serving_node();
   void on_store_probe(const net::Json& answer);
   bool on_plain_ack(std::string_view text);
   void on_success();
@@ -101,7 +105,9 @@ class Submitter {
   std::string last_event_;            // the id of the last accepted event
   std::size_t timeouts_ = 0;          // of how many nodes in a row
   core::Instant last_success_{}, next_connect_{};
-  std::string problem_;  // why the last node accepted nothing
+  std::optional<core::Instant> search_ends_;  // see looks_for_serving_node()
+  core::Seq position_ = 0;                    // the group has delivered at least this far
+  std::string problem_;                       // why the last node accepted nothing
   bool problem_shown_ = false, failed_ = false;
 };
 

@@ -149,7 +149,7 @@ void RecordJson::event_fields(JsonLine& line, const Record& record) const {
       if (set.has(member)) voters.push_back(member);
     line.raw("voters", json_list(voters, [&](core::Member member) { return name(member); }));
   }
-  if (record.event->rejects.number != 0) line.raw("rejects", event_id(record.event->rejects));
+  if (rejected_by(*record.event).number != 0) line.raw("rejects", event_id(record.event->rejects));
   if (record.kind != Kind::submit) return;
   if (const Json map = map_json(*record.event); !map.is_null()) line.raw("map", json_text(map));
 }

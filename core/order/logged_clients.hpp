@@ -1,0 +1,50 @@
+// An index of the leader's log: the newest event of each client in it. The client table alone would forget a client
+// within milliseconds if thousands submit at once, and their events would then have to be rejected as uncertain.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+#include "core/order/log.hpp"
+
+namespace core {
+
+class LoggedClients {
+ public:
+  explicit LoggedClients(const Log& log) : base_{log.base().seq}, end_{base_} {
+    for (const Entry& entry : log.up_to(log.size())) append(*entry.event);
+  }
+
+  // To be called once for each new entry. Returns its position.
+  Seq append(const Event& entry) {
+    ++end_;
+    if (entry.client.empty()) return end_;
+    Newest& newest = clients_[entry.client];
+    newest = {std::max(newest.number, entry.client_number), end_};
+    return end_;
+  }
+  // The log has dropped its entries up to `base`.
+  void begin_after(Seq base) {
+    base_ = base;
+    std::erase_if(clients_, [&](const auto& client) { return client.second.seq <= base; });
+  }
+
+  // These two are as in ClientTable.
+  [[nodiscard]] bool repeats(const Event& event) const {
+    const auto found = clients_.find(event.client);
+    return found != clients_.end() && found->second.number >= event.client_number;
+  }
+  [[nodiscard]] bool is_complete_after(Seq position) const { return position >= base_; }
+
+ private:
+  struct Newest {
+    std::uint64_t number = 0;
+    Seq seq = 0;
+  };
+
+  Seq base_, end_;
+  std::map<std::string, Newest> clients_;
+};
+
+}  // namespace core

@@ -1,0 +1,63 @@
+"""Events that wait at a member which is cut off, or has just started."""
+import json
+import socket
+
+from lab import ALL, until
+from links import firewall, found_on_machines
+
+
+def send(lab, i, *requests):
+    """Returns the answers, as they come."""
+    line = socket.create_connection((lab.host(i), 7000 + i), 60)
+    line.sendall("".join(json.dumps({"type": "SUBMIT_EVENT"} | one) + "\n" for one in requests).encode())
+    return map(json.loads, line.makefile())
+
+
+def numbered(client, payload, kind="message"):
+    return {"client": client, "number": 1, "event": {"type": kind, "payload": payload}}
+
+
+def other_clients(lab, i):
+    """More than the group remembers."""
+    for batch in range(12):
+        answers = send(lab, i, *(numbered(f"job{batch}-{n}", "job") for n in range(100)))
+        assert all(next(answers)["type"] == "ACK" for _ in range(100))
+
+
+def case_an_old_copy_undoes_no_write(lab):
+    lab.configure("group: {snapshot_every: 50}")
+    found_on_machines(lab)
+    assert lab.kv(1, "put owner nobody")[0] == 0
+    firewall("add", 1)
+    first = numbered("first", "owner alice", "kv.put")
+    since = lab.status(2)["delivered"]
+    stranded = send(lab, 1, first)
+    assert next(send(lab, 2, first))["type"] == "ACK"
+    assert lab.kv(2, "put owner bob")[0] == 0
+    other_clients(lab, 2)
+    assert next(send(lab, 2, first | {"since": since}))["uncertain"]
+
+    until(lambda: lab.status(1)["leader"] is None)
+    done = lab.call(f"submit --timeout 100s --to {','.join(map(lab.at, ALL))}", "passes n1 over\n")
+    assert done.returncode == 0 and "submitted again" not in done.stderr, done
+
+    firewall("del", 1)
+    assert next(stranded)["uncertain"]
+    assert lab.kv(1, "get owner") == (0, "bob\n")
+
+
+def case_requests_wait_at_the_start(lab):
+    lab.configure("group: {snapshot_every: 50}\ntiming: {hold_timeout: 60s}")
+    lab.found()
+    lab.group_id()
+    lab.stop(1)
+    other_clients(lab, 2)
+    lab.stop(2, 3)
+    lab.start(1)
+    until(lambda: "role" in lab.status(1))
+    waiting = [send(lab, 1, request, {"type": "STATUS"})
+               for request in ({"event": {"type": "kv.put", "payload": "colour red"}}, numbered("new", "hello"))]
+    assert [next(answers)["type"] for answers in waiting] == ["STATUS"] * 2
+    lab.start(2, 3)
+    assert [next(answers)["type"] for answers in waiting] == ["ACK"] * 2
+    assert lab.kv(2, "get colour") == (0, "red\n")
