@@ -22,8 +22,26 @@ void Availability::on_disturbance(const core::Record& record) {
   outages_.excuse(time_excused_by(record, scenario_), record.at);
   const auto troubled = troubled_members(electorate_, connectivity_, conditions_, kUsableLink);
   excused_ = troubled.value_or(BitSet{});
-  if (!connectivity_.all_direct() || (!troubled && connectivity_.any_link_fault()))
-    excused_ = connectivity_.live_nodes();
+  if (!connectivity_.all_direct() || (!troubled && connectivity_.any_link_fault())) excused_ = ends_of_bad_links();
+}
+
+// Which end of a bad link can serve depends on who leads. A node without such a link can serve under any leader.
+BitSet Availability::ends_of_bad_links() const {
+  const BitSet live = connectivity_.live_nodes();
+  BitSet ends;
+  for (const Component& component : connectivity_.components()) {
+    component.members.each([&](std::size_t member) {
+      const auto is_bad = [&](std::size_t peer) {
+        const core::Link link{static_cast<Member>(member), static_cast<Member>(peer)};
+        const bool there = connectivity_.open(link);
+        const bool back = connectivity_.open({link.to, link.from});
+        if (!component.members.has(peer)) return there || back;
+        return peer != member && !(there && back && conditions_.between(link.from, link.to).is_as_good_as(kUsableLink));
+      };
+      if (live.any(is_bad)) ends.insert(member);
+    });
+  }
+  return ends;
 }
 
 Expectation Availability::answer() const {

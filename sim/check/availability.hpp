@@ -18,6 +18,8 @@ class Availability {
   [[nodiscard]] Expectation answer() const;
 
  private:
+  [[nodiscard]] BitSet ends_of_bad_links() const;
+
   const Scenario& scenario_;
   const Electorate& electorate_;
   const Connectivity& connectivity_;

@@ -69,6 +69,20 @@ class Programs(Lab):
                 run = self.replay(self.file(answer, nodes=3, expect={"available_within": "10s"}, **written), code=code)
                 self.assertEqual(status(run, "expect available_within"), "failed" if code else "held", written)
 
+    def test_a_node_without_a_bad_link_must_serve(self):
+        for fault in {"link": {"from": "n3", "to": "n1", "loss": "100%"}}, {"cut": {"from": "n3", "to": "n1"}}:
+            for dead, code in ("n1", 0), ("n2", 1):
+                answer = GIVES_UP.replace("age < 5", f"age < 5 or message['dest'] != '{dead}'")
+                file = self.file(answer, nodes=3, expect={"available_within": "10s"}, faults=[{"at": "1s", **fault}])
+                self.assertEqual(status(self.replay(file, code=code), "expect available_within"),
+                                 "failed" if code else "held", fault)
+
+    def test_a_barely_tested_expectation_gets_no_tick(self):
+        faults = [{"at": "1s", "link": {"loss": "50%"}}]
+        output = self.call("run", self.file(GIVES_UP, nodes=3, expect={"available_within": "10s"}, faults=faults))
+        self.assertRegex(output, "barely tested: .*available_within")
+        self.assertNotIn("✓ available_within", output)
+
     def test_events_after_a_lost_quorum_are_durable(self):
         answer = '(count < 3 and send("judge", type="deliver", event=body["event"], seq=count)) or {}'
         file = self.file(answer, "total-order", group={"storage": "volatile"},

@@ -39,7 +39,8 @@ std::string explanations_text(const std::vector<Explanation>& explanations, cons
     for (const std::string& line : lines) out += line + "\n";
     out += "\n";
   }
-  if (explanations.empty()) out = style.mark(true) + " nothing is violated, and every expectation holds\n";
+  if (explanations.empty())
+    out = style.mark(true) + " nothing is violated, and no expectation fails; `run` says what was tested\n";
   if (!debug.empty() && !explanations.empty()) out += "stop at [N]: " + debug + " --record N\n";
   return out + "repeat: " + repeat_command(program, job) + "\n";
 }

@@ -51,7 +51,7 @@ std::string held_summary(const std::vector<sim::RuleAccount>& rules, const Style
     return rule.status() == Status::held && (rule.is_expectation() || rule.name == sim::kCommandRule) &&
            rule.name != "expect faults";
   });
-  if (invariants == 0 && !met.empty()) return "  " + style.mark(true) + " as expected: " + met + "\n";
+  if (invariants == 0) return met.empty() ? "" : "  " + style.mark(true) + " as expected: " + met + "\n";
   return "  " + style.mark(true) + " " + sim::counted(invariants, "invariant") + " held" +
          (met.empty() ? "" : "; as expected: " + met) + "\n";
 }

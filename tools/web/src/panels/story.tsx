@@ -52,13 +52,15 @@ export function Results() {
     notes.some((note) => note.startsWith('not tested')) ||
     expectations.some((one) => one.tested === false) ||
     rules?.some((rule) => rule.status === 'barely tested');
+  const ifHeld = (name: string) =>
+    rules?.some((rule) => rule.name === `expect ${name}` && rule.status === 'barely tested') ? 'barely tested' : 'held';
   return (
     <article class={end.verdict === 'pass' ? 'results held' : 'results'}>
       <h3>{end.verdict === 'pass' && violations === 0 && !untested ? 'Everything held' : 'Results'}</h3>
       <ul>
         {rules ? <Rules rules={rules} /> : <li><b>invariants:</b> {violations === 0 ? 'none' : 'some'} violated</li>}
         {expectations.map(({ name, held, tested, detail }, i) => (
-          <Result key={i} name={name} status={!held ? 'failed' : tested === false ? 'not tested' : 'held'}>
+          <Result key={i} name={name} status={!held ? 'failed' : tested === false ? 'not tested' : ifHeld(name)}>
             {detail}
           </Result>
         ))}
