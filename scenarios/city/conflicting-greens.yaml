@@ -24,6 +24,7 @@ faults:
   - {at: 12s, partition: [[n1, n2], [n3, n4]], for: 40s}
 
 expect:
+  settle: 15s
   violations: [no_conflicting_green]
   tolerated: [yellow_time, no_starvation, prefix_agreement, durability, liveness, no_gap, integrity, fifo, causal,
               monotone, bully, epoch_leader]

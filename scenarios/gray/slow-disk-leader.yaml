@@ -22,6 +22,7 @@ faults:
   - {at: 10s, disk: {node: leader, fault: slow, latency: 1s}}
 
 expect:
+  settle: 6s
   tolerated: [bully, liveness]
   final_leader: n4
   leader_within: 4s

@@ -29,6 +29,7 @@ faults:
   - {when: {kind: dispatch, nth: 6}, plus: 0ms, crash: leader, for: 2s}
 
 expect:
+  settle: 3s
   final_leader: n3
   delivered: all
   completed: all

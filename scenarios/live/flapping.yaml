@@ -26,6 +26,7 @@ faults:
   - {every: 2s, from: 2s, until: 8s, crash: n5, for: 500ms}
 
 expect:
+  settle: 3s
   final_leader: n5
   leader_within: 2s
   delivered: all

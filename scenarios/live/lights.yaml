@@ -32,6 +32,7 @@ faults:
   - {at: 8s, pause: n1, for: 3s}
 
 expect:
+  settle: 3s
   final_leader: n3
   delivered: all
   at_least: {light: 60, crash: 1, restart: 1, pause: 1}

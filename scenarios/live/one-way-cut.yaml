@@ -26,6 +26,7 @@ faults:
   - {at: 3s, cut: {from: n5, to: [n1, n2, n3, n4]}, for: 4s}
 
 expect:
+  settle: 3s
   final_leader: n5
   leader_within: 2s
   delivered: all

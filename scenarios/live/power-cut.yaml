@@ -26,6 +26,7 @@ faults:
   - {at: 4s, crash: all, for: 1s}
 
 expect:
+  settle: 3s
   final_leader: n5
   leader_within: 3s
   delivered: all

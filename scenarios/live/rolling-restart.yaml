@@ -29,6 +29,7 @@ faults:
   - {at: 8s, crash: n5, for: 500ms}
 
 expect:
+  settle: 3s
   final_leader: n5
   leader_within: 2s
   delivered: all

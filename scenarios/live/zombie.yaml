@@ -26,6 +26,7 @@ faults:
   - {when: {kind: order, nth: 100}, plus: 0ms, pause: it, for: 4s}
 
 expect:
+  settle: 3s
   final_leader: n5
   leader_within: 2s
   delivered: all

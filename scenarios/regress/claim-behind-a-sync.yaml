@@ -33,3 +33,4 @@ workload:
 faults:
   - {at: 9343ms, disk: {node: n5, fault: slow, latency: 1230ms}}
   - {at: 5905ms, disk: {node: n1, fault: slow, latency: 220ms}}
+expect: {settle: 6285ms}

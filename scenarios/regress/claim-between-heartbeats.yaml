@@ -11,3 +11,4 @@ timing: {heartbeat_interval: 180ms, answer_timeout: 310ms, election_timeout: 384
 network: {loss: 0%}
 faults:
   - {at: 0s, disk: {node: n4, fault: slow, latency: 440ms}}
+expect: {settle: 11520ms}

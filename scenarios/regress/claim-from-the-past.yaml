@@ -14,4 +14,5 @@ faults:
   - {at: 990ms, link: {from: n3, to: all, latency: 6s}}
   - {at: 990ms, link: {from: all, to: n3, latency: 700ms}}
 expect:
+  settle: 15s
   acked_within: 500ms

@@ -17,5 +17,6 @@ faults:
   - {at: 0s, isolate: n4, for: 4s}
   - {at: 4400ms, cut: {from: [n3, n2], to: n4}}
 expect:
+  settle: 12351ms
   invariants: all
   leader_within: 2s

@@ -19,4 +19,5 @@ faults:
   - {at: 1260ms, cut: {from: n7, to: [n3, n1, n2, n4, n5, n6]}}
   - {at: 2960ms, cut: {from: n6, to: [n3, n1, n2, n4, n5]}}
 expect:
+  settle: 9297ms
   invariants: all

@@ -21,4 +21,5 @@ faults:
   - {at: 2s, calm: n5}
 
 expect:
+  settle: 7989ms
   invariants: all

@@ -29,4 +29,5 @@ faults:
   - {at: 1ms, disk: {node: n3, fault: slow, latency: 4637ms}}
   - {at: 60001ms, calm: all}
 expect:
+  settle: 7335ms
   invariants: all

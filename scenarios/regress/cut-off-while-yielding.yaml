@@ -49,5 +49,6 @@ faults:
   - {when: {kind: send, type: CLAIM}, plus: 3ms, isolate: it, for: 2607ms}
   - {at: 15509ms, calm: all}
 expect:
+  settle: 9651ms
   invariants: all
   tolerated: [missed-fault]

@@ -32,3 +32,4 @@ workload:
 faults:
   - {at: 295ms, link: {from: n2, to: all, loss: 8%}}
   - {at: 60001ms, calm: all}
+expect: {settle: 14871ms}

@@ -22,4 +22,5 @@ faults:
   - {at: 18s, crash: leader, for: 2s}
   - {at: 20s, pause: [n2, n4]}
 expect:
+  settle: 7500ms
   invariants: all

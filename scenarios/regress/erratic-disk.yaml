@@ -15,3 +15,4 @@ workload:
 faults:
   - {at: 0s, crash: n5, for: 3s}
   - {at: 0s, disk: {node: n5, fault: slow, latency: 0s..370ms}}
+expect: {settle: 7500ms}

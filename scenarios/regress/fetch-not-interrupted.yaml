@@ -20,6 +20,7 @@ faults:
   - {at: 14900ms, crash: n3}
 
 expect:
+  settle: 9s
   invariants: all
   final_leader: n4
   leader_within: 10s

@@ -18,5 +18,6 @@ faults:
   - {at: 0s, link: {from: all, to: n3, bandwidth: 381kbit}}
   - {at: 3s, crash: leader, for: 2s}
 expect:
+  settle: 14934ms
   invariants: all
   at_least: {ack: 4}

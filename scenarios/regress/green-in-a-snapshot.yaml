@@ -58,4 +58,5 @@ faults:
   - {at: 1700ms, partition: [[n1], [n2], [n3]], for: 19s}
 
 expect:
+  settle: 6465ms
   invariants: all

@@ -17,4 +17,5 @@ messages:
 faults:
   - {at: 10s, disk: {node: n3, fault: hang}}
 expect:
+  settle: 6273ms
   invariants: all

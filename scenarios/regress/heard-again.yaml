@@ -21,5 +21,6 @@ faults:
   - {at: 400ms, cut: {from: n2, to: n1}, for: 3900ms}
 
 expect:
+  settle: 8082ms
   invariants: all
   acked_within: 1s

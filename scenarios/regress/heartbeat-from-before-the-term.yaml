@@ -26,3 +26,4 @@ workload:
 faults:
   - {at: 7733ms, link: {from: n2, to: all, bandwidth: 8kbit}}
   - {at: 60001ms, calm: all}
+expect: {settle: 6369ms}

@@ -16,5 +16,6 @@ faults:
   - {at: 3s, pause: n2, for: 4s}
   - {at: 9s, isolate: n3}
 expect:
+  settle: 15s
   invariants: all
   leader_within: 5s

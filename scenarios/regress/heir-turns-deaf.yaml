@@ -12,4 +12,5 @@ faults:
   - {at: 5s, crash: n5}
   - {at: 5007ms, link: {from: all, to: n4, loss: 100%}}
 expect:
+  settle: 15s
   leader_within: 6s

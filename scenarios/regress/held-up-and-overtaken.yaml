@@ -28,4 +28,5 @@ faults:
   - {at: 1156ms, link: {from: n3, to: all, latency: 9802ms}}
   - {at: 60001ms, calm: all}
 expect:
+  settle: 6651ms
   invariants: all

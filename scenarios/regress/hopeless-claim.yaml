@@ -26,5 +26,6 @@ faults:
   - {at: 9s, calm: [n4, n5, n6]}
 
 expect:
+  settle: 8931ms
   invariants: all
   leader_within: 3s

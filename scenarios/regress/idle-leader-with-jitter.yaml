@@ -27,4 +27,5 @@ faults:
   - {at: 3709ms, link: {from: all, to: n3, both: true, latency: 1ms..2508ms}}
   - {at: 60001ms, calm: all}
 expect:
+  settle: 7923ms
   invariants: all

@@ -12,4 +12,5 @@ network: {loss: 0%}
 faults:
   - {at: 10ms, disk: {node: n4, fault: slow, latency: 410ms}}
 expect:
+  settle: 7680ms
   final_leader: n3

@@ -16,5 +16,6 @@ workload:
 faults:
   - {at: 9270ms, link: {from: n3, to: all, latency: 329ms}}
 expect:
+  settle: 7500ms
   delivered: [large]
   sent_at_most: {FRAGMENT: 200}

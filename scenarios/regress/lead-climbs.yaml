@@ -44,4 +44,5 @@ faults:
   - {at: 60001ms, calm: all}
 
 expect:
+  settle: 6036ms
   invariants: all

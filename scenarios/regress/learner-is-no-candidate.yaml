@@ -21,4 +21,4 @@ messages:
   - {from: n2, to: n3, type: FRAGMENT, nth: 8, at: 2s}
 faults:
   - {at: 0s, isolate: n3, for: 1500ms}
-expect: {final_leader: n3, delivered: all, at_least: {leave: 2}}
+expect: {settle: 10809ms, final_leader: n3, delivered: all, at_least: {leave: 2}}

@@ -34,4 +34,5 @@ faults:
   - {at: 60001ms, calm: all}
 
 expect:
+  settle: 12483ms
   invariants: all

@@ -14,3 +14,4 @@ workload:
   - {submit: 3/s, from: [n1, n2], start: 2s, stop: 85s}
 faults:
   - {at: 0s, link: {from: n3, to: all, loss: 24%}}
+expect: {settle: 8250ms}

@@ -23,3 +23,4 @@ network:
 disk: {latency: 0s..3ms}
 workload:
   - {submit: 1/1317ms, start: 2291ms, stop: 60s, size: 19}
+expect: {settle: 8004ms}

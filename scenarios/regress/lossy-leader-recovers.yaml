@@ -13,3 +13,4 @@ workload:
   - {submit: 10/s, start: 1s, stop: 30s}
 faults:
   - {at: 5s, link: {from: all, to: n5, loss: 40%}, for: 10s}
+expect: {settle: 7500ms}

@@ -14,4 +14,4 @@ workload:
 faults:
   - {at: 4s, crash: n1}
   - {at: 5003ms, cut: {from: n2, to: n3}, for: 10ms}
-expect: {final_leader: n3, delivered: all}
+expect: {settle: 3s, final_leader: n3, delivered: all}

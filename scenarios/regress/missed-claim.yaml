@@ -33,3 +33,4 @@ faults:
   - {at: 901ms, link: {from: all, to: n5, both: true, loss: 69%}}
   - {at: 4153ms, link: {from: all, to: n1, loss: 28%}}
   - {at: 9834ms, link: {from: all, to: n2, loss: 13%, bandwidth: 182kbit}}
+expect: {settle: 7182ms}

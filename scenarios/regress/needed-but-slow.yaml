@@ -22,4 +22,5 @@ faults:
   - {at: 1s, isolate: n3, for: 3500ms}
   - {at: 6s, crash: n1}
 expect:
+  settle: 9759ms
   invariants: all

@@ -25,3 +25,4 @@ network:
 workload:
   - {submit: 1/306ms, from: [n2, n1], start: 3858ms, stop: 60s, size: 28}
 faults:
+expect: {settle: 13830ms}

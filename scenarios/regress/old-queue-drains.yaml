@@ -37,3 +37,4 @@ workload:
   - {submit: 1/483ms, from: [n4, n5, n7, n8, n1, n3], start: 7070ms, stop: 60s, size: 1224}
 faults:
   - {at: 9529ms, link: {from: all, to: n9, latency: 223ms, bandwidth: 17kbit}}
+expect: {settle: 12354ms}

@@ -31,3 +31,4 @@ workload:
   - {submit: 1/572ms, from: [n5, n3, n2, n1], start: 8309ms, stop: 60s, size: 966}
 faults:
   - {at: 7318ms, link: {from: n7, to: all, both: true, latency: 908ms}}
+expect: {settle: 6900ms}

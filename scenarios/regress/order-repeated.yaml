@@ -14,4 +14,5 @@ workload:
 faults:
   - {at: 14990ms, cut: {from: n3, to: all}, for: 30ms}
 expect:
+  settle: 15s
   acked_within: 250ms

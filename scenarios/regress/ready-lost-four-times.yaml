@@ -29,4 +29,5 @@ messages:
   - {from: n3, to: n1, type: SUBMIT, nth: 37, drop: true}
 
 expect:
+  settle: 13503ms
   invariants: all

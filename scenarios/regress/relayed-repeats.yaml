@@ -33,5 +33,6 @@ faults:
   - {at: 10s, link: {from: all, to: n4, bandwidth: 475kbit}}
 
 expect:
+  settle: 6369ms
   final_leader: n4
   leader_changes: 1

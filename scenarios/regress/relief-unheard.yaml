@@ -25,3 +25,4 @@ disk: {latency: 0s..4ms}
 workload:
   - {submit: 1/885ms, start: 7724ms, stop: 60s, size: 902}
 faults:
+expect: {settle: 7620ms}

@@ -27,4 +27,5 @@ faults:
   - {at: 7906ms, link: {from: all, to: n4, both: true, loss: 22%}}
   - {at: 60001ms, calm: all}
 expect:
+  settle: 6678ms
   invariants: all

@@ -26,3 +26,4 @@ workload:
   - {submit: 1/1310ms, from: n3, start: 2886ms, stop: 60s, size: 1002}
 faults:
   - {at: 6262ms, link: {from: all, to: n4, bandwidth: 25kbit}}
+expect: {settle: 9270ms}

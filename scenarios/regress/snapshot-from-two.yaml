@@ -18,5 +18,6 @@ workload:
 faults:
   - {at: 500ms, crash: n3, for: 8s}
 expect:
+  settle: 7044ms
   invariants: all
   final_leader: n3

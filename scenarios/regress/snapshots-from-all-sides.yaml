@@ -34,4 +34,5 @@ faults:
   - {at: 14601ms, calm: all}
 
 expect:
+  settle: 8364ms
   invariants: all

@@ -27,4 +27,5 @@ faults:
   - {at: 11500ms, isolate: n2, for: 5600ms}
 
 expect:
+  settle: 8187ms
   invariants: all

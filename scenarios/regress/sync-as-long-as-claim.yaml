@@ -11,3 +11,4 @@ timing: {heartbeat_interval: 250ms, answer_timeout: 400ms, election_timeout: 300
 network: {loss: 0%}
 faults:
   - {at: 0s, disk: {node: n4, fault: slow, latency: 400ms}}
+expect: {settle: 9s}

@@ -27,4 +27,5 @@ faults:
   - {at: 1ms, disk: {node: n3, fault: slow, latency: 5049ms}}
   - {at: 60001ms, calm: all}
 expect:
+  settle: 8493ms
   invariants: all

@@ -16,5 +16,6 @@ workload:
 faults:
   - {at: 2s, link: {from: n3, to: all, bandwidth: 630kbit}}
 expect:
+  settle: 6600ms
   invariants: all
   at_most: {leader: 12}

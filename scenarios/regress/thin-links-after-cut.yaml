@@ -36,4 +36,5 @@ faults:
   - {at: 11050ms, isolate: n4, for: 1500ms}
 
 expect:
+  settle: 7674ms
   invariants: all

@@ -21,6 +21,7 @@ faults:
   - {at: 3s, crash: n3}
 
 expect:
+  settle: 6600ms
   invariants: all
   leader_at: {9s: n4}
   leader_within: 500ms

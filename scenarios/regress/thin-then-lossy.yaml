@@ -14,3 +14,4 @@ workload:
 faults:
   - {at: 0s, crash: n5, for: 3s}
   - {at: 0s, link: {from: n5, to: all, bandwidth: 100kbit}, for: 18s}
+expect: {settle: 7500ms}

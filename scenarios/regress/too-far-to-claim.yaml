@@ -39,4 +39,5 @@ faults:
   - {at: 6750ms, link: {from: n4, to: all, latency: 5268ms, bandwidth: 81kbit}}
   - {at: 60001ms, calm: all}
 expect:
+  settle: 6681ms
   invariants: all

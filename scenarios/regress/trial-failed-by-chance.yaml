@@ -36,3 +36,4 @@ workload:
 faults:
   - {at: 1ms, link: {from: all, to: n7, both: true, latency: 1211ms}}
   - {at: 1ms, link: {from: n3, to: all, both: true, bandwidth: 11kbit}}
+expect: {settle: 9231ms}

@@ -19,4 +19,5 @@ faults:
   - {at: 4s, pause: n3}
 
 expect:
+  settle: 10854ms
   invariants: all

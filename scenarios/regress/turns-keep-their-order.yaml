@@ -17,5 +17,6 @@ faults:
   - {at: 5s, isolate: [n8, n9], for: 5s}
   - {at: 10s, crash: n14}
 expect:
+  settle: 9s
   leader_changes: 2
   final_leader: n9

@@ -20,4 +20,5 @@ faults:
   - {at: 1500ms, cut: {from: [n1, n2, n5], to: n4}, for: 1s}
   - {at: 2s, crash: n2}
 expect:
+  settle: 9099ms
   invariants: all

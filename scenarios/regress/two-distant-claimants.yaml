@@ -14,3 +14,4 @@ workload:
 faults:
   - {at: 2824ms, link: {from: all, to: n4, both: true, latency: 452ms}}
   - {at: 4616ms, link: {from: n5, to: all, latency: 1123ms}}
+expect: {settle: 8205ms}

@@ -25,3 +25,4 @@ workload:
   - {submit: 1/1067ms, from: [n1, n2, n5], start: 2633ms, stop: 20s, size: 460}
 faults:
   - {at: 1ms, link: {from: all, to: n3, bandwidth: 2kbit}}
+expect: {settle: 9939ms}

@@ -35,4 +35,5 @@ faults:
   - {at: 60001ms, calm: all}
 
 expect:
+  settle: 13458ms
   invariants: all

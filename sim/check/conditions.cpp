@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "core/detect/phi.hpp"
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/settle.hpp"
 
 namespace sim {
 namespace {
@@ -38,14 +38,8 @@ Links links_of(const Action& action, const core::Details& struck, Member leader)
 
 Conditions::Conditions(const Scenario& scenario) : scenario_{scenario}, network_{scenario, 0}, devices_{scenario} {
   const core::Timing& timing = scenario.group.timing;
-  suspicion_timeout_ = longest_suspicion_timeout_ = timing.fixed_timeout;
-  if (timing.detector == core::DetectorKind::phi) {
-    // What the settings promise, computed without the detector: a more patient one must not loosen the judge.
-    const Duration deviation = std::max(timing.heartbeat_interval / 4, timing.phi_min_stddev);
-    const Duration spread{deviation.ns / 1'000 * core::deviations_at(timing.phi_threshold_milli) / 1'000};
-    suspicion_timeout_ = timing.heartbeat_interval + timing.phi_acceptable_pause + spread;
-    longest_suspicion_timeout_ = suspicion_timeout_ / 4 * 5;
-  }
+  suspicion_timeout_ = longest_suspicion_timeout_ = detection_time(timing);
+  if (timing.detector == core::DetectorKind::phi) longest_suspicion_timeout_ = suspicion_timeout_ / 4 * 5;
   if (scenario.disk_latency) usual_sync_.emplace(*scenario.disk_latency);
 }
 

@@ -64,7 +64,8 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "Until it has them; at most the election time, two repeats and the transfer time of what it lacks."},
     {"lost_message", "`progress`",
      "Links lose messages, `messages:` drops or delays one, or a member or its link to the leader was away.",
-     "Lossy links: the repeats after which the chance of failure is below 1 in 10,000,000. Otherwise at most two "
+     "Lossy links: the repeats after which the chance of failure is below 1 in 10,000,000; under a leader that "
+     "loses over 10%, at most those for 10%, the election time and 20 heartbeat intervals. Otherwise at most two "
      "repeats, or the detection time for a link that stays closed."},
     {"lost_cause", "`progress`, `liveness`", "A member's oldest event waits for a cause that is not decided.",
      "`hold_timeout` for each such event and leader. For `liveness`, a delivery is never late within `hold_timeout` "

@@ -32,8 +32,13 @@ Duration TimeLimits::of_event(const WellQuorum& quorum) {
   return kBound + quorum.pace * kPaces;
 }
 
+// Only the links of a leader outside the well quorum lose more than kMostLoss, and such a leader must be replaced.
 Duration TimeLimits::of_repeats(const WellQuorum& quorum) const {
-  return repeats(quorum.loss_ppm, scenario_.group.timing.retransmit);
+  const core::Timing& timing = scenario_.group.timing;
+  const Duration by_chance = repeats(quorum.loss_ppm, timing.retransmit);
+  if (quorum.loss_ppm <= WellQuorum::kMostLoss) return by_chance;
+  const Duration replacement = of_election() + timing.heartbeat_interval * kNoticeSlow;
+  return std::min(by_chance, replacement + repeats(WellQuorum::kMostLoss, timing.retransmit));
 }
 
 // Two repeats: of the event to the leader, and of its entry from there.

@@ -80,7 +80,8 @@ std::optional<WellQuorum> WellQuorumFinder::find(Member leader) {
   const BitSet well = well_among(sources_.electorate.remembering());
   if (!sources_.electorate.is_quorum(well)) return std::nullopt;
   const core::Timing& timing = sources_.scenario.group.timing;
-  for (Duration pace = timing.heartbeat_interval; pace <= timing.election_timeout; pace = pace * 2)
+  const Duration slowest = std::max(timing.election_timeout, timing.heartbeat_interval);
+  for (Duration pace = timing.heartbeat_interval; pace <= slowest; pace = pace * 2)
     if (auto found = find_within({pace, needed_bandwidth(sources_.scenario, load_)}, well, leader)) return found;
   return std::nullopt;
 }

@@ -6,6 +6,7 @@
 
 #include "core/group/settings.hpp"
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/scenario/settle.hpp"
 
 namespace sim {
 namespace {
@@ -101,6 +102,19 @@ void draw_unfit_timer(std::uint64_t seed, core::Timing& timing, Duration round_t
   Duration& timer =
       random.one_in(3) || round_trip > timing.heartbeat_interval ? timing.retransmit : timing.answer_timeout;
   timer = Duration::ms(timer.ns / 1'000'000 / random.between(2, 16) + 1);
+}
+
+// An election_timeout that is shorter than an election: it is cut down, to two round trips at the least, or the
+// detector is made more patient. False: the timers stay as they are.
+bool draw_short_election_timeout(std::uint64_t seed, core::Timing& timing, Duration round_trip) {
+  constexpr std::uint64_t kShortElection = 24;  // the stream's key
+  Random random{core::Rng::stream(seed, core::Purpose::fault, {kShortElection})};
+  if (!random.one_in(16)) return false;
+  if (random.one_in(3))
+    timing.fixed_timeout = timing.phi_acceptable_pause = timing.election_timeout * random.between(2, 4);
+  else
+    timing.election_timeout = std::max(round_trip * 2, random.ms(100, 1'000));
+  return true;
 }
 
 Target draw_senders(Random& random, std::size_t nodes) {
@@ -320,8 +334,9 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   const Duration full_message = bulk ? thin_links(random, out.network) : Duration{};
   draw_timing(random, out.group.timing, slowest + full_message, scale);
   draw_unfit_timer(seed, out.group.timing, (slowest + full_message) * 2);
+  const bool outlasted = draw_short_election_timeout(seed, out.group.timing, (slowest + full_message) * 2);
   const core::Timing& timing = out.group.timing;
-  out.expect.settle = timing.election_timeout * 3;
+  out.expect.settle = outlasted ? default_settle(timing) : shortest_settle(timing);
   const Duration calm = random.ms(scale.first_calm_ms, scale.last_calm_ms);
   out.duration = calm + out.expect.settle + timing.election_timeout + timing.hold_timeout + random.ms(1'000, 5'000);
   if (out.group.size() > 2 && calm >= Duration::s(12) && has_troubled_minority(seed)) {

@@ -144,7 +144,7 @@ void KeyReader::read(std::string_view key, Expect::MessageCounts& out, format::M
 
 void decode_expect(const yaml::Node* node, Context& context) {
   Expect& expect = context.scenario.expect;
-  expect = format::default_expect(context.scenario.group.timing);
+  expect.settle = shortest_settle(context.scenario.group.timing);  // until the loads have their `stop`
   if (node == nullptr) return;
   Fields fields(*node, "expect", context.problems);
   KeyReader reader{fields, context};

@@ -3,6 +3,7 @@
 
 #include "sim/scenario/format.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/scenario/settle.hpp"
 
 namespace sim::format {
 
@@ -10,7 +11,7 @@ inline constexpr std::array kAll{Word{"all", true}};
 
 inline Expect default_expect(const core::Timing& timing) {
   Expect expect;
-  expect.settle = timing.election_timeout * 3;
+  expect.settle = default_settle(timing);
   return expect;
 }
 
@@ -22,7 +23,7 @@ inline constexpr auto rule_keys = [](auto&& expect, auto&& key) {
 
 inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
   key("settle", expect.settle, Span{},
-      {"The group counts as settled so long after the last disturbance.", "15s", "3 x election_timeout"});
+      {"The group counts as settled so long after the last disturbance.", "15s", "15s, or longer with slow timers"});
   key("leader_within", expect.leader_within, Span{},
       {"The longest time that a connected majority may be without a leader.", "8s"});
   key("leader_changes", expect.leader_changes, Whole{},

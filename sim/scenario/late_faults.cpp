@@ -51,6 +51,17 @@ Duration first_trouble(const Scenario& scenario) {
   return first;
 }
 
+Duration last_disturbance(const Scenario& scenario) {
+  Duration last;
+  for (const Fault& fault : scenario.faults) {
+    const Duration begin = last_strike(fault.trigger, scenario.duration).value_or(Duration{});
+    const Duration end = begin + fault.lasts.value_or(Duration{});
+    last = std::max(last, end < scenario.duration ? end : begin);
+  }
+  for (const MembershipChange& change : scenario.membership) last = std::max(last, change.at);
+  return last;
+}
+
 void end_in_test(Scenario& out) {
   for (Fault& fault : out.faults) {
     const auto* at = std::get_if<At>(&fault.trigger);

@@ -15,6 +15,9 @@ Duration default_stop(const Scenario& scenario);
 // From when a fault with a time can stop a node, change a link or fail a write; forever(): none does.
 Duration first_trouble(const Scenario& scenario);
 
+// When a fault with a time last begins or ends within the run, or a node joins or leaves.
+Duration last_disturbance(const Scenario& scenario);
+
 // Shortens faults that would outlast the test.
 void end_in_test(Scenario& out);
 

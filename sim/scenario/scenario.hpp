@@ -287,11 +287,11 @@ struct TestLoad {
   std::uint32_t max_writes_per_key = 16;                  // then a new key replaces it
   std::uint32_t burst = 1;                                // so many requests at most reach a node together
   ThreadSwitches threads{};
-  std::uint64_t program_seed = 0;  // of the random numbers that the programs draw; 0: the seed of the run
-  std::string date{};              // at the start: see start_date.hpp; "": the default
-  Duration ready_by{};             // most drawn faults come later; no file says it: see probe_programs()
-  bool no_program_seed = false;    // the file says `program_seed: 0`, so searches add none
-  bool in_process = false;         // the programs are shared objects; set with `launcher`
+  std::uint64_t program_seed = 0;     // of the random numbers that the programs draw; 0: the seed of the run
+  std::string date{};                 // at the start: see start_date.hpp; "": the default
+  Duration ready_by{};                // most drawn faults come later; no file says it: see probe_programs()
+  bool no_program_seed = false;       // the file says `program_seed: 0`, so searches add none
+  bool in_process = false;            // the programs are shared objects; set with `launcher`
   std::vector<RateChange> rate_at{};  // by time
   Duration set_up_by{};               // as `ready_by`, for all drawn faults
 };
@@ -336,7 +336,7 @@ struct Expect {
   std::vector<std::string> invariants;  // otherwise these; each must have something to judge
   std::vector<std::string> violations;  // must be violated
   std::vector<std::string> tolerated;   // may be violated
-  Duration settle;                      // default 3 x election_timeout
+  Duration settle;                      // default: see settle.hpp
   struct FinalLeader {
     enum class Who : std::uint8_t { member, highest, any, none } who = Who::any;
     Member member = core::kNobody;
@@ -355,8 +355,8 @@ struct Expect {
   bool completed_all = false;  // `completed: all`
   using Counts = std::vector<std::pair<core::Kind, std::uint64_t>>;
   Counts at_least, at_most;
-  std::vector<std::uint32_t> order;  // indices in Scenario::events: each is delivered before the next one
-  std::vector<std::uint32_t> delivered{};                             // likewise: each is delivered at every live node
+  std::vector<std::uint32_t> order;        // indices in Scenario::events: each is delivered before the next one
+  std::vector<std::uint32_t> delivered{};  // likewise: each is delivered at every live node
   std::optional<std::uint64_t> leader_changes{}, false_suspicions{};  // at most
   std::optional<Duration> suspected_within{};
   using MessageCounts = std::vector<std::pair<std::string, std::uint64_t>>;  // by type
@@ -368,8 +368,8 @@ struct Expect {
 enum class DiskModel : std::uint8_t { posix, ext4 };
 
 class CommandLauncher;  // sim/record/trace_command.hpp
-class EventContent;  // sim/world/workload.hpp
-struct Servers;      // sim/scenario/servers.hpp
+class EventContent;     // sim/world/workload.hpp
+struct Servers;         // sim/scenario/servers.hpp
 
 // Where a scenario comes from. None of this changes its runs.
 struct ScenarioSource {

@@ -1,18 +1,74 @@
 // Warnings about timers and networks on which the built-in protocol promises no steady leader.
 #include <algorithm>
+#include <array>
 
+#include "sim/scenario/settle.hpp"
 #include "sim/scenario/warnings.hpp"
 
 namespace sim {
+namespace {
+
+Duration round_trip_of(const Latency& latency) {
+  return (latency.shape == Latency::Shape::uniform ? latency.b : latency.a) * 2;
+}
+
+// A single distant node is a troubled minority, and no mistake, unless the default timers would suit it.
+Duration longest_round_trip(const Scenario& scenario) {
+  Duration longest = round_trip_of(scenario.network.latency);
+  for (const LinkOverride& link : scenario.links) {
+    const Duration own = round_trip_of(link.patch.latency.value_or(scenario.network.latency));
+    if (own <= core::Timing{}.election_timeout) longest = std::max(longest, own);
+  }
+  return longest;
+}
+
+struct LowerBound {
+  Duration time;
+  std::string name;
+};
+
+void warn_of_timers(const DecodedFile& file, Problems& warnings) {
+  const core::Timing& timing = file.scenario.group.timing;
+  const auto warn = [&](const std::string& key, const std::string& text) {
+    warnings.add(value_in(value_in(file.root, "timing"), key), "timing." + key + ": " + text);
+  };
+  const auto require = [&](const std::string& key, Duration given, const LowerBound& least, const std::string& result) {
+    if (given < least.time)
+      warn(key, show(given) + " is shorter than " + least.name + ", so " + result + "; raise it to " +
+                    show(least.time) + " or more");
+  };
+  const std::array parts_of_election{LowerBound{timing.answer_timeout, "answer_timeout"},
+                                     LowerBound{timing.heartbeat_interval, "heartbeat_interval"},
+                                     LowerBound{longest_round_trip(file.scenario), "a round trip"}};
+  require("election_timeout", timing.election_timeout, std::ranges::max(parts_of_election, {}, &LowerBound::time),
+          "nodes may give up on a higher one before it can win");
+
+  const Latency& latency = file.scenario.network.latency;
+  require("hold_timeout", timing.hold_timeout, {round_trip_of(latency) / 2, "the latency"},
+          "events are rejected while their causes are on the way");
+
+  const Duration jitter = latency.shape == Latency::Shape::uniform ? latency.b - latency.a : Duration{};
+  const LowerBound silence{timing.heartbeat_interval + std::max(timing.heartbeat_interval, jitter),
+                           "the silence when one heartbeat is lost or late"};
+  if (timing.detector == core::DetectorKind::fixed)
+    require("fixed_timeout", timing.fixed_timeout, silence, "running nodes are suspected");
+  if (timing.retransmit > detection_time(timing))
+    warn("retransmit",
+         show(timing.retransmit) +
+             " is longer than the failure detector waits, so a leader may step down before it repeats a lost "
+             "message; lower it to heartbeat_interval or less");
+}
+
+}  // namespace
 
 void warn_of_timing(const DecodedFile& file, Problems& warnings) {
   constexpr std::uint32_t kMostLoss = 100'000;
   const Scenario& scenario = file.scenario;
-  if (scenario.group.size() == 1 || !scenario.expect.all_invariants || scenario.duration <= scenario.expect.settle)
-    return;
+  if (scenario.group.size() == 1) return;
+  warn_of_timers(file, warnings);
+  if (!scenario.expect.all_invariants || scenario.duration <= scenario.expect.settle) return;
   const core::Timing& timing = scenario.group.timing;
-  const Latency& latency = scenario.network.latency;
-  const Duration round_trip = (latency.shape == Latency::Shape::uniform ? latency.b : latency.a) * 2;
+  const Duration round_trip = round_trip_of(scenario.network.latency);
   const yaml::Node& network = value_in(file.root, "network");
   if (round_trip > std::max(timing.answer_timeout, timing.heartbeat_interval))
     warnings.add(

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/downtime.hpp"
+#include "sim/scenario/settle.hpp"
 #include "sim/scenario/warnings.hpp"
 
 namespace sim {
@@ -14,8 +15,10 @@ const std::string& name_in(const Scenario& scenario, Member member) {
 }
 
 // Loads without `stop` end `settle` before the run does.
-std::string too_short(const Scenario& scenario) {
-  return "without 'stop' it ends `settle` (" + show(scenario.expect.settle) + ") before the run, which lasts " +
+std::string too_short(const DecodedFile& file) {
+  const Scenario& scenario = file.scenario;
+  const Duration margin = gives_settle(file.root) ? scenario.expect.settle : shortest_settle(scenario.group.timing);
+  return "without 'stop' it ends `settle` (" + show(margin) + ") before the run, which lasts " +
          show(scenario.duration) + "; give 'stop', a longer duration or a shorter settle";
 }
 
@@ -33,7 +36,7 @@ std::vector<Member> senders_in(const Scenario& scenario, const Target& from) {
 void warn_of_load(const DecodedFile& file, const SubmitLoad& load, const yaml::Node& item, Problems& warnings) {
   const Scenario& scenario = file.scenario;
   if (load.start >= load.stop)
-    return warnings.add(value_in(item, "submit"), "submit: this load submits nothing: " + too_short(scenario));
+    return warnings.add(value_in(item, "submit"), "submit: this load submits nothing: " + too_short(file));
   const std::vector<Member> senders = senders_in(scenario, load.from);
   const auto is_away = [&](Member member) {
     const auto away = file.downtimes.at(member, load.start);
@@ -93,7 +96,7 @@ void warn_of_dispatch(const DecodedFile& file, Problems& warnings) {
   if (!scenario.dispatch || scenario.dispatch->start < scenario.dispatch->stop) return;
   for (const yaml::Node& item : value_in(file.root, "workload").items)
     if (const yaml::Node& dispatch = value_in(item, "dispatch"); &dispatch != &item)
-      warnings.add(dispatch, "dispatch: no car reports a crash: " + too_short(scenario));
+      warnings.add(dispatch, "dispatch: no car reports a crash: " + too_short(file));
 }
 
 }  // namespace

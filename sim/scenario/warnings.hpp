@@ -36,6 +36,11 @@ void warn_of_programs(const DecodedFile& file, Problems& warnings);
 // The value of a key below a map, or the map itself if the key is not there.
 const yaml::Node& value_in(const yaml::Node& map, std::string_view key);
 
+inline bool gives_settle(const yaml::Node& root) {
+  const yaml::Node& expect = value_in(root, "expect");
+  return &value_in(expect, "settle") != &expect;
+}
+
 // Why the scenario cannot have so many of these records, for `when` and `at_least`; "": it can, as far as one knows.
 std::string impossible_records(const Scenario& scenario, const When& record);
 

@@ -175,7 +175,7 @@ TEST_CASE("what is left out gets its default") {
   CHECK(scenario.duration == Duration::s(60));
   CHECK(scenario.network == sim::LinkModel{});
   CHECK(scenario.expect.all_invariants);
-  CHECK(scenario.expect.settle == Duration::s(6));
+  CHECK(scenario.expect.settle == Duration::s(15));
   CHECK(scenario.workload[0].stop == Duration::s(54));
   const auto& every = std::get<sim::Every>(scenario.faults[0].trigger);
   CHECK(every.from == Duration::s(20));

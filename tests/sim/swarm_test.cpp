@@ -9,6 +9,7 @@
 #include "core/group/settings.hpp"
 #include "sim/hunt/failure.hpp"
 #include "sim/hunt/swarm.hpp"
+#include "sim/scenario/settle.hpp"
 
 namespace {
 
@@ -152,8 +153,9 @@ TEST_CASE("faults end with calm for a majority, and there is time to settle afte
     const sim::Target& who = calm_of(scenario).who;
     REQUIRE((who.front().who == sim::Atom::Who::all || 2 * who.size() > scenario.group.size()));
     const core::Timing& timing = scenario.group.timing;
-    const core::Duration waits =
-        scenario.expect.settle - timing.election_timeout * 3;  // for what is still on thin links
+    const bool outlasted = timing.election_timeout <= std::max(sim::detection_time(timing), core::Duration::s(1));
+    const core::Duration settle = outlasted ? sim::default_settle(timing) : sim::shortest_settle(timing);
+    const core::Duration waits = scenario.expect.settle - settle;  // for what is still on thin links
     REQUIRE((waits >= core::Duration{} && waits <= core::Duration::s(30)));
     if (scenario.network.bits_per_second >= 100'000'000) REQUIRE(waits < core::Duration::s(1));
     REQUIRE(scenario.duration > calm + scenario.expect.settle + timing.election_timeout + timing.hold_timeout);

@@ -153,3 +153,20 @@ TEST_CASE("warnings: a network on which the protocol promises no steady leader")
   is_fine("network: {latency: 600ms, loss: 10%}\ntiming: {answer_timeout: 2s}\n");
   is_fine("network: {links: [{from: n5, latency: 5s, loss: 90%}]}\n");
 }
+
+TEST_CASE("timers that contradict each other or the links") {
+  const auto says = [](const std::string& rest, const std::string& words) {
+    const std::vector<std::string> found = warnings(rest);
+    REQUIRE(found.size() == 1);
+    CHECK(found.front().find(words) != std::string::npos);
+  };
+  const std::string distant = "network: {links: [{from: n5, to: all, both: true, latency: 800ms}]}\n";
+  says("timing: {election_timeout: 300ms}\n", "election_timeout: 300ms is shorter than answer_timeout");
+  says("timing: {heartbeat_interval: 6s}\n", "election_timeout: 5s is shorter than heartbeat_interval");
+  says(distant + "timing: {election_timeout: 1s}\n", "raise it to 1600ms");
+  says("timing: {hold_timeout: 1ms}\n", "hold_timeout: 1ms is shorter than the latency");
+  says("timing: {detector: fixed, fixed_timeout: 600ms}\n", "running nodes are suspected");
+  says("timing: {retransmit: 10s}\n", "longer than the failure detector waits");
+  is_fine(distant);
+  is_fine("timing: {heartbeat_interval: 50ms, answer_timeout: 100ms, election_timeout: 300ms}\n");
+}

@@ -16,6 +16,7 @@ GROUP = """nodes: 3
 group: {storage: volatile}
 network: {latency: 1ms, loss: 0%}
 timing: {heartbeat_interval: 20ms, answer_timeout: 50ms, election_timeout: 200ms, phi_acceptable_pause: 10s}
+expect: {settle: 600ms}
 """
 TORN = "{at: 0s, disk: {node: all, fault: torn_write}}"
 LOSE = "{at: 0s, disk: {node: all, fault: lose_unsynced}}"
@@ -74,6 +75,7 @@ class LiveFaults(unittest.TestCase):
     def test_no_snapshot_holds_a_delivery_that_the_crash_prevented(self):
         done = self.live("nodes: 1\nduration: 1s\ngroup: {snapshot_every: 1}\n"
                          "timing: {heartbeat_interval: 20ms, answer_timeout: 50ms, election_timeout: 200ms}\n"
+                         "expect: {settle: 600ms}\n"
                          "faults: [{when: {kind: commit}, crash: it, for: 10ms}]")
         self.assertFalse(select(json.loads(done.stdout)["results"][0]["violations"], invariant="integrity"))
 

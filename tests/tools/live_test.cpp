@@ -25,25 +25,25 @@ std::string scenario(const std::string& name, const std::string& rest) {
          rest;
 }
 
-constexpr const char* kSafe = "expect: {delivered: all, final_leader: n3, at_least: {ack: 100}}\n";
+constexpr const char* kSafe = "expect: {settle: 900ms, delivered: all, final_leader: n3, at_least: {ack: 100}}\n";
 constexpr const char* kJoins =
     "nodes: [{name: n1, id: 1}, {name: n2, id: 2}, {name: n3, id: 3}, {name: n4, id: 4}]\n"
     "workload: [{submit: 100/s, from: [n2, n3], start: 500ms, stop: 2500ms, chain: 3}, {join: n4, at: 1s},"
     " {leave: n1, at: 1500ms}]\n"
-    "expect: {delivered: all, final_leader: n4, at_least: {ack: 100, leave: 1}}\n";
+    "expect: {settle: 900ms, delivered: all, final_leader: n4, at_least: {ack: 100, leave: 1}}\n";
 constexpr const char* kLightsPlan =
     "{lights: {green: 300ms, min_green: 100ms, yellow: 100ms, all_red: 100ms, plan: demand, cars_every: 100ms}}, ";
 // The leader is killed during a green, then a node of lamps stands still.
 constexpr const char* kLights =
     "faults: [{when: {kind: light, nth: 7}, plus: 100ms, crash: leader, for: 300ms}, {at: 2s, pause: n1, for: 700ms}]\n"
-    "expect: {delivered: all, final_leader: n3, at_least: {ack: 100, light: 18}}\n";
+    "expect: {settle: 900ms, delivered: all, final_leader: n3, at_least: {ack: 100, light: 18}}\n";
 constexpr const char* kDispatchLoad =
     "{dispatch: {cars: 4, ambulances: 2, hospitals: 2, beds: 4, crash_every: 250ms, start: 400ms, stop: 1900ms,"
     " leg: 50ms, handover: 50ms, stay: 500ms, patience: 300ms, give_back: 500ms,"
     " away: [{who: ambulance2, at: 1200ms, for: 300ms}]}}, ";
 constexpr const char* kDispatch =
     "faults: [{when: {kind: dispatch, nth: 8}, plus: 0ms, crash: leader, for: 300ms}]\n"
-    "expect: {delivered: all, completed: all, final_leader: n3, at_least: {ack: 100, dispatch: 130}}\n";
+    "expect: {settle: 900ms, delivered: all, completed: all, final_leader: n3, at_least: {ack: 100, dispatch: 130}}\n";
 constexpr const char* kSplit =
     "group: {quorum: none}\nfaults: [{at: 1s, partition: [[n1], [n2, n3]], for: 1s}]\n"
     "expect: {violations: [prefix_agreement], tolerated: [durability, liveness, no_gap, integrity, fifo, causal,"

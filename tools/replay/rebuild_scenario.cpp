@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/group/names.hpp"
+#include "sim/scenario/settle.hpp"
 #include "tools/replay/by_time.hpp"
 #include "tools/replay/fit_message_fates.hpp"
 
@@ -55,7 +56,7 @@ void describe(const std::vector<RecordedRun>& runs, sim::Scenario& scenario) {
   if (!scenario.dispatch) scenario.group.apps.of<core::CityPlan>().dispatch = {};
   if (!scenario.name.empty()) return;
   scenario.name = runs.front().initial_state.group;
-  scenario.expect.settle = scenario.group.timing.election_timeout * 3;
+  scenario.expect.settle = sim::default_settle(scenario.group.timing);
 }
 
 // If a recording ends too early, the scenario ends there, and expects nothing but the invariants.

@@ -107,7 +107,10 @@ Json workload(const KeyWriter& write) {
 Json expect(const KeyWriter& write) {
   const sim::Expect& expect = write.scenario.expect;
   Json json{{"invariants", expect.all_invariants ? Json("all") : Json(expect.invariants)}};
-  json.update(write.keys(format::expect_keys, expect, format::default_expect(write.scenario.group.timing)));
+  sim::Expect standard = format::default_expect(write.scenario.group.timing);
+  // Without `settle` in the file, its loads would get another default `stop`. So it is written, whatever its value.
+  if (standard.settle != sim::shortest_settle(write.scenario.group.timing)) standard.settle = core::Duration::forever();
+  json.update(write.keys(format::expect_keys, expect, standard));
   if (!expect.command.empty()) json["command"] = expect.command;
   return json;
 }
