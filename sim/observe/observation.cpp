@@ -8,6 +8,11 @@ bool Observation::on_line(Member node, const std::string& line, core::Effects& o
   return observed;
 }
 
+void Observation::on_uncounted_time(Duration time) {
+  observer_.on_uncounted_time(time);
+  schedule();
+}
+
 void Observation::on_crash(Member node) {
   observer_.on_crash(node);
   schedule();

@@ -13,6 +13,7 @@ class Observation {
       : observer_{scenario}, timeline_{timeline}, recorder_{recorder} {}
 
   bool on_line(Member node, const std::string& line, core::Effects& out);  // see Observer
+  void on_uncounted_time(Duration time);
   void on_crash(Member node);
   void on_pause(Member node, bool paused);
   void on_due();                   // at each Due::Kind::kernel

@@ -7,7 +7,6 @@
 #include "sim/check/names.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/scenario/pattern_rules.hpp"
-#include "sim/scenario/servers.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "sim/text/excerpt.hpp"
 
@@ -22,23 +21,6 @@ std::string in_quotes(const std::string& line) {
   return "'" + tools::cut(line, 120) + "'";
 }
 
-// By its name, address or id, else by the number in its name, else by its place. HOST:PORT is tried as both parts.
-Member node_called(const std::string& text, const core::Config& group) {
-  std::map<std::string, Member> nodes;
-  for (std::size_t i = 0; i < group.size(); ++i) {
-    const core::MemberInfo& member = group.members[i];
-    const std::string digits = member.name.substr(member.name.find_last_not_of("0123456789") + 1);
-    const std::string number = digits.empty() ? std::to_string(i + 1) : digits;
-    for (const std::string& word : {member.name, address_text(address_of(static_cast<Member>(i))),
-                                    member.id.high == 0 ? std::to_string(member.id.low) : number})
-      nodes.emplace(word, i);
-  }
-  const std::size_t colon = text.rfind(':');
-  for (const std::string& part : {text.substr(0, colon), text.substr(colon + 1)})
-    if (nodes.contains(part)) return nodes.at(part);
-  return core::kNobody;
-}
-
 }  // namespace
 
 Observer::Observer(const Scenario& scenario)
@@ -48,6 +30,7 @@ Observer::Observer(const Scenario& scenario)
       deliver_{"observe.deliver", scenario.observe.deliver, scenario.group, {"seq", "event", "text"}},
       deliveries_{scenario.group.size()},
       line_rules_{scenario},
+      numbers_{scenario},
       knows_followers_{scenario.observe.knows_followers()} {
   if (deliver_.given() && !deliver_.has_group("event") && !deliver_.has_group("text"))
     throw tools::BadInput(deliver_.description() +
@@ -60,7 +43,7 @@ Observer::Observer(const Scenario& scenario)
 
 std::vector<RuleAccount> Observer::accounts() const {
   std::vector<RuleAccount> rules;
-  const std::size_t claims = claimed_.empty() ? 0 : leader_.matched_lines();
+  const std::size_t claims = claimed_.empty() || !ambiguous_leader_.empty() ? 0 : leader_.matched_lines();
   if (leader_.given() && leader_.has_group("epoch"))
     rules.push_back({"epoch_leader", claims});
   else if (leader_.given())
@@ -112,7 +95,8 @@ std::optional<std::uint64_t> Observer::number_in(const Pattern& pattern, const c
 bool Observer::names_itself(Member node) {
   const std::optional<std::string> text = leader_.group("leader");
   if (!text) return true;
-  const Member named = node_called(*text, scenario_.group);
+  const Member named = numbers_.node_called(*text);
+  if (numbers_.is_ambiguous(*text)) ambiguous_leader_ = *text;
   if (named != core::kNobody) named_.insert(named);
   const bool means_nobody = text->starts_with('-') || *text == "None" || *text == "null";
   if (named == core::kNobody && !means_nobody && unknown_leader_.empty()) unknown_leader_ = *text;
@@ -167,8 +151,14 @@ std::optional<std::pair<Member, Member>> Observer::rivals() const {
 
 core::Instant Observer::next_timer() const {
   const auto both = rivals();
-  return both ? leaders_.at(both->second).runs_since + scenario_.observe.handover + Duration{1}
-              : core::Instant::never();
+  if (!both) return core::Instant::never();
+  const Leader& newer = leaders_.at(both->second);
+  const Duration overlap = std::min(newer.uncounted, leaders_.at(both->first).uncounted);
+  return newer.runs_since + scenario_.observe.handover - overlap + Duration{1};
+}
+
+void Observer::on_uncounted_time(Duration time) {
+  for (auto& [node, leader] : leaders_) leader.uncounted = leader.uncounted + time;
 }
 
 void Observer::on_timer(core::Instant now, core::Effects& out) {
@@ -196,7 +186,9 @@ void Observer::on_crash(Member node) {
 
 // A paused leader cannot step down. A paused node stays in its exclusive states, as the holder of a lock does.
 void Observer::on_pause(core::Instant now, Member node, bool paused) {
-  if (leaders_.contains(node)) leaders_[node].runs_since = paused ? core::Instant::never() : now;
+  if (!leaders_.contains(node)) return;
+  leaders_[node].runs_since = paused ? core::Instant::never() : now;
+  leaders_[node].uncounted = {};
 }
 
 std::vector<std::string> Observer::notes() const {
@@ -204,6 +196,10 @@ std::vector<std::string> Observer::notes() const {
   if (cannot_judge_leaders())
     notes.push_back(
         untested("leaders are not judged: that takes (?<epoch>...), (?<leader>...) or a pattern for `follower`"));
+  if (!ambiguous_leader_.empty())
+    notes.push_back(untested("who leads: a line names the leader " + in_quotes(ambiguous_leader_) +
+                             ", which is read as {number} but may mean {number0}; give each item of `nodes` the `id` "
+                             "that the servers use"));
   if (!unknown_leader_.empty())
     notes.push_back(
         untested("a line names the leader " + in_quotes(unknown_leader_) +

@@ -9,6 +9,7 @@
 #include "sim/check/rule_account.hpp"
 #include "sim/observe/deliveries.hpp"
 #include "sim/observe/line_rules.hpp"
+#include "sim/observe/node_numbers.hpp"
 #include "sim/observe/pattern.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -25,6 +26,8 @@ class Observer {
   // When two leaders will have overlapped for too long, unless something changes; never(): none do.
   [[nodiscard]] core::Instant next_timer() const;
   void on_timer(core::Instant now, core::Effects& out);
+  // So much real time has passed that the time of a live run leaves out, because the nodes were not ready yet.
+  void on_uncounted_time(Duration time);
   void on_crash(Member node);
   void on_pause(core::Instant now, Member node, bool paused);
   void end(core::Effects& out) const;
@@ -48,6 +51,7 @@ class Observer {
     core::Instant runs_since;  // as a leader; never(): it is paused
     std::string line{};
     bool reported = false;  // as the second of two
+    Duration uncounted{};   // it has led for so much longer than the run's time says
   };
 
   // Leaders are known, but neither their epochs nor when they step down.
@@ -69,10 +73,12 @@ class Observer {
   std::vector<State> states_;
   ObservedDeliveries deliveries_;
   LineRules line_rules_;
+  NodeNumbers numbers_;
   bool knows_followers_;
   std::map<Member, Leader> leaders_;
   core::Epoch leaderships_ = 0;
   std::string unknown_leader_;        // the first that a line has named
+  std::string ambiguous_leader_;      // the last such number
   std::set<Member> named_, claimed_;  // as the leader, by any line and by their own
   std::uint64_t lines_ = 0;
 };

@@ -44,6 +44,26 @@ class Exceptions(Lab):
         self.assertIn("KeyError", self.replay("new.yaml", code=1).details)
 
 
+class Numbers(Lab):
+    def naming(self, arguments, **keys):
+        """The servers 1 and 2 name themselves."""
+        script = "[ $1 = 2 ] && echo leader 2 || echo leader 1; exec sleep 99"
+        return self.write(**{"nodes": 3, "server": "sh s.sh " + arguments, "files": {"s.sh": script},
+                             "observe": {"leader": r"leader (?<leader>\d+)"}, **keys})
+
+    def test_leaders_are_counted_as_the_servers_count(self):
+        for arguments, leaders in {"{number0}": "n[23] and n[23]", "{number0} 700{number} d{number}": "n[23] and n[23]",
+                                   "{number} 700{number0}": "n[12] and n[12]"}.items():
+            self.assertRegex(self.replay(self.naming(arguments), code=1).details, leaders + " both lead")
+
+    def test_ids_decide_if_the_servers_get_both_numbers(self):
+        output = self.call("run", self.naming("{number0} {number}"))
+        self.assertIn("may mean {number0}", output)
+        self.assertNotRegex(output, "held: .*two-leaders")
+        nodes = [{"name": f"n{i + 1}", "id": i} for i in range(3)]
+        self.assertIn("both lead", self.replay(self.naming("{number0} {number}", nodes=nodes), code=1).details)
+
+
 class CrashLoops(Lab):
     def restarted(self, script, **keys):
         return self.simulate(server=f"sh -ec '{script}'", restart_after="500ms", **keys)
