@@ -54,18 +54,24 @@ def loop_devices_in(directory):
 
 
 class Live(unittest.TestCase):
-    def setUp(self):
-        self.here = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+    def setUp(self, parent=None):
+        self.here = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(dir=parent)))
         self.here.chmod(0o777)
         self.temporary = self.here / "tmp"
         self.temporary.mkdir()
         self.temporary.chmod(0o777)
         self.program = PROGRAM
+        self.prefix = []
+
+    def share_with_nobody(self):
+        if subprocess.call(["test", "-x", self.here], **NOBODY) != 0:  # TMPDIR is private
+            self.setUp("/tmp")
+        self.program = shutil.copy(PROGRAM, self.here)
 
     def start(self, scenario, *flags, first_line="", **user):
         file = self.here / "test.yaml"
         file.write_text(first_line + json.dumps({"version": 1, "nodes": 1, "duration": "200ms", **scenario}))
-        return subprocess.Popen([self.program, "live", file, *flags], cwd=self.here, text=True, **user,
+        return subprocess.Popen([*self.prefix, self.program, "live", file, *flags], cwd=self.here, text=True, **user,
                                 env={"PATH": "/usr/bin:/bin", "TMPDIR": self.temporary},
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
@@ -88,7 +94,7 @@ class Live(unittest.TestCase):
             time.sleep(0.02)
 
     def test_nodes_have_their_names_and_addresses_for_an_ordinary_user(self):
-        self.program = shutil.copy(PROGRAM, self.here)
+        self.share_with_nobody()
         ready = "hears 10.0.0.1 10.0.0.2 10.0.0.3"
         log = self.printed({"nodes": 3, "server": "python3 g.py", "files": {"g.py": GREETER},
                             "observe": {"ready": ready}}, **NOBODY)
@@ -96,10 +102,10 @@ class Live(unittest.TestCase):
         self.assertNotRegex(self.verdict, "digest|virtual")
 
     def test_an_ordinary_users_node_writes_to_private_copies(self):
-        self.program = shutil.copy(PROGRAM, self.here)
+        self.share_with_nobody()
         script = f"touch /var/tmp/{self.here.name} {self.here}/new && echo written; echo done; exec sleep 1000"
         log = self.printed({"server": "sh s.sh", "files": {"s.sh": script}, "observe": {"ready": "done"}}, **NOBODY)
-        self.assertRegex(log, "written|Read-only")  # the latter where the file system takes no overlay
+        self.assertIn("written", log)
         self.assertFalse((self.here / "new").exists())
 
     def test_a_timed_fault_during_the_start_is_not_tested(self):
@@ -138,6 +144,42 @@ time.sleep(1000)
             self.assertIn(line, log)
         self.assertEqual((self.here / "kept").read_text(), "old")
         self.assertFalse((self.here / "new").exists())
+
+    def mount_first(self, script):
+        """In a namespace of the command's own. `overlay LOWER PLACE` mounts one."""
+        overlay = "overlay() { mkdir -p $1 $2 $2.u $2.w; mount -t overlay o -o lowerdir=$1,upperdir=$2.u,workdir=$2.w $2; }"
+        self.prefix = ["unshare", "--mount", *([] if NOBODY else ["--map-root-user"]), "sh", "-ec",
+                       f'{overlay}; mkdir -p m; mount -t tmpfs t m; {script}; exec "$@"', "sh"]
+
+    def test_nodes_are_confined_if_the_temporary_directory_is_an_overlay(self):
+        self.mount_first("overlay m/l m/tmp; export TMPDIR=$PWD/m/tmp")
+        self.live({"server": "sh -ec 'mktemp -p /var/tmp; echo up; sleep 99'", "observe": {"ready": "up"}})
+        self.check_sockets_are_hidden("plain")
+
+    def test_sockets_are_hidden_beside_a_deep_mount_and_under_any_name(self):
+        self.mount_first("mkdir a/b/c/d; mount -t tmpfs t a/b/c/d")
+        self.check_sockets_are_hidden("a/b/c", "with,comma:colon")
+
+    def check_sockets_are_hidden(self, *names):
+        script = "import socket, time\n"
+        for directory in (self.here / name for name in names):
+            directory.mkdir(parents=True)
+            (directory / "file").write_text("visible")
+            self.enterContext(socket.create_server(str(directory / "unix"), family=socket.AF_UNIX))
+            script += f"assert open('{directory}/file').read() == 'visible'\n"
+            script += f"assert socket.socket(socket.AF_UNIX).connect_ex('{directory}/unix') != 0\n"
+        script += "print('done')\ntime.sleep(1000)\n"
+        self.live({"server": "python3 s.py", "files": {"s.py": script}, "observe": {"ready": "done"}})
+
+    def test_a_directory_that_takes_no_overlay_is_left_out_or_refused(self):
+        self.mount_first("overlay m/l m/one; overlay m/one m/two; touch m/two/file")  # Linux stacks no third
+        self.assertRegex(self.live({"server": "sleep 9"}), r"m/two\s+as\s+empty")
+        self.assertIn("cannot be confined", self.live({"server": f"tail -f {self.here}/m/two/file"}, code=2))
+
+    def test_two_leaders_count_before_the_nodes_are_ready(self):
+        server = "sh -c 'echo I lead; sleep 2; echo I follow; echo up; sleep 99'"
+        observe = {"ready": "up", "leader": "I lead", "follower": "I follow", "handover": "300ms"}
+        self.assertIn("both lead", self.live({"nodes": 2, "server": server, "observe": observe}, code=1))
 
     def test_nothing_survives_the_command(self):
         self.live({"server": "sleep 9"})

@@ -131,6 +131,7 @@ class ServerComputers final : public Computers {
   }
 
   void on_pause(core::Member member, bool paused) override { site_.observer.on_pause(member, paused); }
+  void on_uncounted_time(core::Duration time) override { site_.observer.on_uncounted_time(time); }
   void keep_old_copy(core::Member member) override { computers_.at(member).directory().keep_old_copy(); }
   bool damage_file(core::Member member, const sim::DiskFault& fault) override {
     return program::damage_file(computers_.at(member).directory(), computers_.at(member).disk().records(), fault);

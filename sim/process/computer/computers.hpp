@@ -31,6 +31,7 @@ using SetupResults = std::map<core::Member, std::shared_ptr<const SetupResult>>;
 class Computers : public sim::Hardware {
  public:
   virtual std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) = 0;
+  virtual void on_uncounted_time(core::Duration /*time*/) {}  // see sim::Observer
   // The time is over: records what can be known only now. Returns notes for the verdict.
   virtual std::vector<std::string> end() { return {}; }
   [[nodiscard]] virtual std::vector<sim::RuleAccount> accounts() const { return {}; }  // of the patterns

@@ -22,6 +22,7 @@ class ProgramComputers : public Computers {
     observation_.on_crash(member);
   }
   void on_pause(core::Member member, bool paused) override { observation_.on_pause(member, paused); }
+  void on_uncounted_time(core::Duration time) override { observation_.on_uncounted_time(time); }
   void on_due(const sim::Due& /*due*/) override { observation_.on_due(); }
   std::vector<std::string> end() override { return observation_.end(); }
   [[nodiscard]] std::vector<sim::RuleAccount> accounts() const override { return observation_.accounts(); }

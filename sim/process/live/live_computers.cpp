@@ -3,9 +3,11 @@
 #include <sys/mount.h>
 
 #include <csignal>
+#include <set>
 
 #include "core/group/names.hpp"
 #include "sim/process/live/ext4_disk.hpp"
+#include "sim/process/live/overlay.hpp"
 #include "sim/process/live/real_process.hpp"
 #include "sim/process/live/run_clock.hpp"
 #include "sim/process/live/switch.hpp"
@@ -48,6 +50,8 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
       std::filesystem::create_directory(run_.directory / ("." + name_of(member)));  // for what this process keeps open
       if (can_lose_writes(run_.scenario) && !abilities.mkfs.empty())
         nodes_[member].disk.emplace(disk_of(member), abilities.mkfs);
+      else if (abilities.no_namespaces.empty() && !can_hold_upper_layer(disk_of(member)))
+        nodes_[member].memory.emplace(disk_of(member));
     }
     run_.kernel = this;
     inner_ = make_computers(run_);
@@ -59,11 +63,16 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     Node& node = nodes_[start.member];
     if (node.machine && node.machine->is_usable()) return actor;
     const std::filesystem::path directory = inner_->files_of(start.member).directory;
-    RootPlan plan{directory, disk_of(start.member) / ("." + directory.filename().native()), here(),
-                  program::name_files(switch_.subnet(), start.member), abilities_.mounts};
+    RootPlan plan{directory,
+                  disk_of(start.member) / ("." + directory.filename().native()),
+                  here(),
+                  program::name_files(switch_.subnet(), start.member),
+                  abilities_.mounts,
+                  commands()};
     plan.files["/etc/resolv.conf"] = "nameserver 127.0.0.1\n";  // which refuses at once
     node.machine.emplace(name_of(start.member), plan,
                          abilities_.no_namespaces.empty() ? &switch_.power_on(start.member) : nullptr);
+    left_out_.merge(directories_left_out(plan));
     sync(start.member);
     return actor;
   }
@@ -106,6 +115,10 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     clock_.add_notes(notes);
     if (const Duration first = first_trouble(run_.scenario); first > Duration{} && first < clock_.held())
       notes.push_back(sim::untested("faults during the start, since they wait for the nodes; aim one with `when`"));
+    if (hides_first_election())
+      notes.push_back(sim::untested("`leader_within` during that wait; leave out `observe.ready` to count it"));
+    for (const std::string& directory : left_out_)
+      notes.push_back("the nodes saw " + directory + " as empty, since its file system takes no overlay");
     return notes;
   }
 
@@ -117,6 +130,7 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
  private:
   struct Node {
     std::optional<Ext4Disk> disk;
+    std::optional<MemoryDisk> memory;
     std::optional<RealMachine> machine;
     NodeProcesses processes;
     std::size_t first_polled = 0, end_polled = 0;  // its wire, and then the files of its processes
@@ -125,6 +139,14 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
   [[nodiscard]] const std::string& name_of(Member member) const { return run_.scenario.group.members[member].name; }
   [[nodiscard]] std::string here() const { return run_.scenario.servers ? run_.scenario.servers->here : ""; }
   [[nodiscard]] core::Instant now() const { return run_.parts.timeline.now(); }
+
+  [[nodiscard]] std::vector<std::string> commands() const {
+    std::vector<std::string> all = run_.scenario.test->program;
+    if (!run_.scenario.servers) return all;
+    for (const sim::ServerSetup& node : run_.scenario.servers->nodes)
+      all.insert(all.end(), node.commands.begin(), node.commands.end());
+    return all;
+  }
 
   // The alias is only a link here, and a program may go up from it without following that.
   std::unique_ptr<NodeProcess> launch(const ProgramOptions& given) override {
@@ -141,6 +163,11 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     if (nodes_[member].disk) nodes_[member].disk->sync();
   }
   [[nodiscard]] Duration on_timeline(Duration real) const override { return real / clock_.slowness(); }
+
+  // The wait for the nodes was a relevant part of the time that an election may take.
+  [[nodiscard]] bool hides_first_election() const {
+    return clock_.held() * 10 > run_.scenario.expect.leader_within.value_or(Duration::forever());
+  }
 
   // A fault at the very start may be what keeps a server from getting ready.
   [[nodiscard]] bool awaits_nodes() const {
@@ -176,6 +203,7 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
   }
 
   void take_input() override {
+    if (clock_.holds()) inner_->on_uncounted_time(clock_.take_uncounted());
     const bool reads_files = !run_.scenario.observe.files.empty() && clock_.elapsed() > files_read_ + kLongestWait;
     if (reads_files) files_read_ = clock_.elapsed();
     for (Member member = 0; member < nodes_.size(); ++member) {
@@ -199,6 +227,7 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
   RunClock clock_;
   std::vector<pollfd> polled_;
   Duration files_read_;
+  std::set<std::string> left_out_;
 };
 
 }  // namespace

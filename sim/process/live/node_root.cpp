@@ -7,8 +7,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
+#include <fstream>
 
+#include "core/base/bad_input.hpp"
 #include "sim/process/live/host.hpp"
+#include "sim/process/live/overlay.hpp"
 #include "sim/process/system/fixed_files.hpp"
 #include "sim/process/system/here_alias.hpp"
 
@@ -16,6 +20,8 @@ namespace tools::live {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr std::string_view kLeftOut = "left-out";  // a file in RootPlan::hidden, with a directory on each line
 
 // The new root is the working directory while it is built.
 void bind_mount(const fs::path& real, const fs::path& shown, bool writable = false) {
@@ -29,20 +35,31 @@ void bind_mount(const fs::path& real, const fs::path& shown, bool writable = fal
     checked(mount_setattr(AT_FDCWD, place.c_str(), AT_RECURSIVE, &read_only, sizeof read_only), "mount_setattr");
 }
 
-// It also hides the Unix sockets of the real machine.
-bool overlay(const fs::path& real, const RootPlan& plan) {
+bool is_within(const fs::path& path, const fs::path& directory) {
+  return (path / "").native().starts_with((directory / "").native());
+}
+
+bool is_needed(const fs::path& real, const RootPlan& plan) {
+  constexpr std::array<std::string_view, 7> kSystem{"/bin", "/etc", "/lib", "/tmp", "/usr", "/var", "/var/tmp"};
+  const auto names_it = [&](const std::string& command) { return command.find(real / "") != std::string::npos; };
+  return std::ranges::count(kSystem, real.native()) > 0 || std::ranges::any_of(plan.commands, names_it) ||
+         (!plan.here.empty() && is_within(fs::canonical(plan.here), real));
+}
+
+// Most machines have a file system that takes no overlay, such as that of /boot/efi, and that no node needs.
+void overlay(const fs::path& real, const RootPlan& plan) {
   const fs::path place = real.relative_path();
-  const fs::path upper = plan.hidden / "root" / place;
-  const fs::path work = plan.hidden / "work" / place;
-  for (const fs::path& directory : {place, upper, work}) fs::create_directories(directory);
-  const std::string layers =
-      "userxattr,lowerdir=" + real.native() + ",upperdir=" + upper.native() + ",workdir=" + work.native();
-  return mount("overlay", place.c_str(), "overlay", MS_NODEV, layers.c_str()) == 0;
+  const OverlayLayers layers{real, plan.hidden / "root" / place, plan.hidden / "work" / place};
+  const int error = mount_overlay(place, layers, !is_within(real, "/usr"));
+  if (error == 0) return;
+  if (is_needed(real, plan))
+    throw BadInput("live: the nodes cannot be confined, since no overlay can be mounted on " + real.native() + " (" +
+                   std::strerror(error) + "); move it to another file system, or use `run`");
+  std::ofstream{plan.hidden / kLeftOut, std::ios::app} << real.native() << '\n';
 }
 
 // An overlay would not have the mounts below a directory, so such a one is shown entry by entry.
-void show(const fs::path& real, const RootPlan& plan, int depth) {
-  constexpr int kMostDepth = 3;
+void show(const fs::path& real, const RootPlan& plan) {
   constexpr std::array<std::string_view, 6> kOwn{"/dev", "/proc", "/sys", "/run", "/node", "/up4"};
   std::error_code unreadable;
   const fs::file_status kind = fs::symlink_status(real, unreadable);
@@ -51,11 +68,9 @@ void show(const fs::path& real, const RootPlan& plan, int depth) {
   if (fs::is_regular_file(kind)) return bind_mount(real, real);
   if (!fs::is_directory(kind) || access(real.c_str(), X_OK) != 0) return;
   const auto is_below = [&](const std::string& point) { return point.starts_with((real / "").native()); };
-  const bool has_mounts = std::ranges::any_of(plan.mounts, is_below);
-  if (!has_mounts && real != "/usr" && overlay(real, plan)) return;
-  if (!has_mounts || real == "/usr" || depth == kMostDepth) return bind_mount(real, real);
+  if (std::ranges::none_of(plan.mounts, is_below)) return overlay(real, plan);
   fs::create_directories("." / real.relative_path());
-  for (const fs::path& entry : fs::directory_iterator{real, unreadable}) show(entry, plan, depth + 1);
+  for (const fs::path& entry : fs::directory_iterator{real, unreadable}) show(entry, plan);
 }
 
 // For an ordinary user, an overlay cannot copy the directories of others. These are the node's own from the start.
@@ -92,7 +107,7 @@ void enter_root(const RootPlan& plan) {
   fs::current_path(root);
 
   make_writable_directories(plan);
-  show("/", plan, 0);
+  show("/", plan);
   add_devices();
   bind_mount(plan.directory, program::kNodeDirectory, true);
   for (const auto& [path, text] : plan.files) {
@@ -104,10 +119,17 @@ void enter_root(const RootPlan& plan) {
     const fs::path alias = fs::path{program::HereAlias::kName}.relative_path();
     fs::create_directories(alias.parent_path());
     fs::create_symlink(plan.here, alias);
-    if (!fs::exists("." / plan.here.relative_path())) bind_mount(plan.here, plan.here);
+    if (const fs::path real = fs::canonical(plan.here); !fs::exists("." / real.relative_path())) show(real, plan);
   }
   checked(syscall(SYS_pivot_root, ".", "."), "pivot_root");
   checked(umount2(".", MNT_DETACH), "leaving the real root");
+}
+
+std::set<std::string> directories_left_out(const RootPlan& plan) {
+  std::set<std::string> directories;
+  std::ifstream list{plan.hidden / kLeftOut};
+  for (std::string line; std::getline(list, line);) directories.insert(line);
+  return directories;
 }
 
 }  // namespace tools::live

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,9 +17,13 @@ struct RootPlan {
   std::filesystem::path here;                // "": none
   std::map<std::string, std::string> files;  // in place of real ones
   const std::vector<std::string>& mounts;    // of the real machine
+  std::vector<std::string> commands;         // the paths in them must be visible
 };
 
 // Throws. REQUIRES: this process has new namespaces of mounts and process ids.
 void enter_root(const RootPlan& plan);
+
+// Afterwards, in any process: the real directories that are shown empty, because they cannot be shown safely.
+std::set<std::string> directories_left_out(const RootPlan& plan);
 
 }  // namespace tools::live

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/check/names.hpp"
@@ -24,6 +25,12 @@ class RunClock {
     holds_ = false;
   }
 
+  // The real time that it has left out since the last call. REQUIRES: it holds.
+  core::Duration take_uncounted() {
+    const core::Duration before = std::exchange(uncounted_, elapsed() - (now() - core::Instant{}));
+    return uncounted_ - before;
+  }
+
   // The timeline has got only so far.
   void wait_for(core::Instant timeline) {
     if (const core::Duration lag = now() - timeline; !holds_ && lag > kLate) late_ = late_ + lag;
@@ -41,7 +48,7 @@ class RunClock {
 
   std::chrono::steady_clock::time_point origin_ = std::chrono::steady_clock::now();
   bool holds_ = true;
-  core::Duration held_, late_;
+  core::Duration held_, late_, uncounted_;
 };
 
 }  // namespace tools::live
