@@ -63,6 +63,9 @@ struct Faulty : Node {
     if (name == "unlisted") send(self(), Unlisted{});
     if (name == "bytes") send(self(), Unlisted{"\xff"});
     if (name == "exit") std::exit(0);
+    if (name == "_exit") _exit(0);
+    if (name == "_Exit") std::_Exit(0);
+    if (name == "quick_exit") std::quick_exit(0);
     if (name == "heap") {
       void* volatile block = std::malloc(8);
       std::free(block);

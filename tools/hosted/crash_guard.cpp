@@ -4,12 +4,14 @@
 #include <execinfo.h>
 #include <fcntl.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <atomic>
 #include <csetjmp>
+#include <cstdlib>
 #include <cstring>
 #include <mutex>
 #include <span>
@@ -21,6 +23,7 @@ namespace {
 
 // Ticks that a thread misses while others run, or in a debugger, count as one. Debuggers pass this signal in silence.
 constexpr int kTickSignal = SIGVTALRM;
+constexpr int kExited = 0;  // in place of a signal
 constexpr timespec kTick{0, 10'000'000};
 constexpr int kTicksOfLoop = 200;
 constexpr int kTicksOfKnownLoop = 10;  // shrinking meets it again and again
@@ -43,6 +46,7 @@ struct GuardedCall {
 thread_local GuardedCall guarded;
 thread_local volatile sig_atomic_t is_in_call = 0;
 std::atomic<int> ticks_allowed = kTicksOfLoop;
+pid_t guarded_process = 0;
 
 // Damage may show only after its run, and in another thread.
 thread_local const FatalReport* own_report = nullptr;
@@ -54,6 +58,7 @@ void write_or_give_up(int file, std::string_view text) {
 
 [[noreturn]] void end_process(std::string_view cause) {
   static std::atomic<pid_t> reporter = 0;
+  is_in_call = 0;
   if (pid_t first = 0; !reporter.compare_exchange_strong(first, gettid())) {
     while (first != gettid()) pause();
     _exit(1);
@@ -117,7 +122,16 @@ void on_tick(int signal) {
   if (std::ranges::any_of(guarded.frames(), is_of_node)) siglongjmp(guarded.escape, 1);
 }
 
+void escape_from_exit() {
+  if (is_in_call == 0 || getpid() != guarded_process) return;
+  guarded.signal = kExited;
+  guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
+  siglongjmp(guarded.escape, 1);
+}
+
 void install_handlers() {
+  guarded_process = getpid();
+  std::at_quick_exit([] { end_process("has called quick_exit()"); });
   backtrace(guarded.stack.data(), 1);  // its first call loads a library
   struct sigaction action {};
   action.sa_flags = SA_ONSTACK | SA_NODEFER | SA_RESTART;
@@ -135,7 +149,8 @@ std::string place_of_crash() {
   const auto frame = std::ranges::find_if(frames, is_of_node);
   if (frame == frames.end()) return "";
   const Dl_info owner = owner_of(*frame);
-  const std::string_view path = owner.dli_fname;
+  const std::string_view loaded = owner.dli_fname;  // the name of a copy goes on after that of the original
+  const std::string_view path = loaded.substr(0, loaded.rfind(".so") + std::strlen(".so"));
   std::ostringstream text;
   text << "; `addr2line -Cfip -e " << path.substr(path.rfind('/') + 1) << " 0x" << std::hex
        << static_cast<char*>(*frame) - static_cast<char*>(owner.dli_fbase) - (frame == frames.begin() ? 0 : 1)
@@ -188,6 +203,7 @@ std::optional<CrashGuard::Crash> CrashGuard::call(const void* object, void (*wor
     return std::nullopt;
   }
   is_in_call = 0;
+  if (guarded.signal == kExited) return Crash{"has called _exit()" + place_of_crash(), false};
   if (guarded.signal != kTickSignal)
     return Crash{std::string{"has crashed ("} + strsignal(guarded.signal) + ")" + place_of_crash(), false};
   ticks_allowed = kTicksOfKnownLoop;
@@ -195,3 +211,15 @@ std::optional<CrashGuard::Crash> CrashGuard::call(const void* object, void (*wor
 }
 
 }  // namespace tools
+
+// These replace the functions of the C library, which would end the command at once, with the node's exit code.
+// NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming)
+extern "C" [[gnu::used]] void _exit(int status) {
+  tools::escape_from_exit();
+  for (;;) syscall(SYS_exit_group, status);
+}
+
+extern "C" [[gnu::used]] void _Exit(int status) noexcept {
+  _exit(status);
+}
+// NOLINTEND(bugprone-reserved-identifier,readability-identifier-naming)

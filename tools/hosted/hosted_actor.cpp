@@ -6,7 +6,7 @@
 #include "sim/process/program_actor.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/text/excerpt.hpp"
-#include "tools/hosted/node_binary.hpp"
+#include "tools/hosted/node_loader.hpp"
 
 namespace tools {
 namespace {

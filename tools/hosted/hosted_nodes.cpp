@@ -7,7 +7,7 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/hosted/hosted_actor.hpp"
-#include "tools/hosted/node_binary.hpp"
+#include "tools/hosted/node_loader.hpp"
 
 namespace tools {
 namespace {

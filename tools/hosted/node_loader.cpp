@@ -1,0 +1,156 @@
+#include "tools/hosted/node_loader.hpp"
+
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <link.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <bit>
+#include <csignal>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <sstream>
+
+#include "core/base/bad_input.hpp"
+#include "sim/process/computer/computers.hpp"
+#include "sim/scenario/placeholders.hpp"
+#include "tools/hosted/own_symbols.hpp"
+
+namespace tools {
+namespace {
+
+std::mutex loader_mutex;
+std::map<std::string, const bellwether::abi::Entry*> loaded_nodes;  // by path
+std::set<std::string> unique_symbols;
+std::map<std::string, std::string> loaded_libraries;  // the paths of those that nodes link to, by name
+std::map<const char*, std::string> first_contents;    // of writable segments, by their address
+
+void remember_globals(std::string path) {
+  const auto visit = [](dl_phdr_info* object, std::size_t /*size*/, void* wanted) {
+    if (*static_cast<std::string*>(wanted) != object->dlpi_name) return 0;
+    for (const auto& segment : std::span{object->dlpi_phdr, object->dlpi_phnum}) {
+      const auto* begin = std::bit_cast<const char*>(object->dlpi_addr + segment.p_vaddr);
+      if (segment.p_type == PT_LOAD && (segment.p_flags & PF_W) != 0)
+        first_contents.try_emplace(begin, begin, segment.p_memsz);
+    }
+    return 1;
+  };
+  dl_iterate_phdr(visit, &path);
+}
+
+// A temporary file. It lies beside the original if it can, where $ORIGIN leads to the same libraries.
+class ChangedCopy {
+ public:
+  ChangedCopy(const std::filesystem::path& original, const std::string& image) {
+    const std::string name = original.filename().native() + "-XXXXXX";
+    if (!create(original.parent_path() / name, image) && !create(std::filesystem::temp_directory_path() / name, image))
+      throw BadInput(original.native() + " must be copied to be loaded, but " + path_ +
+                     " cannot be written; set TMPDIR");
+  }
+  ~ChangedCopy() { unlink(path_.c_str()); }
+  ChangedCopy(const ChangedCopy&) = delete;
+  ChangedCopy& operator=(const ChangedCopy&) = delete;
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+ private:
+  bool create(const std::string& pattern, const std::string& image) {
+    path_ = pattern;
+    const int file = mkostemp(path_.data(), O_CLOEXEC);
+    if (file < 0) return false;
+    const bool written = write(file, image.data(), image.size()) == std::ssize(image);
+    close(file);
+    if (!written) unlink(path_.c_str());
+    return written;
+  }
+
+  std::string path_;
+};
+
+// A process has only one library of each name, wherever an object would look for it.
+void require_same_libraries(const std::string& path, const std::string& image) {
+  if (!has_library_path(image)) return;
+  std::istringstream lines{run_command({"ldd", path}, std::filesystem::current_path(), [] {}).output};
+  for (std::string line; std::getline(lines, line);) {  // "\tNAME => FILE (ADDRESS)"
+    const std::size_t arrow = line.find(" => ");
+    const std::size_t address = line.rfind(" (");
+    if (arrow == std::string::npos || address == std::string::npos) continue;
+    const std::string file = line.substr(0, address).substr(arrow + std::strlen(" => "));
+    const std::string& first = loaded_libraries.try_emplace(line.substr(0, arrow), file).first->second;
+    if (first != file && bytes_of_file(first) != bytes_of_file(file))
+      throw BadInput(path + " needs " + file + ", but another node has loaded " + first +
+                     "; link the library statically, or test the two in separate commands");
+  }
+}
+
+// The constructors of global variables run while an object is loaded, so a child process tries that first. Returns
+// what happened to it; empty: it has survived.
+std::string trial_load(const std::string& path) {
+  constexpr int kSurvived = 111;
+  constexpr unsigned kMostSeconds = 10;
+  const pid_t child = fork();
+  if (child == 0) {
+    for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, SIGALRM}) std::signal(signal, SIG_DFL);
+    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) dup2(open("/dev/null", O_RDWR), stream);
+    close_range(STDERR_FILENO + 1, ~0U, 0);
+    on_exit([](int code, void* /*unused*/) { _exit(code); }, nullptr);  // before the parent's destructors
+    alarm(kMostSeconds);
+    dlopen(path.c_str(), RTLD_NOW);
+    _exit(kSurvived);
+  }
+  int status = 0;
+  if (child < 0 || TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) < 0) return "";
+  if (WIFEXITED(status))
+    return WEXITSTATUS(status) == kSurvived ? "" : "exits with code " + std::to_string(WEXITSTATUS(status));
+  if (WTERMSIG(status) == SIGALRM) return "hangs";
+  return std::string{"crashes ("} + strsignal(WTERMSIG(status)) + ")";
+}
+
+const bellwether::abi::Entry* load_anew(const std::string& path) {
+  std::string image = bytes_of_file(path);
+  require_same_libraries(path, image);
+  std::optional<ChangedCopy> copy;
+  if (bind_to_own_symbols(image, unique_symbols)) copy.emplace(path, image);
+  const std::string& file = copy ? copy->path() : path;
+  if (const std::string end = trial_load(file); !end.empty())
+    throw BadInput(path + " " + end +
+                   " while it is loaded; check the constructors of its global variables, or build it as a program, "
+                   "without -shared, to see its output");
+  void* const object = dlopen(file.c_str(), RTLD_NOW);
+  if (object == nullptr)
+    throw BadInput(sim::replaced(dlerror(), file, path) + "; build it with c++ -std=c++20 -shared -fPIC");
+  void* const entry = dlsym(object, "bellwether_node_1");
+  if (entry == nullptr) throw BadInput(path + " has no node; end its source with BELLWETHER_NODE(YourClass, ...)");
+  remember_globals(file);
+  return reinterpret_cast<const bellwether::abi::Entry* (*)()>(entry)();
+}
+
+}  // namespace
+
+const bellwether::abi::Entry& load_node(const std::string& path) {
+  const std::scoped_lock lock{loader_mutex};
+  if (!loaded_nodes.contains(path)) loaded_nodes.emplace(path, load_anew(path));
+  return *loaded_nodes.at(path);
+}
+
+bool globals_have_changed() {
+  const std::scoped_lock lock{loader_mutex};
+  return std::ranges::any_of(first_contents, [](const auto& segment) {
+    return std::string_view{segment.first, segment.second.size()} != segment.second;
+  });
+}
+
+std::string bytes_of_file(const std::string& path) {
+  std::ostringstream bytes;
+  bytes << std::ifstream{path, std::ios::binary}.rdbuf();
+  return std::move(bytes).str();
+}
+
+}  // namespace tools
