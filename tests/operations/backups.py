@@ -210,7 +210,7 @@ def case_first_start_killed_at_each_sync(lab):
 
 
 def case_restore_from_folders_of_releases(lab):
-    for i, release in (7, "b5195b8f"), (8, "c8f2b2e2"), (9, "54085717"), (10, "5d8b98a2"):
+    for i, release in (7, "b5195b8f"), (8, "c8f2b2e2"), (9, "54085717"), (10, "5d8b98a2"), (11, "d8e60bbd"):
         unpack(release)
         expected = json.loads(text("expected.json"))
         succeeds(lab, f"restore n2 --data n{i}")

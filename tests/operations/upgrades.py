@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 
-from lab import ALL, TESTS, shell, text, unpack, until
+from lab import ALL, TESTS, Load, shell, text, unpack, until
 
 
 def has_all(lab, ids=ALL):
@@ -66,6 +66,13 @@ def case_folders_of_54085717(lab):
 def case_folders_of_5d8b98a2(lab):
     opens_with_key_and_cursor(lab, "5d8b98a2")
     assert lab.kv(4, "get stored") == (0, "in the snapshot\n")
+
+
+def case_folders_of_d8e60bbd(lab):
+    opens_with_key_and_cursor(lab, "d8e60bbd")
+    assert lab.call("restore backup --data n7").returncode == 0
+    lab.start(7, flags="--config node.yaml", seeds=[])
+    assert lab.kv(4, "get stored") == lab.kv(7, "get stored") == (0, "in the snapshot\n")
 
 
 def case_keys_and_backup_of_5d8b98a2(lab):
@@ -137,7 +144,8 @@ def case_migration_of_54085717_killed_at_each_write(lab):
 
 
 def case_recordings_and_shards(lab):
-    for release, compared in ("b5195b8f", False), ("c8f2b2e2", True), ("54085717", True), ("5d8b98a2", True):
+    for release in "b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd":
+        compared = release != "b5195b8f"
         unpack(release)
         done = lab.call("replay recordings --json")
         assert done.returncode == 0, done
@@ -221,3 +229,15 @@ def case_rolling_upgrade_from_5d8b98a2(lab):
     rolling_upgrade(lab, keys_come_and_go)
     assert all(lab.kv(i, f"get large{j}") == (0, "v" * 900_000 + "\n") for i in ALL for j in ALL)
     assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
+
+
+def case_rolling_upgrade_from_d8e60bbd(lab):
+    """Old members store, order and pass on the `since` of numbered events. The old `submit` sends none."""
+    def both_clients_submit(step):
+        for i in ALL:
+            with Load(lab, i, 500):
+                words = [lab.release, "submit", "--to", lab.at(i), "--client", f"old{step}"]
+                subprocess.run(words, input=f"once{step}\n", text=True, check=True, stdout=subprocess.DEVNULL)
+
+    rolling_upgrade(lab, both_clients_submit)
+    assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
