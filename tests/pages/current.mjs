@@ -44,7 +44,8 @@ test('mistakes have the same places and words', async () => {
   for (const rest of ['nodes: [', 'nodes: 3\nzzzzz: 1', 'nodes: 3\nfaults: [{at: 1, zzzzz: n9}]', '['.repeat(9000)]) {
     const { errors } = await engine('check', head + rest);
     const told = errors.map(({ line, column, message }) => `scenario.yaml:${line}:${column}: ${message}`);
-    assert.deepEqual(told, native('validate', head + rest).stderr.match(/^scenario.yaml:.*/gm), STALE);
+    const firstLines = told.map((text) => text.split('\n')[0]);
+    assert.deepEqual(firstLines, native('validate', head + rest).stderr.match(/^scenario.yaml:.*/gm), STALE);
   }
   assert.match((await engine('judge', read('scenarios/programs/broadcast.yaml'))).errors[0].message, /cannot start/);
 });

@@ -19,4 +19,4 @@ export async function traceOf(text, records) {
 }
 
 const all = readdirSync('scenarios', { recursive: true });
-export const files = all.filter((file) => /^(?!programs|servers).*\.yaml$/.test(file));
+export const files = all.filter((file) => /^(?!programs|properties|servers).*\.yaml$/.test(file));
