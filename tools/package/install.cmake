@@ -6,6 +6,8 @@ install(TARGETS bellwether)
 install(DIRECTORY scenarios DESTINATION ${data}/bellwether USE_SOURCE_PERMISSIONS PATTERN __pycache__ EXCLUDE)
 install(FILES README.md SECURITY.md CHANGELOG.md TYPE DOC)
 install(FILES LICENSE TYPE DOC RENAME copyright)
+install(FILES tools/package/program-licences.txt tools/web/dist/page-licences.txt tools/web/dist/engine-licences.txt
+  DESTINATION ${CMAKE_INSTALL_DOCDIR}/licences)
 install(DIRECTORY tools/docs tools/examples DESTINATION ${CMAKE_INSTALL_DOCDIR}/tools)
 install(FILES tools/node/example.yaml tools/node/bellwether.service DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
