@@ -268,7 +268,7 @@ void ClientApi::on_record(const core::Record& record) {
   if (record.kind == core::Kind::reject) answer_waiting(record.id, 0, record.more->text);
   if (record.kind != core::Kind::snapshot) return;
   for (const Waiting& waiting : waiting_)
-    if (node_.decided(waiting.event)) covered_.push_back(waiting.event);
+    if (node_.ordered(waiting.event)) covered_.push_back(waiting.event);
 }
 
 void ClientApi::acknowledge_covered() {

@@ -59,8 +59,8 @@ class NodeApi {
   [[nodiscard]] virtual Json events_from(core::Seq from) const = 0;
   // A delivered event; null: this node does not have it.
   [[nodiscard]] virtual const core::Event* event_at(core::Seq seq) const = 0;
-  // The group has decided this event, which was submitted here.
-  [[nodiscard]] virtual bool decided(core::EventId own) const = 0;
+  // The group has ordered this event, which was submitted here.
+  [[nodiscard]] virtual bool ordered(core::EventId own) const = 0;
   // The answer to BACKUP. Throws BadValue.
   virtual Json backup(std::uint64_t piece, const std::shared_ptr<ClientConnection>& client) = 0;
   // Proposes a new member. Returns why that is impossible; empty: it is proposed.

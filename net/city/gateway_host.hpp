@@ -37,6 +37,9 @@ class GatewayHost final : private GatewayNode {
   [[nodiscard]] core::Member self() const override { return self_; }
   core::EventId submit(const core::Submission& event) override { return engine_.step(event); }
   [[nodiscard]] bool decided(core::EventId own) const override;
+  [[nodiscard]] bool rejected(core::EventId own) const override {
+    return engine_.node().parts().log.clients().rejected(own);
+  }
   [[nodiscard]] core::Duration give_back() const override {
     return config_.apps.of<core::CityPlan>().dispatch.patience();
   }

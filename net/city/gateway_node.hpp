@@ -26,6 +26,8 @@ class GatewayNode {
   virtual core::EventId submit(const core::Submission& event) = 0;
   // The group has decided this event, which was submitted here, and dispatch() shows its effect.
   [[nodiscard]] virtual bool decided(core::EventId own) const = 0;
+  // That decision was a rejection. Its `reject` record may still be waiting for the disk.
+  [[nodiscard]] virtual bool rejected(core::EventId own) const = 0;
   // An ambulance or hospital that was disconnected for so long is given up.
   [[nodiscard]] virtual core::Duration give_back() const = 0;
   // This member first, then those that it hears.

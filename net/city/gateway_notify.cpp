@@ -20,7 +20,6 @@ std::string car_of(const std::string& crash) {
 }  // namespace
 
 void Gateway::on_record(const core::Record& record) {
-  if (record.kind == core::Kind::reject) submissions_.on_reject(record.id);
   if (record.kind != core::Kind::dispatch) return;
   const auto brought = core::fact_in<core::DispatchFact>(*record.more);
   if (brought.step != DispatchStep::at_hospital) return;

@@ -11,18 +11,13 @@ bool Submissions::submit(const std::string& client, const core::Submission& even
   return true;
 }
 
-void Submissions::on_reject(core::EventId id) {
-  if (pending_.contains(id)) rejected_.insert(id);
-}
-
 // A node's own events are decided in the order of their numbers.
 void Submissions::settle(const Send& send) {
   while (!pending_.empty() && node_.decided(pending_.begin()->first)) {
     const auto [id, decided] = *pending_.begin();
-    if (rejected_.contains(id)) {
+    if (node_.rejected(id)) {
       const bool again = decided.event.depends_on.empty();
       if (again && !submit(decided.client, decided.event, decided.answer)) return;
-      rejected_.erase(id);
     } else if (!decided.answer.empty()) {
       send(decided.client, decided.answer);
     }

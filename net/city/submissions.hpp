@@ -3,7 +3,6 @@
 
 #include <functional>
 #include <map>
-#include <set>
 #include <string>
 
 #include "net/city/gateway_node.hpp"
@@ -21,8 +20,6 @@ class Submissions {
   // given, gets the event's id.
   bool submit(const std::string& client, const core::Submission& event, const std::string& answer,
               core::EventId* id = nullptr);
-  // A `reject` record of the node.
-  void on_reject(core::EventId id);
   // Sends the answers of all events that have been decided. A rejected event without dependencies is submitted again;
   // the steps of an ambulance's call depend on the step before, and are not.
   void settle(const Send& send);
@@ -36,7 +33,6 @@ class Submissions {
 
   GatewayNode& node_;
   std::map<core::EventId, Pending> pending_;
-  std::set<core::EventId> rejected_;
 };
 
 }  // namespace net

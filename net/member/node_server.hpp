@@ -77,7 +77,7 @@ class NodeServer final : public Session,
   [[nodiscard]] net::Json events_from(core::Seq from) const override;
   [[nodiscard]] const core::Event* event_at(core::Seq seq) const override { return runtime_->delivered.at(seq); }
   [[nodiscard]] bool retiring() const override { return retiring_; }
-  [[nodiscard]] bool decided(core::EventId own) const override { return is_decided(runtime_->engine.node(), own); }
+  [[nodiscard]] bool ordered(core::EventId own) const override { return is_ordered(runtime_->engine.node(), own); }
   std::string admit(const net::Peer& newcomer) override;
   net::Json backup(std::uint64_t piece, const std::shared_ptr<net::ClientConnection>& client) override {
     return services_->backups.answer(piece, client);

@@ -27,9 +27,10 @@ std::string add_causes(Session& session, const std::vector<std::string>& causes,
 using Outcome = bellwether::Decision::Outcome;
 
 // A node's own events are decided in the order of their numbers.
-bool is_decided(const core::Node& node, core::EventId own) {
+bool is_ordered(const core::Node& node, core::EventId own) {
   const auto& pending = node.parts().events.outbox().pending();
-  return pending.empty() || own.number < pending.front()->id.number;
+  const bool decided = pending.empty() || own.number < pending.front()->id.number;
+  return decided && !node.parts().log.clients().rejected(own);
 }
 
 void OwnSubmissions::submit_to(Session& session) {
@@ -59,7 +60,7 @@ void OwnSubmissions::on_record(const core::Node& node, const core::Record& recor
   if (record.kind == core::Kind::reject) decide(record.id, {Outcome::rejected, 0, record.more->text});
   if (record.kind == core::Kind::snapshot)
     for (const auto& [id, own] : undecided_)
-      if (is_decided(node, id)) covered_.push_back(id);
+      if (is_ordered(node, id)) covered_.push_back(id);
   // A node whose disk has gone back unnoticed gives its events numbers that others have had.
   if (const auto own = record.kind == core::Kind::deliver ? undecided_.find(record.id) : undecided_.end();
       own != undecided_.end() &&

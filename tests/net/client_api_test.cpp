@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "net/api/client_api.hpp"
+#include "net/member/submissions.hpp"
 #include "net/wire/json_value.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/peers.hpp"
@@ -336,4 +337,18 @@ TEST_CASE("a put waits until the node has caught up, but its position waits only
   REQUIRE(fixture.node.events.size() == 2);
   CHECK(fixture.node.events[0].since == 10);
   CHECK(fixture.node.events[1].since == 90);
+}
+
+TEST_CASE("a rejected event is not among those that a snapshot acknowledges") {
+  const core::Config group = tests::group_of(3);
+  const core::Event ordered{core::EventId::of(0, 1), {}, "message", "", {}};
+  const core::Event rejected{core::EventId::of(0, 2), {}, "message", "", {}};
+  core::Snapshot snapshot{{1, 2}, core::founders_of(group), {}};
+  snapshot.clients.apply(ordered);
+  snapshot.clients.apply(core::rejection_of(rejected, "late", core::EventId::made_in(1, 1)));
+  core::PersistentState disk;
+  disk.apply(core::SnapshotTaken{core::keep(snapshot), snapshot.at});
+  const core::Node node{group, 0, disk, core::Rng{1}};
+  CHECK(tools::is_ordered(node, ordered.id));
+  CHECK_FALSE(tools::is_ordered(node, rejected.id));
 }

@@ -24,6 +24,7 @@ using LinePtr = std::shared_ptr<Line>;
 
 // The group. Submitted events are decided when decide() is called.
 struct Group final : net::GatewayNode {
+  core::EventId turned_down;
   core::Dispatch city;
   std::deque<std::pair<core::EventId, core::Submission>> open;
   core::Member me = 0;
@@ -39,6 +40,7 @@ struct Group final : net::GatewayNode {
     return open.back().first;
   }
   [[nodiscard]] bool decided(core::EventId own) const override { return own.number <= settled; }
+  [[nodiscard]] bool rejected(core::EventId own) const override { return own == turned_down; }
   [[nodiscard]] Duration give_back() const override { return Duration::s(10); }
   [[nodiscard]] std::vector<net::Server> servers() const override {
     return {{0, "1", "127.0.0.1", 7001}, {1, "2", "127.0.0.1", 7002}};

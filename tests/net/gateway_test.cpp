@@ -200,11 +200,9 @@ TEST_CASE("events that the node cannot accept now, or that are rejected, are sub
   CHECK(statuses(car) == Words{"ack_crash"});
 
   fixture.say(car, "car7", "Car", "report_crash", kPlace);
-  core::Record turned_down{.kind = core::Kind::reject};
-  turned_down.id = fixture.group.open.front().first;
-  fixture.group.settled = turned_down.id.number;
+  fixture.group.turned_down = fixture.group.open.front().first;
+  fixture.group.settled = fixture.group.turned_down.number;
   fixture.group.open.clear();
-  fixture.gateway.on_record(turned_down);
   fixture.gateway.on_timer(fixture.now);
   CHECK(fixture.group.open.size() == 1);
   fixture.pass(Duration::s(1));

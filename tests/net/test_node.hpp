@@ -62,7 +62,7 @@ struct TestNode final : net::NodeApi {
   Json backup(std::uint64_t, const std::shared_ptr<net::ClientConnection>&) override { return status(); }
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }
-  [[nodiscard]] bool decided(core::EventId own) const override { return own.number <= settled; }
+  [[nodiscard]] bool ordered(core::EventId own) const override { return own.number <= settled; }
   Json remove(const std::string& member) override {
     if (member != "n3") throw net::BadValue("the group has no member named " + member);
     return {{"type", "REMOVING"}, {"node", member}, {"leader", "n2"}};
