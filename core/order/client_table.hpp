@@ -18,7 +18,8 @@ constexpr std::string_view kRejected = "rejected";                            //
 constexpr std::string_view kRepeated = "its client has submitted it before";  // reason to reject an event
 constexpr std::string_view kEpochStarted = "epoch_started";                   // type of the first entry of an epoch
 // The reason to reject an event that can no longer be told from a repetition.
-constexpr std::string_view kUncertain = "it may be a repetition: the group has forgotten clients since it was sent";
+constexpr std::string_view kUncertain =
+    "it may be a repetition: the group has forgotten clients that are newer than its position";
 
 // The entry with this id that rejects the event. A repeated or uncertain event has no result of its own.
 Event rejection_of(const Event& event, std::string reason, EventId id);

@@ -75,7 +75,10 @@ bool ClientApi::on_line(std::string_view line, const std::shared_ptr<ClientConne
 Json ClientApi::answer(const std::string& type, const Json& request,
                        const std::shared_ptr<ClientConnection>& connection) {
   if (type == "AUTH") return {};  // this node needs no token
-  if (type == "STATUS") return node_.status();
+  if (type == "STATUS") {
+    dating_.on_status(connection);
+    return node_.status();
+  }
   if (type == "CHECK") return node_.on_check(request);
   if (!is_event_request(type) && type != "TAIL" && type != "BACKUP" && type != "ADMIT" && type != "REMOVE")
     return error("type " + type +
@@ -104,6 +107,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
 }
 
 Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {
+  dating_.doubt_if_long_idle(request, connection);
   if (!held_.contains(connection))
     if (std::optional<Json> answer = try_submit(request, connection)) return std::move(*answer);
   if (held_bytes_ > kMaxHeldBytes || (held_.contains(connection) && held_[connection].size() >= kMaxHeld)) {
@@ -113,7 +117,7 @@ Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnec
   const std::size_t bytes =
       kMaxRequestId + request.event.payload.size() + request.event.depends_on.size() * sizeof(core::EventId);
   held_bytes_ += bytes;
-  if (node_.has_caught_up()) set_since(request.event);
+  if (node_.has_caught_up()) dating_.set_since(request.event);
   held_[connection].push_back({request, connection, requests_held_++, bytes});
   node_.start_hold_timer();
   return {};
@@ -122,8 +126,8 @@ Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnec
 std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
                                           bool overdue) {
   core::Submission& event = request.event;
-  if (awaits_catching_up(event)) return std::nullopt;
-  set_since(event);
+  if (!dating_.resolve_doubt(request, connection) || awaits_catching_up(event)) return std::nullopt;
+  dating_.set_since(event);
   const auto last = last_.find(connection);
   const bool chained = request.chain && last != last_.end();
   if (chained) event.depends_on.push_back(last->second);
@@ -161,13 +165,6 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
 bool ClientApi::awaits_catching_up(const core::Submission& event) const {
   const bool lacks_since = !event.client.empty() && !event.since;
   return (lacks_since || node_.counts_against_quota(event)) && !node_.has_caught_up() && !node_.retiring();
-}
-
-// The node answers for a client that names no position. If it knows of an earlier copy, no position is free of one.
-void ClientApi::set_since(core::Submission& event) const {
-  if (event.client.empty()) return;
-  if (!event.since || *event.since >= core::kCounterLimit) event.since = node_.position();
-  if (node_.clients().repeats(event.client, event.client_number)) event.since = 0;
 }
 
 // A repetition changes nothing, so it is accepted even where a new event is not.
@@ -249,7 +246,7 @@ void ClientApi::on_hold_timer() {
   for (auto& [client, queue] : held_) {
     const auto held = std::ranges::lower_bound(queue, number, {}, &Held::number);
     if (held == queue.end() || held->number != number) continue;
-    set_since(held->request.event);
+    dating_.set_since(held->request.event);
     submit_from(queue);
     if (queue.empty()) held_.erase(client);
     return;

@@ -12,6 +12,7 @@
 #include "core/json/json.hpp"
 #include "core/node/causes.hpp"
 #include "core/node/node.hpp"
+#include "net/api/event_dating.hpp"
 #include "net/api/event_request.hpp"
 #include "net/api/event_results.hpp"
 #include "net/discovery/peer.hpp"
@@ -46,6 +47,8 @@ class NodeApi {
   // The last sequence number that the node has delivered, and the client table as of then.
   [[nodiscard]] virtual core::Seq position() const = 0;
   [[nodiscard]] virtual const core::ClientTable& clients() const = 0;
+  // Its log and its client table may both lack a client that was active after this position.
+  [[nodiscard]] virtual bool has_forgotten_since(core::Seq position) const = 0;
   // False after a start, and during the transfer of a snapshot.
   [[nodiscard]] virtual bool has_caught_up() const = 0;
   // acceptance_of() the event depends on how full the key-value store is.
@@ -122,7 +125,6 @@ class ClientApi final : public LineHandler {
   void drop_first(std::deque<Held>& held);
   void submit_from(std::deque<Held>& queue);
   [[nodiscard]] bool awaits_catching_up(const core::Submission& event) const;
-  void set_since(core::Submission& event) const;
   // Submits it, holds it, or refuses it. Returns the answer; null if that comes later.
   Json submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
   // The same, but in place of holding it returns nothing. `overdue`: it has been held for hold_timeout.
@@ -149,6 +151,7 @@ class ClientApi final : public LineHandler {
                                                       const core::Submission& event) const;
 
   NodeApi& node_;
+  EventDating dating_{node_};
   EventResults results_;
   std::deque<Waiting> waiting_;         // by ascending event
   std::vector<core::EventId> covered_;  // by a snapshot just received; rejected ones still get their own record

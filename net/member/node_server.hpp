@@ -69,6 +69,9 @@ class NodeServer final : public Session,
   [[nodiscard]] const core::ClientTable& clients() const override {
     return runtime_->engine.node().parts().log.clients();
   }
+  [[nodiscard]] bool has_forgotten_since(core::Seq position) const override {
+    return position < runtime_->engine.node().log().base().seq && !clients().is_complete_after(position);
+  }
   [[nodiscard]] bool has_caught_up() const override { return services_->progress.has_caught_up(); }
   [[nodiscard]] bool counts_against_quota(const core::Submission& event) const override {
     return store_->counts_against_quota(event);

@@ -20,6 +20,8 @@ class ClientConnection {
   virtual void close_when_sent() = 0;
   // False: what is sent is dropped.
   [[nodiscard]] virtual bool is_open() const { return true; }
+  // The client has closed the connection, or its sending side.
+  [[nodiscard]] virtual bool has_hung_up() const { return false; }
   // The client has shown that it has the group's key, or everybody is trusted.
   [[nodiscard]] virtual bool trusted() const = 0;
 

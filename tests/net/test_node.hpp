@@ -49,6 +49,9 @@ struct TestNode final : net::NodeApi {
   }
   [[nodiscard]] core::Seq position() const override { return last_delivered; }
   [[nodiscard]] const core::ClientTable& clients() const override { return table; }
+  [[nodiscard]] bool has_forgotten_since(core::Seq position) const override {
+    return !table.is_complete_after(position);
+  }
   [[nodiscard]] bool has_caught_up() const override { return !behind; }
   [[nodiscard]] bool counts_against_quota(const core::Submission& event) const override {
     return event.type == "kv.put";

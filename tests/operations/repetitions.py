@@ -42,8 +42,29 @@ def case_an_old_copy_undoes_no_write(lab):
     assert done.returncode == 0 and "submitted again" not in done.stderr, done
 
     firewall("del", 1)
-    assert next(stranded)["uncertain"]
+    answer = next(stranded)
+    assert answer.get("uncertain"), answer
     assert lab.kv(1, "get owner") == (0, "bob\n")
+
+
+def case_a_copy_that_was_long_in_the_network(lab):
+    """Its client has given up, so the end of the connection follows it. A client that was merely idle is served."""
+    lab.configure("group: {snapshot_every: 50}")
+    lab.found(1)
+    delayed, idle = (socket.create_connection((lab.host(1), 7001), 60) for _ in range(2))
+
+    def ask(line, request, hang_up=False):
+        line.sendall(json.dumps({"type": "SUBMIT_EVENT"} | request).encode() + b"\n", socket.MSG_MORE * hang_up)
+        if hang_up:
+            line.shutdown(socket.SHUT_WR)
+        return json.loads(line.makefile().readline())
+
+    for line in delayed, idle:
+        ask(line, {"type": "STATUS"})
+    assert next(send(lab, 1, numbered("first", "once")))["type"] == "ACK"
+    other_clients(lab, 1)
+    assert ask(delayed, numbered("first", "once"), hang_up=True)["uncertain"]
+    assert ask(idle, numbered("idle", "new"))["type"] == "ACK"
 
 
 def case_requests_wait_at_the_start(lab):
