@@ -177,7 +177,7 @@ def cas_across_a_snapshot(lab, meanwhile):
     lab.configure("group: {snapshot_every: 3}")
     found_on_machines(lab)
     lab.group_id()
-    command = f"exec '{lab.program}' submit --type kv.cas --json --timeout 100s --key <(cat key) --to {lab.at(1)}"
+    command = f"exec '{lab.program}' submit --type kv.cas --json --timeout 600s --key <(cat key) --to {lab.at(1)}"
     client = subprocess.Popen(["bash", "-c", command], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     lab.children.append(client)
     print("k none a", file=client.stdin, flush=True)

@@ -28,6 +28,7 @@ constexpr core::Duration kConnectInterval = core::Duration::ms(50);
 constexpr core::Duration kStatusTimeout = core::Duration::s(2);  // for a node's first answer
 constexpr core::Duration kShowProblemAfter = core::Duration::s(1);
 constexpr core::Duration kElectionTime = core::Duration::s(5);  // with default timers, and some to spare
+constexpr std::int64_t kLeaderlessShare = 6;  // a node that knows no leader gets only a sixth of the timeout
 constexpr int kPollMs = 500;
 constexpr const char* kStoreProbe = "store probe";  // the `request` of such a request
 
@@ -204,7 +205,8 @@ void Submitter::wait_for_input() {
   if (pending_.empty()) return;
   const core::Duration silence = net::machine_time() - session_.last_answer;
   if (silence > options_.timeout) return on_timeout();
-  if (silence > kElectionTime && session_.leaderless && looks_for_serving_node()) disconnect("knows no leader");
+  if (session_.leaderless && silence > options_.timeout / kLeaderlessShare && looks_for_serving_node())
+    disconnect("knows no leader");
 }
 
 void Submitter::read_answers() {
