@@ -5,6 +5,7 @@
 #include <iostream>
 #include <memory>
 
+#include "sim/scenario/program_leaders.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
@@ -25,6 +26,8 @@ void check_scenarios(const Rubric& rubric) {
   std::vector<sim::Scenario> scenarios;
   scenarios.reserve(rubric.items.size());
   for (const RubricItem& item : rubric.items) scenarios.push_back(item.scenario);
+  for (sim::Scenario& scenario : scenarios)  // a node in C++ brings its own pattern, which `true` does not
+    if (sim::may_be_compiled_node(rubric.program) && scenario.observe.leader.empty()) scenario.observe.leader = "leads";
   attach_programs(scenarios, "true");
 }
 
