@@ -143,10 +143,20 @@ void install_handlers() {
   std::set_terminate([] { is_in_call != 0 ? std::abort() : kOuter(); });
 }
 
+// The innermost frame of the node. In a deep recursion, that depends on where the stack has ended, and would differ
+// between two runs; so it is the recursive call with the lowest address.
+auto frame_to_show(std::span<void* const> frames) {
+  const auto recurs = [&](const void* frame) { return is_of_node(frame) && std::ranges::count(frames, frame) > 1; };
+  if (frames.empty() || !recurs(frames.back())) return std::ranges::find_if(frames, is_of_node);
+  return std::ranges::min_element(frames.subspan(1), {}, [&](const void* frame) {
+    return std::pair{!recurs(frame), frame};
+  });
+}
+
 // All frames but the first have the address after their call.
 std::string place_of_crash() {
   const std::span<void* const> frames = guarded.frames();
-  const auto frame = std::ranges::find_if(frames, is_of_node);
+  const auto frame = frame_to_show(frames);
   if (frame == frames.end()) return "";
   const Dl_info owner = owner_of(*frame);
   const std::string_view loaded = owner.dli_fname;  // the name of a copy goes on after that of the original
