@@ -43,7 +43,8 @@ Observer::Observer(const Scenario& scenario)
 
 std::vector<RuleAccount> Observer::accounts() const {
   std::vector<RuleAccount> rules;
-  const std::size_t claims = claimed_.empty() || !ambiguous_leader_.empty() ? 0 : leader_.matched_lines();
+  const bool may_miscount = !ambiguous_leader_.empty() || unknown_leader_ == "0";
+  const std::size_t claims = claimed_.empty() || may_miscount ? 0 : leader_.matched_lines();
   if (leader_.given() && leader_.has_group("epoch"))
     rules.push_back({"epoch_leader", claims});
   else if (leader_.given())

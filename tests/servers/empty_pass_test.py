@@ -56,6 +56,11 @@ class Numbers(Lab):
                                    "{number} 700{number0}": "n[12] and n[12]"}.items():
             self.assertRegex(self.replay(self.naming(arguments), code=1).details, leaders + " both lead")
 
+    def test_servers_that_count_from_zero_by_themselves_get_no_tick(self):
+        script = "[ $1 = 1 ] && echo leader 0 || echo leader 2; exec sleep 99"
+        output = self.call("run", self.naming("{number}", files={"s.sh": script}))
+        self.assertIn("not tested: two-leaders", output)
+
     def test_ids_decide_if_the_servers_get_both_numbers(self):
         output = self.call("run", self.naming("{number0} {number}"))
         self.assertIn("may mean {number0}", output)

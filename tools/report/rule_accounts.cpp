@@ -81,7 +81,7 @@ std::string untested_text(const sim::Judgement& judgement, const Style& style) {
               [&](const auto& rule) { return is_untested(rule) && !lacked_time(rule); }) +
          line("not tested", "these need a longer time without faults",
               [&](const auto& rule) { return is_untested(rule) && lacked_time(rule); }) +
-         line("barely tested", "exempt over 90% of the time; see --details",
+         line("barely tested", "exempt over 90% of the time that counts; see --details",
               [](const auto& rule) { return rule.status() == Status::barely_tested; });
 }
 
