@@ -48,7 +48,8 @@ void warn_of_timers(const DecodedFile& file, Problems& warnings) {
           "events are rejected while their causes are on the way");
 
   const Duration jitter = latency.shape == Latency::Shape::uniform ? latency.b - latency.a : Duration{};
-  const LowerBound silence{timing.heartbeat_interval + std::max(timing.heartbeat_interval, jitter),
+  const Duration lost = file.scenario.network.loss_ppm > 0 ? timing.heartbeat_interval : Duration{};
+  const LowerBound silence{timing.heartbeat_interval + std::max(lost, jitter),
                            "the silence when one heartbeat is lost or late"};
   if (timing.detector == core::DetectorKind::fixed)
     require("fixed_timeout", timing.fixed_timeout, silence, "running nodes are suspected");

@@ -64,6 +64,11 @@ TEST_CASE("nothing in a shipped scenario deserves a warning") {
       CHECK(warnings[0].message.find("`bully` and `liveness` may fail") != std::string::npos);
       continue;
     }
+    if (entry.path().stem() == "two-late-claimants") {  // they are late on purpose
+      REQUIRE(warnings.size() == 1);
+      CHECK(warnings[0].message.find("is shorter than a round trip") != std::string::npos);
+      continue;
+    }
     for (const sim::Problem& warning : warnings) FAIL_CHECK(describe(warning, entry.path().string()));
   }
 }
