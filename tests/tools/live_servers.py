@@ -147,7 +147,8 @@ time.sleep(1000)
 
     def mount_first(self, script):
         """In a namespace of the command's own. `overlay LOWER PLACE` mounts one."""
-        overlay = "overlay() { mkdir -p $1 $2 $2.u $2.w; mount -t overlay o -o lowerdir=$1,upperdir=$2.u,workdir=$2.w $2; }"
+        overlay = ("overlay() { mkdir -p $1 $2 $2.u $2.w; "
+                   "mount -t overlay o -o lowerdir=$1,upperdir=$2.u,workdir=$2.w $2; }")
         self.prefix = ["unshare", "--mount", *([] if NOBODY else ["--map-root-user"]), "sh", "-ec",
                        f'{overlay}; mkdir -p m; mount -t tmpfs t m; {script}; exec "$@"', "sh"]
 

@@ -74,6 +74,11 @@ class ChangedCopy {
   std::string path_;
 };
 
+[[noreturn]] void refuse_second_library(const std::string& node, const std::string& needed, const std::string& loaded) {
+  throw BadInput(node + " needs " + needed + ", but another node has loaded " + loaded +
+                 "; link the library statically, or test the two in separate commands");
+}
+
 // A process has only one library of each name, wherever an object would look for it.
 void require_same_libraries(const std::string& path, const std::string& image) {
   if (!has_library_path(image)) return;
@@ -84,9 +89,7 @@ void require_same_libraries(const std::string& path, const std::string& image) {
     if (arrow == std::string::npos || address == std::string::npos) continue;
     const std::string file = line.substr(0, address).substr(arrow + std::strlen(" => "));
     const std::string& first = loaded_libraries.try_emplace(line.substr(0, arrow), file).first->second;
-    if (first != file && bytes_of_file(first) != bytes_of_file(file))
-      throw BadInput(path + " needs " + file + ", but another node has loaded " + first +
-                     "; link the library statically, or test the two in separate commands");
+    if (first != file && bytes_of_file(first) != bytes_of_file(file)) refuse_second_library(path, file, first);
   }
 }
 
