@@ -1,6 +1,8 @@
 """Events that wait at a member which is cut off, or has just started."""
 import json
+import signal
 import socket
+import subprocess
 
 from lab import ALL, until
 from links import firewall, found_on_machines
@@ -65,6 +67,23 @@ def case_a_copy_that_was_long_in_the_network(lab):
     other_clients(lab, 1)
     assert ask(delayed, numbered("first", "once"), hang_up=True)["uncertain"]
     assert ask(idle, numbered("idle", "new"))["type"] == "ACK"
+
+
+def case_submit_with_an_old_position(lab):
+    """It was suspended meanwhile. Its line is rejected as uncertain, but has no other copy, so it is sent again."""
+    lab.configure("group: {snapshot_every: 50}")
+    lab.found(1)
+    client = subprocess.Popen([lab.program, "submit", "--to", lab.at(1)], text=True, stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE)
+    lab.children.append(client)
+    print("before", file=client.stdin, flush=True)
+    client.stdout.readline()
+    client.send_signal(signal.SIGSTOP)
+    other_clients(lab, 1)
+    print("after", file=client.stdin, flush=True)
+    client.send_signal(signal.SIGCONT)
+    client.communicate(timeout=60)
+    assert client.returncode == 0 and list(lab.events(1).values()).count("after") == 1
 
 
 def case_requests_wait_at_the_start(lab):

@@ -314,8 +314,8 @@ void Submitter::on_answer(const std::string& text) {
   const bool refused =
       type == "REJECT" && answer.value("event", Json()).is_null() && answer.value("final", Json()) != true;
   const bool closed = type == "ERROR" && answer.value("closed", Json()) == true;
-  // The group cannot tell whether it has ordered another copy, but this run has sent none.
-  const bool too_old = type == "REJECT" && answer.contains("uncertain") && !line.submitted;
+  // The group cannot tell whether it has ordered another copy, but there is none: no earlier run had this name.
+  const bool too_old = type == "REJECT" && answer.contains("uncertain") && !line.submitted && options_.client.empty();
   if (too_old) last_success_ = session_.last_answer;
   if (!refused && !closed && !too_old) return on_decision(answer, line);
   on_refusal(std::move(line), net::text_or_empty(answer, "reason"));
