@@ -32,7 +32,7 @@ struct Event {
 // A numbered event may name a position in the order, its `since`: no copy of the event was decided up to there. The
 // position travels in the field `rejects`, which members of all releases store and pass on unchanged.
 inline EventId encode_since(std::optional<Seq> since) {
-  return since ? EventId::made_in(0, *since + 1) : EventId{};
+  return since ? EventId::of(0, *since + 1) : EventId{};
 }
 inline std::optional<Seq> since_of(const Event& event) {
   if (event.id.internal() || event.rejects.number == 0) return std::nullopt;
