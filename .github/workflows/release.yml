@@ -12,7 +12,7 @@ jobs:
       options: --privileged --init --shm-size 2g  # the tests make namespaces and mounts
     steps:
       - run: apt-get update && apt-get upgrade -y && apt-get install -y --no-install-recommends ca-certificates git gh iproute2
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: {fetch-depth: 0, persist-credentials: false}
       - run: git config --global --add safe.directory '*'
       - run: tools/test --rest packages  # builds both into build/packages, and tests them

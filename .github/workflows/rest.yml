@@ -11,7 +11,7 @@ jobs:
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - id: list
         run: echo "parts=$(tests/rest --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
   part:
@@ -32,11 +32,11 @@ jobs:
       options: --privileged --init --shm-size 2g  # the tests make namespaces and mounts
     steps:
       - run: apt-get update && apt-get upgrade -y && apt-get install -y --no-install-recommends ca-certificates git iproute2 patch procps
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: {fetch-depth: 0, persist-credentials: false}
       - run: git config --global --add safe.directory '*'
       - if: matrix.packages
         run: apt-get install -y --no-install-recommends ${{ matrix.packages }}
       - if: matrix.part == 'record'  # some of its servers are from conda-forge
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
       - run: tools/test --rest ${{ matrix.part }}

@@ -22,7 +22,7 @@ runs:
         } | sha256sum)
         echo "hash=${hash%% *}" >>"$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/bellwether-ccache
         key: bellwether-${{ runner.arch }}-${{ steps.sources.outputs.hash }}
@@ -36,7 +36,7 @@ runs:
         CI: ""  # a warning of this machine's compiler is no error
       run: eval '"$GITHUB_ACTION_PATH/../../../tools/run"' "$ARGUMENTS"
     - if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}  # also if a run failed
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         path: ${{ runner.temp }}/bellwether-ccache
         key: ${{ steps.cache.outputs.cache-primary-key }}
