@@ -1,7 +1,8 @@
+# Makes a draft, since an immutable release takes no files once it is published.
 name: release
 on:
-  release:
-    types: [published]
+  push:
+    tags: ['v[0-9]*']
 permissions:
   contents: write
 jobs:
@@ -11,7 +12,8 @@ jobs:
       image: debian:12
       options: --privileged --init --shm-size 2g  # the tests make namespaces and mounts
     steps:
-      - run: apt-get update && apt-get upgrade -y && apt-get install -y --no-install-recommends ca-certificates git gh iproute2
+      - run: apt-get update && apt-get upgrade -y
+      - run: apt-get install -y --no-install-recommends ca-certificates git gh iproute2
       - uses: actions/checkout@v6
         with: {fetch-depth: 0, persist-credentials: false}
       - run: git config --global --add safe.directory '*'
@@ -20,7 +22,12 @@ jobs:
       - working-directory: build/packages
         env:
           GH_TOKEN: ${{ github.token }}
-          TAG: ${{ github.event.release.tag_name }}
+          GH_REPO: ${{ github.repository }}
+          TAG: ${{ github.ref_name }}
         run: |
           sha256sum bellwether* >SHA256SUMS
-          gh release upload "$TAG" ./* --clobber --repo "$GITHUB_REPOSITORY"
+          case $(gh release view "$TAG" --json isDraft --jq .isDraft) in
+            true) gh release upload "$TAG" ./* --clobber ;;
+            false) echo "::error::$TAG is already published, and only a draft takes files"; exit 1 ;;
+            *) gh release create "$TAG" ./* --draft --verify-tag --title "bellwether ${TAG#v}" --notes '' ;;
+          esac
