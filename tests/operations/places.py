@@ -4,13 +4,9 @@ import os
 import re
 import signal
 
-from lab import ALL, Load, is_sanitized, shell, text, until
+from lab import ALL, Load, is_sanitized, shell, until
 
 QUICK = "timing: {heartbeat_interval: 100ms, answer_timeout: 300ms}\n"
-
-
-def megabytes(process):
-    return int(re.search(r"RssAnon:\s*(\d+)", text(f"/proc/{process.pid}/status"))[1]) / 1000
 
 
 def replace(lab, members, old, new):
@@ -43,7 +39,7 @@ def case_replacements(lab):
     with Load(lab, 2, rate) as load:
         for new in range(4, 4 + int(os.environ.get("REPLACEMENTS", "20"))):
             replace(lab, members, members[1], new)
-            memory.append(megabytes(lab.nodes[1]))
+            memory.append(round(lab.memory_mb(1, "RssAnon"), 1))
     has_exactly(lab, members, load.acknowledged())
     print(f"  {len(load.acknowledged())} events; MB of n1 after each tenth replacement: {memory[9::10]}")
     shown = lab.call(f"status {lab.at(1)}")

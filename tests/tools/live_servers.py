@@ -13,8 +13,10 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
+from lab import until
 
 PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
 SHIPPED = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
@@ -86,12 +88,6 @@ class Live(unittest.TestCase):
     def printed(self, scenario, **options):
         self.verdict = self.live(scenario, "--store", "out", **options)
         return next((self.here / "out").rglob("run.log")).read_text()
-
-    def wait_until(self, holds):
-        deadline = time.monotonic() + 60
-        while not holds():
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.02)
 
     def test_nodes_have_their_names_and_addresses_for_an_ordinary_user(self):
         self.share_with_nobody()
@@ -189,12 +185,12 @@ time.sleep(1000)
             process = self.start({"nodes": 2, "duration": "100s", "server": "sh s.sh",
                                   "files": {"s.sh": f"setsid sleep {mark} & exec sleep {mark}"},
                                   "faults": [{"at": "90s", "power_off": "n1"}]})
-            self.wait_until(lambda: len(processes_with(mark)) == 4)
+            until(lambda: len(processes_with(mark)) == 4, 60)
             self.assertNotIn(self.here.name, pathlib.Path("/proc/self/mounts").read_text())
             process.send_signal(ending)
             process.communicate()
-            self.wait_until(lambda: not (processes_with(mark) or processes_with(self.here.name)
-                                         or loop_devices_in(self.here) or any(self.temporary.iterdir())))
+            until(lambda: not (processes_with(mark) or processes_with(self.here.name)
+                               or loop_devices_in(self.here) or any(self.temporary.iterdir())), 60)
 
     def test_a_power_loss_takes_what_was_not_synced_or_is_not_tested(self):
         script = "test -e a || { echo synced > a; sync a .; echo unsynced > b; }; echo done; exec sleep 1000"

@@ -9,15 +9,13 @@ takes each chunk of read(4096) for ONE message; messages of other statuses, or w
 Here all of these are failures. Only the standard library is used. Exit code: 0 all held, 1 something did not.
 """
 import asyncio
-import ctypes
 import json
-import os
 import pathlib
-import signal
 import socket
-import subprocess
 import sys
-import tempfile
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
+from lab import ALL, Lab, free_ports
 
 PATIENCE = 40  # seconds for anything at all
 STEP = 0.3  # seconds between the steps of an ambulance; the originals take 2
@@ -188,26 +186,14 @@ class Hospital(Client):
 
 
 class Group:
-    def __init__(self, program, folder):
-        self.program, self.folder, self.nodes = program, pathlib.Path(folder), []
-        self.ports = [free_port() for _ in range(3)]
-        self.beacon_port, self.registry_port = free_port(socket.SOCK_DGRAM), free_port()
-        (self.folder / "node.yaml").write_text(
-            "timing: {heartbeat_interval: 100ms, phi_acceptable_pause: 400ms, answer_timeout: 300ms}\n"
-            "interval: 200ms\n")
-        for i in range(3):
-            self.nodes.append(self.start(i))
-
-    def start(self, i):
-        words = [self.program, "node", "--config", self.folder / "node.yaml", "--host", "127.0.0.1",
-                 "--tcp-port", self.ports[i], "--data", self.folder / f"n{i + 1}", "--id", i + 1, "--expect", 3,
-                 "--discovery", "beacon", "--beacon-port", self.beacon_port, "--registry-port", self.registry_port,
-                 "--print"]
-        out = open(self.folder / f"n{i + 1}.out", "ab")
-        err = open(self.folder / f"n{i + 1}.err", "ab")
-        die_with_me = lambda: ctypes.CDLL(None).prctl(1, signal.SIGKILL)
-        return subprocess.Popen([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=out, stderr=err,
-                                preexec_fn=die_with_me)
+    def __init__(self, lab, ports):
+        self.lab = lab
+        self.ports = [lab.port(i) for i in ALL]
+        self.beacon_port, self.registry_port = next(ports), next(ports)
+        lab.configure("timing: {heartbeat_interval: 100ms, phi_acceptable_pause: 400ms, answer_timeout: 300ms}\n"
+                      "interval: 200ms\n")
+        lab.start(*ALL, seeds=[], flags=f"--expect 3 --print --discovery beacon --beacon-port {self.beacon_port} "
+                                        f"--registry-port {self.registry_port}")
 
     def at(self, i):
         return "127.0.0.1", self.ports[i]
@@ -215,7 +201,7 @@ class Group:
     async def completed(self, i, times):
         """Node i has delivered so many ends of crashes."""
         while True:
-            done = (self.folder / f"n{i + 1}.out").read_text().count('"dispatch.completed"')
+            done = self.lab.log(i + 1).count('"dispatch.completed"')
             demand(done <= times, f"{done} crashes are completed; reported: {times}")
             if done == times:
                 return
@@ -227,17 +213,6 @@ class Group:
         answer = json.loads(await reader.read(-1))
         writer.close()
         return answer
-
-    def stop(self):
-        for node in self.nodes:
-            node.kill()
-            node.wait()
-
-
-def free_port(kind=socket.SOCK_STREAM):
-    with socket.socket(socket.AF_INET, kind) as taken:
-        taken.bind(("127.0.0.1", 0))
-        return taken.getsockname()[1]
 
 
 async def check_finding(group):
@@ -290,7 +265,7 @@ async def workflow(group):
     # Again; when the ambulance is on its way its server dies, and with it the leader.
     await crash(car, 2)
     await ambulance.heard("dispatch_ambulance", 2)
-    group.nodes[2].kill()
+    group.lab.stop(3)
     await ambulance.heard("dispatch_ambulance", 3)  # where it has gone to
     await hospital.heard("ack_at_hospital", 2)
     await group.completed(0, 2)
@@ -306,16 +281,9 @@ async def workflow(group):
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
-    with tempfile.TemporaryDirectory() as folder:
-        group = Group(sys.argv[1], folder)
-        try:
-            asyncio.run(asyncio.wait_for(workflow(group), PATIENCE))
-        except (Failure, asyncio.TimeoutError) as failure:
-            for i in range(3):
-                print(f"n{i + 1}:", (group.folder / f"n{i + 1}.err").read_text()[-2000:], file=sys.stderr)
-            sys.exit(f"{type(failure).__name__}: {failure}")
-        finally:
-            group.stop()
+    ports = free_ports()
+    with Lab(sys.argv[1], ports=ports) as lab:
+        asyncio.run(asyncio.wait_for(workflow(Group(lab, ports)), PATIENCE))
 
 
 if __name__ == "__main__":

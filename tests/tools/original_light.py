@@ -9,36 +9,23 @@ higher, and shows what PHASE_UPDATE says, in the order of its numbers. It must f
 member, never be without an ANSWER for 5 s after COORDINATOR (it would lead then), and become green; also when the leader
 is killed. Exit code: 0 all held, 1 not.
 """
-import ctypes
 import json
 import pathlib
-import signal
 import socket
 import struct
-import subprocess
 import sys
-import tempfile
 import time
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
+from lab import PATIENCE, Lab, free_ports
+
 GROUP, FIRST_PORT = "239.255.255.250", 6000
-PATIENCE = 40
 
 
 def udp():
     made = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
     made.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, socket.inet_aton("127.0.0.1"))
     return made
-
-
-def free_ids(count):
-    """Ids whose ports, 6000 + id, are free; ascending."""
-    taken = [udp() for _ in range(4 * count)]
-    for one in taken:
-        one.bind(("127.0.0.1", 0))
-    ports = sorted(one.getsockname()[1] for one in taken)
-    for one in taken:
-        one.close()
-    return [port - FIRST_PORT for port in ports if port > FIRST_PORT][:count]
 
 
 class Light:
@@ -110,47 +97,31 @@ def work_until(light, holds, what):
         light.work()
 
 
-def start(program, folder, id, multicast_port):
-    config = folder / f"{id}.yaml"
-    config.write_text("timing: {heartbeat_interval: 100ms, phi_acceptable_pause: 400ms, answer_timeout: 300ms}\n"
-                      "interval: 200ms\n"
-                      "lights: {intersections: 1, green: 300ms, yellow: 200ms, all_red: 100ms}\n")
-    with socket.socket() as taken:
-        taken.bind(("127.0.0.1", 0))
-        port = taken.getsockname()[1]
-    words = [program, "node", "--config", config, "--host", "127.0.0.1", "--tcp-port", port, "--udp-port",
-             FIRST_PORT + id, "--id", id, "--data", folder / str(id), "--expect", 3, "--discovery", "multicast",
-             "--multicast-port", multicast_port, "--original-lights"]
-    die_with_me = lambda: ctypes.CDLL(None).prctl(1, signal.SIGKILL)
-    return subprocess.Popen([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
-                            stderr=open(folder / f"{id}.err", "ab"), preexec_fn=die_with_me)
-
-
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
-    low, *members = free_ids(4)
-    multicast_port = FIRST_PORT + free_ids(1)[0]
-    with tempfile.TemporaryDirectory() as folder:
-        nodes = [start(sys.argv[1], pathlib.Path(folder), id, multicast_port) for id in members]
-        try:
-            light = Light(low, multicast_port)
-            for leader in reversed(members[1:]):
-                work_until(light, lambda: light.leader == leader, "the group's leader is followed")
-                light.leaders, before = set(), light.shown.count("GREEN")
-                for id, address in light.peers.items():
-                    light.say(address, "ELECTION")  # whoever answers, the leader stays
-                work_until(light, lambda: light.shown.count("GREEN") >= before + 3, "it becomes green")
-                if light.leaders - {leader}:
-                    sys.exit(f"follows {light.leaders}, but {leader} leads")
-                if not {"YELLOW", "RED"} <= set(light.shown):
-                    sys.exit(f"never yellow or red: {light.shown}")
-                nodes[-1].kill()
-                nodes.pop().wait()
-        finally:
-            for node in nodes:
-                node.kill()
-                node.wait()
+    ports = free_ports()
+    low, *members = sorted(next(ports) - FIRST_PORT for _ in range(4))
+    multicast_port = next(ports)
+    with Lab(sys.argv[1], ports=ports) as lab:
+        lab.configure("timing: {heartbeat_interval: 100ms, phi_acceptable_pause: 400ms, answer_timeout: 300ms}\n"
+                      "interval: 200ms\n"
+                      "lights: {intersections: 1, green: 300ms, yellow: 200ms, all_red: 100ms}\n")
+        for id in members:
+            lab.start(id, seeds=[], flags=f"--udp-port {FIRST_PORT + id} --expect 3 --original-lights "
+                                          f"--discovery multicast --multicast-port {multicast_port}")
+        light = Light(low, multicast_port)
+        for leader in reversed(members[1:]):
+            work_until(light, lambda: light.leader == leader, "the group's leader is followed")
+            light.leaders, before = set(), light.shown.count("GREEN")
+            for id, address in light.peers.items():
+                light.say(address, "ELECTION")  # whoever answers, the leader stays
+            work_until(light, lambda: light.shown.count("GREEN") >= before + 3, "it becomes green")
+            if light.leaders - {leader}:
+                sys.exit(f"follows {light.leaders}, but {leader} leads")
+            if not {"YELLOW", "RED"} <= set(light.shown):
+                sys.exit(f"never yellow or red: {light.shown}")
+            lab.stop(leader)
 
 
 if __name__ == "__main__":

@@ -27,47 +27,46 @@ import tempfile
 import threading
 import time
 
-from real_nodes import Wrong, die_with_parent
-from strangers import BEACONS, MAX, REGISTRY, Member, connect, costly_lines, line, message, require, send_datagram, wait_for
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
+from lab import ALL, Lab, connect, line, require, shell, text, until
+from strangers import BEACONS, BY_BEACONS, MAX, REGISTRY, costly_lines, message, send_datagram
 
 # Seconds, with the default timing: the detector's bound (2.15 for regular heartbeats, at most a quarter more after late ones,
 # as on a busy machine), the interval by which trust in a leader lasts longer, and one retransmit.
 LONGEST_STALL = 2.15 * 1.25 + 0.5 + 0.2
 FAULT_SECONDS = 5  # longer than that
+SURVIVOR = 2
 
 
-def shell(command):
-    subprocess.run(command, shell=True, check=True)
-
-
-def kill(node):
-    node.kill()
+def kill(lab, node):
+    lab.stop(node)
     time.sleep(FAULT_SECONDS)
-    node.start()
+    lab.start(node, seeds=[])
 
 
-def pause(node):
-    node.process.send_signal(signal.SIGSTOP)
+def pause(lab, node):
+    lab.nodes[node].send_signal(signal.SIGSTOP)
     time.sleep(FAULT_SECONDS)
-    node.process.send_signal(signal.SIGCONT)
+    lab.nodes[node].send_signal(signal.SIGCONT)
 
 
-def cut(node):
+def cut(lab, node):
     """It gets nothing, and its heartbeats are lost."""
-    shell(f"ip rule add pref 1 dport {node.port} blackhole && ip rule add pref 2 sport {node.port} blackhole")
+    shell(f"ip rule add pref 1 dport {lab.port(node)} blackhole")
+    shell(f"ip rule add pref 2 sport {lab.port(node)} blackhole")
     time.sleep(FAULT_SECONDS)
     shell("ip rule del pref 1 && ip rule del pref 2")
 
 
-def full_disk(node):
+def full_disk(lab, node):
     """A node stops when it cannot write."""
     with contextlib.suppress(OSError):
-        (node.folder / "filler").write_bytes(bytes(shutil.disk_usage(node.folder).total))
+        pathlib.Path(f"n{node}/filler").write_bytes(bytes(shutil.disk_usage(f"n{node}").total))
     time.sleep(FAULT_SECONDS)
-    (node.folder / "filler").unlink()
+    pathlib.Path(f"n{node}/filler").unlink()
     with contextlib.suppress(subprocess.TimeoutExpired):
-        require(node.process.wait(1) == 1, f"{node.name} has crashed on a full disk")
-        node.start()
+        require(lab.nodes[node].wait(1) == 1, f"n{node} has crashed on a full disk")
+        lab.start(node, seeds=[])
 
 
 class Stalls:
@@ -91,21 +90,20 @@ class Stalls:
 
 
 class Soak:
-    def __init__(self, options, folder):
-        self.options, self.folder = options, folder
-        (folder / "node.yaml").write_text("group: {snapshot_every: 1000}\nhistory: 2\n")
-        subprocess.run([options.program, "keygen", "-o", folder / "key"], check=True, capture_output=True)
-        flags = ["--config", folder / "node.yaml", "--key", folder / "key"]
-        self.nodes = [Member(options.program, folder, i, flags) for i in (1, 2, 3)]
-        self.survivor = self.nodes[1]
-        self.acknowledged, self.stalls, self.samples = {}, Stalls(self.nodes), []
+    def __init__(self, options, lab):
+        self.options, self.lab = options, lab
+        lab.configure("group: {snapshot_every: 1000}\nhistory: 2\n")
+        lab.call("keygen -o key").check_returncode()
+        lab.flags += [*BY_BEACONS, "--key", "key"]
+        self.acknowledged, self.stalls, self.samples = {}, Stalls(ALL), []
         self.ending = threading.Event()
 
     def submit(self, node):
-        names = (f"{node.name}-{number:0100}" for number in itertools.count())
+        names = (f"n{node}-{number:0100}" for number in itertools.count())
         while not self.ending.wait(0.05):
             self.stalls.on_submit(node)
-            with contextlib.suppress(OSError, ValueError), connect(node.port, 2) as connection, connection.makefile("rb") as answers:
+            with (contextlib.suppress(OSError, ValueError), connect(self.lab.port(node), 2) as connection,
+                  connection.makefile("rb") as answers):
                 while not self.ending.wait(0.05):
                     batch = [{"type": "SUBMIT_EVENT", "request": name, "event": {"payload": name}} for name in itertools.islice(names, 5)]
                     self.stalls.on_submit(node)
@@ -120,62 +118,64 @@ class Soak:
     def make_noise(self):
         chance, costly, idle = random.Random(self.options.seed), list(costly_lines()), []
         while not self.ending.wait(0.05):
-            node = chance.choice(self.nodes)
+            node = chance.choice(ALL)
             data = chance.choice([b"", b"{", b"\x16\3\1", b"GET /", b"GET /tail HTTP/1.1\r\n\r\n", line(message("CLAIM", "n3", epoch=MAX))])
             data += chance.randbytes(chance.randrange(200))
             with contextlib.suppress(OSError):
-                send_datagram(chance.choice([BEACONS, ("127.0.0.1", node.port)]), data)
-                idle = [*idle[-20:], connect(chance.choice([node.port, node.http, REGISTRY]), 0.2)]
+                send_datagram(chance.choice([BEACONS, ("127.0.0.1", self.lab.port(node))]), data)
+                idle = [*idle[-20:], connect(chance.choice([self.lab.port(node), self.lab.http(node), REGISTRY]), 0.2)]
                 idle[-1].sendall(line(chance.choice(costly)) if chance.random() < 0.02 else data)
 
     def settle(self):
-        wait_for("all follow n3", lambda: all(node.status().get("leader") == "n3" and node.submit() == "ACK" for node in self.nodes), 60)
+        until(lambda: self.lab.leader() == "n3" and all(self.lab.answer_type(node) == "ACK" for node in ALL), 60,
+              "all follow n3")
 
     def sample(self):
-        node, log = self.survivor, self.survivor.status()["log"]
-        self.samples.append({"MB of memory": node.memory_mb(), "descriptors": node.descriptors(),
-                             "log entries": log["last"] - log["first"], "MB on disk": shutil.disk_usage(node.folder).used / 2**20})
+        log = self.lab.running_status(SURVIVOR)["log"]
+        self.samples.append({"MB of memory": self.lab.memory_mb(SURVIVOR),
+                             "descriptors": self.lab.descriptors(SURVIVOR), "log entries": log["last"] - log["first"],
+                             "MB on disk": shutil.disk_usage(f"n{SURVIVOR}").used / 2**20})
 
     def strike(self):
         chance, begun = random.Random(self.options.seed), time.monotonic()
         while True:
             for fault in chance.sample([kill, pause, cut, full_disk], 4):
-                node = chance.choice([one for one in self.nodes if one is not self.survivor or fault in (pause, cut)])
+                node = chance.choice([one for one in ALL if one != SURVIVOR or fault in (pause, cut)])
                 before = len(self.stalls.seconds)
-                fault(node)
+                fault(self.lab, node)
                 self.settle()
                 self.sample()
-                print(f"{time.monotonic() - begun:5.0f} s: {fault.__name__} {node.name}, stall {max(self.stalls.seconds[before:], default=0):.2f} s; "
+                print(f"{time.monotonic() - begun:5.0f} s: {fault.__name__} n{node}, stall {max(self.stalls.seconds[before:], default=0):.2f} s; "
                       + ", ".join(f"{value:.0f} {name}" for name, value in self.samples[-1].items()), flush=True)
                 if time.monotonic() - begun > self.options.seconds:
                     return
 
     def run(self):
         shell("ip rule add pref 100 lookup local && ip rule del pref 0")  # so that cuts come first
-        for node in self.nodes:
-            node.folder.mkdir()
-            subprocess.run(["mount", "-t", "tmpfs", "-o", "size=64m", "disk", node.folder], check=True)
-            node.start()
+        for node in ALL:
+            shell(f"mkdir n{node} && mount -t tmpfs -o size=64m disk n{node}")
+        self.lab.start(*ALL, seeds=[])
         self.settle()
-        with open(self.folder / "events", "wb") as events, open(self.folder / "tail.log", "wb") as log:
-            subprocess.Popen([self.options.program, "tail", "--to", "127.0.0.1:7001", "--from", "1", "--cursor", self.folder / "cursor"],
-                             stdout=events, stderr=log, preexec_fn=die_with_parent)
-        threads = [threading.Thread(target=self.submit, args=[node]) for node in self.nodes] + [threading.Thread(target=self.make_noise)]
+        with open("events", "wb") as events:
+            self.lab.spawn([self.lab.program, "tail", "--to", self.lab.at(1), "--from", "1", "--cursor", "cursor"],
+                           "tail.log", stdout=events)
+        threads = [threading.Thread(target=self.submit, args=[node]) for node in ALL]
+        threads.append(threading.Thread(target=self.make_noise))
         for thread in threads:
             thread.start()
-        wait_for("the load has begun", lambda: self.stalls.seconds)
-        wait_for("`tail` has begun", lambda: (self.folder / "events").stat().st_size)  # without a first answer, it gives up
+        until(lambda: self.stalls.seconds, what="the load has begun")
+        until(lambda: os.path.getsize("events"), what="`tail` has begun")  # without a first answer, it gives up
         self.strike()
         self.ending.set()
         self.stalls.on_ack()  # a stall that has not ended counts, too
         for thread in threads:
             thread.join()
-        last = self.nodes[2].status()["commit"]
-        wait_for("`tail` has all events", lambda: int((self.folder / "cursor").read_text()) > last)
+        last = self.lab.running_status(3)["commit"]
+        until(lambda: int(text("cursor")) > last, what="`tail` has all events")
 
     def judge(self):
         places = {}
-        with open(self.folder / "events", "rb") as events:
+        with open("events", "rb") as events:
             for seq, event in enumerate(map(json.loads, events), 1):
                 require(event["seq"] == seq, f"`tail` has a gap at {seq}")
                 require(event["payload"] not in self.acknowledged or places.setdefault(event["payload"], seq) == seq, f"{event} is there twice")
@@ -183,7 +183,7 @@ class Soak:
             require(name in places and seq in (None, places[name]), f"{name}, acknowledged at {seq}, is at {places.get(name)}")
         stall = max(self.stalls.seconds)
         print(f"{len(self.samples)} faults, {len(self.acknowledged)} events acknowledged, none lost; longest stall {stall:.2f} s "
-              f"({self.stalls.longest_gap:.2f} s between two acknowledgements); n2 has written {self.survivor.log.stat().st_size // 1000} kB to stderr")
+              f"({self.stalls.longest_gap:.2f} s between two acknowledgements); n2 has written {os.path.getsize('n2.log') // 1000} kB to stderr")
         if self.options.seconds >= 300:
             self.judge_growth()
         require(stall <= LONGEST_STALL, f"nothing was acknowledged for {stall:.2f} s")
@@ -199,9 +199,7 @@ class Soak:
 
     def stop(self):
         self.ending.set()
-        for node in self.nodes:
-            node.kill()
-            subprocess.run(["umount", node.folder])
+        subprocess.run(["umount", "--lazy", *(f"n{node}" for node in ALL)])
 
 
 def main():
@@ -209,15 +207,14 @@ def main():
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--seconds", type=float, default=600)
     parser.add_argument("--seed", type=int, default=1)
-    soak = Soak(parser.parse_args(), pathlib.Path(tempfile.mkdtemp(prefix="bellwether_soak")))
-    try:
-        soak.run()
-        soak.judge()
-    except Wrong as wrong:
-        sys.exit(f"WRONG: {wrong}; see {soak.folder}")
-    finally:
-        soak.stop()
-    shutil.rmtree(soak.folder)
+    options = parser.parse_args()
+    with Lab(options.program, folder=tempfile.mkdtemp(prefix="bellwether_soak")) as lab:
+        soak = Soak(options, lab)
+        try:
+            soak.run()
+            soak.judge()
+        finally:
+            soak.stop()
 
 
 if __name__ == "__main__":

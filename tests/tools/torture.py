@@ -24,103 +24,75 @@ import sys
 import tempfile
 import time
 
-from real_nodes import CONFIG, MEMBERS, Node, Wrong, free_ports
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
+from lab import ALL, PATIENCE, QUICK_TIMING, Batch, Lab, Wrong, free_ports, until
 
 LIFE = 25  # cycles of a group until it is replaced
-PATIENCE = 40  # seconds after which a group that does not recover counts as stuck
 STORE = ["store.db", "store.db-wal", "store.db-marks", "group.json", "group.json.copy", "peers.seen"]
 
 
 class Group:
-    def __init__(self, program, folder, ports, chance):
-        self.folder, self.chance = folder, chance
-        folder.mkdir(parents=True)
+    def __init__(self, lab, chance):
+        self.lab, self.chance = lab, chance
         self.snapshots = chance.choice([0, 40])
-        (folder / "node.yaml").write_text(CONFIG.format(snapshots=self.snapshots))
-        seeds = ",".join(f"127.0.0.1:{port}" for port in ports)
-        self.nodes = [Node(program, folder, f"n{i + 1}", port, seeds) for i, port in enumerate(ports)]
         self.order, self.acknowledged = {}, {}  # events by number; numbers by event
         self.submitted = 0
-        self.actions = open(folder / "actions.log", "w", buffering=1)
-        for node in self.nodes:
-            node.start()
+        lab.configure(QUICK_TIMING + f"group: {{snapshot_every: {self.snapshots}}}")
+        lab.flags += ["--expect", "3"]
+        lab.start_printing(*ALL)
 
     def note(self, text):
-        self.actions.write(f"{time.time():.3f} {text}\n")
+        with open("actions.log", "a") as actions:
+            actions.write(f"{time.time():.3f} {text}\n")
 
-    def stop(self):
-        for node in self.nodes:
-            node.kill()
-        for node in self.nodes:
-            node.process.wait()
-        self.actions.close()
-
-    def on_answers(self, answers):
-        for answer in answers or []:
-            if answer["type"] == "ACK":
-                self.acknowledged[answer["request"]] = answer["seq"]  # null: a snapshot has covered it
+    def submit(self, node, count):
+        names = [f"e{self.submitted + i}" for i in range(count)]
+        self.submitted += count
+        return Batch(self.lab, node, names)
 
     def cycle(self):
-        count, load = self.chance.randint(1, 12), []
-        for node in self.nodes:
-            if node.connect():
-                load.append(node)
-                names = [f"e{self.submitted + i}" for i in range(count)]
-                self.submitted += count
-                node.send([{"type": "SUBMIT_EVENT", "request": name, "event": {"payload": name}} for name in names])
+        count = self.chance.randint(1, 12)
+        load = {node: self.submit(node, count) for node in ALL}
         end = time.monotonic() + self.chance.choice([0, 0.002, 0.01, 0.05])
-        for node in load:
-            self.on_answers(node.answers(end - time.monotonic()))
+        for batch in load.values():
+            batch.receive(end - time.monotonic())
         self.copy_one()
-        victims = self.chance.sample(self.nodes, self.chance.choice([1, 1, 2, MEMBERS]))
-        self.note(f"kill {' '.join(node.name for node in victims)}")
-        for node in victims:
-            node.kill()
-        for node in victims:
-            node.process.wait()
-        for node in load:
-            self.read_answers(node, node in victims)
+        victims = self.chance.sample(ALL, self.chance.choice([1, 1, 2, len(ALL)]))
+        self.note("kill " + " ".join(f"n{node}" for node in victims))
+        self.lab.stop(*victims)
+        for node, batch in load.items():  # a live one can take long: what it answers later does not count
+            self.acknowledged |= batch.finish(1 if node in victims else 0)
         self.damage(self.chance.choice(victims))
         for node in victims:
             self.restart(node)
         if self.chance.random() < 0.2:  # once more, while it starts
             time.sleep(self.chance.uniform(0, 0.06))
-            self.note(f"kill {victims[0].name} during its start")
-            victims[0].stop()
+            self.note(f"kill n{victims[0]} during its start")
+            self.lab.stop(victims[0])
             self.restart(victims[0])
         self.wait_until_healthy()
 
     def restart(self, node):
         self.judge(node)  # the new process may not print again what a snapshot covers
-        node.start()
-
-    def read_answers(self, node, dead):
-        """To the end, if the node is dead. A live one can take long: what it answers later does not count."""
-        while (answers := node.answers(1 if dead else 0.001)) is not None:
-            self.on_answers(answers)
-            if not answers:
-                break
-        node.line.close()
+        self.lab.start_printing(node)
 
     def copy_one(self):
         """Keeps a copy of a node's folder, taken while it runs."""
-        node = self.chance.choice(self.nodes)
-        if node.old is not None or self.chance.random() < 0.6:
+        node = self.chance.choice(ALL)
+        if os.path.exists(f"n{node}.old") or self.chance.random() < 0.6:
             return
-        node.old = self.folder / f"{node.name}.old"
         try:
-            shutil.copytree(node.folder, node.old)
+            shutil.copytree(f"n{node}", f"n{node}.old")
         except shutil.Error:  # a file has vanished meanwhile: no good copy
-            shutil.rmtree(node.old)
-            node.old = None
+            shutil.rmtree(f"n{node}.old")
 
     def damage(self, node):
         """The others have everything that was acknowledged."""
         name = self.chance.choice(STORE)
-        file = node.folder / name
+        file = pathlib.Path(f"n{node}", name)
         size = file.stat().st_size if file.exists() else 0
         kind = self.chance.choice(["none", "flip", "cut", "missing", "old"])
-        if kind == "old" and node.old is not None:
+        if kind == "old" and os.path.exists(f"n{node}.old"):
             self.bring_back(node)
         elif size > 0 and kind in ("flip", "cut"):
             at = self.chance.randrange(size)
@@ -134,62 +106,56 @@ class Group:
                     byte = opened.read(1)[0] ^ 1 << self.chance.randrange(8)
                     opened.seek(at)
                     opened.write(bytes([byte]))
-            self.note(f"{kind} {node.name}/{name} at {at} of {size}")
+            self.note(f"{kind} n{node}/{name} at {at} of {size}")
         elif size > 0 and kind == "missing":
             file.unlink()
-            self.note(f"remove {node.name}/{name}")
+            self.note(f"remove n{node}/{name}")
 
     def bring_back(self, node):
         over = self.chance.random() < 0.5
-        self.note(f"an old copy of {node.name} {'over its files' if over else 'in place of them'}")
+        self.note(f"an old copy of n{node} {'over its files' if over else 'in place of them'}")
         if not over:
-            shutil.rmtree(node.folder)
+            shutil.rmtree(f"n{node}")
         copy = self.chance.choice([shutil.copyfile, shutil.copy2])  # without and with times and attributes
-        shutil.copytree(node.old, node.folder, copy_function=copy, dirs_exist_ok=True)
-        shutil.rmtree(node.old)
-        node.old = None
+        shutil.copytree(f"n{node}.old", f"n{node}", copy_function=copy, dirs_exist_ok=True)
+        shutil.rmtree(f"n{node}.old")
         self.restart(node)
-        while node.process.poll() is None and not node.connect():
-            time.sleep(0.01)
-        node.stop()
-        if node.process.returncode == 2 and "empty its folder" in node.last_words()[0]:  # the operator does as it advises
-            shutil.rmtree(node.folder)
+        process = self.lab.nodes[node]
+        until(lambda: process.poll() is not None or self.lab.status(node), what=f"n{node} answers or ends")
+        self.lab.stop(node)
+        if process.returncode == 2 and "empty its folder" in self.lab.last_words(node):
+            shutil.rmtree(f"n{node}")  # the operator does as it advises
         elif not over:
-            raise Wrong(f"{node.name} does not refuse a copy of its folder: {node.last_words()}")
+            raise Wrong(f"n{node} does not refuse a copy of its folder: {self.lab.last_words(node)}")
 
     def wait_until_healthy(self):
         """All nodes take part and have delivered all that was acknowledged. An answer to an event rests on the disk of its
         node, the status does not: without it, a node could be killed that has yet to write that it is well again."""
         end = time.monotonic() + PATIENCE
-        for node in self.nodes:
+        for node in ALL:
             while missing := self.missing(node) or self.unanswered(node):
                 if time.monotonic() > end:
                     raise Wrong(f"{missing}, {PATIENCE} s after the last start")
                 time.sleep(0.02)
 
     def unanswered(self, node):
-        if not node.connect():
-            return f"{node.name} accepts no clients"
-        name = f"e{self.submitted}"
-        self.submitted += 1
-        node.send([{"type": "SUBMIT_EVENT", "request": name, "event": {"payload": name}}])
-        self.on_answers(node.answers(5))
-        node.line.close()
-        return "" if name in self.acknowledged else f"{node.name} does not acknowledge {name}"
+        acknowledged = self.submit(node, 1).finish(5)
+        self.acknowledged |= acknowledged
+        return "" if acknowledged else f"n{node} does not acknowledge an event"
 
     def judge(self, node):
         """No two nodes, and no two starts of one, have different events at one place."""
-        for seq, event in node.read_events():
+        for seq, event in self.lab.printed[node].read():
             if self.order.setdefault(seq, event) != event:
-                raise Wrong(f"{node.name} has {event!r} at {seq}, where {self.order[seq]!r} was")
+                raise Wrong(f"n{node} has {event!r} at {seq}, where {self.order[seq]!r} was")
 
     def missing(self, node):
         """What this node does not have yet. It may be about to print what it has."""
-        state = node.status()
-        for one in self.nodes:  # a snapshot may spare this one what others print
+        state = self.lab.running_status(node)
+        for one in ALL:  # a snapshot may spare this one what others print
             self.judge(one)
         if state.get("role") not in ("leader", "follower") or state["leader"] is None:
-            return f"{node.name} does not take part: {state}"
+            return f"n{node} does not take part: {state}"
         places = {event: seq for seq, event in self.order.items()}
         for event, seq in self.acknowledged.items():
             place = places.get(event)
@@ -198,9 +164,9 @@ class Group:
             if seq is not None and place != seq:
                 raise Wrong(f"{event}, acknowledged at {seq}, is at {place}")
             if place is not None and place > state["delivered"]:
-                return f"{node.name} lacks {event}, acknowledged at {seq}"
-            if place is not None and place not in node.events and not self.snapshots:
-                return f"{node.name} has not delivered {event}, acknowledged at {seq}"
+                return f"n{node} lacks {event}, acknowledged at {seq}"
+            if place is not None and place not in self.lab.printed[node].events and not self.snapshots:
+                return f"n{node} has not delivered {event}, acknowledged at {seq}"
         return ""
 
 
@@ -209,20 +175,18 @@ def torment(options, number, folder, results, ending):
     chance, life = random.Random(f"{options.seed} {number}"), 0
     while not ending.is_set():
         life += 1
-        place, group, before = folder / f"group{number}.{life}", None, 0
+        place, before = folder / f"group{number}.{life}", 0
         try:
-            group = Group(options.program, place, free_ports(MEMBERS, number, options.groups), chance)
-            group.wait_until_healthy()
-            for _ in range(LIFE):
-                if ending.is_set():
-                    break
-                group.cycle()
-                results.put((len(group.acknowledged) - before, None))
-                before = len(group.acknowledged)
-            group.stop()
-            shutil.rmtree(place)
+            with Lab(options.program, ports=free_ports(number, options.groups), folder=place) as lab:
+                group = Group(lab, chance)
+                group.wait_until_healthy()
+                for _ in range(LIFE):
+                    if ending.is_set():
+                        break
+                    group.cycle()
+                    results.put((len(group.acknowledged) - before, None))
+                    before = len(group.acknowledged)
         except Wrong as wrong:
-            group.stop()
             results.put((0, f"{wrong}; see {place}"))
     results.put(None)
 
