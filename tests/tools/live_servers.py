@@ -80,7 +80,7 @@ class Live(unittest.TestCase):
     def live(self, scenario, *flags, code=0, **options):
         process = self.start(scenario, *flags, **options)
         output = process.communicate()[0]
-        if "privileged" in output:
+        if process.returncode == 2 and "privileged" in output:
             self.skipTest(output)
         self.assertEqual(process.returncode, code, output)
         return output
@@ -220,4 +220,4 @@ time.sleep(1000)
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(verbosity=2)  # names what is skipped, for tests/runner/summary
