@@ -70,10 +70,13 @@ suite(programs_sample programs 100 ${with_ptrace} $<TARGET_FILE:tools_tests> --f
   "[programs][#virtual_process_test],[programs][#program_calls_test],[programs][#program_actor_test]")
 suite(servers_sample programs 100 ${tests}/servers/run ${program}
   -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test
-  -k test_sample_of)
+  -k node_timing_test -k test_sample_of)
 
 # Real nodes.
-suite(live quick 12 REAL_TIME PORTS ${program} live scenarios/live/leader-crash.yaml)
+# Deadlines, counts and the final leader are judged where the same file is simulated.
+set(untimed "settle: 3s, tolerated: [bully, liveness, progress, stability], delivered: all")
+suite(live quick 12 REAL_TIME PORTS ${program} live scenarios/live/leader-crash.yaml
+  --set "expect={${untimed}, at_least: {ack: 150, crash: 1, restart: 1}}")
 suite(live_faults nodes 10 REAL_TIME PORTS ${python} ${tests}/tools/live_faults.py ${program})
 suite(live_servers nodes 10 REAL_TIME ${with_ptrace} ${python} ${tests}/tools/live_servers.py ${program})
 suite(live_groups nodes 120 REAL_TIME PORTS $<TARGET_FILE:tools_tests> [live])
