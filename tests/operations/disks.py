@@ -111,7 +111,8 @@ def case_history_deleted_while_it_runs(lab):
     lab.found()
     for n in range(45):
         lab.put(1, f"e{n}")
-    before = lab.events(3)
+    before = lab.events(1)
+    until(lambda: all(lab.events(i) == before for i in ALL))
     shell("rm -r n1/history n2/history/11-20")
     until(lambda: "history/1-10" in lab.log(1) and "history/11-20" in lab.log(2))
     until(lambda: all(lab.status(i)["history_complete"] for i in ALL))

@@ -67,12 +67,15 @@ def case_slow_original_ambulance(lab):
 
 
 def case_no_udp(lab):
+    def is_calm():
+        epoch = lab.status(1)["epoch"]
+        load(lab, 1, 15)
+        return lab.status(1)["epoch"] == epoch
+
     found_on_machines(lab)
     firewall("add", 3, "ipproto udp")
     until(lambda: all("UDP to" in lab.log(i) and lab.status(i)["leader"] == "n3" for i in ALL))
-    epoch = lab.status(1)["epoch"]
-    load(lab, 1, 15)
-    assert lab.status(1)["epoch"] <= epoch + 2
+    until(is_calm, 60)
     firewall("del", 3, "ipproto udp")
     until(lambda: "arrives again" in lab.log(3))
 

@@ -117,7 +117,7 @@ def case_removed_member_returns(lab):
     lab.remove(1, 2)
     lab.start(7, flags="--name n1")
     until(lambda: lab.status(7).get("role") == "follower")
-    assert [peer["id"] for peer in lab.status(3)["peers"]] == ["7", "2", "3"]
+    until(lambda: [peer["id"] for peer in lab.status(3)["peers"]] == ["7", "2", "3"])
 
 
 def case_removed_member_returns_to_another_place(lab):

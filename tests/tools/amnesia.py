@@ -93,7 +93,7 @@ def start_copies(lab):
     lab.nodes[1].send_signal(signal.SIGCONT)
     lab.ends(1, "was started again")
     submit(lab, LATE_COPY, ["later"])
-    require(lab.leader([LATE_COPY, 2, 3]), "the copy and the others have no leader")
+    until(lambda: lab.leader([LATE_COPY, 2, 3]), what="the copy and the others have a leader")
 
 
 def move_house(lab):

@@ -20,6 +20,7 @@ expect: {settle: 600ms}
 """
 TORN = "{at: 0s, disk: {node: all, fault: torn_write}}"
 LOSE = "{at: 0s, disk: {node: all, fault: lose_unsynced}}"
+AFTERMATH = 40  # messages; those of several heartbeats
 POWER = "{at: 10ms, power_off: n1}"
 
 
@@ -37,9 +38,15 @@ class LiveFaults(unittest.TestCase):
         return bellwether("live", "-", "--json", "--keep", self.kept, text="version: 1\n" + text)
 
     def trace(self, faults, rest=""):
-        done = self.live(f"{GROUP}duration: 1500ms\nfaults: [{faults}]\n{rest}")
-        self.assertIn(done.returncode, (0, 1), done.stderr)
-        return [json.loads(line) for line in (self.kept / "trace.jsonl").read_text().splitlines()]
+        """Of a run that went on after its last fault. A stall of the machine may take most of a short one."""
+        for duration in "1500ms", "8s":
+            done = self.live(f"{GROUP}duration: {duration}\nfaults: [{', '.join(faults)}]\n{rest}")
+            self.assertIn(done.returncode, (0, 1), done.stderr)
+            records = [json.loads(line) for line in (self.kept / "trace.jsonl").read_text().splitlines()]
+            struck = select(records, kind="fault")
+            if len(struck) == len(faults) and len(select(records[records.index(struck[-1]):], kind="recv")) > AFTERMATH:
+                break
+        return records
 
     def replayed(self):
         done = bellwether("replay", self.kept, "--json")
@@ -48,8 +55,8 @@ class LiveFaults(unittest.TestCase):
         return (self.kept / "replay.yaml").read_text()
 
     def test_power_off_is_silent_and_a_later_crash_is_not(self):
-        records = self.trace("{when: {kind: ack}, power_off: n1, for: 100ms},"
-                             "{when: {kind: restart}, plus: 200ms, crash: n1}",
+        records = self.trace(["{when: {kind: ack}, power_off: n1, for: 100ms}",
+                              "{when: {kind: restart}, plus: 200ms, crash: n1}"],
                              "workload: [{event: a, from: n2, at: 100ms}]")
         crash = records.index(select(records, kind="fault", name="crash")[0])
         self.assertFalse(select(records[:crash], kind="suspect", peer="n1"))
@@ -57,18 +64,18 @@ class LiveFaults(unittest.TestCase):
         self.assertEqual(self.replayed().count("power_off"), 1)
 
     def test_nothing_follows_the_record_and_the_recording_has_its_input(self):
-        records = self.trace("{when: {kind: submit}, crash: it}", "workload: [{event: a, from: n1, at: 300ms}]")
+        records = self.trace(["{when: {kind: submit}, crash: it}"], "workload: [{event: a, from: n1, at: 300ms}]")
         self.assertEqual([record["kind"] for record in select(records, node="n1")[-2:]], ["submit", "crash"])
         self.assertIn("event: e1", self.replayed())
 
     def test_nth_counts_across_nodes_and_the_last_message_leaves(self):
-        records = self.trace("{when: {kind: send, nth: 61}, pause: it}")
+        records = self.trace(["{when: {kind: send, nth: 61}, pause: it}"])
         last = select(records, kind="send")[60]
         self.assertEqual(select(records, node=last["node"])[-2], last)
         self.assertTrue(select(records, kind="recv", msg=last["msg"]))
 
     def test_a_node_can_die_before_its_first_input(self):
-        records = self.trace("{when: {kind: start, node: n1}, crash: it, for: 100ms}")
+        records = self.trace(["{when: {kind: start, node: n1}, crash: it, for: 100ms}"])
         self.assertEqual([record["kind"] for record in select(records, node="n1")[:3]], ["start", "crash", "restart"])
         self.replayed()
 

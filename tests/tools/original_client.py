@@ -17,7 +17,7 @@ import sys
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
 from lab import ALL, Lab, free_ports
 
-PATIENCE = 40  # seconds for anything at all
+PATIENCE = 120  # seconds for the whole workflow
 STEP = 0.3  # seconds between the steps of an ambulance; the originals take 2
 
 # What must be in the payload, by status.

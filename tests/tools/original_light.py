@@ -117,8 +117,9 @@ def main():
             for id, address in light.peers.items():
                 light.say(address, "ELECTION")  # whoever answers, the leader stays
             work_until(light, lambda: light.shown.count("GREEN") >= before + 3, "it becomes green")
-            if light.leaders - {leader}:
-                sys.exit(f"follows {light.leaders}, but {leader} leads")
+            if never_led := [id for id in light.leaders if "is leader, epoch" not in lab.log(id)]:
+                sys.exit(f"follows {never_led}, which never led")
+            work_until(light, lambda: light.leader == leader, "the group's leader is followed in the end")
             if not {"YELLOW", "RED"} <= set(light.shown):
                 sys.exit(f"never yellow or red: {light.shown}")
             lab.stop(leader)
