@@ -150,7 +150,7 @@ TEST_CASE("another node leads after the leader's crash, and acknowledged events 
   group.kill(2);
   group.until([&] { return group.led_by(1); });
   const core::EventId second = group.submit(0, {first});
-  group.until([&] { return group.told[0].acknowledged.size() == 2; });
+  group.until([&] { return group.told[0].acknowledged.size() == 2 && group.told[1].delivered.size() >= 2; });
   CHECK(group.told[1].delivered == std::vector{first, second});
 
   // It restarts with JSON messages, gets the events that it has missed, and leads again.
@@ -179,7 +179,7 @@ TEST_CASE("a leader whose disk hangs takes events, and a quorum without it commi
   group.until([&] { return group.told[2].delivered.size() == 1; });
   group.disks[2]->set(true);
   const core::EventId own = group.submit(2), event = group.submit(0);
-  group.until([&] { return group.told[0].acknowledged.size() == 2; });
+  group.until([&] { return group.told[0].acknowledged.size() == 2 && group.told[1].delivered.size() >= 2; });
   CHECK(group.told[0].acknowledged.back() == event);
   CHECK(group.told[1].delivered == group.told[0].delivered);
   CHECK(group.told[2].delivered.size() == 1);

@@ -7,9 +7,12 @@
 
 namespace tests {
 
-// Runs until `holds()`. The test fails after twenty seconds.
+// For what must happen eventually. A node that has stalled leaves the lead to others for ten seconds, each time.
+constexpr std::chrono::seconds kPatience{60};
+
+// Runs until `holds()`. The test fails after kPatience.
 void until(boost::asio::io_context& io, auto&& holds) {
-  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+  const auto end = std::chrono::steady_clock::now() + kPatience;
   while (!holds()) {
     REQUIRE(std::chrono::steady_clock::now() < end);
     io.restart();

@@ -22,8 +22,8 @@ struct Folder {
   std::filesystem::path path;
 
   // `name`: of the test; no two at once have the same.
-  explicit Folder(const std::string& name)
-      : path(std::filesystem::temp_directory_path() / ("bellwether_" + name + std::to_string(getpid()))) {
+  explicit Folder(const std::string& name, const std::filesystem::path& parent = std::filesystem::temp_directory_path())
+      : path(parent / ("bellwether_" + name + std::to_string(getpid()))) {
     std::filesystem::create_directories(path);
   }
   ~Folder() { std::filesystem::remove_all(path); }

@@ -14,6 +14,8 @@
 
 #include "core/json/json.hpp"
 #include "tests/net/addresses.hpp"
+#include "tests/net/memory_directory.hpp"
+#include "tests/net/until.hpp"
 #include "tests/tools/child.hpp"
 #include "tests/tools/folder.hpp"
 
@@ -29,7 +31,7 @@ struct LiveGroup {
 
   // `settings`: of the group.
   LiveGroup(const std::string& name, std::size_t size, const std::string& settings = "storage: durable")
-      : folder{name}, nodes(size) {
+      : folder{name, memory_directory()}, nodes(size) {
     boost::asio::io_context io;
     for (const auto& address : free_addresses(io, size)) ports.push_back(std::to_string(address.port()));
     folder.write("node.yaml", "group: {" + settings +
@@ -72,7 +74,7 @@ struct LiveGroup {
     return leader;
   }
   void until(const std::function<bool()>& holds) const {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+    const auto end = std::chrono::steady_clock::now() + kPatience;
     while (!holds()) {
       for (std::size_t i = 0; i < nodes.size(); ++i) UNSCOPED_INFO(folder.read("n" + std::to_string(i + 1) + ".err"));
       REQUIRE(std::chrono::steady_clock::now() < end);

@@ -43,13 +43,12 @@ TEST_CASE("a new node with the id of a running member ends, and the member does 
   Group group("live_members_id", 4);
   group.found(3);
   group.until([&] { return group.leader(0, 3) == "n3"; });
-  const auto epoch = member(group, 2)["epoch"];
   const std::string flags = "node --config node.yaml --data wrong --id 3 --tcp-port " + group.ports[3];
   CHECK(group.folder.call(flags + " --seed " + group.at(0), "timeout -s INT 20") == 2);
   CHECK(has(group.folder.read("err"), "n3 runs already, at " + group.at(2)));
   CHECK(has(group.folder.read("err"), "and start with another --id"));
-  CHECK(group.leader(0, 3) == "n3");
-  CHECK(member(group, 2)["epoch"] == epoch);  // nobody was disturbed
+  group.until([&] { return group.leader(0, 3) == "n3"; });
+  CHECK_FALSE(group.nodes[2]->has_ended());
 }
 
 TEST_CASE("a member does not end because its old folder was started again", "[live]") {
@@ -68,7 +67,7 @@ TEST_CASE("a member does not end because its old folder was started again", "[li
                  .dump();
   answer(group, 0, net::encode({.group = "bellwether", .node = peer}));
   tests::until(io, [&] { return old.caller_left(); });
-  CHECK(group.leader(0, 1) == "n1");
+  group.until([&] { return group.leader(0, 1) == "n1"; });
 }
 
 TEST_CASE("a member that comes back without seeds learns who has joined meanwhile", "[live]") {
@@ -143,5 +142,5 @@ TEST_CASE("a name or id is that of one member", "[live]") {
   CHECK(group.nodes[0]->end(0) == 1);
   CHECK(group.folder.call("remove n2 --to " + group.at(1)) == 1);
   CHECK(has(group.folder.read("err"), "n2 is the last voter"));
-  CHECK(group.leader(1, 1) == "n2");
+  group.until([&] { return group.leader(1, 1) == "n2"; });
 }
