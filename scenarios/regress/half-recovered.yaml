@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schema.json
 #
-# A node has its memory back when it has the log that its leader had. n2, which holds 400 kB with n3, forgets them, and n3
-# is cut off again after the first piece. Had n2 recovered by that, it and n1 would be a quorum that knows little of what
-# is committed.
+# A node has its memory back when it has the log that its leader had. n2, which holds 400 kB with n3, forgets them, and
+# n3 is cut off again after the first piece. Had n2 recovered by that, it and n1 would be a quorum that knows little of
+# what is committed.
 version: 1
 name: half-recovered
 duration: 45s
@@ -19,5 +19,5 @@ workload:
 faults:
   - {at: 6300ms, cut: {from: n3, to: n1}, for: 8s}
   - {at: 7650ms, crash: n2, for: 50ms}
-  - {at: 7950ms, isolate: n3, for: 6s}
+  - {when: {kind: send, type: ACK, node: n2, after: 7700ms}, isolate: n3, for: 6s}
 expect: {final_leader: n3, delivered: all}

@@ -1,26 +1,21 @@
 # yaml-language-server: $schema=../schema.json
 #
-# ENTRIES count only in the claim that they name. n2 has entries of epoch 1 alone, and n3, in its first claim, fetches
-# them; they are long on their way. Meanwhile n3 leads with n1, and others are committed in their place; then n2 leads
-# with n1, and n3 claims again and fetches n2's log once more. Now the old entries come.
+# ENTRIES count only in the claim that they name. n3 claims and asks for n2's log, but the claim times out before the
+# answer arrives. n3 claims a later epoch and asks n2 again. Now the old answer comes. n3 must not write it: n2's log
+# may have changed since, and old entries could replace committed ones.
 version: 1
 name: late-entries
-duration: 60s
+duration: 40s
 nodes: 3
-group: {takeover: eager}
 timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: n2, start: 5050ms, stop: 5300ms}
-  - {submit: 5/s, from: [n1, n2], start: 12s, stop: 40s}
-faults:
-  - {at: 1ms, isolate: n3, for: 7999ms}
-  - {at: 5s, cut: {from: n1, to: n2, both: true}, for: 12s}
-  - {at: 7900ms, cut: {from: n1, to: n3, both: true}, for: 3s}
-  - {at: 8600ms, cut: {from: n2, to: n3, both: true}, for: 11400ms}
-  - {at: 16500ms, cut: {from: n1, to: n3, both: true}, for: 10s}
-  - {at: 19s, link: {from: n2, to: n3, latency: 400ms}, for: 8s}
+  - {event: a, from: n2, at: 3s}
 messages:
-  - {from: n2, to: n3, type: ENTRIES, nth: 1, at: 22660ms}
+  - {from: n2, to: n3, type: ENTRIES, nth: 1, at: 8500ms}
+  - {from: n2, to: n3, type: ENTRIES, nth: all, at: 9s}
+faults:
+  - {at: 0s, crash: n3, until: 5s}
+  - {at: 4s, crash: n1, until: 15s}   # so n2 stops leading, and is the only source
 expect: {final_leader: n3, delivered: all}

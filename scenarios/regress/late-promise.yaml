@@ -1,20 +1,21 @@
 # yaml-language-server: $schema=../schema.json
 #
-# A promise counts only in the epoch that it names. n1's promise of epoch 1 takes longer than n5's claim lasts; n1 then
-# promises epoch 2 to n4, which leads it. If the late promise counted in n5's next claim, there would be two leaders.
+# A promise counts only in the epoch that it names. n1 promises epoch 1 to n3, with an empty log. While n3 is down, n1
+# and n2 commit an event. n3 returns and claims, and a copy of the old promise arrives before the new one. If it
+# counted, n3 would lead without the event.
 version: 1
 name: late-promise
-seed: 152
 duration: 40s
-nodes: 5
+nodes: 3
 timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 6s, stop: 20s}
+  - {event: a, from: n1, at: 7s}
+messages:
+  - {from: n1, to: n3, type: PROMISE, nth: 1, copy: 11700ms}
+  - {from: n1, to: n3, type: PROMISE, nth: all, at: 11900ms}
 faults:
-  - {at: 10ms, cut: {from: n4, to: [n2, n5], both: true}, for: 5s}
-  - {at: 10ms, cut: {from: n3, to: [n2, n5], both: true}, for: 5s}
-  - {at: 1900ms, cut: {from: n1, to: n2, both: true}, for: 3s}
-  - {at: 999ms, link: {from: n1, to: n5, latency: 1600ms}, for: 50ms}
-expect: {final_leader: n5, delivered: all}
+  - {at: 4s, crash: n3, until: 10s}
+  - {at: 9s, crash: n2, until: 20s}
+expect: {final_leader: n3, delivered: all}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schema.json
 #
-# A learner's promise counts for nothing. n3 and n1 commit events while n2 is away; n3 dies, n2 is back and claims. Two of
-# the three voters could let it lead, but what n1 answers is lost, and n4, which promises too, has no vote: with it alone
-# n2 would lead without what is committed.
+# A learner's promise counts for nothing. n3 and n1 commit events while n2 is away; n3 dies, n2 is back and claims. Two
+# of the three voters could let it lead, but what n1 answers is late, and n4, which promises too, has no vote: with it
+# alone n2 would lead without what is committed.
 version: 1
 name: learner-promises
 duration: 45s
@@ -14,9 +14,10 @@ workload:
   - {submit: 5/s, from: n3, start: 5500ms, stop: 6s}
   - {join: n4, at: 7s}
   - {submit: 5/s, from: [n1, n2], start: 15s, stop: 25s}
+messages:
+  - {from: n1, to: n2, type: PROMISE, nth: all, at: 12s}
 faults:
   - {at: 5s, isolate: n2, for: 2600ms}
   - {at: 6500ms, crash: n3, for: 8s}
   - {at: 6900ms, cut: {from: n1, to: n4, both: true}, for: 5s}
-  - {at: 8270ms, cut: {from: n1, to: n2}, for: 1500ms}   # with its promise
 expect: {final_leader: n4, delivered: all}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schema.json
 #
-# A claimant leads only when its log ends where the best promised one does. n3 orders 200 kB that n1 has and n2 has not,
-# and dies. n1 leads first; n2, eager, takes over at once and must fetch more than one piece of n1's log, while ORDER
-# still comes over the same thin link. With the first piece alone it would lead without what is committed.
+# A claimant leads only when its log ends where the best promised one does. n3 commits 200 kB with n1 while n2 is down,
+# and dies. n2 returns, gets no ORDER from n1, and claims, so it must fetch several pieces of n1's log. With the first
+# piece alone it would lead without what is committed.
 version: 1
 name: long-fetch
 duration: 40s
@@ -11,11 +11,12 @@ group: {takeover: eager}
 timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
-  links: [{from: n1, to: n2, bandwidth: 2Mbit}]
 workload:
   - {submit: 20/s, from: n3, start: 6s, stop: 6500ms, size: 20000}
   - {submit: 5/s, from: n1, start: 10s, stop: 15s}
+messages:
+  - {from: n1, to: n2, type: ORDER, nth: all, at: 17s}
 faults:
-  - {at: 5900ms, isolate: n2, for: 2300ms}
-  - {at: 7s, crash: n3, for: 10s}
+  - {at: 5s, crash: n2, until: 8s}
+  - {at: 7s, crash: n3, until: 17s}
 expect: {final_leader: n3, delivered: all}

@@ -1,23 +1,21 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Whoever has promised an epoch obeys no older leader. n5 claims and has the promises of n1 and n2; n4, which leads the
-# epoch before, has not heard of it and goes on giving places to events. Had n1 and n2 acknowledged these, they would be
-# committed, and unknown to n5, which leads a moment later. Had they but written them down, n5 would fetch for ever what
-# grows while it does.
+# A node that has promised an epoch obeys no older leader. n5 claims, and the promises of n1 and n2 are slow to reach
+# it. The old leader n4 has not heard of the claim and goes on ordering events. If n1 and n2 accepted these, they would
+# be committed, and unknown to n5, which leads a moment later.
 version: 1
 name: old-leader-goes-on
-duration: 20s
+duration: 40s
 nodes: 5
 group: {takeover: eager}
 timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
-  links:
-    - {from: n4, to: n5, latency: 100ms}
 workload:
-  - {submit: 200/s, from: n4, start: 8500ms, stop: 20s}
-  - {submit: 5/s, from: [n2, n3], start: 3s, stop: 20s}
+  - {submit: 50/s, from: n4, start: 3s, stop: 20s}
 faults:
-  - {at: 500ms, isolate: n5, for: 7500ms}
-  - {at: 8900ms, cut: {from: n5, to: [n3, n4]}}
-expect: {final_leader: n5}
+  - {at: 0s, isolate: n5, until: 8s}
+  - {when: &claim {kind: send, type: CLAIM, node: n5}, cut: {from: n5, to: [n3, n4]}, for: 1s}
+  - {when: *claim, cut: {from: n4, to: [n1, n2]}, for: 10ms}   # so n5 has nothing to fetch
+  - {when: *claim, link: {from: [n1, n2], to: n5, latency: 150ms}, for: 100ms}
+expect: {final_leader: n5, delivered: all}
