@@ -16,7 +16,7 @@ group: {snapshot_every: 100}
 
 workload:
   - {submit: 40/s, from: all, start: 2s, stop: 46s, chain: 3}
-  - {join: n4, at: 12s}
+  - {join: n4, at: 13s}
   - {leave: n1, at: 16s}
   - {join: n5, at: 20s}
   - {leave: n2, at: 24s}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema.json
 #
-# An ACK may outlive the memory of whoever sent it. What n4 holds it tells n3 by way of n5, slowly; it forgets everything
-# meanwhile and asks for it anew. n3, with that late ACK in hand, once held n4 to lack nothing, and gave no answer at all.
+# An ACK may outlive the memory of whoever sent it. n4 forgets everything, and a copy of its last ACK reaches n3 while
+# it recovers. By that ACK it lacks nothing, but n3 must answer when it asks for the entries.
 version: 1
 name: ack-before-amnesia
 duration: 30s
@@ -15,12 +15,14 @@ network:
 workload:
   - {event: a, from: n5, at: 4s}
 
+messages:
+  - {from: n4, to: n3, type: ACK, nth: 2, copy: 6500ms}
+  - {from: n4, to: n5, type: NACK, nth: all, drop: true} # only the leader can help
+
 faults:
-  - {at: 0s, cut: {from: n3, to: n4}}
-  - {at: 0s, link: {from: n4, to: n5, both: true, latency: 596ms}}
   - {at: 0s, disk: {node: n4, fault: corrupt}}
-  - {at: 6400ms, crash: n4}
-  - {at: 6400ms, calm: [n3, n4, n5]}
+  - {at: 6300ms, link: {from: n5, to: n4, latency: 800ms}, for: 3s} # so the recovery ends after that ACK
+  - {at: 6400ms, crash: n4, for: 1ms}
 
 expect:
   invariants: all

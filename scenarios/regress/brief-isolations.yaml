@@ -5,7 +5,6 @@
 version: 1
 name: brief-isolations
 description: A node that is often almost given up stops taking over.
-seed: 512
 duration: 180s
 nodes: 3
 network: {loss: 0%, links: []}

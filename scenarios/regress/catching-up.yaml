@@ -19,4 +19,4 @@ workload:
 faults:
   - {at: 3s, isolate: n1, for: 3s}
   - {at: 5900ms, crash: n3}
-expect: {settle: 3s, final_leader: n2, delivered: all}
+expect: {settle: 3s, final_leader: n2, leader_changes: 1, delivered: all}

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Only the leader n4 gets the claim of n5, and both are cut off. The others are excused for one election and no longer:
-# the mutant trusts-forever violates `progress` here.
+# Only the leader n4 gets the claim of n5, and both are cut off. The others are excused for one election and no longer.
 version: 1
 name: cut-off-for-good
 description: Followers replace a leader that was cut off as it stepped down.

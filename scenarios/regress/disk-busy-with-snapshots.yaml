@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# The mutant middling-never-leads still violates `bully` in middling-disk-follows, where snapshots are rare.
+# n3 writes about four snapshots a second, and each of its syncs takes 230 ms.
 version: 1
 name: disk-busy-with-snapshots
 description: A disk that cannot keep up with the snapshots is slow, though one sync is not.

@@ -4,13 +4,14 @@
 version: 1
 name: distant-and-lossy
 description: A leader that is both distant and lossy is replaced.
-seed: 2
-duration: 60s
+duration: 30s
 nodes: [{name: n1, id: 3}, {name: n2, id: 2}, {name: n3, id: 1}, {name: n4, id: 4}, {name: n5, id: 5}]
 group: {takeover: never, storage: volatile, snapshot_every: 26}
 network:
   default: {loss: 0%, reorder: 49354ppm, bandwidth: 4Mbit}
 workload:
-  - {submit: 5/s, start: 9344ms, stop: 60s, size: 481}
+  - {submit: 5/s, start: 9344ms, stop: 30s, size: 481}
 faults:
   - {at: 7427ms, link: {from: all, to: n5, both: true, latency: 893ms, loss: 18%}}
+expect:
+  at_least: {leader: 10} # each node names a second leader; without takeovers, that may be any of them

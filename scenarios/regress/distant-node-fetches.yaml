@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# An event is ordered while the claim of n6 is on its way. The mutant interrupts-the-reserved still violates
-# `liveness` at this takeover.
+# An event is ordered while the claim of n6 is on its way.
 version: 1
 name: distant-node-fetches
 description: A distant node that takes over has a round trip to fetch the last entry.

@@ -4,7 +4,6 @@
 version: 1
 name: eager-behind-thin-links
 description: An eager node that was slow takes over only with the whole log.
-seed: 61
 duration: 60s
 nodes: 3
 group: {takeover: eager}
@@ -13,3 +12,4 @@ workload:
   - {submit: 10/s, from: [n1, n2], start: 2s, stop: 55s, size: 5000}
 faults:
   - {at: 5s, link: {from: all, to: n3, bandwidth: 232kbit}}
+expect: {final_leader: n2, leader_changes: 1}

@@ -4,10 +4,10 @@
 version: 1
 name: entries-longer-than-retransmit
 description: Repeats of entries of some kilobytes do not fill the links.
-seed: 1
 duration: 40s
 nodes: 3
 timing: {retransmit: 5ms}
 network: {loss: 0%, bandwidth: 1Mbit}
 workload:
-  - {submit: 5/s, start: 5s, stop: 30s, size: 7800}
+  - {submit: 3/s, start: 5s, stop: 30s, size: 7800}
+expect: {acked_within: 3s}

@@ -12,3 +12,4 @@ network:
 expect:
   invariants: all
   final_leader: n2
+  leader_changes: 0

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Its entries commit in time, but single followers wait for long.
+# n7 loses a quarter of its messages each way. There is no load, so only the missing heartbeats can tell it.
 version: 1
 name: lossy-leader-of-seven
 description: A lossy leader measures its links although it always hears some quorum.
-seed: 6008897
-duration: 25s
+duration: 30s
 nodes:
   - {name: n1, id: 1}
   - {name: n2, id: 2}
@@ -25,7 +24,6 @@ timing:
   hold_timeout: 3568ms
 network:
   default: {latency: {normal: [3500us, 875us]}, loss: 0%, duplicate: 2133ppm, bandwidth: 4Mbit}
-  links:
-    - {from: n7, to: all, both: true, loss: 40%}
-workload:
-  - {submit: 1/863ms, start: 4918ms, stop: 25s, size: 39}
+faults:
+  - {at: 3s, link: {from: n7, to: all, both: true, loss: 25%}}
+expect: {final_leader: n6}

@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Two syncs of n2 look like a stall, so n1 relieves n5 first. The mutant middling-never-leads still violates `bully`.
+# Two syncs of n2 look like a stall, so n1 relieves n5 first.
 version: 1
 name: middling-disk-follows
-description: After a late relief, a node with a middling disk has `expect.settle` to take over.
-seed: 7101705
+description: After a late relief, a node with a middling disk still takes over.
 duration: 60s
 nodes: [{name: n1, id: 3}, {name: n2, id: 4}, {name: n3, id: 2}, {name: n4, id: 1}, {name: n5, id: 5}]
 network:
@@ -14,3 +13,4 @@ workload:
 faults:
   - {at: 9767ms, disk: {node: n5, fault: slow, latency: 420ms}}
   - {at: 8304ms, disk: {node: n2, fault: slow, latency: 190ms}}
+expect: {final_leader: n2}

@@ -13,8 +13,8 @@ network:
 workload:
   - {event: last, from: n5, at: 3s}
 faults:
-  - {at: 2990ms, cut: {from: n5, to: [n2, n3, n4]}, for: 20ms}
-  - {at: 3020ms, crash: n5}
+  - {at: 2990ms, cut: {from: n5, to: [n2, n3, n4]}, for: 11ms}
+  - {at: 3002ms, crash: n5}
   - {when: {kind: send, type: FETCH}, cut: {from: n1, to: n4}}
 expect:
   leader_within: 1100ms

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n1 restarts and learns of the leader from an ORDER, which has no heartbeat counter. Then the leader stops.
+# n1 restarts and learns of the leader from an ORDER, which has no heartbeat counter. Then the leader stops, just before
+# its next heartbeat. n1 gets the old counter from n2, and must give up on the leader as soon as n2 does.
 version: 1
 name: old-counter-from-a-peer
 description: The first counter that a peer reports is no sign of life.
-seed: 65
 duration: 20s
 nodes: 3
 network:
@@ -13,7 +13,8 @@ workload:
   - {submit: 50/s, from: n2, start: 2s, stop: 15s}
 faults:
   - {at: 5s, crash: n1}
-  - {at: 10221ms, restart: n1}
-  - {at: 10288ms, pause: n3, for: 5s}
+  - {when: &heartbeat {kind: send, type: HEARTBEAT, node: n3, after: 10s}, plus: 450ms, restart: n1}
+  - {when: *heartbeat, cut: {from: n2, to: n1}, for: 480ms}
+  - {when: {kind: leader, node: n1, after: 10s}, pause: n3, for: 5s}
 expect:
-  leader_within: 2500ms
+  leader_within: 2150ms

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n3 is replaced while it sends the second event, and its fault ends just then. The mutant large-not-resubmitted still
-# violates `liveness`.
+# n3 is replaced while it sends the second event, and its fault ends just then.
 version: 1
 name: relieved-during-a-transfer
 description: A large event is not late at the moment when a leader with thin links is replaced.

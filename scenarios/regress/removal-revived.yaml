@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema.json
 #
 # n2 orders the removal of n1. n1 then leads without that entry, and n2 leads again with it. So only n2 and n3 vote
-# when n3 loses its state. The mutant no-recount is still caught here.
+# when n3 loses its state.
 version: 1
 name: removal-revived
 description: A group halts by design if one of two voters loses its state, also after a contested removal.

@@ -4,7 +4,6 @@
 version: 1
 name: short-retransmit-in-a-queue
 description: The wait for a repeat stays long while events come back slowly.
-seed: 40
 duration: 61s
 nodes: [{name: n1, id: 1}, {name: n2, id: 2}, {name: n3, id: 3}, {name: n4, id: 4}]
 group: {storage: volatile}
@@ -23,7 +22,7 @@ timing:
 network:
   default: {latency: {exponential: 2250us}, loss: 0%, duplicate: 68861ppm, reorder: 236494ppm, bandwidth: 4Mbit}
 workload:
-  - {submit: 1/1310ms, from: n3, start: 2886ms, stop: 60s, size: 1002}
+  - {submit: 1/s, from: n3, start: 2886ms, stop: 60s, size: 1002}
 faults:
   - {at: 6262ms, link: {from: all, to: n4, bandwidth: 25kbit}}
-expect: {settle: 9270ms}
+expect: {settle: 9270ms, leader_changes: 0}

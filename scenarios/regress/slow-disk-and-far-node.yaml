@@ -4,7 +4,6 @@
 version: 1
 name: slow-disk-and-far-node
 description: A leader with a slow disk stays if the only other quorum has a distant node.
-seed: 900149076
 duration: 19s
 nodes: [{name: n1, id: 1}, {name: n2, id: 2}, {name: n3, id: 3}]
 group: {takeover: never, snapshot_every: 30}
@@ -40,3 +39,4 @@ faults:
   - {at: 17670ms, calm: [n1, n3]}
 expect:
   settle: 14587941us
+  leader_changes: 0

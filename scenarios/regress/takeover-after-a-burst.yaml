@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
 # n3 returns while a backlog fills the links. Its time to take over counts from the last large event.
-# The mutant never-bullies still violates `bully`.
 version: 1
 name: takeover-after-a-burst
 description: The highest node takes over once large events have stopped filling its links.

@@ -4,7 +4,6 @@
 version: 1
 name: thin-follower
 description: A follower on a thin link deposes nobody.
-seed: 18
 duration: 180s
 nodes: 3
 network: {loss: 0%, links: [{from: n2, to: all, both: true, bandwidth: 8kbit}]}

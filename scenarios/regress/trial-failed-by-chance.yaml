@@ -4,7 +4,6 @@
 version: 1
 name: trial-failed-by-chance
 description: A node that fails one trial does not wait for the higher nodes all over again.
-seed: 141
 duration: 14s
 nodes:
   - {name: n1, id: 1}
