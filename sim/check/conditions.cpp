@@ -79,10 +79,6 @@ Conditions::LinkQuality Conditions::between(Member a, Member b) {
           .bits_per_second = std::min(there.model.bits_per_second, back.model.bits_per_second)};
 }
 
-Duration Conditions::median_round_trip(Member a, Member b) {
-  return network_.model(a, b).latency->at(kLongest / 2) + network_.model(b, a).latency->at(kLongest / 2);
-}
-
 std::pair<Duration, Duration> Conditions::sync_range(Member member) const {
   const Disk::Condition disk = devices_.disk(member);
   if (disk.hangs || disk.full || !disk.failing.empty()) return {Duration::forever(), Duration::forever()};

@@ -33,7 +33,6 @@ class Conditions {
     }
   };
   [[nodiscard]] LinkQuality between(Member a, Member b);
-  [[nodiscard]] Duration median_round_trip(Member a, Member b);
   // All links are as the scenario says for all.
   [[nodiscard]] bool links_alike() const { return !network_.has_changes(); }
 

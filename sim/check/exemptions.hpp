@@ -44,22 +44,22 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "[troubled](verdicts.md#a-troubled-minority), or a connected group is not fully connected.",
      "Until the fault ends and messages on that link arrive in order; after a quorum becomes quicker, eight times the "
      "difference. Closed links delay the deadline for deliveries by three election timeouts."},
-    {"settling", "`liveness`, `bully`", "The run starts, a fault begins or ends, or the voters change.",
+    {"settling", "`liveness`, `bully`",
+     "The run starts, a fault begins or ends, or the voters change. For `bully` also: the highest member loses the "
+     "lead.",
      "`expect.settle`."},
     {"election", "all three",
      "A fault takes the leader or a candidate, a quorum forms, or `messages:` drops or delays one while a member has "
-     "no leader. For `liveness` and `bully`: the lead is handed over "
-     "because of a slow disk, or to a member that is slow or has caught up, or a leader beside a troubled member "
-     "renews its term.",
+     "no leader. For `liveness` and `bully`: nobody leads, for whatever reason.",
      "The election time, and only until four round trips after the member has a leader in the well quorum. With "
-     "`takeover: eager`, also the transfer time of what a candidate lacks. A hand-over: `answer_timeout` and "
-     "four syncs, or `expect.settle` if the leader's disk hangs."},
+     "`takeover: eager`, also the transfer time of what a candidate lacks. For `liveness` and `bully`: "
+     "[one election](verdicts.md#liveness)."},
     {"slow_node", "all three",
-     "The leader runs, but its disk or links are slow. For `bully`: a higher member is passed over for that reason. "
-     "For `liveness` and `bully`: such a leader has lost the lead; deliveries stay due.",
+     "The leader runs, but its disk or links are slow. For `bully`: a lower member leads while not all links and disks "
+     "are [good](verdicts.md#bully).",
      "The election time, 20 heartbeat intervals and the time for 256 KiB on its thinnest link, counted from two "
      "election timeouts into its term. It gets one more term; with links too thin for the load, one whenever another "
-     "node has led for `election_timeout`. For `bully`: while it is slow. After its term: `expect.settle`."},
+     "node has led for `election_timeout`. For `bully`: until they are good."},
     {"catching_up", "`progress`, `bully`", "A member lacks entries when it returns, or when another one fails.",
      "Until it has them; at most the election time, two repeats and the transfer time of what it lacks."},
     {"lost_message", "`progress`",
@@ -67,12 +67,10 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "Lossy links: the repeats after which the chance of failure is below 1 in 10,000,000; under a leader that "
      "loses over 10%, at most those for 10%, the election time and 20 heartbeat intervals. Otherwise at most two "
      "repeats, or the detection time for a link that stays closed."},
-    {"lost_cause", "`progress`, `liveness`", "A member's oldest event waits for a cause that is not decided.",
-     "`hold_timeout` for each such event and leader. For `liveness`, a delivery is never late within `hold_timeout` "
-     "and `election_timeout` of the start of a term, or of the end of such a wait."},
-    {"transfer", "`progress`, `liveness`", "The event, and those ahead of it, occupy links and disks.",
-     "Eight round trips and syncs, and their transfer time. For `liveness`, only if the event is delivered before the "
-     "period ends: the transfer time of the entries of that period."},
+    {"lost_cause", "`progress`", "A member's oldest event waits for a cause that is not decided.",
+     "`hold_timeout` for each such event and leader."},
+    {"transfer", "`progress`", "The event, and those ahead of it, occupy links and disks.",
+     "Eight round trips and syncs, and their transfer time."},
 }};
 
 constexpr std::string_view name_of(Exemption exemption) {

@@ -24,9 +24,10 @@ void LivenessChecker::end_period(Instant at) {
     findings_->exercised(Invariant::liveness);
     if (settled(at)) {
       findings_->exercised(Invariant::bully);
-      end_tenure(components[i], tenures_[i], is_handing_over(components[i], tenures_[i], at), at);
+      end_tenure(components[i], tenures_[i], at);
     }
-    check_deliveries(components[i], tenures_[i], at);
+    components[i].members.each(
+        [&](std::size_t member) { check_deliveries(components[i], tenures_[i], static_cast<Member>(member), at); });
   }
 }
 
@@ -47,23 +48,15 @@ Duration LivenessChecker::time_to_relay() const {
 }
 
 void LivenessChecker::before_decision(Member node, Instant submitted, Instant at) {
-  const core::Timing& timing = sources_.scenario.group.timing;
-  if (submitted >= at - (timing.election_timeout + timing.hold_timeout) || at < next_look_) return;
-  if (!settled(at) && !must_relay(at)) return;
-  if (sources_.electorate.halted() || !findings_->judges(Invariant::liveness)) return;
-  next_look_ = at + timing.heartbeat_interval;
+  if (submitted >= at - sources_.scenario.group.timing.election_timeout || sources_.fitness.troubled().has(node))
+    return;
+  const bool is_judged = (settled(at) || must_relay(at)) && !sources_.electorate.halted();
   const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i) {
-    const BitSet healthy = components[i].members.minus(sources_.fitness.troubled());
-    if (components[i].majority && healthy.has(node) && !may_hold(tenures_[i], at))
-      check_deliveries(components[i], tenures_[i], at, sources_.fitness.queueing_time(healthy));
+    if (!components[i].majority || !components[i].members.has(node)) continue;
+    if (is_judged) check_deliveries(components[i], tenures_[i], node, at);
+    tenures_[i].moved = at;
   }
-}
-
-// Each new leader holds an event back anew if its cause is lost.
-bool LivenessChecker::may_hold(const Tenure& tenure, Instant at) const {
-  const core::Timing& timing = sources_.scenario.group.timing;
-  return at < std::max(tenure.since, hold_expired_) + timing.election_timeout + timing.hold_timeout;
 }
 
 // A majority on bad links is excused only during a fault. Otherwise nothing would ever be judged on a bad `network`.
@@ -105,73 +98,18 @@ void LivenessChecker::leadership_changed(Instant at) {
     any_majority_ = true;
     const Member leader = sources_.leadership.of(components[i], sources_.connectivity);
     leaderless = leaderless || leader == kNobody;
-    if (leader == tenures_[i].leader) continue;
-    if (settled(at) && !sources_.electorate.halted())
-      end_tenure(components[i], tenures_[i], hands_over(tenures_[i], leader, at), at);
-    const Member before = tenures_[i].leader;
-    if (before != kNobody && !sources_.conditions.links_alike() && sources_.fitness.is_slow(before))
-      replaced_by_ = at + sources_.scenario.expect.settle;
-    if (before != kNobody) former_leader_ = {before, at};
-    if (relieves_slow_disk(tenures_[i], leader)) relieved_at_ = at;
-    tenures_[i] = {leader, at, tenures_[i].leader, tenures_[i].since};
+    Tenure& tenure = tenures_[i];
+    if (leader == tenure.leader) continue;
+    if (settled(at) && !sources_.electorate.halted()) end_tenure(components[i], tenure, at);
+    if (tenure.leader == components[i].highest) tenure.highest_led = at;
+    if (leader != kNobody) tenure.moved = at;
+    tenure.leader = leader;
+    tenure.since = at;
   }
   // Only the built-in protocol promises a leader on any links.
   if (leaderless && node_traits(sources_.scenario).are_observed && !sources_.connectivity.clean())
     leaderless = links_are_usable(sources_.connectivity, sources_.conditions);
   set_leaderless(leaderless, at);
-}
-
-// `next` follows a leader with a slower disk, which had led since before the group settled.
-bool LivenessChecker::relieves_slow_disk(const Tenure& last, Member next) const {
-  const bool gap = last.leader == kNobody;
-  const Member leader = gap ? last.before : last.leader;
-  return leader != kNobody && (gap ? last.before_since : last.since) <= settled_from() &&
-         sources_.fitness.has_slower_disk(leader, next);
-}
-
-// It has `expect.settle` once it has the log. If two of its syncs take as long as one slow one, it cannot know that it
-// would do better than a slow leader, so that time begins when another has relieved that leader.
-Instant LivenessChecker::takeover_due(Member member, Instant now) const {
-  Instant able = sources_.fitness.lagged_at(member, settled_from(), now);
-  if (sources_.conditions.sync(member) > sources_.scenario.group.timing.heartbeat_interval / 4)
-    able = std::max(able, relieved_at_);
-  return able + sources_.scenario.expect.settle;
-}
-
-// A slow disk shows only while there is something to write. So a member that is passed over for it may take over at any
-// time, for instance when the load on the disk ends. And one that has led since before the group settled may be
-// relieved when a load begins, but not again and again. A higher member that lacked much of the log takes over when it
-// has caught up. Then nobody leads for a moment. A disk that hangs stops its leader only at the next write, however
-// late that comes: then the group has the same time as after a pause of the leader.
-bool LivenessChecker::hands_over(const Tenure& gap, Member next, Instant at) const {
-  if (gap.leader != kNobody || gap.before == kNobody || next == kNobody) return false;
-  const bool relieved = relieves_slow_disk(gap, next);
-  if (relieved && !sources_.connectivity.live(gap.before)) return at - gap.since <= sources_.scenario.expect.settle;
-  // A leader renews its term when a member with bad links or a hanging disk has raised the epoch on old news.
-  const bool by_links =
-      sources_.fitness.is_slow(next) || (next == gap.before && (any_troubled() || sources_.connectivity.any_hangs()));
-  if (!relieved && !by_links && !sources_.fitness.has_slower_disk(next, gap.before) && !has_caught_up(next, gap))
-    return false;
-  const Duration writing = sources_.fitness.writing_time(next);
-  return writing < Duration::forever() &&
-         at - gap.since <= sources_.conditions.claim_timeout() + writing + sources_.fitness.fetching_time(next);
-}
-
-// `next` outranks the last leader, and when that stepped down, it still had time to take over.
-bool LivenessChecker::has_caught_up(Member next, const Tenure& gap) const {
-  const core::Config& group = sources_.scenario.group;
-  return group.takeover != core::Takeover::never && group.outranks(next, gap.before) &&
-         takeover_due(next, gap.since) >= gap.since;
-}
-
-// The period ends when nobody leads. Some member may be about to.
-bool LivenessChecker::is_handing_over(const Component& component, const Tenure& gap, Instant at) const {
-  bool any = false;
-  component.members.each([&](std::size_t i) {
-    const auto next = static_cast<Member>(i);
-    any = any || (sources_.electorate.may_lead(next) && hands_over(gap, next, at));
-  });
-  return any;
 }
 
 void LivenessChecker::end(Instant at) {
@@ -213,91 +151,71 @@ void LivenessChecker::set_leaderless(bool leaderless, Instant at) {
   }
 }
 
-// REQUIRES: settled(until). Only the part of the tenure within the settled period counts. If all members of the
-// component are about to leave, it needs no leader.
-void LivenessChecker::end_tenure(const Component& component, const Tenure& tenure, bool hand_over, Instant until) {
-  const Instant begin = std::max(tenure.since, settled_from());
-  if (begin >= until || component.highest == kNobody) return;
-  const Instant from = std::clamp(replaced_by_, begin, until);
-  liveness_times_.book(Exemption::slow_node, from - begin);
-  bully_times_.book(Exemption::slow_node, from - begin);
-  if (from == until) return;
-  if (hand_over) {
-    liveness_times_.book(Exemption::election, until - from);
-    return bully_times_.book(Exemption::election, until - from);
+// REQUIRES: settled(until). If all members of the component are about to leave, it needs no leader.
+void LivenessChecker::end_tenure(const Component& component, const Tenure& tenure, Instant until) {
+  const Span judged{std::max(tenure.since, settled_from()), until};
+  if (judged.from >= until || component.highest == kNobody) return;
+  if (tenure.leader == kNobody)
+    check_gap(component, tenure, judged);
+  else
+    check_bully(component, tenure, judged);
+}
+
+void LivenessChecker::check_gap(const Component& component, const Tenure& gap, Span judged) {
+  Duration allowed = TimeLimits{sources_.scenario, sources_.conditions}.of_election();
+  if (!sources_.fitness.all_good(component.members)) allowed = std::max(allowed, sources_.scenario.expect.settle);
+  if (judged.to - gap.since <= allowed) {
+    liveness_times_.book(Exemption::election, judged.to - judged.from);
+    bully_times_.book(Exemption::election, judged.to - judged.from);
+    return;
   }
-  const auto span = [&] { return " from " + in_seconds(from) + " to " + in_seconds(until) + since_disturbance(); };
-  if (tenure.leader == kNobody) {
-    findings_->violated(Invariant::liveness, until,
-                        [&] { return names_.of(component.members) + " had no leader" + span(); });
-  }
-  check_bully(component, tenure, until);
-}
-
-// No member that outranks the leader may have been fit to lead.
-void LivenessChecker::check_bully(const Component& component, const Tenure& tenure, Instant until) {
-  const core::Config& group = sources_.scenario.group;
-  if (tenure.leader == component.highest) return;
-  if (group.takeover == core::Takeover::never && tenure.leader != kNobody) return;
-  const bool may_lead = tenure.leader != kNobody && sources_.electorate.may_lead(tenure.leader);
-  Member passed_over = kNobody;
-  const Instant begin = std::max({tenure.since, settled_from(), replaced_by_});
-  Instant since;
-  std::optional<Exemption> exempt;
-  component.members.each([&](std::size_t i) {
-    const auto member = static_cast<Member>(i);
-    if (!sources_.electorate.may_lead(member) || (may_lead && !group.outranks(member, tenure.leader))) return;
-    if (sources_.fitness.troubled().has(member)) return;
-    if (passed_over != kNobody && !group.outranks(member, passed_over)) return;
-    const Instant due = takeover_due(member, until);
-    const Instant from = std::max(begin, due);
-    const bool slow = sources_.fitness.is_slow(member) || sources_.fitness.has_slower_disk(member, tenure.leader);
-    const bool after_relief = due > begin && due == relieved_at_ + sources_.scenario.expect.settle;
-    exempt = slow || after_relief ? Exemption::slow_node : Exemption::catching_up;
-    if (from < until && !slow) passed_over = member, since = from;
-  });
-  if (exempt) bully_times_.book(*exempt, (passed_over == kNobody ? until : since) - begin);
-  if (passed_over == kNobody) return;
-  findings_->violated(Invariant::bully, until, [&] {
-    return names_.of(component.members) + " were led by " + names_.of(tenure.leader) + " from " + in_seconds(since) +
-           " to " + in_seconds(until) + since_disturbance() + "; the highest of them is " + names_.of(passed_over);
-  });
-}
-
-// A large event that was in time on the thin links of a leader is not late at the moment when that leader is replaced.
-Duration LivenessChecker::transfer_time(const Tenure& tenure, Instant at) const {
-  const bool recent = at < former_leader_.until + sources_.scenario.group.timing.election_timeout;
-  return std::max(sources_.fitness.transfer_time(tenure.leader),
-                  sources_.fitness.transfer_time(recent ? former_leader_.member : kNobody));
-}
-
-void LivenessChecker::check_deliveries(const Component& component, const Tenure& tenure, Instant until,
-                                       Duration extra) {
-  const core::Timing& timing = sources_.scenario.group.timing;
-  const Instant latest =
-      until - (timing.election_timeout + timing.hold_timeout + transfer_time(tenure, until) + time_to_relay() + extra);
-  const BitSet healthy = component.members.minus(sources_.fitness.troubled());
-  const BitSet due = sources_.history.accepted(latest, healthy);
-  healthy.each([&](std::size_t member) {
-    const auto node = static_cast<Member>(member);
-    std::vector<EventIndex> open = sources_.history.undecided(node, due);
-    if (const Duration writing = sources_.fitness.writing_time(node); !open.empty() && writing > Duration{}) {
-      const Instant by = latest - writing;
-      open = sources_.history.undecided(node, sources_.history.accepted(by, healthy));
-      if (open.empty()) return;
-      const EventIndex last = sources_.fitness.deliverable(node, by, std::ranges::max(open));
-      std::erase_if(open, [&](EventIndex event) { return event > last; });
-    }
-    if (open.empty()) return;
-    const EventFacts& oldest = sources_.history.facts(open.front());
-    if (oldest.seq == 0 && oldest.causes != fingerprint({}) && may_hold(tenure, until)) return;
-    if (until < hold_expired_ + timing.heartbeat_interval) return;  // it was behind a held event until just now
-    findings_->violated(Invariant::liveness, until, [&] {
-      const EventFacts& event = sources_.history.facts(open.front());
-      return names_.of(node) + " has neither delivered nor seen rejected " + names_.of(event.id) + ", accepted at " +
-             names_.of(event.by) + " at " + in_seconds(event.submitted) + " (in all " + counted(open.size(), "event") +
-             " accepted by " + in_seconds(latest) + "), by " + in_seconds(until) + since_disturbance();
+  for (const Invariant rule : {Invariant::liveness, Invariant::bully}) {
+    findings_->violated(rule, judged.to, [&] {
+      return names_.of(component.members) + " had no leader from " + in_seconds(gap.since) + " to " +
+             in_seconds(judged.to) + since_disturbance() + "; an election may take " + in_seconds(allowed);
     });
+  }
+}
+
+void LivenessChecker::check_bully(const Component& component, const Tenure& tenure, Span judged) {
+  if (tenure.leader == component.highest || sources_.scenario.group.takeover == core::Takeover::never) return;
+  if (!sources_.fitness.all_good(component.members)) {
+    bully_times_.book(Exemption::slow_node, judged.to - judged.from);
+    return;
+  }
+  const Instant lagged = sources_.fitness.lagged_at(component.highest, settled_from(), judged.to);
+  const Instant able = std::max(lagged, tenure.highest_led);
+  const Instant due = std::clamp(able + sources_.scenario.expect.settle, judged.from, judged.to);
+  bully_times_.book(able == lagged ? Exemption::catching_up : Exemption::settling, due - judged.from);
+  if (due == judged.to) return;
+  findings_->violated(Invariant::bully, judged.to, [&] {
+    return names_.of(component.members) + " were led by " + names_.of(tenure.leader) + " from " + in_seconds(due) +
+           " to " + in_seconds(judged.to) + since_disturbance() + "; the highest of them is " +
+           names_.of(component.highest);
+  });
+}
+
+// An event's time begins anew with each term, since a new leader waits anew for a lost cause, and whenever a member's
+// backlog moves, since the quorum may need that member.
+void LivenessChecker::check_deliveries(const Component& component, const Tenure& tenure, Member node, Instant until) {
+  const core::Timing& timing = sources_.scenario.group.timing;
+  Instant latest = until - (timing.election_timeout + timing.hold_timeout + time_to_relay());
+  if (latest < tenure.moved || sources_.fitness.troubled().has(node) || !findings_->judges(Invariant::liveness)) return;
+  const BitSet healthy = component.members.minus(sources_.fitness.troubled());
+  const auto overdue = [&] { return sources_.history.undecided(node, sources_.history.accepted(latest, healthy)); };
+  if (overdue().empty()) return;  // the usual case, which needs no look at every link
+
+  BitSet carriers = healthy;
+  if (component.members.has(tenure.leader)) carriers.insert(tenure.leader);
+  const Duration writing = std::min(sources_.fitness.writing_time(node), Duration::forever());
+  latest = latest - writing - sources_.fitness.transfer_time(carriers);
+  const std::vector<EventIndex> open = overdue();
+  if (latest < tenure.moved || open.empty()) return;
+  findings_->violated(Invariant::liveness, until, [&] {
+    const EventFacts& event = sources_.history.facts(open.front());
+    return names_.of(node) + " has neither delivered nor seen rejected " + names_.of(event.id) + ", accepted at " +
+           names_.of(event.by) + " at " + in_seconds(event.submitted) + " (in all " + counted(open.size(), "event") +
+           " overdue), by " + in_seconds(until) + since_disturbance();
   });
 }
 

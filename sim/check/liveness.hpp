@@ -4,8 +4,11 @@
 // A disturbance is a fault, a crash, a restart, a change of the voters and the like. A period between two disturbances
 // counts as settled when the scenario's `expect.settle` has passed, unless link faults trouble a majority or some links
 // are open in one direction only. Only settled periods are judged, and nothing after the group has halted by design. A
-// troubled minority (sim/check/troubled_members.hpp) is left out.
-// Where only some links are closed, deliveries are still due, three election timeouts later.
+// connected majority must keep three rules, none of which asks why the lead has moved:
+//  - It is never without a leader for longer than one election. `stability` counts the shorter gaps.
+//  - Its members deliver each event in time, or at least work off their backlog. A troubled minority
+//    (sim/check/troubled_members.hpp) is left out. This rule also holds where only some links are closed.
+//  - If all links and disks are good, the highest member needs at most `expect.settle` to take over.
 // All other time is booked to an exemption (sim/check/exemptions.hpp).
 #pragma once
 
@@ -47,8 +50,6 @@ class LivenessChecker {
   void book_time(core::Instant at);
   // The node is about to decide an event that was submitted then, which may be too late.
   void before_decision(core::Member node, core::Instant submitted, core::Instant at);
-  // The leader has stopped waiting for a cause. Events that waited behind a full window reach it only now.
-  void on_hold_expired(core::Instant at) { hold_expired_ = at; }
   void end(core::Instant at);
 
   // The instant `at`, which must be the present one, lies in a settled period.
@@ -75,25 +76,19 @@ class LivenessChecker {
   struct Tenure {  // the leader of a component, and since when it has led in this period
     core::Member leader = core::kNobody;
     core::Instant since;
-    core::Member before = core::kNobody;  // the leader before it
-    core::Instant before_since{};         // since when that one had led
+    core::Instant moved = since;        // a term began, or a member decided an event that had waited long
+    core::Instant highest_led = since;  // for the last time, or else the start of the period
   };
 
   [[nodiscard]] bool is_at_rest(const Component& component, const Tenure& tenure) const;
-  void check_bully(const Component& component, const Tenure& tenure, core::Instant until);
   [[nodiscard]] bool any_troubled() const { return sources_.fitness.troubled().count() > 0; }
   [[nodiscard]] bool has_bad_link() const;
-  [[nodiscard]] bool may_hold(const Tenure& tenure, core::Instant at) const;
-  void end_tenure(const Component& component, const Tenure& tenure, bool hand_over, core::Instant until);
-  [[nodiscard]] bool relieves_slow_disk(const Tenure& last, core::Member next) const;
-  [[nodiscard]] core::Instant takeover_due(core::Member member, core::Instant now) const;
-  [[nodiscard]] bool hands_over(const Tenure& gap, core::Member next, core::Instant at) const;
-  [[nodiscard]] bool has_caught_up(core::Member next, const Tenure& gap) const;
-  [[nodiscard]] bool is_handing_over(const Component& component, const Tenure& gap, core::Instant at) const;
   [[nodiscard]] bool must_relay(core::Instant at) const;
   [[nodiscard]] Duration time_to_relay() const;
-  [[nodiscard]] Duration transfer_time(const Tenure& tenure, core::Instant at) const;
-  void check_deliveries(const Component& component, const Tenure& tenure, core::Instant until, Duration extra = {});
+  void end_tenure(const Component& component, const Tenure& tenure, core::Instant until);
+  void check_gap(const Component& component, const Tenure& gap, Span judged);
+  void check_bully(const Component& component, const Tenure& tenure, Span judged);
+  void check_deliveries(const Component& component, const Tenure& tenure, core::Member node, core::Instant until);
   void set_leaderless(bool leaderless, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;
 
@@ -109,14 +104,6 @@ class LivenessChecker {
   core::Instant leaderless_since_, longest_from_;
   Duration longest_;
   JudgedTime liveness_times_{name_of(Invariant::liveness)}, bully_times_{name_of(Invariant::bully)};
-  core::Instant next_look_;  // for late events: a node that catches up decides thousands at once
-  core::Instant hold_expired_;
-  struct FormerLeader {
-    core::Member member = core::kNobody;
-    core::Instant until;
-  } former_leader_;
-  core::Instant replaced_by_;  // a leader with bad links has lost the lead: until then, any other will do, or none
-  core::Instant relieved_at_;  // a leader with a slow disk was replaced
   core::Instant booked_until_;
   std::optional<Exemption> exempt_;  // since then, whether the group has settled or not
 };

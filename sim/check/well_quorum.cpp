@@ -58,10 +58,6 @@ BitSet WellQuorumFinder::well_among(const BitSet& candidates) const {
   return well;
 }
 
-bool WellQuorumFinder::quorum_within(Duration pace, const BitSet& candidates) {
-  return find_within({pace, kHeartbeatBits}, well_among(candidates), core::kNobody).has_value();
-}
-
 std::optional<BitSet> WellQuorumFinder::troubled(Duration tolerated) {
   std::uint64_t events = 0;  // bits a second, as of one burst
   for (const PlannedEvent& event : sources_.scenario.events)
@@ -126,7 +122,7 @@ std::optional<WellQuorum> WellQuorumFinder::quorum_among(Members members, const 
   BitSet left;
   for (const Member member : members) left.insert(member);
   if (!sources_.electorate.is_quorum(left)) return std::nullopt;
-  return measured(std::move(left), alike);
+  return measured(std::move(left));
 }
 
 bool WellQuorumFinder::well_connected(Member a, Member b, const Need& need) {
@@ -145,7 +141,8 @@ bool WellQuorumFinder::fast_enough(Member a, Member b, const Need& need) const {
          link.bits_per_second >= need.bits_per_second;
 }
 
-WellQuorum WellQuorumFinder::measured(BitSet members, bool alike) {
+WellQuorum WellQuorumFinder::measured(BitSet members) const {
+  const bool alike = sources_.conditions.links_alike() && sources_.connectivity.all_open();
   WellQuorum quorum{.members = std::move(members), .pace = {}, .loss_ppm = 0, .bits_per_second = UINT64_MAX};
   Duration sync, round_trip;
   std::size_t last = 0;

@@ -38,8 +38,8 @@ class WellQuorumFinder {
   // If there is a well quorum with the leader, it is that one.
   [[nodiscard]] std::optional<WellQuorum> find(Member leader);
 
-  // Some of these members are a well quorum at this pace.
-  [[nodiscard]] bool quorum_within(Duration pace, const BitSet& candidates);
+  // The worst of the links and disks of these members, whether they are well or not.
+  [[nodiscard]] WellQuorum measured(BitSet members) const;
   // The member itself is well, whatever its links are.
   [[nodiscard]] bool is_well(Member member) const;
   // Their disks and their link, if it is open, would do for the quickest quorum.
@@ -61,7 +61,6 @@ class WellQuorumFinder {
   [[nodiscard]] std::optional<WellQuorum> quorum_among(Members members, const Need& need);
   [[nodiscard]] bool well_connected(Member a, Member b, const Need& need);
   [[nodiscard]] bool fast_enough(Member a, Member b, const Need& need) const;
-  [[nodiscard]] WellQuorum measured(BitSet members, bool alike);
 
   Sources sources_;
   std::uint64_t load_ = 0;

@@ -122,17 +122,18 @@ TEST_CASE("liveness: a calm is a disturbance, and ends link faults between its t
   log.start_all().lead(n5, 1).at_s(1).fault("link", 0, {}, {n1, n2}).fault("link", 0, {}, {n1, n2});
   SECTION("settled from `settle` after it") {
     log.at_s(10).fault("calm", 1, {}, {n2, n3, n1}).at_s(20).follow(n5, 1).at_s(21).lead(n5, 2);
-    log.at_s(28).follow(n5, 2).at_s(40);
-    CHECK(log.broken() == std::set<std::string>{"bully", "liveness"});
+    log.at_s(28).follow(n5, 2).at_s(50);
+    REQUIRE(log.broken() == std::set<std::string>{"bully", "liveness"});
     CHECK(log.fresh[0].detail ==
-          "n1, n2, n3, n4 and n5 had no leader from 28.000 s to 40.000 s, though nothing was disturbed since 10.000 s");
+          "n1, n2, n3, n4 and n5 had no leader from 28.000 s to 50.000 s, though nothing was disturbed since 10.000 s; "
+          "an election may take 15.000 s");
   }
   SECTION("a link fault that remains on other links is still in force") {
-    log.at_s(10).fault("calm", 1, {}, {n1, n3, n5}).at_s(28).follow(n5, 1).at_s(40);
+    log.at_s(10).fault("calm", 1, {}, {n1, n3, n5}).at_s(28).follow(n5, 1).at_s(50);
     CHECK(log.broken().empty());
   }
   SECTION("one that is undone counts no more, one that goes on does") {
-    log.at_s(10).heal("link", 0, {}, {n1, n2}).at_s(28).follow(n5, 1).at_s(40);
+    log.at_s(10).heal("link", 0, {}, {n1, n2}).at_s(28).follow(n5, 1).at_s(50);
     CHECK(log.broken().empty());
   }
 }

@@ -113,9 +113,9 @@ TEST_CASE("a node that has lost its memory counts for no quorum until it has rec
     CHECK(log.broken().empty());
   }
   SECTION("they are one from the moment it remembers") {
-    log.at_s(30).follow(n4, 1).at_s(32).lead(n4, 2).at_s(40);
-    CHECK(log.broken() == Names{"bully", "liveness"});
-    CHECK(log.fresh[0].detail.find("from 30.000 s to 32.000 s") != std::string::npos);
+    log.at_s(30).follow(n4, 1).at_s(36).lead(n4, 2).at_s(40);
+    REQUIRE(log.broken() == Names{"bully", "liveness"});
+    CHECK(log.fresh[0].detail.find("from 30.000 s to 36.000 s") != std::string::npos);
   }
   SECTION("soon enough") {
     log.at_s(3).follow(n4, 1).at_s(5).lead(n4, 2).at_s(40);

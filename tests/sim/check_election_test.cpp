@@ -98,6 +98,11 @@ TEST_CASE("bully: the highest live node leads once things have settled") {
     CHECK(log.broken() == Names{"bully"});
     CHECK(log.fresh[0].at == core::Instant{Duration::s(16).ns});
   }
+  SECTION("the highest loses the lead, and has `settle` to take it back") {
+    const int second = GENERATE(34, 36);
+    log.lead(n5, 1).at_s(20).follow(n5, 1).at_s(21).lead(n4, 2).at_s(second).lead(n5, 3).at_s(60);
+    CHECK(log.broken() == (second > 35 ? Names{"bully"} : Names{}));
+  }
   SECTION("the highest is dead: the next leads") {
     log.at_s(2).lead(n5, 1).at_s(3).crash(n5).at_s(5).lead(n4, 2).at_s(20);
     CHECK(log.broken().empty());

@@ -58,48 +58,28 @@ TEST_CASE("a node whose disk hangs is not live, as if it was paused") {
   }
 }
 
-TEST_CASE("a highest member with a slow disk may be passed over, if a quorum without it is quick") {
-  const std::int64_t sync_ms = GENERATE(100, 400);
-  sim::Scenario scenario = with_disk_fault(sim::DiskFault::What::slow, Duration::ms(sync_ms));
-  const bool all_slow = GENERATE(true, false);
-  CAPTURE(sync_ms, all_slow);
-  const std::vector<Member> struck = all_slow ? std::vector<Member>{n3, n4, n5} : std::vector<Member>{n5};
-  HandMadeRun log{scenario};
-  log.start_all().fault("disk", 0, {}, struck);
-  SECTION("by the next one") {
-    CHECK(log.lead(n4, 1).at_s(40).broken() == (sync_ms == 400 && !all_slow ? kNone : kBully));
-  }
-  SECTION("not by a lower one") {
-    CHECK(log.lead(n3, 1).at_s(40).broken() == kBully);
-  }
-  SECTION("it may lead") {
-    CHECK(log.lead(n5, 1).at_s(40).broken() == kNone);
-  }
+TEST_CASE("the highest member must lead only if all disks are good") {
+  const std::int64_t sync_ms = GENERATE(120, 130);  // two of them may take half a heartbeat interval
+  const Member slow = GENERATE(n1, n5);
+  CAPTURE(sync_ms, slow);
+  HandMadeRun log{with_disk_fault(sim::DiskFault::What::slow, Duration::ms(sync_ms))};
+  log.start_all().fault("disk", 0, {}, {slow}).lead(n3, 1).at_s(40);
+  CHECK(log.broken() == (sync_ms == 120 ? kBully : kNone));
 }
 
-// A second, which is `answer_timeout`, and four syncs of 400 ms.
-TEST_CASE("a member with a slow disk may take over later, if nobody leads for a moment only") {
-  const auto [next, gap_ms, broken] =
-      GENERATE(table<Member, std::int64_t, Names>({{n5, 2'000, kNone}, {n5, 3'000, kBoth}, {n4, 2'000, kBoth}}));
+TEST_CASE("beside a slow disk, an election may take `settle`") {
+  const auto [gap, broken] = GENERATE(table<int, Names>({{15, kNone}, {16, kBoth}}));
   HandMadeRun log{with_disk_fault(sim::DiskFault::What::slow, Duration::ms(400))};
-  log.start_all().fault("disk", 0, {}, {n5}).lead(n3, 1).at_s(1).lead(n4, 2).at_s(30).follow(n4, 3);
-  log.at(Duration::ms(30'000 + gap_ms)).lead(next, 4).at_s(40);
-  CAPTURE(next, gap_ms);
-  CHECK(log.broken() == broken);
-}
-
-TEST_CASE("a leader with a slow disk may be relieved later, when there is something to write, but once only") {
-  const std::int64_t gap_ms = GENERATE(500, 1'500);
-  HandMadeRun log{with_disk_fault(sim::DiskFault::What::slow, Duration::ms(400))};
-  log.start_all().lead(n5, 1).at_s(1).fault("disk", 0, {}, {n5}).at_s(30).follow(n5, 2);
-  log.at(Duration::ms(30'000 + gap_ms)).lead(n4, 2);
-  CAPTURE(gap_ms);
-  SECTION("it follows from then on") {
-    CHECK(log.at_s(50).broken() == (gap_ms == 500 ? kNone : kBoth));
+  log.start_all().fault("disk", 0, {}, {n5}).lead(n4, 1).at_s(30).follow(n4, 1).at_s(30 + gap);
+  CAPTURE(gap);
+  SECTION("any member leads next") {
+    CHECK(log.lead(GENERATE(n3, n4, n5), 2).at_s(90).broken() == broken);
   }
-  SECTION("it leads again, and is relieved again") {
-    log.at_s(40).follow(n4, 3).lead(n5, 3).at_s(50).follow(n5, 4).at(Duration::ms(50'500)).lead(n4, 4).at_s(60);
-    CHECK(log.broken() == std::set<std::string>{"bully", "liveness", "stability"});
+  SECTION("the run ends") {
+    CHECK(log.broken() == broken);
+  }
+  SECTION("the period ends") {
+    CHECK(log.crash(n1).broken() == broken);
   }
 }
 
@@ -146,49 +126,6 @@ TEST_CASE("a highest member that lacks much of the log may be passed over until 
     const auto bully = std::ranges::find(log.fresh, "bully", &sim::Violation::invariant);
     REQUIRE(bully != log.fresh.end());
     CHECK(bully->detail.find("led by n4 from 35.000 s to 60.000 s") != std::string::npos);
-  }
-}
-
-TEST_CASE("a member that catches up late may take over when the group has settled, if nobody leads for a moment only") {
-  const std::int64_t gap_ms = GENERATE(900, 1'100);  // answer_timeout is a second
-  const Names& broken = gap_ms == 900 ? kNone : kBoth;
-  HandMadeRun log{5};
-  log.scenario.group.timing.hold_timeout = Duration::s(30);  // so that no delivery is late
-  log.start_all().lead(n4, 1).at_s(2).submit(a1).submit(a2).submit(a3);
-  log.deliver({n1, n2, n3, n4}, 1, a1).at_s(10).deliver({n1, n2, n3, n4}, 2, a2);
-  log.at_s(20).deliver({n1, n2, n3, n4}, 3, a3);
-  CAPTURE(gap_ms);
-  SECTION("the highest one") {
-    log.at_s(28).deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(30).follow(n4, 2);
-    CHECK(log.at(Duration::ms(30'000 + gap_ms)).lead(n5, 2).at_s(60).broken() == broken);
-  }
-  SECTION("the run ends meanwhile") {
-    log.at_s(28).deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(30).follow(n4, 2);
-    CHECK(log.at(Duration::ms(30'000 + gap_ms)).broken() == broken);
-  }
-  SECTION("one that caught up long ago has had its time") {
-    log.at_s(21).deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(37).follow(n4, 2);
-    CHECK(log.at(Duration::ms(37'000 + gap_ms)).lead(n5, 2).at_s(60).broken() == kBoth);
-  }
-  SECTION("a lower one has no reason to take over") {
-    log.at_s(28).deliver(n5, 1, a1).deliver(n5, 2, a2).deliver(n5, 3, a3).at_s(29).lead(n5, 2);
-    log.at_s(30).follow(n5, 3).at(Duration::ms(30'000 + gap_ms)).lead(n4, 3).at_s(60);
-    CHECK(log.broken() == kBoth);
-  }
-}
-
-TEST_CASE("a run may end while a member with a slow disk takes over, but not without a leader that could be there") {
-  using What = sim::DiskFault::What;
-  const auto [what, gap_ms, broken] = GENERATE(table<What, std::int64_t, Names>(
-      {{What::slow, 2'000, kNone}, {What::slow, 3'000, kBoth}, {What::full, 100, kBoth}}));
-  HandMadeRun log{with_disk_fault(what, Duration::ms(400))};
-  log.start_all().fault("disk", 0, {}, {n5}).lead(n4, 1).at_s(30).follow(n4, 2).at(Duration::ms(30'000 + gap_ms));
-  CAPTURE(gap_ms);
-  SECTION("the end of the run") {
-    CHECK(log.broken() == broken);
-  }
-  SECTION("the end of the period") {
-    CHECK(log.crash(n1).broken() == broken);
   }
 }
 

@@ -1,4 +1,4 @@
-// Defaults: settle 15 s, election_timeout + hold_timeout 10 s.
+// Defaults: settle 15 s, election_timeout + hold_timeout 10 s, an election a little over 5 s.
 #include <algorithm>
 #include <catch2/catch.hpp>
 
@@ -18,14 +18,30 @@ bool noted(const sim::Judgement& judgement, const std::string& note) {
 
 }  // namespace
 
-TEST_CASE("liveness: a leader during the whole settled period") {
+TEST_CASE("liveness: no gap in a settled period is longer than an election") {
   HandMadeRun log{5};
   log.start_all().lead(n5, 1);
-  SECTION("an interruption while things are settled") {
-    log.at_s(20).follow(n5, 1).at_s(21).lead(n5, 2).at_s(30);
+  SECTION("a gap as short as an election") {
+    log.at_s(20).follow(n5, 1).at_s(25).lead(n5, 2).at_s(30);
+    CHECK(log.broken().empty());
+  }
+  SECTION("three of them") {
+    for (core::Epoch epoch = 1; epoch <= 3; ++epoch) {
+      const auto second = static_cast<std::int64_t>(epoch * 20);
+      log.at_s(second).follow(n5, epoch).at_s(second + 1).lead(n5, epoch + 1);
+    }
+    CHECK(log.broken() == Names{"stability"});
+  }
+  SECTION("a gap counts whole, even if it began before the group settled") {
+    log.at_s(10).follow(n5, 1).at_s(16).lead(n5, 2).at_s(30);
     CHECK(log.broken() == Names{"bully", "liveness"});
-    CHECK(log.fresh[0].detail ==
-          "n1, n2, n3, n4 and n5 had no leader from 20.000 s to 21.000 s, though nothing was disturbed since 0.000 s");
+  }
+  SECTION("a longer gap") {
+    log.at_s(20).follow(n5, 1).at_s(26).lead(n5, 2).at_s(30);
+    CHECK(log.broken() == Names{"bully", "liveness"});
+    CHECK_THAT(log.fresh[0].detail,
+               Catch::Matchers::StartsWith("n1, n2, n3, n4 and n5 had no leader from 20.000 s to 26.000 s, though "
+                                           "nothing was disturbed since 0.000 s; an election may take 5."));
   }
   SECTION("an interruption while they are not") {
     log.at_s(10).follow(n5, 1).at_s(14).lead(n5, 2).at_s(30);
@@ -40,7 +56,7 @@ TEST_CASE("liveness: a leader during the whole settled period") {
     CHECK(log.broken().empty());
   }
   SECTION("the period that a disturbance ends is judged") {
-    log.at_s(16).follow(n5, 1).at_s(18).crash(n5).at_s(19);
+    log.at_s(16).follow(n5, 1).at_s(22).crash(n5).at_s(23);
     CHECK(log.broken() == Names{"bully", "liveness"});
   }
   SECTION("without a connected majority nobody has to lead") {
@@ -56,8 +72,8 @@ TEST_CASE("liveness: events accepted in time are decided at every node of the ma
     log.at_s(20);
     CHECK(log.broken() == Names{"liveness"});
     CHECK(log.fresh[0].detail ==
-          "n1 has neither delivered nor seen rejected n1:1, accepted at n1 at 5.000 s (in all 1 event accepted by "
-          "10.000 s), by 20.000 s, though nothing was disturbed since 0.000 s");
+          "n1 has neither delivered nor seen rejected n1:1, accepted at n1 at 5.000 s (in all 1 event "
+          "overdue), by 20.000 s, though nothing was disturbed since 0.000 s");
     CHECK(std::ranges::count(log.fresh, "liveness", &sim::Violation::invariant) == 5);  // one for each node
   }
   SECTION("delivered at all but one") {
@@ -240,4 +256,13 @@ TEST_CASE("liveness: a new leader has its own time for an old event, and no more
   HandMadeRun log{3};
   log.start_all().at_s(1).submit(b1).at_s(12).lead(n3, 1).at_s(second).deliver({n1, n2, n3}, 1, b1);
   CHECK(log.at_s(60).broken().contains("liveness") == late);
+}
+
+TEST_CASE("liveness: a backlog must move, and new events do not move it") {
+  constexpr EventId b2 = EventId::of(n2, 2);
+  HandMadeRun log{3};
+  log.start_all().lead(n3, 1).at_s(20).submit(b1).submit(b2).at_s(29).deliver({n1, n2, n3}, 1, b1);
+  log.at_s(35).submit(a1).deliver({n1, n2, n3}, 2, a1);
+  const int second = GENERATE(38, 40);
+  CHECK(log.at_s(second).deliver({n1, n2, n3}, 3, b2).at_s(60).broken().contains("liveness") == (second > 39));
 }

@@ -40,15 +40,15 @@ TEST_CASE("a bad link excuses its node and no other, however it is written") {
   SECTION("it need neither lead nor deliver") {
     run.submit(kFirst).deliver({n1, n2}, 1, kFirst).at_s(60);
     CHECK(run.broken().empty());
-    CHECK(status_of(run.end_s(60), "bully") == Status::held);
+    CHECK(status_of(run.end_s(60), "bully") == Status::barely_tested);
   }
   SECTION("the others deliver") {
     run.submit(kFirst).deliver(n2, 1, kFirst).at_s(60);
     CHECK(run.broken() == Names{"liveness"});
   }
-  SECTION("the highest of them leads") {
+  SECTION("any of them may lead") {
     run.follow(n2, 1).lead(n1, 2).at_s(60);
-    CHECK(run.broken() == Names{"bully"});
+    CHECK(run.broken().empty());
   }
   SECTION("if it loses the lead, they have `settle` to replace it") {
     const int gap = GENERATE(14, 16);
@@ -68,15 +68,15 @@ TEST_CASE("of three nodes, one bad link excuses its lower end") {
   CHECK(run.broken().empty() == (served == n2));
 }
 
-TEST_CASE("the time for a large event outlasts a leader with thin links by one election timeout") {
+TEST_CASE("a large event has its time under a leader with thin links, and the usual time under the next") {
   HandMadeRun run{3};
   sim::LinkPatch patch;
   patch.bits_per_second = 500'000;
   run.scenario.links.push_back({{{sim::Atom::Who::member, n3}}, {{sim::Atom::Who::all}}, patch, true});
   run.scenario.events.emplace_back().size = 800'000;
-  const int later = GENERATE(4, 6);
+  const int later = GENERATE(9, 20);
   run.start_all().lead(n3, 1).submit(kFirst).at_s(30).follow(n3, 1).lead(n2, 2).at_s(30 + later);
-  CHECK(run.broken().contains("liveness") == (later > 5));
+  CHECK(run.broken().contains("liveness") == (later > 10));
 }
 
 TEST_CASE("stability: a third term within 16 election timeouts needs a reason") {

@@ -72,11 +72,11 @@ TEST_CASE("who votes: from the first delivery of the entry on, anywhere") {
     CHECK(log.broken().empty());
   }
   SECTION("later deliveries of it disturb nothing") {
-    log.at_s(15).lead(n5, 2).at_s(17).deliver_voters({n1, n2, n5}, 1, own1, "0 1 2 4").follow(n5, 2).at_s(18);
+    log.at_s(15).lead(n5, 2).at_s(17).deliver_voters({n1, n2, n5}, 1, own1, "0 1 2 4").follow(n5, 2).at_s(23);
     CHECK(log.broken() == Names{"bully", "liveness"});
   }
   SECTION("the period that it ends is judged") {
-    log.at_s(15).lead(n5, 2).at_s(20).follow(n5, 2).at_s(22).deliver_voters({n3}, 2, own2, "0 1 2");
+    log.at_s(15).lead(n5, 2).at_s(20).follow(n5, 2).at_s(26).deliver_voters({n3}, 2, own2, "0 1 2");
     CHECK(log.broken() == Names{"bully", "liveness"});
   }
 }

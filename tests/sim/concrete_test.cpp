@@ -87,8 +87,8 @@ void check_concrete(const Scenario& scenario) {
     const Scenario explicit_one = sim::concrete(scenario, scenario.seed, how);
     check_nothing_left_to_dice(explicit_one, how);
     require_same_story(scenario, explicit_one);
-    CHECK(run(scenario, scenario.seed).outcome.judgement.passed ==
-          run(explicit_one, explicit_one.seed).outcome.judgement.passed);
+    CHECK(run(scenario, scenario.seed).outcome.judgement.violations.empty() ==
+          run(explicit_one, explicit_one.seed).outcome.judgement.violations.empty());
   }
 }
 
