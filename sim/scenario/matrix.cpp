@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/scenario/short_forms.hpp"
+
 namespace sim {
 namespace {
 
@@ -89,7 +91,7 @@ std::vector<std::string> Matrix::apply(std::size_t variant, yaml::Node& root) co
     if (const std::string mistake = mistake_in(axis); !mistake.empty())
       problems_.add(path, quoted(path.text) + " " + mistake);
     else
-      assign(root, path.text, axis, value);
+      assign(root, written_out_path(root, path.text), axis, value);
     assignments.push_back(path.text + "=" + flow_text(value));
   }
   return assignments;

@@ -99,4 +99,15 @@ void write_out_short_forms(yaml::Node& scenario) {
   if (yaml::Node* network = item_of(scenario, "network")) write_out_network(*network);
 }
 
+std::string written_out_path(yaml::Node& scenario, const std::string& path) {
+  yaml::Node* const network = item_of(scenario, "network");
+  if (network == nullptr || item_of(*network, "default") == nullptr) return path;
+  const std::string section = "network.";
+  bool is_short = false;
+  format::link_keys(LinkModel{}, [&](std::string_view key, const auto&, const auto&, const format::About&) {
+    is_short = is_short || (path + '.').starts_with(section + std::string{key} + '.');
+  });
+  return is_short ? section + "default." + path.substr(section.size()) : path;
+}
+
 }  // namespace sim

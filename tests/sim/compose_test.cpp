@@ -95,6 +95,17 @@ TEST_CASE("matrix: all combinations, and the overrides of each choose it again")
   CHECK(variants(text, {"group.quorum=none"})[3].group.quorum == core::Quorum::none);
 }
 
+TEST_CASE("a path may use the short form of `network`, whichever form the file has") {
+  const std::string file =
+      std::string{"version: 1\nnodes: 3\nduration: 9s\n"} +
+      GENERATE("network: {loss: 1%, duplicate: 2%}\n", "network: {default: {loss: 1%, duplicate: 2%}}\n");
+  const std::string path = GENERATE("network.loss", "network.default.loss");
+  const sim::LinkModel link = std::get<0>(decoded(file, {path + "=0%"})).at(0).network;
+  CHECK(link.loss_ppm == 0);
+  CHECK(link.duplicate_ppm == 20'000);
+  CHECK(std::get<0>(decoded(file + "matrix: {" + path + ": [0%, 5%]}", {})).at(1).network.loss_ppm == 50'000);
+}
+
 TEST_CASE("matrix: mistakes name their place and their variant") {
   const std::string head = "include: base.yaml\nmatrix: ", ten = "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10]";
   CHECK(problem(head + "{nodes: [5, 3]}").find("(with nodes=3)") != std::string::npos);
