@@ -39,9 +39,19 @@ void Cluster::configure(Member member, core::Config config) {
 
 void Cluster::start(Member member) {
   Host& host = hosts_[member];
-  const core::Rng rng = core::Rng::stream(seed_, core::Purpose::node, {member, ++host.incarnation});
+  core::Rng rng = core::Rng::stream(seed_, core::Purpose::node, {member, ++host.incarnation});
   host.node.emplace(host.config ? *host.config : *config_, member, host.disk, rng);
-  step(member, [&](core::Effects& out) { host.node->start(now_, out); });
+  const auto interval = static_cast<std::uint64_t>((host.config ? host.config : config_)->timing.heartbeat_interval.ns);
+  const Duration phase{static_cast<std::int64_t>(rng.below(interval))};
+  step(member, [&](core::Effects& out) {
+    host.node->start(now_, out);
+    core::Timers& timers = parts(member).timers;
+    if (timers.runs(core::Timer::heartbeat)) timers.set(core::Timer::heartbeat, now_ + phase);
+  });
+}
+
+core::NodeParts& Cluster::parts(Member member) {
+  return const_cast<core::NodeParts&>(node(member).parts());
 }
 
 void Cluster::start_all() {
@@ -92,6 +102,8 @@ void Cluster::wake(Member member) {
 void Cluster::step(Member member, auto&& input) {
   core::Effects effects;
   const core::PersistentState before = watch ? hosts_[member].disk : core::PersistentState{};
+  const auto time = static_cast<std::uint64_t>(now_.ns);
+  parts(member).rng = core::Rng::stream(seed_, core::Purpose::node, {member, hosts_[member].incarnation, time});
   input(effects);
   node(member).on_own_messages(now_, effects);
   std::size_t carried_out = 0;

@@ -42,6 +42,8 @@ struct Step {
 
 class Cluster {
  public:
+  // Each node's heartbeats have a fixed phase, and each of its steps has random numbers of its own. So what a test sees
+  // does not depend on how many numbers the protocol has drawn before.
   explicit Cluster(core::Config config, std::uint64_t seed = 1);
 
   [[nodiscard]] const core::Config& config() const { return *config_; }
@@ -98,6 +100,7 @@ class Cluster {
     unsigned fuse = 0;
   };
 
+  core::NodeParts& parts(Member member);
   bool next_event(Instant limit);
   void step(Member member, auto&& input);
   bool carry_out(Member member, core::Effects& effects, const core::Effect& effect);

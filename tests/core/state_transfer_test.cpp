@@ -129,6 +129,7 @@ TEST_CASE("pieces that are lost, repeated and damaged arrive in the end") {
       }
       return transfer.cluster.disk(0).applied() != 0;
     });
+    REQUIRE(transfer.agree(3, Duration::s(600)));  // repeats back off under so much loss
     transfer.check_arrived();
   }
 }
