@@ -105,3 +105,4 @@ if(LIBFUZZER)
 endif()
 
 include(suites.cmake)
+add_subdirectory(mutants)

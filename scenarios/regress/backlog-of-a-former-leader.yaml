@@ -4,7 +4,6 @@
 version: 1
 name: backlog-of-a-former-leader
 description: A follower with thin links does not fill them with repeats.
-seed: 1
 duration: 230s
 nodes: 5
 network: {latency: 200us..1ms, loss: 0%}

@@ -4,7 +4,6 @@
 version: 1
 name: busy-and-distant
 description: A leader with some latency keeps the lead under a load that it carries.
-seed: 596
 duration: 70s
 nodes: 7
 group: {takeover: caught_up}

@@ -4,7 +4,6 @@
 version: 1
 name: claimant-beyond-the-answer
 description: A voter waits for the answer of the claimant that has its promise.
-seed: 1
 duration: 60s
 nodes: 5
 timing: {heartbeat_interval: 270ms, answer_timeout: 22ms}

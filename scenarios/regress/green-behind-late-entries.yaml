@@ -4,7 +4,6 @@
 version: 1
 name: green-behind-late-entries
 description: A lamp shows the green that its node finds in a snapshot.
-seed: 36
 duration: 70s
 nodes: 3
 group: {snapshot_every: 4}

@@ -4,7 +4,6 @@
 version: 1
 name: heartbeat-from-before-the-term
 description: What a leader said before its term does not count.
-seed: 8017811
 duration: 80s
 nodes: [{name: n1, id: 2}, {name: n2, id: 3}, {name: n3, id: 1}]
 group: {snapshot_every: 18}

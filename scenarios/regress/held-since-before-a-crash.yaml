@@ -6,7 +6,6 @@
 version: 1
 name: held-since-before-a-crash
 description: An event waits behind one from before a crash whose cause is lost, while the leader changes.
-seed: 3
 duration: 20s
 
 nodes: 3

@@ -4,7 +4,6 @@
 version: 1
 name: loss-behind-a-held-event
 description: The wait for a cause does not delay the repeat of a later event.
-seed: 1
 duration: 20s
 nodes: 3
 timing: {hold_timeout: 4s}

@@ -4,7 +4,6 @@
 version: 1
 name: one-failed-takeover
 description: A failed claim does not keep a node from the next election.
-seed: 298
 duration: 40s
 nodes: 3
 network: {loss: 0%}

@@ -4,7 +4,6 @@
 version: 1
 name: order-repeated
 description: A leader repeats an entry that nobody acknowledges.
-seed: 2
 duration: 20s
 nodes: 3
 timing: {heartbeat_interval: 3s}

@@ -4,7 +4,6 @@
 version: 1
 name: relieved-during-a-transfer
 description: A large event is not late at the moment when a leader with thin links is replaced.
-seed: 1
 duration: 50s
 nodes: 3
 network: {loss: 0%}

@@ -4,7 +4,6 @@
 version: 1
 name: repeats-behind-the-disk
 description: A node repeats no events while its disk holds back its messages.
-seed: 1
 duration: 85s
 nodes: 3
 group: {snapshot_every: 3}

@@ -4,7 +4,6 @@
 version: 1
 name: too-far-to-claim
 description: A node that is too distant to win a claim leaves a lossy leader alone.
-seed: 891072040
 duration: 74597ms
 nodes:
   - {name: n1, id: 5}

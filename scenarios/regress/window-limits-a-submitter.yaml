@@ -4,7 +4,6 @@
 version: 1
 name: window-limits-a-submitter
 description: A submitter whose link has no queue does not complain.
-seed: 1062
 duration: 70s
 nodes: 3
 group: {takeover: eager}
