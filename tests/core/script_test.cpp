@@ -1,12 +1,11 @@
-// Replays the stories in script/. With REWRITE=1 in the environment they are rewritten with what is seen now; then
-// the diff is to be read like any other change.
+// Replays the stories in script/. After `tools/test --regenerate`, read their diff like any other change.
 #include <catch2/catch.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
 #include "tests/core/script_runner.hpp"
+#include "tests/pinned.hpp"
 
 namespace {
 
@@ -16,34 +15,13 @@ std::string read(const std::filesystem::path& path) {
   return text.str();
 }
 
-// Where two texts part, with the line number.
-std::string first_difference(const std::string& expected, const std::string& seen) {
-  std::istringstream a{expected}, b{seen};
-  std::string x, y;
-  for (int line = 1;; ++line) {
-    const bool more_a = static_cast<bool>(std::getline(a, x)), more_b = static_cast<bool>(std::getline(b, y));
-    if (!more_a && !more_b) return "none";
-    if (x != y || more_a != more_b)
-      return "line " + std::to_string(line) + "\n  expected: " + (more_a ? x : "the end") +
-             "\n  seen:     " + (more_b ? y : "the end");
-  }
-}
-
 }  // namespace
 
-TEST_CASE("protocol stories go as they are written down") {
+TEST_CASE("protocol stories go as they are written down", "[pinned]") {
   int stories = 0;
   for (const auto& file : std::filesystem::directory_iterator{SOURCE_DIR "/tests/core/script"}) {
     ++stories;
-    const std::string expected = read(file.path());
-    const std::string seen = tests::replay(expected);
-    if (std::getenv("REWRITE") != nullptr && seen != expected) {
-      std::ofstream{file.path()} << seen;
-      WARN(file.path().string() + " is rewritten: read its diff");
-      continue;
-    }
-    INFO(file.path().string() + " differs (REWRITE=1 writes what is seen): " + first_difference(expected, seen));
-    CHECK(seen == expected);
+    tests::check_pinned(file.path(), tests::replay(read(file.path())));
   }
   CHECK(stories >= 15);
 }

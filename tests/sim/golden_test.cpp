@@ -1,9 +1,8 @@
 // The digest of every shipped scenario, kept in golden_digests.txt. A difference means that a run went otherwise
-// than before: understand why, then write the file anew with REWRITE=1.
+// than before: understand why, then write the file anew with `tools/test --regenerate`.
 #include <algorithm>
 #include <array>
 #include <catch2/catch.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -11,6 +10,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "sim/world/replay.hpp"
+#include "tests/pinned.hpp"
 
 namespace {
 
@@ -73,7 +73,7 @@ struct Counter : core::RecordSink {
 
 }  // namespace
 
-TEST_CASE("shipped scenarios run as they did before", "[long]") {
+TEST_CASE("shipped scenarios run as they did before", "[long][pinned]") {
   std::string now;
   for (const fs::path& path : shipped()) {
     const sim::Scenario scenario = load(path);
@@ -83,9 +83,7 @@ TEST_CASE("shipped scenarios run as they did before", "[long]") {
   }
   REQUIRE(now.size() > 40);
   now += "(110 nodes) 1 " + digest(large_group(), 1) + "\n";
-  const std::string before = text_of(kGolden);
-  if (std::getenv("REWRITE") != nullptr) std::ofstream{kGolden, std::ios::binary} << now;
-  CHECK(now == before);  // rewritten or not: who rewrites sees what has changed, and runs the test again
+  tests::check_pinned(kGolden, now);
 }
 
 TEST_CASE("the same run gives the same digest: twice, watched, and beside others in another thread") {

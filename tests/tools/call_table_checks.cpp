@@ -1,13 +1,13 @@
-// The table of system calls, and its page in the manual. REWRITE=1 writes that anew.
+// The table of system calls, and its page in the manual. `tools/test --regenerate` writes that anew.
 #if defined(__x86_64__)
 #include <seccomp.h>
 
 #include <catch2/catch.hpp>
-#include <cstdlib>
 #include <fstream>
 #include <sstream>
 
 #include "sim/process/table/call_table.hpp"
+#include "tests/pinned.hpp"
 
 namespace tools::program {
 namespace {
@@ -42,15 +42,14 @@ TEST_CASE("the table has a row for each system call, under its number") {
   CHECK(known > 340);
 }
 
-TEST_CASE("the reference of system calls follows their table") {
+TEST_CASE("the reference of system calls follows their table", "[pinned]") {
   const std::string path = SOURCE_DIR "/tools/docs/system-calls.md", mark = "<!-- from the table -->\n";
   std::ostringstream page;
   page << std::ifstream{path}.rdbuf();
   const std::string expected =
       page.str().substr(0, page.str().find(mark)) + mark + calls_section("Simulated", Treatment::simulated) +
       calls_section("Native", Treatment::native) + calls_section("Refused", Treatment::refused);
-  if (std::getenv("REWRITE") != nullptr) std::ofstream{path} << expected;
-  CHECK(page.str() == expected);
+  tests::check_pinned(path, expected);
 }
 
 }  // namespace tools::program

@@ -1,7 +1,6 @@
 // tools/docs/benchmarks.md compares the two failure detectors; its table is what the runs give. When runs have changed
-// on purpose, write it anew with REWRITE=1.
+// on purpose, write it anew with `tools/test --regenerate`.
 #include <catch2/catch.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -9,6 +8,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "sim/world/replay.hpp"
+#include "tests/pinned.hpp"
 #include "tools/report/detector.hpp"
 
 namespace {
@@ -54,7 +54,7 @@ std::string rows(const std::string& trouble) {
 
 }  // namespace
 
-TEST_CASE("the table that compares the failure detectors is what the runs give", "[long]") {
+TEST_CASE("the table that compares the failure detectors is what the runs give", "[long][pinned]") {
   std::string table =
       "| trouble | detector | p50 | p99 | longest | false suspicions | flaps |\n"
       "| --- | --- | --- | --- | --- | --- | --- |\n";
@@ -64,7 +64,5 @@ TEST_CASE("the table that compares the failure detectors is what the runs give",
   REQUIRE(begin < end);
   REQUIRE(end != std::string::npos);
   const std::size_t from = begin + kBegin.size();
-  if (std::getenv("REWRITE") != nullptr)
-    std::ofstream{kPage, std::ios::binary} << page.substr(0, from) << table << page.substr(end);
-  CHECK(page.substr(from, end - from) == table);
+  tests::check_pinned(kPage, page.substr(0, from) + table + page.substr(end));
 }

@@ -1,13 +1,13 @@
 // The files beside the scenarios keep step with the program and with the scenarios. When the format has changed, write
-// schema.json and the reference in tools/docs/scenario-reference.md anew with REWRITE=1.
+// schema.json and the reference in tools/docs/scenario-reference.md anew with `tools/test --regenerate`.
 #include <catch2/catch.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 #include <string>
 
 #include "sim/scenario/decode.hpp"
+#include "tests/pinned.hpp"
 #include "tools/schema/fault_reference.hpp"
 #include "tools/schema/reference.hpp"
 #include "tools/schema/schema.hpp"
@@ -27,31 +27,24 @@ std::string text_of(const fs::path& path) {
   return out.str();
 }
 
-// The file has this text; with REWRITE it gets it.
-void check_text(const fs::path& path, const std::string& expected) {
-  const std::string text = text_of(path);
-  if (std::getenv("REWRITE") != nullptr) std::ofstream{path, std::ios::binary} << expected;
-  INFO(path.filename() << " is out of date; REWRITE=1 writes it anew");
-  CHECK((text == expected));  // without both texts, which are long
-}
-
 }  // namespace
 
-TEST_CASE("scenarios/schema.json is what `bellwether schema` prints") {
-  check_text(kScenarios / "schema.json", tools::scenario_schema());
+TEST_CASE("scenarios/schema.json is what `bellwether schema` prints", "[pinned]") {
+  tests::check_pinned(kScenarios / "schema.json", tools::scenario_schema());
 }
 
-TEST_CASE("the pages have the reference data on faults") {
-  check_text(kScenarios / "../tools/trace/faults.json", tools::faults_for_pages());
+TEST_CASE("the pages have the reference data on faults", "[pinned]") {
+  tests::check_pinned(kScenarios / "../tools/trace/faults.json", tools::faults_for_pages());
 }
 
-TEST_CASE("the reference in tools/docs/scenario-reference.md is what `bellwether schema --reference` prints") {
+TEST_CASE("the reference in tools/docs/scenario-reference.md is what `bellwether schema --reference` prints",
+          "[pinned]") {
   const std::string page = text_of(kReference);
   const std::string begin = "<!-- bellwether schema --reference -->\n", end = "<!-- end of the reference -->\n";
   const std::size_t from = page.find(begin) + begin.size(), to = page.find(end);
   REQUIRE(page.find(begin) < to);
   REQUIRE(to != std::string::npos);
-  check_text(kReference, page.substr(0, from) + tools::scenario_reference() + page.substr(to));
+  tests::check_pinned(kReference, page.substr(0, from) + tools::scenario_reference() + page.substr(to));
 }
 
 TEST_CASE("nothing in a shipped scenario deserves a warning") {
