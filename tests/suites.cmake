@@ -36,18 +36,23 @@ function(suite name stage seconds)
 endfunction()
 
 # Catch2. The cases marked [long] take minutes under a sanitizer, and so does each half of `tools`.
-set(units ~[long]~[programs]~[live])
+set(units ~[long]~[survey]~[programs]~[live])
 suite(core quick 10 $<TARGET_FILE:core_tests> ${units})
 suite(core_long quick 10 $<TARGET_FILE:core_tests> [long])
 suite(sim quick 20 $<TARGET_FILE:sim_tests> ${units})
-suite(sim_long quick 60 $<TARGET_FILE:sim_tests> [long])
+suite(sim_long quick 30 $<TARGET_FILE:sim_tests> [long])
 suite(house quick 5 $<TARGET_FILE:house_tests>)
 suite(net nodes 40 REAL_TIME PORTS $<TARGET_FILE:net_tests> ${units})
 suite(tools commands 30 PORTS $<TARGET_FILE:tools_tests> "${units}~\"a*\"~\"t*\"")
 suite(tools_2 commands 30 PORTS $<TARGET_FILE:tools_tests> "${units}a*,${units}t*")
 suite(tools_long commands 20 $<TARGET_FILE:tools_tests> [long])
 
+# Whether the tests and the judge find what they should. A case marked [survey] takes statistics over many runs.
+suite(mutants mutants 60 ${tests}/mutants/run --program $<TARGET_FILE:bellwether-mutants>)
+suite(surveys mutants 100 $<TARGET_FILE:sim_tests> [survey])
+
 # The simulator's commands.
+suite(scenarios quick 6 ${tests}/scenarios $<TARGET_FILE:bellwether-first>)
 suite(first quick 2 ${tests}/first $<TARGET_FILE:bellwether-first> ${program})
 suite(fuzz quick 5 ${tests}/fuzz ${program})
 suite(determinism commands 60 ${tests}/determinism --quick --binary ${program})

@@ -110,12 +110,12 @@ TEST_CASE("a run says so if its load met no fault") {
   CHECK(std::ranges::count_if(sim::replay(scenario, 1).judgement.notes, says_so) == notes);
 }
 
-TEST_CASE("most hidden outages are noticed, and each of the others has an exemption", "[long]") {
+TEST_CASE("most hidden outages are noticed, and each of the others has an exemption", "[survey]") {
   for (auto& [seconds, outcomes] : hidden_outage::survey(6'000)) {
     std::cout << runs_in(outcomes) << " outages of " << seconds << " s:";
     for (const auto& [name, seeds] : outcomes) std::cout << ' ' << name << ' ' << seeds.size();
     std::cout << '\n';
-    CHECK(outcomes["noticed"].size() * 100 >= runs_in(outcomes) * (seconds == 10 ? 80 : 92));
+    CHECK(outcomes["noticed"].size() * 100 >= runs_in(outcomes) * (seconds == 10 ? 82 : 92));
     CHECK(outcomes["unexplained"].empty());
   }
 }

@@ -118,7 +118,7 @@ TEST_CASE("sleep sets leave out no state, and merged steps none at rest") {
   compare(two, bounds);
 }
 
-TEST_CASE("with and without reductions, 200 random configurations have the same verdict", "[long]") {
+TEST_CASE("with and without reductions, 200 random configurations have the same verdict", "[survey]") {
   core::Rng rng{22};
   int violated = 0;
   for (int i = 0; i < 200;) {

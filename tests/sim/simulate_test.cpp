@@ -161,7 +161,7 @@ TEST_CASE("simulate: bad arguments are errors, not verdicts") {
   CHECK_THROWS_AS(simulate({.runs = 0}, make<Chain>), std::invalid_argument);
 }
 
-TEST_CASE("simulate: a right application passes all shipped scenarios and random ones", "[long]") {
+TEST_CASE("simulate: a right application passes all shipped scenarios and random ones", "[survey]") {
   std::size_t files = 0;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(SOURCE_DIR "/scenarios")) {
     const std::string folder = entry.path().parent_path().filename();

@@ -51,7 +51,7 @@ struct SecondHalf : core::RecordSink {
 
 }  // namespace
 
-TEST_CASE("a healthy majority keeps its leader and is served", "[long]") {
+TEST_CASE("a healthy majority keeps its leader and is served", "[survey]") {
   const char* const more = std::getenv("MINORITY_SEEDS");
   const std::uint64_t seeds = more != nullptr ? std::stoull(more) : 2'000;
   int acks = 0;
