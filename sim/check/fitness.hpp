@@ -30,6 +30,8 @@ class Fitness {
   // How long the slowest of the links and disks of these members need for the largest named event, and for the
   // entries that any of them lacks.
   [[nodiscard]] Duration transfer_time(const BitSet& members) const;
+  // How long repeats may need to get through the lossiest link of these members.
+  [[nodiscard]] Duration repeating_time(const BitSet& members) const { return limits_.of_repeats(worst_of(members)); }
   // The last time at which the member lacked what another one had delivered two heartbeat intervals before; `now` if it
   // still does. But no later than it must have caught up, in a period that has been settled since `settled`.
   [[nodiscard]] core::Instant lagged_at(Member member, core::Instant settled, core::Instant now) const;

@@ -102,7 +102,7 @@ void LivenessChecker::leadership_changed(Instant at) {
     if (leader == tenure.leader) continue;
     if (settled(at) && !sources_.electorate.halted()) end_tenure(components[i], tenure, at);
     if (tenure.leader == components[i].highest) tenure.highest_led = at;
-    if (leader != kNobody) tenure.moved = at;
+    if (leader != kNobody) tenure.term_began = at;
     tenure.leader = leader;
     tenure.since = at;
   }
@@ -172,7 +172,7 @@ void LivenessChecker::check_gap(const Component& component, const Tenure& gap, S
   for (const Invariant rule : {Invariant::liveness, Invariant::bully}) {
     findings_->violated(rule, judged.to, [&] {
       return names_.of(component.members) + " had no leader from " + in_seconds(gap.since) + " to " +
-             in_seconds(judged.to) + since_disturbance() + "; an election may take " + in_seconds(allowed);
+             in_seconds(judged.to) + since_disturbance() + "; the limit is " + in_seconds(allowed);
     });
   }
 }
@@ -195,11 +195,12 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
   });
 }
 
-// An event's time begins anew with each term, since a new leader waits anew for a lost cause, and whenever a member's
-// backlog moves, since the quorum may need that member.
+// An event's time begins anew whenever a member's backlog moves, since the quorum may need that member. A new leader
+// waits anew for a lost cause, so a term adds time. Further terms do not, or a group that flaps would never be late.
 void LivenessChecker::check_deliveries(const Component& component, const Tenure& tenure, Member node, Instant until) {
   const core::Timing& timing = sources_.scenario.group.timing;
-  Instant latest = until - (timing.election_timeout + timing.hold_timeout + time_to_relay());
+  const Duration usual = timing.election_timeout + timing.hold_timeout;
+  Instant latest = until - usual - time_to_relay();
   if (latest < tenure.moved || sources_.fitness.troubled().has(node) || !findings_->judges(Invariant::liveness)) return;
   const BitSet healthy = component.members.minus(sources_.fitness.troubled());
   const auto overdue = [&] { return sources_.history.undecided(node, sources_.history.accepted(latest, healthy)); };
@@ -208,7 +209,9 @@ void LivenessChecker::check_deliveries(const Component& component, const Tenure&
   BitSet carriers = healthy;
   if (component.members.has(tenure.leader)) carriers.insert(tenure.leader);
   const Duration writing = std::min(sources_.fitness.writing_time(node), Duration::forever());
-  latest = latest - writing - sources_.fitness.transfer_time(carriers);
+  const Duration repeating = std::max(sources_.fitness.repeating_time(carriers) - usual, Duration{});
+  latest = latest - writing - repeating - sources_.fitness.transfer_time(carriers);
+  if (latest < tenure.term_began) latest = latest - usual - sources_.scenario.expect.settle;
   const std::vector<EventIndex> open = overdue();
   if (latest < tenure.moved || open.empty()) return;
   findings_->violated(Invariant::liveness, until, [&] {

@@ -76,7 +76,8 @@ class LivenessChecker {
   struct Tenure {  // the leader of a component, and since when it has led in this period
     core::Member leader = core::kNobody;
     core::Instant since;
-    core::Instant moved = since;        // a term began, or a member decided an event that had waited long
+    core::Instant moved = since;        // a member decided an event that had waited long
+    core::Instant term_began = since;   // the last term, even if nobody leads now
     core::Instant highest_led = since;  // for the last time, or else the start of the period
   };
 

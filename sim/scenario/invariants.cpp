@@ -19,10 +19,11 @@ const std::vector<InvariantRule>& invariants() {
       {"monotone", "The epoch of a node never goes back, and neither does its commit number while it runs."},
       {"bully",
        "When there has been no disturbance for a while, the leader is the highest running node of the side that has a "
-       "quorum. Any leader will do while that node catches up, or while a link or disk is bad."},
+       "quorum. Any leader will do while that node catches up, or while a link is lossy or a link or disk is slow."},
       {"liveness",
        "When there has been no disturbance for a while, a connected majority is never without a leader for longer "
-       "than one election, and delivers every event that was submitted to it. A minority with bad links is left out."},
+       "than one election (`expect.settle` beside a slow or lossy link or disk), and delivers every event that was "
+       "submitted to it. A minority with bad links is left out."},
       {"progress",
        "While a quorum of voters is well (running, connected, with disks and links that are fast enough), the events "
        "that its members accept are acknowledged within a second, not counting exempt time."},

@@ -126,7 +126,7 @@ TEST_CASE("liveness: a calm is a disturbance, and ends link faults between its t
     REQUIRE(log.broken() == std::set<std::string>{"bully", "liveness"});
     CHECK(log.fresh[0].detail ==
           "n1, n2, n3, n4 and n5 had no leader from 28.000 s to 50.000 s, though nothing was disturbed since 10.000 s; "
-          "an election may take 15.000 s");
+          "the limit is 15.000 s");
   }
   SECTION("a link fault that remains on other links is still in force") {
     log.at_s(10).fault("calm", 1, {}, {n1, n3, n5}).at_s(28).follow(n5, 1).at_s(50);

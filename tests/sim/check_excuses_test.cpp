@@ -107,9 +107,9 @@ TEST_CASE("a highest member on slow links may be passed over") {
 
 TEST_CASE("a highest member that lacks much of the log may be passed over until it has caught up") {
   HandMadeRun log{5};
-  log.start_all().lead(n4, 1).at_s(2).submit(a1).submit(a2).submit(a3);
-  log.deliver({n1, n2, n3, n4}, 1, a1).at_s(10).deliver({n1, n2, n3, n4}, 2, a2);
-  log.at_s(20).deliver({n1, n2, n3, n4}, 3, a3);
+  log.start_all().lead(n4, 1).at_s(2).submit(a1);
+  log.deliver({n1, n2, n3, n4}, 1, a1).at_s(10).submit(a2).deliver({n1, n2, n3, n4}, 2, a2);
+  log.at_s(20).submit(a3).deliver({n1, n2, n3, n4}, 3, a3);
   SECTION("it never does: at first only that is wrong") {
     CHECK(log.at_s(38).broken() == kLiveness);
   }

@@ -41,7 +41,7 @@ TEST_CASE("liveness: no gap in a settled period is longer than an election") {
     CHECK(log.broken() == Names{"bully", "liveness"});
     CHECK_THAT(log.fresh[0].detail,
                Catch::Matchers::StartsWith("n1, n2, n3, n4 and n5 had no leader from 20.000 s to 26.000 s, though "
-                                           "nothing was disturbed since 0.000 s; an election may take 5."));
+                                           "nothing was disturbed since 0.000 s; the limit is 5.191 s"));
   }
   SECTION("an interruption while they are not") {
     log.at_s(10).follow(n5, 1).at_s(14).lead(n5, 2).at_s(30);
@@ -265,4 +265,29 @@ TEST_CASE("liveness: a backlog must move, and new events do not move it") {
   log.at_s(35).submit(a1).deliver({n1, n2, n3}, 2, a1);
   const int second = GENERATE(38, 40);
   CHECK(log.at_s(second).deliver({n1, n2, n3}, 3, b2).at_s(60).broken().contains("liveness") == (second > 39));
+}
+
+TEST_CASE("liveness: ever new terms do not excuse an event for ever") {
+  const core::Epoch terms = GENERATE(6U, 8U);
+  HandMadeRun log{3};
+  log.start_all().lead(n3, 1).submit(b1);
+  for (core::Epoch epoch = 1; epoch <= terms; ++epoch)
+    log.at_s(static_cast<std::int64_t>(epoch * 5)).follow(n3, epoch).lead(n3, epoch + 1);
+  CHECK(log.broken().contains("liveness") == (terms == 8));
+}
+
+TEST_CASE("liveness: a disk that takes time excuses no lost event") {
+  HandMadeRun log{3};
+  log.scenario.disk_latency = {sim::Latency::Shape::fixed, Duration::ms(2), {}};
+  log.start_all().lead(n3, 1).deliver({n1, n2, n3}, 1, own1).submit(b1).deliver({n2, n3}, 2, b1);
+  CHECK(log.at_s(60).broken().contains("liveness"));
+}
+
+TEST_CASE("liveness: short timers leave time for repeats on lossy links") {
+  HandMadeRun log{3};
+  log.scenario.group.timing.election_timeout = Duration::s(1);
+  log.scenario.group.timing.hold_timeout = Duration::s(1);
+  log.scenario.network.loss_ppm = GENERATE(0U, 80'000U);
+  log.start_all().lead(n3, 1).at_s(20).submit(b1).at_s(25).deliver({n1, n2, n3}, 1, b1);
+  CHECK(log.at_s(60).broken().contains("liveness") == (log.scenario.network.loss_ppm == 0));
 }

@@ -74,7 +74,7 @@ TEST_CASE("a large event has its time under a leader with thin links, and the us
   patch.bits_per_second = 500'000;
   run.scenario.links.push_back({{{sim::Atom::Who::member, n3}}, {{sim::Atom::Who::all}}, patch, true});
   run.scenario.events.emplace_back().size = 800'000;
-  const int later = GENERATE(9, 20);
+  const int later = GENERATE(4, 20);
   run.start_all().lead(n3, 1).submit(kFirst).at_s(30).follow(n3, 1).lead(n2, 2).at_s(30 + later);
   CHECK(run.broken().contains("liveness") == (later > 10));
 }

@@ -116,9 +116,8 @@ constexpr const char* kAboutExemptions = R"(
 ### Exemptions
 
 `progress`, `liveness` and `bully` have deadlines. An exemption stops the clock of a deadline for a bounded time. It
-never sets that clock back. `liveness` checks deliveries only at the end of a settled period, so a late event passes if
-it is delivered by then. The verdict gives the share of the run that each of the three has judged, and the time of each
-exemption; `--json` has them under `judged`.
+never sets that clock back. The verdict gives the share of the run that each of the three has judged, and the time of
+each exemption; `--json` has them under `judged`.
 
 - A quorum is *well* if its members run, have their memory and right clocks, and are fully connected. Their links lose
   at most 10% and carry four times the load; a round trip and a sync take at most `election_timeout`. The quickest such
