@@ -49,6 +49,7 @@ suite(tools_long commands 20 $<TARGET_FILE:tools_tests> [long])
 
 # Whether the tests and the judge find what they should. A case marked [survey] takes statistics over many runs.
 suite(mutants mutants 60 ${tests}/mutants/run --program $<TARGET_FILE:bellwether-mutants>)
+suite(mutants_checker mutants 2 ${python} -B ${tests}/mutants/catch_test.py $<TARGET_FILE:bellwether-mutants>)
 suite(surveys mutants 100 $<TARGET_FILE:sim_tests> [survey])
 
 # The simulator's commands.
@@ -116,7 +117,10 @@ set_tests_properties(pages_playground pages_report pages_diagram pages_sample PR
 suite(answers commands 3 ${python} ${tests}/tools/answers.py ${program})
 suite(command_line commands 40 ${isolated} ${python} ${tests}/tools/command_line.py ${program})
 suite(help commands 60 ${with_ptrace} ${tests}/help/run ${program})
-suite(input commands 60 ${tests}/input/run ${program})
+if(CMAKE_CXX_FLAGS MATCHES sanitize)  # limits_test.py leaves too little address space for a sanitizer
+  set(without_limits -k "[!l]*" -k "l[!i]*")
+endif()
+suite(input commands 60 ${tests}/input/run ${program} ${without_limits})
 suite(guides manual 180 ${with_ptrace} ${tests}/guides ${program})
 suite(package manual 45 ${PROJECT_SOURCE_DIR}/tools/package/build --no-pgo ${PROJECT_BINARY_DIR}/package-${PROJECT_VERSION})
 suite(install manual 45 ${tests}/install ${PROJECT_BINARY_DIR}/package-${PROJECT_VERSION})

@@ -38,25 +38,28 @@ def counted(mutant, rules):
     return rules & mutant.noticed_by if mutant.noticed_by else rules - {"faults"}
 
 
+def failed(results):
+    return [result for result in results if result["verdict"] != "pass"]
+
+
 def broken_rules(result):
-    if result["verdict"] == "pass":
-        return set()
     invariants = {violation["invariant"] for violation in result["violations"]}
     return invariants | {expectation["name"] for expectation in result["expectations"] if not expectation["held"]}
 
 
 @functools.cache
 def runs_of(program, name, file, seeds):
-    """The rules that each run has broken."""
-    report = report_of(program, name, "run", SCENARIOS / file, "--seeds", f"1..{seeds}")
-    return [broken_rules(result) for result in report["results"]]
+    return report_of(program, name, "run", SCENARIOS / file, "--seeds", f"1..{seeds}")["results"]
 
 
 def by_scenario(program, mutant, file):
-    if any(runs_of(program, "", file, SEEDS)):
+    controls = runs_of(program, "", file, SEEDS)
+    if failed(controls):
         raise NoVerdictError(f"it fails without the mutant, with one of the seeds 1 to {SEEDS}")
+    broken_anyway = set().union(*map(broken_rules, controls))  # a scenario may tolerate violations
     for seeds in FAILURES, SEEDS:
-        failures = [counted(mutant, rules) for rules in runs_of(program, mutant.name, file, seeds)]
+        results = failed(runs_of(program, mutant.name, file, seeds))
+        failures = [counted(mutant, broken_rules(result) - broken_anyway) for result in results]
         if sum(map(bool, failures)) >= FAILURES:
             return set().union(*failures)
     return set()
@@ -105,6 +108,6 @@ def candidates(program, mutant):
     for folder in "regress", ".", "gray", "city":
         for path in sorted((SCENARIOS / folder).glob("*.yaml")):
             results = report_of(program, mutant.name, "run", path)["results"]
-            if any(counted(mutant, broken_rules(result)) for result in results):
+            if any(counted(mutant, broken_rules(result)) for result in failed(results)):
                 yield str(path.relative_to(SCENARIOS))
     yield from ("fuzz", "check")
