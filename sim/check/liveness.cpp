@@ -26,8 +26,7 @@ void LivenessChecker::end_period(Instant at) {
       findings_->exercised(Invariant::bully);
       end_tenure(components[i], tenures_[i], at);
     }
-    components[i].members.each(
-        [&](std::size_t member) { check_deliveries(components[i], tenures_[i], static_cast<Member>(member), at); });
+    check_deliveries(components[i], tenures_[i], at);
   }
 }
 
@@ -54,7 +53,7 @@ void LivenessChecker::before_decision(Member node, Instant submitted, Instant at
   const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i) {
     if (!components[i].majority || !components[i].members.has(node)) continue;
-    if (is_judged) check_deliveries(components[i], tenures_[i], node, at);
+    if (is_judged) check_deliveries(components[i], tenures_[i], at);
     tenures_[i].moved = at;
   }
 }
@@ -197,23 +196,28 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
 
 // An event's time begins anew whenever a member's backlog moves, since the quorum may need that member. A new leader
 // waits anew for a lost cause, so a term adds time. Further terms do not, or a group that flaps would never be late.
-void LivenessChecker::check_deliveries(const Component& component, const Tenure& tenure, Member node, Instant until) {
+void LivenessChecker::check_deliveries(const Component& component, const Tenure& tenure, Instant until) {
   const core::Timing& timing = sources_.scenario.group.timing;
   const Duration usual = timing.election_timeout + timing.hold_timeout;
-  Instant latest = until - usual - time_to_relay();
-  if (latest < tenure.moved || sources_.fitness.troubled().has(node) || !findings_->judges(Invariant::liveness)) return;
-  const BitSet healthy = component.members.minus(sources_.fitness.troubled());
-  const auto overdue = [&] { return sources_.history.undecided(node, sources_.history.accepted(latest, healthy)); };
-  if (overdue().empty()) return;  // the usual case, which needs no look at every link
-
+  if (until - usual < tenure.moved || !findings_->judges(Invariant::liveness)) return;
+  const Fitness& fitness = sources_.fitness;
+  const BitSet healthy = component.members.minus(fitness.troubled());
   BitSet carriers = healthy;
   if (component.members.has(tenure.leader)) carriers.insert(tenure.leader);
-  const Duration writing = std::min(sources_.fitness.writing_time(node), Duration::forever());
-  const Duration repeating = std::max(sources_.fitness.repeating_time(carriers) - usual, Duration{});
-  latest = latest - writing - repeating - sources_.fitness.transfer_time(carriers);
-  if (latest < tenure.term_began) latest = latest - usual - sources_.scenario.expect.settle;
-  const std::vector<EventIndex> open = overdue();
-  if (latest < tenure.moved || open.empty()) return;
+  const Duration allowed =
+      std::max(usual, fitness.repeating_time(carriers)) + fitness.transfer_time(carriers) + time_to_relay();
+  const BitSet due = sources_.history.accepted(until - allowed, healthy);
+  healthy.each([&](std::size_t member) {
+    const auto node = static_cast<Member>(member);
+    Instant latest = until - allowed - std::min(fitness.writing_time(node), Duration::forever());
+    if (latest < tenure.term_began) latest = latest - usual - sources_.scenario.expect.settle;
+    std::vector<EventIndex> open = sources_.history.undecided(node, due);
+    std::erase_if(open, [&](EventIndex event) { return sources_.history.facts(event).submitted > latest; });
+    if (latest >= tenure.moved && !open.empty()) report_overdue(node, open, until);
+  });
+}
+
+void LivenessChecker::report_overdue(Member node, const std::vector<EventIndex>& open, Instant until) {
   findings_->violated(Invariant::liveness, until, [&] {
     const EventFacts& event = sources_.history.facts(open.front());
     return names_.of(node) + " has neither delivered nor seen rejected " + names_.of(event.id) + ", accepted at " +

@@ -89,7 +89,8 @@ class LivenessChecker {
   void end_tenure(const Component& component, const Tenure& tenure, core::Instant until);
   void check_gap(const Component& component, const Tenure& gap, Span judged);
   void check_bully(const Component& component, const Tenure& tenure, Span judged);
-  void check_deliveries(const Component& component, const Tenure& tenure, core::Member node, core::Instant until);
+  void check_deliveries(const Component& component, const Tenure& tenure, core::Instant until);
+  void report_overdue(core::Member node, const std::vector<EventIndex>& open, core::Instant until);
   void set_leaderless(bool leaderless, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;
 
