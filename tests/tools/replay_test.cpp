@@ -81,6 +81,21 @@ void live_a_little(tests::RecordedGroup& group) {
   group.io.run_for(std::chrono::milliseconds(500));
 }
 
+// The archive holds the recordings of live_a_little().
+void tar(const std::string& mode, Storage storage, const std::string& directory) {
+  const std::string archive =
+      std::string(SOURCE_DIR "/tests/tools/recordings/") + (storage == Storage::durable ? "durable" : "volatile");
+  REQUIRE(std::system(("tar " + mode + " '" + archive + ".tar.gz' -C '" + directory + "' .").c_str()) == 0);
+}
+
+std::vector<tools::RecordedRun> stored_runs(Storage storage) {
+  const tests::Folder folder("stored_recordings");
+  tar("--no-same-owner -xf", storage, folder.path);
+  std::vector<std::string> files;
+  for (const char* name : {"n1.1.rec", "n2.1.rec", "n3.1.rec", "n3.2.rec"}) files.push_back(folder.path / name);
+  return runs_of(files);
+}
+
 }  // namespace
 
 TEST_CASE("a live group is replayed in the simulator", "[live]") {
@@ -109,21 +124,12 @@ TEST_CASE("a live group is replayed in the simulator", "[live]") {
 // How well a run can be fitted depends on its timing, so these runs are stored. REWRITE=1 records them again.
 TEST_CASE("stored recordings have their leaders and deliveries in the simulator") {
   const Storage storage = GENERATE(Storage::durable, Storage::memory);
-  const std::string archive =
-      std::string(SOURCE_DIR "/tests/tools/recordings/") + (storage == Storage::durable ? "durable" : "volatile");
-  const auto tar = [&](const std::string& mode, const std::string& directory) {
-    REQUIRE(std::system(("tar " + mode + " '" + archive + ".tar.gz' -C '" + directory + "' .").c_str()) == 0);
-  };
   if (std::getenv("REWRITE") != nullptr) {
     tests::RecordedGroup group(storage);
     live_a_little(group);
-    tar("--numeric-owner -czf", group.folder / "recordings");
+    tar("--numeric-owner -czf", storage, group.folder / "recordings");
   }
-  const tests::Folder folder("stored_recordings");
-  tar("--no-same-owner -xf", folder.path);
-  std::vector<std::string> files;
-  for (const char* name : {"n1.1.rec", "n2.1.rec", "n3.1.rec", "n3.2.rec"}) files.push_back(folder.path / name);
-  const std::vector<tools::RecordedRun> runs = runs_of(files);
+  const std::vector<tools::RecordedRun> runs = stored_runs(storage);
   const tools::RebuiltScenario rebuilt = tools::rebuild_scenario(runs, nullptr, nullptr);
   REQUIRE(rebuilt.has_messages);
 
@@ -139,12 +145,8 @@ TEST_CASE("stored recordings have their leaders and deliveries in the simulator"
   CHECK(tools::same_deliveries(live, sink.summary()) * 10 >= all * 9);
 }
 
-TEST_CASE("a live failure becomes small", "[live]") {
-  tests::RecordedGroup group(Storage::memory);
-  group.until_led_by(2);
-  for (int i = 0; i < 5; ++i) group.submit(0);
-  group.until_delivered(1, 5);
-  tools::RebuiltScenario rebuilt = tools::rebuild_scenario(runs_of(group), nullptr, nullptr);
+TEST_CASE("a live failure becomes small") {
+  tools::RebuiltScenario rebuilt = tools::rebuild_scenario(stored_runs(Storage::memory), nullptr, nullptr);
   REQUIRE(rebuilt.impossible.empty());
   rebuilt.scenario.expect.at_least = {{core::Kind::violation, 1}};
   const std::size_t before = rebuilt.scenario.messages.size();
