@@ -15,7 +15,7 @@ Sockets::Sockets(asio::io_context& io, const MessageCodec& codec, core::Member s
       credentials_{credentials},
       sent_(addresses_.size()),
       received_(addresses_.size()),
-      told_closed_(addresses_.size()),
+      rules_(addresses_.size()),
       watches_(addresses_.size()) {}
 
 void Sockets::open(MessageHandler& handler) {
@@ -46,12 +46,7 @@ void Sockets::on_message(core::Message message, std::string_view written) {
 
 void Sockets::send(core::Member to, const core::Message& message, std::string_view written) {
   sent_[to].count(written);
-  // A leader that has lost its quorum says so once on the connection. If only its datagrams are lost, the others still
-  // hear it there, and would wait for its ANSWER.
-  const auto* const heartbeat = std::get_if<core::Heartbeat>(&message.body);
-  const bool closes =
-      heartbeat != nullptr && std::exchange(told_closed_[to], heartbeat->closed_epoch) < heartbeat->closed_epoch;
-  const bool datagram = heartbeat != nullptr && (heartbeat->sees_quorum || !closes);
+  const bool datagram = rules_[to].is_datagram(message);
   if (datagram) datagrams_->send(to, written), watches_[to].on_sent();
   if (!datagram || watches_[to].blocked()) mesh_->send(to, written);
 }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/message/transport_rules.hpp"
 #include "net/mesh/datagram_watch.hpp"
 #include "net/mesh/datagrams.hpp"
 #include "net/mesh/mesh.hpp"
@@ -71,10 +72,10 @@ class Sockets final : public Transport, private MessageHandler {
   Form form_;
   std::function<void(const std::string&)> log_;
   Credentials* credentials_;
-  MessageHandler* handler_ = nullptr;     // set by open()
-  std::vector<Traffic> sent_, received_;  // by member
-  std::vector<core::Epoch> told_closed_;  // by member: of the last heartbeat to it
-  std::vector<DatagramWatch> watches_;    // by member
+  MessageHandler* handler_ = nullptr;      // set by open()
+  std::vector<Traffic> sent_, received_;   // by member
+  std::vector<core::DatagramRule> rules_;  // by member
+  std::vector<DatagramWatch> watches_;     // by member
   std::optional<Mesh> mesh_;
   std::optional<Datagrams> datagrams_;
 };

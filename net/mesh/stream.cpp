@@ -4,6 +4,8 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
+#include "core/message/transport_rules.hpp"
+
 namespace net {
 
 using boost::system::error_code;
@@ -35,8 +37,11 @@ void Stream::fail_when_silent() {
   const auto set = [&](int level, int name, int value) {
     setsockopt(socket_.native_handle(), level, name, &value, sizeof value);
   };
-  set(IPPROTO_TCP, TCP_USER_TIMEOUT, 5'000);
-  set(SOL_SOCKET, SO_KEEPALIVE, 1), set(IPPROTO_TCP, TCP_KEEPIDLE, 1), set(IPPROTO_TCP, TCP_KEEPINTVL, 1);
+  constexpr int kKeepaliveSeconds = core::kKeepaliveInterval.ns / core::Duration::s(1).ns;
+  set(IPPROTO_TCP, TCP_USER_TIMEOUT, core::kUserTimeout.ns / core::Duration::ms(1).ns);
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(IPPROTO_TCP, TCP_KEEPIDLE, kKeepaliveSeconds);
+  set(IPPROTO_TCP, TCP_KEEPINTVL, kKeepaliveSeconds);
 }
 
 void Stream::begin_tls(Tls& tls, TlsSession::Side side, OnDone then) {
