@@ -22,7 +22,7 @@ LinkModel plain_network();
 //   messages  the same; without link faults the judge may consider more periods as settled; messages that would arrive
 //             after the end are dropped
 // Submissions that were skipped because their node was down are left out, and so are faults that were never injected.
-// REQUIRES: no check fails in the replay of `scenario` with `seed`.
+// REQUIRES: no check fails in the replay of `scenario` with `seed`. `messages` needs `transport: messages`.
 Scenario concrete(const Scenario& scenario, std::uint64_t seed, Concrete how);
 
 }  // namespace sim

@@ -61,6 +61,10 @@ void decode_fate(const yaml::Node& item, Fates& fates, Context& context) {
 }  // namespace
 
 void decode_messages(const yaml::Node& list, Context& context) {
+  if (context.scenario.transport == TransportModel::tcp && !list.items.empty())
+    context.problems.add(list,
+                         "messages: with `transport: tcp`, a message has no fate of its own; use a `link` or `cut` "
+                         "fault, or leave out `transport`");
   Fates fates;
   for (const yaml::Node& item : list.items) decode_fate(item, fates, context);
 }

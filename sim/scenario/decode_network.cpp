@@ -81,6 +81,17 @@ void decode_override(const yaml::Node& item, Context& context) {
   context.scenario.links.push_back(std::move(link));
 }
 
+void check_tcp(const yaml::Node& transport, Context& context) {
+  constexpr std::size_t kMostNodes = 200;  // as in a live group
+  if (context.programs)
+    context.problems.add(transport,
+                         "transport: tcp is for the built-in nodes; leave it out. A `server` has TCP on its own "
+                         "sockets anyway, and a `program` exchanges single messages");
+  else if (context.scenario.group.size() > kMostNodes)
+    context.problems.add(transport, "transport: tcp connects at most " + std::to_string(kMostNodes) +
+                                        " nodes; use fewer, or leave it out");
+}
+
 }  // namespace
 
 std::optional<Latency> decode_latency(const yaml::Node& node, Context& context) {
@@ -108,6 +119,8 @@ void need_link_keys(const Fields& fields) {
 
 void decode_network(const yaml::Node& node, Context& context) {
   Fields fields(node, "network", context.problems);
+  format::network_keys(context.scenario, KeyReader{fields, context});
+  if (context.scenario.transport == TransportModel::tcp) check_tcp(fields.value("transport"), context);
   if (const yaml::Node* standard = fields.find("default")) {
     Fields keys(*standard, "network.default", context.problems);
     format::link_keys(context.scenario.network, KeyReader{keys, context});

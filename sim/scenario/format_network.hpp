@@ -17,6 +17,16 @@ inline constexpr auto link_keys = [](auto&& link, auto&& key) {
       {"Bits per second in each direction; what exceeds it waits in a queue.", "64kbit"});
 };
 
+inline constexpr std::array kTransportModels{Word{"messages", TransportModel::messages},
+                                             Word{"tcp", TransportModel::tcp}};
+
+inline constexpr auto network_keys = [](auto&& scenario, auto&& key) {
+  key("transport", scenario.transport, kTransportModels,
+      About{"How built-in nodes talk. messages: each message is lost or delayed by itself; tcp: as live members do, so "
+            "links act on packets, and a lost one delays all messages behind it."}
+          .sparse());
+};
+
 inline constexpr std::array kDiskModels{Word{"posix", DiskModel::posix}, Word{"ext4", DiskModel::ext4}};
 
 inline constexpr auto disk_keys = [](auto&& scenario, auto&& key) {

@@ -42,6 +42,9 @@ struct LinkModel {
   friend bool operator==(const LinkModel&, const LinkModel&) = default;
 };
 
+// What the links between built-in nodes carry: single messages, or the packets of a live member's TCP and UDP.
+enum class TransportModel : std::uint8_t { messages, tcp };
+
 // A change of a link: members without a value leave it as it is.
 struct LinkPatch {
   std::optional<Latency> latency;
@@ -401,6 +404,7 @@ struct Scenario : ScenarioSource {
   std::shared_ptr<const EventContent> event_content{};  // null: events are dots, as many as their `size`
   std::shared_ptr<const Servers> servers{};             // if set, so is `test`, and the nodes are computers
   DiskModel disk_model = DiskModel::posix;
+  TransportModel transport = TransportModel::messages;
   Observe observe{};
   std::shared_ptr<const CommandLauncher> command_launcher{};  // null: `expect.command` is not run
 };

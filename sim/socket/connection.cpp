@@ -10,7 +10,6 @@ using core::Duration;
 using core::Instant;
 using Type = Packet::Type;
 
-constexpr Duration kFirstTimeout = Duration::s(1), kLeastTimeout = Duration::ms(200), kMostTimeout = Duration::s(120);
 constexpr Duration kLinger = Duration::s(60);  // in TIME_WAIT, and in FIN_WAIT2 without a descriptor
 constexpr int kRetries = 15, kOrphanRetries = 8, kAcceptRetries = 5, kDuplicateAcks = 3;
 
@@ -131,7 +130,7 @@ void Connection::on_packet(Instant now, const Packet& packet, bool shut_read) {
   }
   if (packet.type == Type::syn) return state_ == State::accepting ? send_again() : void();
   if (!std::exchange(was_open_, true)) {
-    if (retries_ == 0) measure(now - waits_since_);
+    if (retries_ == 0) timeout_.measure(now - waits_since_);
     state_ = State::open;
     retransmit_at_ = Instant::never();
   }
@@ -171,7 +170,7 @@ void Connection::on_ack(Instant now, const Packet& packet) {
     retries_ = 0;  // it answers probes
   } else if (packet.ack > acknowledged_) {
     output_.erase(0, packet.ack - std::exchange(acknowledged_, packet.ack));
-    if (timed_ && acknowledged_ >= timed_->first) measure(now - std::exchange(timed_, std::nullopt)->second);
+    if (timed_ && acknowledged_ >= timed_->first) timeout_.measure(now - std::exchange(timed_, std::nullopt)->second);
     retries_ = duplicate_acks_ = backoff_ = 0;
     waits_since_ = now;
     retransmit_at_ = Instant::never();
@@ -184,17 +183,10 @@ void Connection::on_ack(Instant now, const Packet& packet) {
   }
 }
 
-// --- Timers (RFC 6298, with the bounds of Linux).
-
-void Connection::measure(Duration round_trip) {
-  const Duration mean = round_trip_.value_or(round_trip);
-  variation_ = round_trip_ ? (variation_ * 3 + std::max(mean - round_trip, round_trip - mean)) / 4 : round_trip / 2;
-  round_trip_ = (mean * 7 + round_trip) / 8;
-}
+// --- Timers.
 
 void Connection::start_timer(Instant now) {
-  const Duration timeout = round_trip_ ? *round_trip_ + std::max(kLeastTimeout, variation_ * 4) : kFirstTimeout;
-  retransmit_at_ = now + std::min(kMostTimeout, timeout * (std::int64_t{1} << std::min(backoff_, 10)));
+  retransmit_at_ = now + timeout_.after(backoff_);
 }
 
 Instant Connection::gives_up_at() const {

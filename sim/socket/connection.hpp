@@ -12,13 +12,14 @@
 
 #include "core/base/rng.hpp"
 #include "sim/socket/options.hpp"
+#include "sim/tcp/retransmission_timeout.hpp"
 
 namespace sim::sockets {
 
 class Connection {
  public:
   static constexpr std::size_t kSegment = 32 << 10;  // bytes
-  static constexpr std::size_t kFrame = 1448;        // bytes of a stream, with an MTU of 1500
+  static constexpr std::size_t kFrame = tcp::kSegmentBytes;
 
   enum class State : std::uint8_t { connecting, accepting, open, time_wait, closed };
 
@@ -57,7 +58,6 @@ class Connection {
   void on_ack(core::Instant now, const Packet& packet);
   void on_segment(const Packet& packet);
   void on_silence(core::Instant now);
-  void measure(core::Duration round_trip);
   void start_timer(core::Instant now);
   void close(int error);
   [[nodiscard]] std::uint64_t limit() const { return received_ - input().size() + options_->receive_buffer; }
@@ -86,8 +86,7 @@ class Connection {
   int retries_ = 0, backoff_ = 0, duplicate_acks_ = 0, probes_ = 0;
   std::uint64_t recovers_until_ = 0;                              // what was sent when a loss was noticed
   std::optional<std::pair<std::uint64_t, core::Instant>> timed_;  // a segment's end, and when it was sent
-  std::optional<core::Duration> round_trip_;
-  core::Duration variation_;
+  tcp::RetransmissionTimeout timeout_;
 };
 
 }  // namespace sim::sockets

@@ -9,6 +9,7 @@
 #include "core/base/check.hpp"
 #include "core/base/prefetch.hpp"
 #include "core/message/message.hpp"
+#include "sim/world/slots.hpp"
 
 namespace sim {
 
@@ -69,23 +70,6 @@ class MessagePool {
     core::MessageType type{};
   };
   static_assert(std::is_empty_v<core::Election> && std::is_empty_v<core::Answer>);
-
-  template <class T>
-  struct Slots {
-    std::vector<T> entries;
-    std::vector<Slot> unused;
-
-    Slot take() {
-      if (unused.empty()) {
-        entries.emplace_back();
-        return static_cast<Slot>(entries.size() - 1);
-      }
-      const Slot index = unused.back();
-      unused.pop_back();
-      return index;
-    }
-    [[nodiscard]] std::size_t in_use() const { return entries.size() - unused.size(); }
-  };
 
   static constexpr Slot kHeaderOnly = Slot{1} << 31;  // the other bits are an index
   static bool is_header(Slot slot) { return slot >= kHeaderOnly; }

@@ -27,6 +27,8 @@ class StepRunner {
   // Handles a message, a broken connection, a timer, a finished disk sync or the report of a device.
   // REQUIRES: run_next() has nothing left to do.
   void on_event(const Due& due);
+  // The same for the next input from TcpMesh. False: there is none.
+  bool take_tcp_input();
   // Fetches the memory that these events will probably need. Changes nothing.
   void prefetch(std::span<const Due> events) const;
   // Submits an event of a load, now or as soon as the host accepts input. REQUIRES: the process is up.

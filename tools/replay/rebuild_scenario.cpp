@@ -52,6 +52,7 @@ void describe(const std::vector<RecordedRun>& runs, sim::Scenario& scenario) {
     if (run.initial_state.config.digest != scenario.group.digest)
       scenario.own_settings[run.initial_state.self] = run.initial_state.config;
   scenario.workload.clear();
+  scenario.transport = sim::TransportModel::messages;  // `live` has played the links so
   if (scenario.group.apps.of<core::CityPlan>().lights.intersections > 0 && !scenario.lights) scenario.lights.emplace();
   if (!scenario.dispatch) scenario.group.apps.of<core::CityPlan>().dispatch = {};
   if (!scenario.name.empty()) return;

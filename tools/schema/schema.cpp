@@ -84,6 +84,7 @@ Json network() {
   MapSchema standard, link, keys;
   format::link_keys(sim::LinkModel{}, standard);
   format::changed_link_keys(sim::LinkOverride{}, link);
+  format::network_keys(sim::Scenario{}, keys);
   keys.add("default", standard.schema("All links that are not listed in `links`."))
       .add("links",
            list("Links that differ; a later item wins.",

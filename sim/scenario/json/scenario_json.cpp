@@ -36,8 +36,10 @@ Json nodes(const KeyWriter& write) {
 
 Json network(const KeyWriter& write) {
   const auto link = [&](const sim::LinkOverride& one) { return write.keys(format::changed_link_keys, one); };
-  return {{"default", write.keys(format::link_keys, write.scenario.network)},
-          {"links", list_of(write.scenario.links, link)}};
+  Json json = write.keys(format::network_keys, write.scenario);
+  json["default"] = write.keys(format::link_keys, write.scenario.network);
+  json["links"] = list_of(write.scenario.links, link);
+  return json;
 }
 
 Json disk(const KeyWriter& write) {

@@ -76,8 +76,11 @@ void write_nodes(YamlWriter& text, const Json& nodes, bool have_own_settings) {
 }
 
 void write_network(YamlWriter& text, const Json& network) {
-  if (network.is_null() || (network["default"].empty() && network["links"].empty())) return;
+  if (network.is_null()) return;
+  const bool has_transport = network.contains("transport");
+  if (!has_transport && network["default"].empty() && network["links"].empty()) return;
   text.line("network:");
+  if (has_transport) text.key("  transport", network["transport"]);
   text.key("  default", network["default"]);
   text.list("links", network["links"], "  ");
 }
