@@ -115,6 +115,12 @@ std::vector<std::string> socket_messages(const sim::sockets::Stack& stack, const
   return all;
 }
 
+// The types of rtnetlink come in fours: new, delete, get and set.
+bool asks_for_change(const nlmsghdr& request) {
+  const bool reads = request.nlmsg_type % 4 == RTM_GETLINK % 4 || (request.nlmsg_flags & NLM_F_DUMP) == NLM_F_DUMP;
+  return !reads && (request.nlmsg_flags & NLM_F_ACK) != 0;
+}
+
 }  // namespace
 
 void answer_netlink(const SocketCall& on, std::string_view request) {
@@ -124,6 +130,10 @@ void answer_netlink(const SocketCall& on, std::string_view request) {
                         kNetlinkPort};
     on.stack.queue_datagram(on.socket, {.bytes = bytes_of(head) + body});
   };
+  if (asks_for_change(asked)) {
+    reply(NLMSG_ERROR, bytes_of(nlmsgerr{-EPERM, asked}));
+    return;
+  }
   if (asked.nlmsg_type == SOCK_DIAG_BY_FAMILY && request.size() >= sizeof asked + sizeof(inet_diag_req_v2))
     for (const std::string& one : socket_messages(on.stack, value_in<inet_diag_req_v2>(request.substr(sizeof asked))))
       reply(SOCK_DIAG_BY_FAMILY, one);
