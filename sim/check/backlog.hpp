@@ -6,10 +6,9 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/scenario/load_rate.hpp"
 
 namespace sim {
-
-constexpr std::uint64_t kEventOverhead = 200;  // bytes of an event on its way, beside its payload
 
 struct Volume {
   std::uint64_t events = 0, bytes = 0;

@@ -5,6 +5,7 @@
 
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/settle.hpp"
+#include "sim/tcp/loss_cost.hpp"
 
 namespace sim {
 namespace {
@@ -74,9 +75,14 @@ void Conditions::end(const core::Record& record) {
 
 Conditions::LinkQuality Conditions::between(Member a, Member b) {
   const LinkModels::Ready there = network_.model(a, b), back = network_.model(b, a);
-  return {.round_trip = there.latency->at(kLongest) + back.latency->at(kLongest),
-          .loss_ppm = std::max(there.model.loss_ppm, back.model.loss_ppm),
-          .bits_per_second = std::min(there.model.bits_per_second, back.model.bits_per_second)};
+  LinkQuality link{.round_trip = there.latency->at(kLongest) + back.latency->at(kLongest),
+                   .loss_ppm = std::max(there.model.loss_ppm, back.model.loss_ppm),
+                   .bits_per_second = std::min(there.model.bits_per_second, back.model.bits_per_second)};
+  if (scenario_.transport == TransportModel::tcp) {
+    link.bits_per_second = std::min(link.bits_per_second, tcp::bits_per_second(link.loss_ppm, link.round_trip));
+    link.held_by_loss = tcp::first_timeout(link.round_trip);
+  }
+  return link;
 }
 
 std::pair<Duration, Duration> Conditions::sync_range(Member member) const {

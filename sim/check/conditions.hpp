@@ -22,11 +22,12 @@ class Conditions {
   void on(const core::Record& record, Member leader);
 
   // Both directions of a link together: the longest time that a message and its answer travel, the greater loss and the
-  // lesser bandwidth.
+  // lesser bandwidth. With `transport: tcp`, loss also costs throughput and time.
   struct LinkQuality {
     Duration round_trip;
     std::uint32_t loss_ppm = 0;
     std::uint64_t bits_per_second = 0;
+    Duration held_by_loss{};  // for how long one lost packet keeps back all messages
 
     [[nodiscard]] bool is_as_good_as(const LinkQuality& other) const {
       return round_trip <= other.round_trip && loss_ppm <= other.loss_ppm && bits_per_second >= other.bits_per_second;

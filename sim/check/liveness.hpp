@@ -5,7 +5,8 @@
 // counts as settled when the scenario's `expect.settle` has passed, unless link faults trouble a majority or some links
 // are open in one direction only. Only settled periods are judged, and nothing after the group has halted by design. A
 // connected majority must keep three rules, none of which asks why the lead has moved:
-//  - It is never without a leader for longer than one election. `stability` counts the shorter gaps.
+//  - It is never without a leader for longer than one election, or than `expect.settle` on poor links or disks.
+//    `stability` counts the shorter gaps.
 //  - Its members deliver each event in time, or at least work off their backlog. A troubled minority
 //    (sim/check/troubled_members.hpp) is left out. This rule also holds where only some links are closed.
 //  - If all links and disks are good, the highest member needs at most `expect.settle` to take over.

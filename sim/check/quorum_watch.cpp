@@ -47,8 +47,7 @@ void QuorumWatch::add_links_of(Member leader) {
     const Conditions::LinkQuality link = sources_.conditions.between(leader, member);
     quorum_.pace =
         std::max(quorum_.pace, std::min(link.round_trip, timing().election_timeout / 2));  // or it is replaced
-    quorum_.loss_ppm = std::max(quorum_.loss_ppm, link.loss_ppm);
-    quorum_.bits_per_second = std::min(quorum_.bits_per_second, link.bits_per_second);
+    quorum_.add_loss_and_bandwidth(link);
   });
 }
 

@@ -8,31 +8,7 @@
 namespace sim {
 namespace {
 
-constexpr std::uint64_t kSpareBandwidth = 4;      // a link carries each event twice, and repeats some of it
 constexpr std::uint64_t kHeartbeatBits = 16'000;  // a second: two heartbeats, and probes
-
-// A burst may take a while: it counts as if it were spread over this time.
-constexpr Duration kSpread = Duration::s(5);
-
-std::uint64_t bits_per_second(const SubmitLoad& load) {
-  const std::uint64_t rate = (load.size + kEventOverhead) * 8'000'000'000 /
-                             static_cast<std::uint64_t>(std::max<std::int64_t>(load.interval.ns, 1));
-  const auto length_ms = static_cast<std::uint64_t>(std::min(load.stop - load.start, kSpread).ns / 1'000'000);
-  constexpr auto spread_ms = static_cast<std::uint64_t>(kSpread.ns / 1'000'000);
-  return rate / spread_ms * length_ms + rate % spread_ms * length_ms / spread_ms;  // the whole product may be too large
-}
-
-std::uint64_t peak_of(const std::vector<SubmitLoad>& loads) {
-  std::uint64_t peak = 0;
-  for (const SubmitLoad& newest : loads) {
-    std::uint64_t sum = 0;
-    for (const SubmitLoad& load : loads)
-      if (load.start <= newest.start && newest.start < std::max(load.stop, load.start + kSpread))
-        sum += bits_per_second(load);
-    peak = std::max(peak, sum);
-  }
-  return peak;
-}
 
 std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load) {
   const std::int64_t heartbeats = Duration::s(1).ns / scenario.group.timing.heartbeat_interval.ns;
@@ -42,7 +18,7 @@ std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load) {
 }  // namespace
 
 WellQuorumFinder::WellQuorumFinder(const Sources& sources)
-    : sources_{sources}, load_{peak_of(sources.scenario.workload)} {}
+    : sources_{sources}, load_{peak_bits_per_second(sources.scenario.workload)} {}
 
 bool WellQuorumFinder::is_well(Member member) const {
   return sources_.connectivity.live(member) && sources_.electorate.remembering().has(member) &&
@@ -149,8 +125,7 @@ WellQuorum WellQuorumFinder::measured(BitSet members) const {
   const auto include = [&](std::size_t a, std::size_t b) {
     const Conditions::LinkQuality link = sources_.conditions.between(static_cast<Member>(a), static_cast<Member>(b));
     round_trip = std::max(round_trip, link.round_trip);
-    quorum.loss_ppm = std::max(quorum.loss_ppm, link.loss_ppm);
-    quorum.bits_per_second = std::min(quorum.bits_per_second, link.bits_per_second);
+    quorum.add_loss_and_bandwidth(link);
   };
   quorum.members.each([&](std::size_t a) {
     sync = std::max(sync, sources_.conditions.sync(static_cast<Member>(a)));

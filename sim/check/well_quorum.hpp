@@ -22,6 +22,13 @@ struct WellQuorum {
   Duration pace;                      // the longest round trip between two of them, and the longest sync
   std::uint32_t loss_ppm = 0;         // the greatest of their links
   std::uint64_t bits_per_second = 0;  // the least of their links
+  Duration held_by_loss{};            // the longest of their links
+
+  void add_loss_and_bandwidth(const Conditions::LinkQuality& link) {
+    loss_ppm = std::max(loss_ppm, link.loss_ppm);
+    bits_per_second = std::min(bits_per_second, link.bits_per_second);
+    held_by_loss = std::max(held_by_loss, link.held_by_loss);
+  }
 };
 
 class WellQuorumFinder {

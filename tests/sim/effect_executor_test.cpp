@@ -20,7 +20,7 @@ struct Fixture {
   sim::Timeline timeline;
   sim::Network network{scenario, 1};
   sim::Recorder recorder{scenario, timeline, sinks};
-  sim::Transport transport{timeline, network, recorder, nullptr};
+  sim::Transport transport{scenario, timeline, network, recorder, nullptr};
   sim::SimulatedLamps lamps{scenario, 1, timeline, recorder};
   sim::EffectExecutor executor{transport, recorder, lamps};
   sim::SimulatedHost host;

@@ -1,0 +1,17 @@
+// How much a workload asks of the links.
+#pragma once
+
+#include "sim/scenario/scenario.hpp"
+
+namespace sim {
+
+constexpr std::uint64_t kEventOverhead = 200;  // bytes of an event on its way, beside its payload
+constexpr std::uint64_t kSpareBandwidth = 4;   // a link carries each event twice, and repeats some of it
+
+// A burst may take a while: it counts as if it were spread over this time.
+constexpr Duration kSpread = Duration::s(5);
+
+// Without repeats.
+std::uint64_t peak_bits_per_second(const std::vector<SubmitLoad>& loads);
+
+}  // namespace sim
