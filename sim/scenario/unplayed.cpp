@@ -49,9 +49,7 @@ std::vector<std::string> unplayed_live(const Scenario& scenario) {
     add(unplayed_action(scenario, type_of(fault.action)));
     add(unplayed_trigger(fault.trigger));
   }
-  if (scenario.transport == TransportModel::tcp)
-    add("`transport: tcp`, because `live` applies loss above TCP; scenarios/servers/lossy-leader.yaml loses real "
-        "packets");
+  if (scenario.transport == TransportModel::tcp) add("`transport: tcp`, because " + std::string{kLossAboveTcp});
   if (may_miscount_messages(scenario))
     add("the exact `nth` of `messages`, because `live` counts only those that reach the receiver's present process");
   if (scenario.dispatch && scenario.dispatch->patience != DispatchLoad{}.patience)

@@ -8,6 +8,9 @@
 
 namespace sim {
 
+constexpr std::string_view kLossAboveTcp =
+    "`live` applies loss above TCP, to whole messages; for real packet loss, see scenarios/servers/lossy-leader.yaml";
+
 // Phrases to follow "not tested: ", each once.
 std::vector<std::string> unplayed_live(const Scenario& scenario);
 

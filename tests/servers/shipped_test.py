@@ -16,6 +16,12 @@ class Shipped(Lab):
                 first, second = json.loads(self.call("run", *files, "-j", 2, "--json"))["results"]
                 self.assertEqual((first["digest"], first["warnings"]), (second["digest"], []))
 
+    def test_the_lossy_leader_is_measured_although_ip_may_change_nothing(self):
+        self.call("run", SHIPPED / "lossy-leader.yaml", "--store", "out", "--set", "duration=12s",
+                  "--set", "faults.1.run.command=python3 steady_load.py n1 --seconds 3")
+        log = next((self.directory / "out").rglob("n1.log")).read_text()
+        self.assertRegex(log, r"(?s)TCP keeps its settings.*measured \d+ new epochs; \d+ of 30 events")
+
     def test_redis_loses_its_base_file_after_a_failed_directory_sync(self):
         file = HERE.parent / "record/redis-directory-sync.yaml"
         self.assertIn("appendonly.aof.2.base.rdb length. stat: No such file", self.replay(file, code=1).details)

@@ -98,6 +98,11 @@ class LiveFaults(unittest.TestCase):
             self.assertIn("not tested: " + phrase, done.stdout)
         self.assertNotIn("not tested", self.live(f"nodes: 2\nduration: 50ms\nfaults: [{POWER}]").stderr)
 
+    def test_loss_above_tcp_is_named(self):
+        for network, count in (("{transport: tcp, loss: 5%}", 1), ("{loss: 5%}", 1), ("{loss: 0%}", 0)):
+            done = self.live(f"nodes: 2\nduration: 50ms\nnetwork: {network}")
+            self.assertEqual(done.stderr.count("applies loss above TCP"), count, done.stderr)
+
     def test_a_file_of_which_nothing_is_played_is_refused(self):
         for rest in "steps: [{submit: n2}]", f"duration: 1s\nfaults: [{TORN}, {LOSE}, {{at: 5ms, heal: all}}]":
             done = self.live("nodes: 2\n" + rest)

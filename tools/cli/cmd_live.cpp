@@ -30,6 +30,7 @@ void add_live(CLI::App& command, Invocation& invocation) {
       "themselves delay, lose and cut messages, so root is not needed. Invariants and verdict are those of\n"
       "`run`. A trace has a `drop` record for each message that the scenario's links lost or stopped. A message that\n"
       "was really lost, because a process died before it had read or written it, has a `send` record only.\n"
+      "Their loss is applied above TCP; scenarios/servers/lossy-leader.yaml loses real packets.\n"
       "Programs and servers run in namespaces, behind a switch that plays the links. What cannot be played is named.\n"
       "Examples:\n"
       "  bellwether live scenarios/live/leader-crash.yaml                     one run, with its timeline\n"

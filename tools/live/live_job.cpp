@@ -84,6 +84,14 @@ std::vector<std::string> refusals_of(const sim::Scenario& scenario) {
   return refusals;
 }
 
+// Beyond the default, which every file has.
+bool asks_for_loss(const sim::Scenario& scenario) {
+  const auto loses = [](const sim::LinkPatch* patch) { return patch != nullptr && patch->loss_ppm > 0U; };
+  return scenario.network.loss_ppm > sim::LinkModel{}.loss_ppm ||
+         std::ranges::any_of(scenario.links, [&](const auto& link) { return loses(&link.patch); }) ||
+         std::ranges::any_of(scenario.faults, [&](const auto& fault) { return loses(sim::patch_of(fault.action)); });
+}
+
 }  // namespace
 
 void check_playable(const std::vector<sim::Scenario>& scenarios) {
@@ -94,6 +102,8 @@ void check_playable(const std::vector<sim::Scenario>& scenarios) {
     for (const std::string& refusal : refusals_of(scenario)) complaints += (complaints.empty() ? "" : "\n") + refusal;
     for (const std::string& what : sim::unplayed_live(scenario))
       warnings.insert("warning: " + scenario.file + ": " + sim::untested(what) + "\n");
+    if (scenario.transport == sim::TransportModel::messages && asks_for_loss(scenario))
+      warnings.insert("note: " + std::string{sim::kLossAboveTcp} + "\n");
   }
   if (!complaints.empty()) throw BadInput(complaints);
   for (const std::string& warning : warnings) print_text(std::cerr, warning);

@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=schema.json
+#
+# The leader's links lose a fifth of their packets, and the nodes talk by TCP as live members do. TCP repeats what is
+# lost, so the group sees delay and hardly any loss: n3 stays in the lead or regains it, and a third of the events wait
+# for over a second. That is a weakness of the protocol, which `--set network.transport=messages` hides.
+# servers/lossy-leader.yaml shows the same with real packets.
+version: 1
+name: lossy-leader
+description: Over TCP, a leader with lossy links slows the group down, and the order holds.
+duration: 100s
+
+nodes: 3
+network: {transport: tcp, latency: 50us..150us, loss: 0%}
+disk: {latency: 500us..1500us}
+
+workload:
+  - {submit: 10/s, from: n1, size: 100, start: 6030ms, stop: 98s}
+
+faults:
+  - {at: 8s, link: {from: n3, to: all, both: true, loss: 20%}}
+
+expect:
+  tolerated: [stability, progress, liveness]
