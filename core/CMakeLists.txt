@@ -12,8 +12,11 @@ folder(message HOT USES core/order)
 folder(trace USES core/message)
 folder(store HOT USES core/message)
 folder(app HOT USES core/trace)
-folder(node HOT USES core/detect core/store core/app)
-set_target_properties(bellwether_core_node PROPERTIES UNITY_BUILD_BATCH_SIZE 12)  # the largest: a change recompiles half
+folder(step HOT USES core/detect core/store core/app)
+folder(replicate HOT USES core/step)
+folder(placement HOT USES core/replicate)
+folder(elect HOT USES core/placement)
+folder(node HOT USES core/elect)
 folder(apps/key_value HOT USES core/app)
 folder(apps/city HOT USES core/app)
 

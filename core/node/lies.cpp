@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/node/epoch_gate.hpp"
+#include "core/elect/epoch_gate.hpp"
 
 namespace core {
 

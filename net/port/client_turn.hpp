@@ -15,7 +15,7 @@ class ClientTurn {
 
   // How long these clients have to wait if the turn ends now; usually zero. A request cannot be interrupted, and the
   // largest take a tenth of a second. A leader that stalls in one of four heartbeat intervals is relieved
-  // (core/node/reserve.cpp): so each of a node's two ports gets an eighth of the time for them. The limit is for a
+  // (core/placement/reserve.cpp): so each of a node's two ports gets an eighth of the time for them. The limit is for a
   // process that was paused in its turn.
   [[nodiscard]] std::chrono::nanoseconds rest() const {
     const core::Duration excess = machine_time() - begun_ - kLong;

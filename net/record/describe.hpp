@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/group/config.hpp"
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "net/record/recording_reader.hpp"
 
 namespace net {

@@ -11,7 +11,7 @@
 
 #include "core/apps/city/lamp.hpp"
 #include "core/group/config.hpp"
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "net/record/hash64.hpp"
 
 namespace net {

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "net/runtime/input.hpp"
 
 namespace net {

@@ -15,8 +15,8 @@
 #include "core/detect/arrivals.hpp"
 #include "core/event/hash.hpp"
 #include "core/message/message.hpp"
-#include "core/node/follower_progress.hpp"
-#include "core/node/timers.hpp"
+#include "core/replicate/follower_progress.hpp"
+#include "core/step/timers.hpp"
 #include "sim/scenario/step.hpp"
 
 namespace sim {

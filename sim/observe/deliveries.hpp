@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 
 namespace sim {
 

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "sim/check/rule_account.hpp"
 #include "sim/observe/pattern.hpp"
 #include "sim/scenario/scenario.hpp"

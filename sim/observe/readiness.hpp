@@ -1,7 +1,7 @@
 // Which nodes have got through their first start: `after`, `setup` and `observe.ready`.
 #pragma once
 
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "sim/observe/pattern.hpp"
 #include "sim/scenario/servers.hpp"
 

@@ -9,7 +9,7 @@
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "sim/process/kernel/warnings.hpp"
 #include "sim/record/program_report.hpp"
 
@@ -34,8 +34,8 @@ struct ProgramOutput {
   std::string calls_of;  // the node whose system calls go to `print_call`
   std::function<void(const std::string&)> print_call;
   std::function<void(const std::string& thread, std::string_view call)> sample_call;  // see ProgramOptions
-  std::function<void(const LogLine&)> on_log;  // if set
-  std::function<void(core::Member, const std::string&, core::Effects&)> observe;  // lines on stderr, if set
+  std::function<void(const LogLine&)> on_log;                                         // if set
+  std::function<void(core::Member, const std::string&, core::Effects&)> observe;      // lines on stderr, if set
   program::Debugger* debugger = nullptr;
   bool stopped = false;  // no program runs any more: one has printed far too much
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/detect/phi.hpp"
-#include "core/node/claim_timeout.hpp"
+#include "core/step/claim_timeout.hpp"
 #include "sim/scenario/late_faults.hpp"
 
 namespace sim {

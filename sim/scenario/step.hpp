@@ -8,7 +8,7 @@
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "core/node/timer.hpp"
+#include "core/step/timer.hpp"
 
 namespace sim {
 

@@ -1,5 +1,5 @@
 // What runs on a simulated machine: a protocol that is given inputs and appends effects. It knows no network, no clock
-// and no disk, so faults, traces and judges need to know nothing about it. See core/node/effects.hpp for what the
+// and no disk, so faults, traces and judges need to know nothing about it. See core/step/effects.hpp for what the
 // effects mean.
 #pragma once
 

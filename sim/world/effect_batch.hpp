@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "sim/world/message_pool.hpp"
 
 namespace sim {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/node/replicated_log.hpp"
+#include "core/replicate/replicated_log.hpp"
 
 namespace sim {
 

@@ -1,5 +1,5 @@
 // Who may lead, and the Bully round.
-#include "core/node/bully_election.hpp"
+#include "core/elect/bully_election.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // A node measures how long its messages wait for its disk, and draws its conclusions.
-#include "core/node/disk_delay.hpp"
+#include "core/step/disk_delay.hpp"
 
 #include <catch2/catch.hpp>
 

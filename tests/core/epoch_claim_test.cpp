@@ -1,5 +1,5 @@
 // A claim to lead: promises of a quorum, and the best log among them.
-#include "core/node/epoch_claim.hpp"
+#include "core/elect/epoch_claim.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Which epoch a message must name to count.
-#include "core/node/epoch_gate.hpp"
+#include "core/elect/epoch_gate.hpp"
 
 #include <catch2/catch.hpp>
 

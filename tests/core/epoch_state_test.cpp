@@ -1,5 +1,5 @@
 // Whom a node follows, and when it trusts that leader.
-#include "core/node/epoch_state.hpp"
+#include "core/elect/epoch_state.hpp"
 
 #include <catch2/catch.hpp>
 

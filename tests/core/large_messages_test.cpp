@@ -1,5 +1,5 @@
 // Large messages: fragments, two at a time.
-#include "core/node/large_messages.hpp"
+#include "core/step/large_messages.hpp"
 
 #include <catch2/catch.hpp>
 #include <deque>

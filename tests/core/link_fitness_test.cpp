@@ -1,5 +1,5 @@
 // The pace of a leader, and the trials of those that want to replace it.
-#include "core/node/link_fitness.hpp"
+#include "core/placement/link_fitness.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Events of a node on their way into the order.
-#include "core/node/local_events.hpp"
+#include "core/replicate/local_events.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // Both sides of making two logs equal.
-#include "core/node/log_sync.hpp"
+#include "core/replicate/log_sync.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // A node that recovers, joins or leaves.
-#include "core/node/participation.hpp"
+#include "core/elect/participation.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,5 +1,5 @@
 // What a node knows of its peers.
-#include "core/node/peer_table.hpp"
+#include "core/step/peer_table.hpp"
 
 #include <catch2/catch.hpp>
 

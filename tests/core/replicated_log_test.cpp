@@ -1,5 +1,5 @@
 // A node's copy of the order, and what follows from it.
-#include "core/node/replicated_log.hpp"
+#include "core/replicate/replicated_log.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -3,8 +3,8 @@
 #include <catch2/catch.hpp>
 
 #include "core/base/rng.hpp"
-#include "core/node/follower_progress.hpp"
 #include "core/order/client_table.hpp"
+#include "core/replicate/follower_progress.hpp"
 #include "tests/core/logs.hpp"
 
 using core::EventId;

@@ -1,5 +1,5 @@
 // When a node leaves the lead to others.
-#include "core/node/reserve.hpp"
+#include "core/placement/reserve.hpp"
 
 #include <catch2/catch.hpp>
 

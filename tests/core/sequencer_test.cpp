@@ -1,5 +1,5 @@
 // What a leader does with events and acknowledgements.
-#include "core/node/sequencer.hpp"
+#include "core/replicate/sequencer.hpp"
 
 #include <catch2/catch.hpp>
 #include <set>

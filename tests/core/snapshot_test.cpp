@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "core/node/snapshot_receiver.hpp"
+#include "core/replicate/snapshot_receiver.hpp"
 #include "core/store/persistent_state.hpp"
 #include "tests/core/logs.hpp"
 #include "tests/core/states.hpp"

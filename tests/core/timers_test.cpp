@@ -1,4 +1,4 @@
-#include "core/node/timers.hpp"
+#include "core/step/timers.hpp"
 
 #include <catch2/catch.hpp>
 #include <random>

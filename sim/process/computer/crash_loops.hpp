@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/node/effects.hpp"
+#include "core/step/effects.hpp"
 #include "sim/scenario/faults.hpp"
 
 namespace tools::program {

@@ -1,0 +1,54 @@
+#include "core/step/effects.hpp"
+
+#include <utility>
+
+namespace core {
+
+void Effects::persist(WriteAheadRecord record) {
+  list_.push_back({Effect::Kind::persist, After::writes, kNobody, static_cast<std::uint32_t>(persists_.size())});
+  persists_.push_back(std::move(record));
+}
+
+std::uint32_t Effects::make(Member from, Body&& body, Instant sent) {
+  messages_.emplace_back(from, std::move(body), sent);
+  return static_cast<std::uint32_t>(messages_.size() - 1);
+}
+
+void Effects::send_back(Member self, Body&& body, Instant sent) {
+  sends_back_ = true;
+  send(self, make(self, std::move(body), sent));
+}
+
+void Effects::fact(const Record& record, After after) {
+  list_.push_back({Effect::Kind::fact, after, kNobody, static_cast<std::uint32_t>(facts_.size())});
+  facts_.push_back(record);
+}
+
+void Effects::fact(const Record& record, EventRef event, After after) {
+  fact(record, after);
+  facts_.back().event = event.get();
+  kept_.push_back(std::move(event));
+}
+
+void Effects::fact(Record record, Details details) {
+  record.more = &details_.emplace_front(std::move(details));
+  fact(record);
+}
+
+void Effects::command(DeviceCommand command) {
+  list_.push_back({Effect::Kind::command, After::writes, kNobody, static_cast<std::uint32_t>(commands_.size())});
+  commands_.push_back(std::move(command));
+}
+
+void Effects::clear_all() {
+  list_.clear();
+  persists_.clear();
+  messages_.clear();
+  facts_.clear();
+  commands_.clear();
+  kept_.clear();
+  details_.clear();
+  sends_back_ = false;
+}
+
+}  // namespace core

@@ -1,0 +1,112 @@
+#include "core/step/peer_table.hpp"
+
+#include <algorithm>
+
+#include "core/detect/phi.hpp"
+
+namespace core {
+
+PeerTable::PeerTable(const Config& config, Member self)
+    : links_{config, self, deviations_at(config.timing.phi_threshold_milli)}, views_(config.size()) {}
+
+void PeerTable::start(const Context& c) {
+  links_.start(c.config, c.now);
+  c.timers.set(Timer::detector, c.now);
+}
+
+bool PeerTable::on_message(const Context& c, const Message& message) {
+  if (has_other_settings(c, message)) return false;
+  const Member from = message.from;
+  const bool heartbeat = message.type() == MessageType::heartbeat;
+  const bool was_suspected = links_.on_message(c.config, c.now, from, heartbeat);
+  if (links_.due() < c.timers.due(Timer::detector)) c.timers.set(Timer::detector, links_.due());
+  if (was_suspected) c.out.fact(Record{.kind = Kind::trust, .node = c.self, .peer = from});
+  PeerView& peer = views_[from];
+  // No message is so late: the peer has named a wrong time, which would outdate all its heartbeats from then on.
+  if (message.sent + Duration::s(600) < peer.message_sent) peer.heartbeat_sent = peer.message_sent = {};
+  peer.message_sent = std::max(peer.message_sent, message.sent);
+  // A peer that abstains because it recovers would seem to confirm an old LEAVE. One that does leave asks again.
+  if (message.type() == MessageType::leave && peer.not_a_candidate)
+    return message.sent + c.config.timing.heartbeat_interval >= peer.message_sent;
+  if (!heartbeat && message.type() != MessageType::recover) return true;
+  if (message.sent < peer.heartbeat_sent) return false;  // it describes the peer as it was before
+  peer.heartbeat_sent = message.sent;
+  return true;
+}
+
+// Heartbeats carry a digest of the settings. A peer with another digest is sent the settings of this node, so that both
+// sides can log what differs.
+bool PeerTable::has_other_settings(const Context& c, const Message& message) {
+  if (const auto* heartbeat = std::get_if<Heartbeat>(&message.body)) {
+    if (heartbeat->config == c.config.digest || heartbeat->config == c.config.synonym) {
+      if (config_mismatches_.empty()) return false;
+      config_mismatches_.erase(message.from);
+    } else {
+      config_mismatches_.insert(message.from);
+      c.send(message.from, SettingsTold{settings_of(c.config)});
+    }
+  }
+  return config_mismatches_.contains(message.from) && message.type() != MessageType::settings;
+}
+
+void PeerTable::on_heartbeat(const Context& c, Member from, const Heartbeat& m) {
+  links_.set_hears_me(from, m.hears.has(c.self));
+  PeerView& peer = views_[from];
+  if (m.leader != kNobody || m.promised != m.epoch + 1)
+    peer.takeover = 0;
+  else if (peer.leader != kNobody)
+    peer.takeover = m.promised;
+  peer.leader = m.leader, peer.sees_quorum = m.sees_quorum, peer.not_a_candidate = m.not_a_candidate;
+  peer.reserved = m.reserved, peer.rate = m.rate;
+}
+
+void PeerTable::on_recover(Member from) {
+  links_.set_hears_me(from, false);
+  PeerView& peer = views_[from];
+  peer.leader = kNobody, peer.sees_quorum = false, peer.not_a_candidate = true;
+}
+
+void PeerTable::on_settings(const Context& c, Member from, const SettingsTold& m) {
+  std::string text = difference(settings_of(c.config), m.settings);
+  if (text.empty() || logged_mismatch_[from] == text) return;
+  logged_mismatch_[from] = text;
+  c.out.fact(Record{.kind = Kind::refused, .node = c.self, .peer = from}, Details{.text = std::move(text)});
+}
+
+std::string PeerTable::other_settings(Member peer) const {
+  const auto found = logged_mismatch_.find(peer);
+  return config_mismatches_.contains(peer) && found != logged_mismatch_.end() ? found->second : "";
+}
+
+void PeerTable::on_link_down(const Context& c, Member peer) {
+  if (links_.suspect(peer)) log_suspicion(c, peer, Duration{});
+}
+
+void PeerTable::on_timer(const Context& c) {
+  links_.on_timer(c.config, c.now, [&](Member peer, Duration silence) { log_suspicion(c, peer, silence); });
+  c.timers.set(Timer::detector, links_.due());
+}
+
+void PeerTable::log_suspicion(const Context& c, Member peer, Duration silence) {
+  views_[peer].heartbeat_sent = views_[peer].message_sent = {};
+  const double phi = phi_after(c.config, peer, silence);
+  c.out.fact(
+      Record{.kind = Kind::suspect, .node = c.self, .peer = peer, .phi_milli = static_cast<std::uint32_t>(phi * 1000)});
+}
+
+bool PeerTable::another_can_lead(const MemberSet& voters, bool willing) const {
+  for (Member peer = 0; peer < views_.size(); ++peer) {
+    const bool fit = views_[peer].sees_quorum && !views_[peer].not_a_candidate && !(willing && views_[peer].reserved);
+    if (fit && voters.has(peer) && links_.two_way(peer)) return true;
+  }
+  return false;
+}
+
+double PeerTable::phi_after(const Config& config, Member peer, Duration silence) const {
+  const GapStatistics& gaps = links_.arrivals(peer);
+  const double pause = static_cast<double>(config.timing.phi_acceptable_pause.ns);
+  const double deviation = static_cast<double>(std::max(gaps.stddev(), config.timing.phi_min_stddev).ns);
+  return phi(static_cast<double>(silence.ns), static_cast<double>(gaps.mean().ns) + pause, deviation);
+}
+
+}  // namespace core
