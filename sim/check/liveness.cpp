@@ -13,7 +13,10 @@ using core::kNobody;
 using core::Member;
 
 LivenessChecker::LivenessChecker(const Sources& sources, Findings& findings)
-    : sources_{sources}, findings_{&findings}, names_{sources.scenario.group} {}
+    : sources_{sources},
+      findings_{&findings},
+      names_{sources.scenario.group},
+      overloads_tcp_{overloads_tcp(sources.scenario)} {}
 
 void LivenessChecker::end_period(Instant at) {
   any_settled_ = any_settled_ || settled(at);
@@ -59,10 +62,11 @@ void LivenessChecker::before_decision(Member node, Instant submitted, Instant at
 }
 
 // A majority on bad links is excused only during a fault. Otherwise nothing would ever be judged on a bad `network`.
+// But on an overloaded connection, the messages of an election wait behind the load without any bound.
 bool LivenessChecker::has_bad_link() const {
   const Connectivity& links = sources_.connectivity;
   return !links.all_direct() || sources_.held_up.any() ||
-         (links.any_link_fault() && sources_.fitness.majority_is_troubled());
+         ((links.any_link_fault() || overloads_tcp_) && sources_.fitness.majority_is_troubled());
 }
 
 void LivenessChecker::begin_period(Instant at) {

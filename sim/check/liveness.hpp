@@ -98,6 +98,7 @@ class LivenessChecker {
   Sources sources_;
   Findings* findings_;
   Names names_;
+  bool overloads_tcp_;
 
   core::Instant disturbed_;      // the last disturbance
   std::vector<Tenure> tenures_;  // by component, as in connectivity_->components()

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/tcp/loss_cost.hpp"
+
 namespace sim {
 namespace {
 
@@ -25,6 +27,15 @@ std::uint64_t peak_bits_per_second(const std::vector<SubmitLoad>& loads) {
     peak = std::max(peak, sum);
   }
   return peak;
+}
+
+bool overloads_tcp(const Scenario& scenario) {
+  return scenario.transport == TransportModel::tcp &&
+         peak_bits_per_second(scenario.workload) * kSpareBandwidth > tcp_bits_per_second(scenario.network);
+}
+
+std::uint64_t tcp_bits_per_second(const LinkModel& link) {
+  return tcp::bits_per_second(link.loss_ppm, std::max(link.latency.a, link.latency.b) * 2);
 }
 
 }  // namespace sim

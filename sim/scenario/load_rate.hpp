@@ -14,4 +14,8 @@ constexpr Duration kSpread = Duration::s(5);
 // Without repeats.
 std::uint64_t peak_bits_per_second(const std::vector<SubmitLoad>& loads);
 
+// With `transport: tcp`, the loss and latency of `network` leave too little throughput for the workload.
+bool overloads_tcp(const Scenario& scenario);
+std::uint64_t tcp_bits_per_second(const LinkModel& link);
+
 }  // namespace sim

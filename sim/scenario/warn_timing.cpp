@@ -5,7 +5,6 @@
 #include "sim/scenario/load_rate.hpp"
 #include "sim/scenario/settle.hpp"
 #include "sim/scenario/warnings.hpp"
-#include "sim/tcp/loss_cost.hpp"
 
 namespace sim {
 namespace {
@@ -63,14 +62,12 @@ void warn_of_timers(const DecodedFile& file, Problems& warnings) {
 }
 
 void warn_of_tcp_throughput(const Scenario& scenario, const yaml::Node& network, Problems& warnings) {
-  const std::uint64_t carried =
-      tcp::bits_per_second(scenario.network.loss_ppm, round_trip_of(scenario.network.latency));
+  const std::uint64_t carried = tcp_bits_per_second(scenario.network);
   const std::uint64_t needed = peak_bits_per_second(scenario.workload) * kSpareBandwidth;
-  if (needed <= carried) return;
   warnings.add(value_in(network, "transport"),
                "transport: with this loss and latency, TCP carries about " + std::to_string(carried / 1'000) +
                    "kbit, and the workload with its repeats may need " + std::to_string(needed / 1'000) +
-                   "kbit, so `bully` and `liveness` may fail; lower the load or `network.loss`");
+                   "kbit, so no deadline is judged; lower the load, the loss or the latency");
 }
 
 }  // namespace
@@ -89,7 +86,7 @@ void warn_of_timing(const DecodedFile& file, Problems& warnings) {
         network,
         "latency: a round trip takes up to " + show(round_trip) +
             ", so claims time out, and `bully` and `liveness` may fail; raise `timing.answer_timeout` above that");
-  if (scenario.transport == TransportModel::tcp) warn_of_tcp_throughput(scenario, network, warnings);
+  if (overloads_tcp(scenario)) warn_of_tcp_throughput(scenario, network, warnings);
   if (scenario.network.loss_ppm > kMostLoss)
     warnings.add(network,
                  "loss: above 10% on all links, leaders are lost by chance, so `bully` and `liveness` may fail; "

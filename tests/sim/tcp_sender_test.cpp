@@ -77,7 +77,7 @@ TEST_CASE("timeouts double, and leave a window of one merged segment") {
 }
 
 TEST_CASE("loss limits the throughput of TCP") {
-  CHECK(sim::tcp::bits_per_second(0, Duration::s(1)) == UINT64_MAX);
+  CHECK(sim::tcp::bits_per_second(0, Duration::s(1)) == Approx(448'000).epsilon(0.01));
   CHECK(sim::tcp::bits_per_second(10'000, Duration::ms(100)) == Approx(1'329'000).epsilon(0.01));
   CHECK(sim::tcp::bits_per_second(200'000, Duration{}) == Approx(154'600).epsilon(0.01));
   CHECK(sim::tcp::bits_per_second(1'000'000, Duration::s(7'200)) == 1);

@@ -159,6 +159,7 @@ TEST_CASE("a load that TCP cannot carry gets a warning, and no deadline") {
   std::vector<sim::Problem> warnings;
   const auto scenario = std::get<sim::Scenario>(sim::decode(text, "test.yaml", &warnings));
   CHECK(warnings.size() == (transport == "tcp" ? 1 : 0));
-  const sim::JudgedTime progress = sim::replay(scenario, 1).judgement.judged.at(0);
-  CHECK((progress.judged() == Duration{}) == (transport == "tcp"));
+  const sim::Judgement judgement = sim::replay(scenario, 1).judgement;
+  for (const std::size_t progress_or_liveness : {0U, 1U})
+    CHECK((judgement.judged.at(progress_or_liveness).judged() == Duration{}) == (transport == "tcp"));
 }
