@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=schema.json
 #
 # The leader's links lose a fifth of their packets, and the nodes talk by TCP as live members do. TCP repeats what is
-# lost, so the group sees delay and hardly any loss: n3 stays in the lead or regains it, and a third of the events wait
-# for over a second. That is a weakness of the protocol, which `--set network.transport=messages` hides.
+# lost, so events wait for seconds, until the datagrams of the followers have shown the loss and n3 is replaced.
+# `--set network.transport=messages` hides those waits.
 # servers/lossy-leader.yaml shows the same with real packets.
 version: 1
 name: lossy-leader
-description: Over TCP, a leader with lossy links slows the group down, and the order holds.
+description: Over TCP, a leader with lossy links slows the group down until it is replaced.
 duration: 100s
 
 nodes: 3
@@ -20,4 +20,4 @@ faults:
   - {at: 8s, link: {from: n3, to: all, both: true, loss: 20%}}
 
 expect:
-  tolerated: [stability, progress, liveness]
+  final_leader: n2

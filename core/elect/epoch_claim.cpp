@@ -12,11 +12,7 @@ Duration EpochClaim::window_of(const Context& c, Epoch epoch, Epoch last_led) {
 }
 
 EpochClaim::EpochClaim(const Context& c, Epoch epoch, Epoch last_led, const ReplicatedLog& log)
-    : epoch_{epoch},
-      begun_{c.now},
-      window_{window_of(c, epoch, last_led)},
-      refused_{c.config.size()},
-      trusting_{c.config.size()} {
+    : epoch_{epoch}, window_{window_of(c, epoch, last_led)}, refused_{c.config.size()}, trusting_{c.config.size()} {
   promises_[c.self] = {log.entries().last(), crash_count(log.crashes(), c.self)};
   restart_timer(c);
   repeat_.restart(c.now, c.config.timing.retransmit);
@@ -95,7 +91,7 @@ void EpochClaim::on_asked_by(const Context& c, Member peer) const {
   if (!promises_.contains(peer) && !refused_.has(peer)) c.send(peer, Claim{epoch_});
 }
 
-EpochClaim::Result EpochClaim::on_timer(const Context& c, const ReplicatedLog& log, LogSync& sync, bool thrice) {
+EpochClaim::Result EpochClaim::on_timer(const Context& c, const ReplicatedLog& log, LogSync& sync) {
   repeat_.again(c.now);
   set_repeat(c);
   if (source_ != kNobody) {
@@ -112,7 +108,7 @@ EpochClaim::Result EpochClaim::on_timer(const Context& c, const ReplicatedLog& l
   }
   // If this is the first repeat and the last, two lost messages would end the claim.
   const Instant end = c.timers.due(Timer::claim);
-  if (thrice && repeat_.due >= end && end - c.now > window_ / 3) c.timers.set(Timer::claim_repeat, end - window_ / 4);
+  if (repeat_.due >= end && end - c.now > window_ / 3) c.timers.set(Timer::claim_repeat, end - window_ / 4);
   for (Member peer = 0; peer < c.config.size(); ++peer)
     if (!promises_.contains(peer) && !refused_.has(peer)) c.send(peer, Claim{epoch_});
   return Result::open;

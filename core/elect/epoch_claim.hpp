@@ -34,19 +34,9 @@ class EpochClaim {
   void on_leader_lost_by(const Context& c, Member peer);
   // The peer asks who will run: it does not know of the claim.
   void on_asked_by(const Context& c, Member peer) const;
-  // The connection to a peer has broken. If too few answer now, the links of this node are not to blame.
-  void on_link_down() { peer_died_ = true; }
-  [[nodiscard]] bool peer_died() const { return peer_died_; }
   // CLAIM, FETCH or STATE_WANTED again.
-  // `thrice`: it asks at least three times, unlike the nodes of old recordings.
-  Result on_timer(const Context& c, const ReplicatedLog& log, LogSync& sync, bool thrice);
+  Result on_timer(const Context& c, const ReplicatedLog& log, LogSync& sync);
 
-  // So long it has waited for an answer when its timer fires.
-  [[nodiscard]] Duration window() const { return window_; }
-  [[nodiscard]] Instant begun() const { return begun_; }
-  // Whatever the answer was. The claimant has promised its epoch too.
-  [[nodiscard]] bool answered_by(Member peer) const { return promises_.contains(peer) || refused_.has(peer); }
-  [[nodiscard]] bool answered_by_some() const { return promises_.size() > 1 || !refused_.empty(); }
   // The peer whose log is fetched is gone. Or some have refused, and those that could have made up for them are gone.
   [[nodiscard]] bool is_hopeless(const Context& c, const ReplicatedLog& log, const PeerTable& peers) const {
     if (source_ != kNobody) return peers.links().suspects(source_);
@@ -71,7 +61,7 @@ class EpochClaim {
   static void fields(auto& m, auto&& visit) {
     visit("epoch", m.epoch_), visit("window", m.window_), visit("promises", m.promises_), visit("refused", m.refused_);
     visit("trusting", m.trusting_), visit("source", m.source_), visit("best", m.best_), visit("asked", m.asked_);
-    visit("heard", m.heard_), visit("repeat", m.repeat_), visit("peer_died", m.peer_died_);
+    visit("heard", m.heard_), visit("repeat", m.repeat_);
   }
 
  private:
@@ -93,12 +83,10 @@ class EpochClaim {
   }
 
   Epoch epoch_;
-  Instant begun_;
   Duration window_;  // without an answer for so long, the claim has failed
   std::map<Member, Promised> promises_;
   MemberSet refused_;   // the last answer
   MemberSet trusting_;  // have refused once, only because they trusted a leader: they may still promise
-  bool peer_died_ = false;
   Member source_ = kNobody;
   Instant heard_;   // the newest message of the source that has come: what was sent before it is not on its way
   Point best_;      // the end of the log of the source

@@ -44,6 +44,13 @@ void Reserve::on_disk_delay(const Config& config, Duration delay) {
   if (delay > longest_wait(config.timing)) waited_ = true;
 }
 
+Reason Reserve::reason(Role role) const {
+  if (role == Role::leader) return stalls() ? Reason::stalls : Reason::none;
+  if (slow_) return Reason::stalls;
+  if (proving_) return Reason::backoff;
+  return behind_ ? Reason::behind : Reason::none;
+}
+
 bool Reserve::stalls() const {
   return score_ >= kSlow;
 }

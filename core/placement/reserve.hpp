@@ -24,13 +24,12 @@ class Reserve {
   void on_heartbeat(const Context& c, bool proving);
 
   // A leader is relieved only while it stalls: what it lacked before is in its log now, and it has proved itself.
-  [[nodiscard]] bool holds(Role role) const { return role == Role::leader ? stalls() : slow_ || behind_ || proving_; }
+  [[nodiscard]] Reason reason(Role role) const;
+  [[nodiscard]] bool holds(Role role) const { return reason(role) != Reason::none; }
   // It has stalled again and again, and must show that it does not any more.
   [[nodiscard]] bool slow() const { return slow_; }
   // It may be about to count as slow.
   [[nodiscard]] bool has_stalled_lately() const { return score_ > 0; }
-  // From then on it does not count as slow.
-  [[nodiscard]] Instant slow_until() const { return slow_until_; }
   // For long it has not even been near a stall, so it would do better than a slow leader.
   [[nodiscard]] bool steady() const { return unsteady_ == 0; }
 

@@ -108,16 +108,12 @@ void LocalEvents::on_delivered(const Context& c, const Entry& entry, std::uint64
   c.out.persist(EventsDecided{id.number});
   // The events may have been late and not lost. Then the repeat is still queued behind them, and will delay the next
   // one. So the wait stays long until that is back (Karn, Partridge, SIGCOMM 1987), or repeats would fill a thin link.
-  // There, the time of one in a queue, or of one of some kilobytes, is a better wait than `retransmit`.
-  const bool costly = event.payload.size() > kRepairBytes / 4 && !is_large(event);
   // The wait for a cause says nothing about the link. Where repeats are cheap, that is taken to be the reason.
-  const bool held = (rejected || !event.depends_on.empty()) && !costly && outbox_.bytes() < kRepairBytes / 4;
-  const bool queued = costly || (outbox_.any_sent() && !held);
-  const bool late = id.number <= repeated_ && queued;
+  const bool held = (rejected || !event.depends_on.empty()) && size_of(event) + outbox_.bytes() < kRepairBytes / 4;
   Duration wait = outbox_.repeat.wait;
-  if (!late) {
+  if (id.number > repeated_ || held) {
     repeated_ = longest_waits_ = 0;
-    const bool timed = queued && outbox_.repeat.due != Instant::never();
+    const bool timed = !held && outbox_.repeat.due != Instant::never();
     wait = timed ? std::min(wait, (c.now - outbox_.repeat.begun()) * 2) : Duration{};
   }
   outbox_.repeat.restart(c.now, std::max(wait, c.config.timing.retransmit));

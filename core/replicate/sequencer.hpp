@@ -67,10 +67,6 @@ class Sequencer {
 
   // A part of a large entry has arrived somewhere: that is progress, too.
   void on_transfer(const Context& c) { moved_ = c.now; }
-  // Entries have waited for a quorum for so long that they are repeated.
-  [[nodiscard]] bool is_late(const Context& c, const ReplicatedLog& log) const {
-    return log.commit() < log.entries().size() && c.now >= moved_ + c.config.timing.retransmit;
-  }
   // True: there are entries that no quorum has taken for twice `bound`. Another leader may do better.
   [[nodiscard]] bool on_progress_timer(const Context& c, const ReplicatedLog& log, Duration bound) const;
   // One change of the voters at a time, and only after an entry of this epoch and the change before it are committed:

@@ -13,6 +13,7 @@
 #include "core/base/time.hpp"
 #include "core/event/event.hpp"
 #include "core/message/type.hpp"
+#include "core/trace/reason.hpp"
 
 namespace core {
 
@@ -110,6 +111,8 @@ struct Record {
                                 // (kNobody = null)
   std::uint32_t phi_milli = 0;  // suspect, trust: for display, not in the digest
   bool left = false;            // crash: it has left the group, as it was asked to by `leave`
+  Reason reason{};              // role: for display, not in the digest
+  std::uint16_t lag_ms = 0;     // role, if the reason is a slow leader: its lag; likewise
   Epoch epoch = 0;              // role, leader, order, commit, deliver, snapshot (the entry's); send: the sender's
   Seq seq = 0;                  // order, commit, deliver, ack, snapshot; start, restart: what its state covers
   std::uint64_t number =

@@ -19,7 +19,8 @@ std::unique_ptr<net::RecordingWriter> begin_recording(const RecordingOptions& re
                                         .form = engine.form,
                                         .rng = engine.rng,
                                         .durable = recovered.durable,
-                                        .origin = record.origin};
+                                        .origin = record.origin,
+                                        .placement = engine.placement};
   try {
     return std::make_unique<net::RecordingWriter>(record.directory, initial_state, clock);
   } catch (const std::runtime_error& error) {

@@ -51,6 +51,7 @@ struct NodeOptions {
   std::optional<core::Id128> id;  // none: made once and kept
   std::string name;               // "": by the id
   std::int64_t rank = 0;
+  bool standby = false;
   net::Form wire = net::Form::binary;
   std::string record;  // folder of recordings; "": none
   OutputOptions output;

@@ -22,6 +22,15 @@ Json to_json(const net::Traffic& traffic) {
   return {{"messages", traffic.messages}, {"bytes", traffic.bytes}};
 }
 
+Json to_json(core::Reason reason) {
+  return reason == core::Reason::none ? Json() : Json(core::name_of(reason));
+}
+
+Json lag_ms_of(const core::Node& node) {
+  const std::optional<core::Duration> lag = node.lag();
+  return lag ? Json(lag->ns / core::Duration::ms(1).ns) : Json();
+}
+
 Json peers_of(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now) {
   const core::Node& node = runtime.engine.node();
   Json peers = Json::array();
@@ -33,6 +42,7 @@ Json peers_of(const NodeRuntime& runtime, const net::Membership& membership, cor
     const bool silent = peer != runtime.self && node.parts().peers.links().suspects(peer);
     one["suspected"] = silent;
     one["phi"] = peer == runtime.self || silent ? Json() : Json(node.parts().peers.phi_of(runtime.config, peer, now));
+    one["reserved"] = peer == runtime.self ? node.parts().is_reserved() : node.parts().peers.view(peer).reserved;
     one["connected"] = peer == runtime.self || runtime.sockets.is_connected(peer);
     one["sent"] = to_json(runtime.sockets.sent_to(peer));
     one["received"] = to_json(runtime.sockets.received_from(peer));
@@ -49,6 +59,12 @@ Json threshold_of(const core::Timing& timing) {
   return timing.phi_threshold_milli / 1000.0;
 }
 
+std::string explanation_of(const core::Record& role) {
+  if (role.reason == core::Reason::none) return "";
+  const std::string lag = role.lag_ms == 0 ? "" : " (lag " + std::to_string(role.lag_ms) + " ms)";
+  return ": " + std::string(core::clause_of(role.reason)) + lag;
+}
+
 }  // namespace
 
 void add_member_status(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now, Json& out) {
@@ -62,6 +78,9 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["leader"] = leader_in(runtime.config);
   out["leader_name"] = leader_in(runtime.named);
   out["hears_quorum"] = node.heartbeat().sees_quorum;
+  out["reason"] = to_json(node.parts().last_reason);
+  out["reserved"] = to_json(node.why_reserved());
+  out["lag_ms"] = lag_ms_of(node);
   out["commit"] = node.commit();
   out["delivered"] = node.parts().log.delivered();
   out["log"] = {{"first", node.log().base().seq + 1}, {"last", node.log().size()}};
@@ -79,7 +98,7 @@ std::string log_text(const core::Config& config, core::Member self, const core::
   const std::string epoch = std::to_string(record.epoch);
   switch (record.kind) {
     case Kind::role:
-      return "is " + std::string(core::name_of(record.role)) + ", epoch " + epoch;
+      return "is " + std::string(core::name_of(record.role)) + ", epoch " + epoch + explanation_of(record);
     case Kind::leader:
       if (record.peer == self) return "";
       return record.peer == core::kNobody ? "follows no leader" : "follows " + peer() + " in epoch " + epoch;

@@ -1,5 +1,5 @@
-// The sockets of a node: TCP connections for all messages except heartbeats, which are UDP datagrams.
-// Where these do not arrive, heartbeats go both ways.
+// The sockets of a node: TCP connections for all messages except those that core::DatagramRule sends by UDP.
+// Where datagrams do not arrive, these go both ways.
 #pragma once
 
 #include <cstdint>

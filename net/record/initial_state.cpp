@@ -121,6 +121,7 @@ std::string encode(const InitialState& initial_state) {
   const auto one = [&](const auto& field) { out.put(field); };
   node_fields(initial_state, one);
   out.put(initial_state.rng.state());
+  out.put(initial_state.placement);
   config_fields(initial_state.config, one);
   out.put(initial_state.config.digest);
   out.put(initial_state.config.members.size());
@@ -137,6 +138,8 @@ std::optional<InitialState> decode_initial_state(std::string_view bytes, Recordi
   const auto one = [&](auto& field) { in.get(field); };
   node_fields(initial_state, one);
   in.get(state);
+  if (version > RecordingVersion::d8e60bbd) in.get(initial_state.placement);
+  if (initial_state.placement > core::PlacementPolicy::standby) return std::nullopt;
   config_fields(initial_state.config, one, version);
   in.get(initial_state.config.digest);
   in.get(members);

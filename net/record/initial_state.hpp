@@ -9,6 +9,7 @@
 #include "core/base/rng.hpp"
 #include "core/base/time.hpp"
 #include "core/group/config.hpp"
+#include "core/group/placement_policy.hpp"
 #include "core/store/persistent_state.hpp"
 #include "net/record/format.hpp"
 #include "net/wire/frames.hpp"
@@ -25,6 +26,7 @@ struct InitialState {
   core::Rng rng{};
   core::PersistentState durable{};  // the state that it starts with
   core::Instant origin{};           // machine time at which the live run began; 0 without one
+  core::PlacementPolicy placement = core::PlacementPolicy::by_lag;
 };
 
 std::string encode(const InitialState& initial_state);

@@ -20,7 +20,7 @@ class Runner {
         codec_{config_, initial_state.group},
         form_{initial_state.form},
         self_{initial_state.self},
-        node_{config_, initial_state.self, initial_state.durable, initial_state.rng},
+        node_{config_, initial_state.self, initial_state.durable, initial_state.rng, initial_state.placement},
         number_{initial_state.first_number},
         observer_{observer} {}
 
@@ -57,7 +57,6 @@ class Runner {
     return false;
   }
 
-  void skip_trials() { node_.skip_trials(); }
   [[nodiscard]] ReplayResult take() { return std::move(result_); }
 
  private:
@@ -141,7 +140,6 @@ class Runner {
 ReplayResult replay(RecordingReader& recorded, ReplayObserver* observer, const std::function<void()>& pause) {
   if (recorded.version() == RecordingVersion::b5195b8f) return read_inputs(recorded, observer, pause);
   Runner runner(recorded.initial_state(), observer);
-  if (recorded.version() <= RecordingVersion::r5d8b98a2) runner.skip_trials();  // those nodes took over without
   bool equal = true;
   for (std::uint64_t entries = 0; equal; ++entries) {
     if (pause && entries % kEntriesBetweenPauses == 0) pause();

@@ -18,7 +18,7 @@ Engine::Engine(asio::io_context& io, const Options& options, core::PersistentSta
       in_order_{options.in_order},
       snapshots_wait_{options.snapshots_wait},
       dependencies_{dependencies},
-      node_{options.config, options.self, std::move(durable), options.rng},
+      node_{options.config, options.self, std::move(durable), options.rng, options.placement},
       self_{options.self},
       timer_{io},
       number_{options.first_number} {

@@ -44,6 +44,7 @@ class Engine final : public MessageHandler {
     std::uint64_t first_number = 0;  // number of its first message
     bool in_order = false;           // no effect leaves before the write of its batch, so none overtakes another
     bool snapshots_wait = false;     // a snapshot is written only when the deliveries in it have been handed over
+    core::PlacementPolicy placement = core::PlacementPolicy::by_lag;
   };
   // What the node uses; all outlive the engine.
   struct Dependencies {

@@ -32,6 +32,22 @@ void add_place(Metrics& metrics, const core::Node& node) {
   metrics.gauge("bellwether_voters", "Members that vote, as the node knows them.").sample(node.voters().count());
 }
 
+// One sample for each reason from `first` to `last`.
+void each_reason(Metrics& metrics, core::Reason first, core::Reason last, core::Reason present) {
+  for (auto i = static_cast<std::uint8_t>(first); i <= static_cast<std::uint8_t>(last); ++i)
+    metrics.sample(core::Reason{i} == present, {{"reason", core::name_of(core::Reason{i})}});
+}
+
+void add_placement(Metrics& metrics, const core::Node& node) {
+  using core::Reason;
+  metrics.gauge("bellwether_lag_seconds", "The lag of the node's link to its leader; of a leader, that to a quorum.")
+      .sample(seconds(node.lag().value_or(core::Duration{})));
+  metrics.gauge("bellwether_reserved", "1 for the reason why the node leaves the lead to others, if it does.");
+  each_reason(metrics, Reason::standby, Reason::backoff, node.why_reserved());
+  metrics.gauge("bellwether_lead_reason", "1 for the reason why the node last claimed or gave up the lead.");
+  each_reason(metrics, Reason::no_leader, Reason::standby, node.parts().last_reason);
+}
+
 void add_order(Metrics& metrics, const core::Node& node) {
   metrics.counter("bellwether_committed_total", "Events that the node knows to be committed.").sample(node.commit());
   metrics.counter("bellwether_delivered_total", "Events that the node has delivered.")
@@ -134,6 +150,7 @@ std::string metrics_of(const std::string& group, const NodeRuntime* runtime, con
   metrics.gauge("bellwether_incarnation", "A number that grows with each start of the member.")
       .sample(runtime->recovered.incarnation);
   add_place(metrics, node);
+  add_placement(metrics, node);
   add_order(metrics, node);
   add_size(metrics, node);
   add_counts(metrics, counts);

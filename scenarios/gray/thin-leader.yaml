@@ -2,7 +2,7 @@
 #
 # From 10 s on the links that leave the leader carry a third of the load. The followers notice that its messages come
 # later and later. n2 tries its own links, which carry four times as much, and relieves the leader.
-# Were all links that thin, n2's trial would fail, and n3 would go on leading.
+# Were all links that thin, n2's rehearsal would fail, and n3 would go on leading.
 version: 1
 name: thin-leader
 description: The links of the leader turn too thin for the load; a node with better links relieves it.

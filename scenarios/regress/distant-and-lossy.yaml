@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# The round trip of n5 alone is just short of slow, and its loss takes many such trials to show.
+# The round trip of n5 alone is just short of slow, and its loss takes many such round trips to show.
 version: 1
 name: distant-and-lossy
 description: A leader that is both distant and lossy is replaced.

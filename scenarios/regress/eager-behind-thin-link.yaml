@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Only the links towards n4 are thin, so its trials pass. It took over again and again without the log.
+# Only the links towards n4 are thin, so its rehearsals pass. It took over again and again without the log.
 version: 1
 name: eager-behind-thin-link
 description: An eager node that was slow must catch up first.

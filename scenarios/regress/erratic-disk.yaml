@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Many writes of the highest node are quick enough to pass a trial, and the others would cost it the lead.
+# Many writes of the highest node are quick enough to pass a rehearsal, and the others would cost it the lead.
 version: 1
 name: erratic-disk
 description: A node whose disk has stalled keeps testing it.

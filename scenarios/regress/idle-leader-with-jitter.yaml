@@ -3,7 +3,7 @@
 # The links of n3 turn bad while nothing is submitted. It began to measure them only when the load came.
 version: 1
 name: idle-leader-with-jitter
-description: A leader that misses heartbeats measures its pace.
+description: The lag of a leader is measured without any load.
 seed: 720084342
 duration: 75931ms
 nodes: [{name: n1, id: 1}, {name: n2, id: 2}, {name: n3, id: 3}]

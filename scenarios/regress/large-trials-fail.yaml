@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Each trial of n3 occupies its links for two seconds.
+# Each rehearsal of n3 occupies its links for two seconds.
 version: 1
 name: large-trials-fail
-description: A node pauses between large trials that fail.
+description: A node pauses between large rehearsals that fail.
 duration: 60s
 nodes: 3
 network: {loss: 0%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# A low node is the first to relieve the slow n6. n5 fails its first trials, and n4 waits for it all the same.
+# A low node is the first to relieve the slow n6. n5 fails its first rehearsals, and n4 waits for it all the same.
 version: 1
 name: lead-climbs
 description: After a relief, the lead goes to the highest fit node in one step.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# From 10 s on, a round trip to n3 takes 4 s. It fails each trial of its links, and so does not claim again.
+# From 10 s on, a round trip to n3 takes 4 s. It fails each rehearsal, and so does not claim again.
 version: 1
 name: leader-moves-far
 description: A leader that is suddenly far away is replaced once.

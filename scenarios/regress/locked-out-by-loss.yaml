@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n5 fails many trials while its links are bad, so it has to pass stricter ones. Afterwards it loses no more than any other
+# n5 fails many rehearsals while its links are bad. Afterwards it loses no more than any other
 # node, and that must be enough.
 version: 1
 name: locked-out-by-loss

@@ -3,7 +3,7 @@
 # n3 loses a little less than a slow leader does. It is replaced by chance, and could return by chance.
 version: 1
 name: loss-near-the-limit
-description: A leader that was replaced for its loss keeps the strictest trial.
+description: A leader that was replaced for its loss does not return by chance.
 seed: 27
 duration: 90s
 nodes: 3

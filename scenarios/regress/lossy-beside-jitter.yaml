@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# The pace of n6 is due to jitter, not to loss.
+# The lag of n6 is due to jitter, not to loss.
 version: 1
 name: lossy-beside-jitter
 description: A node that loses a third of its round trips does not take over from one with jitter.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Now and then a claim of n3 would get through, but it passes no trial of its links.
+# Now and then a claim of n3 would get through, but it passes no rehearsal.
 version: 1
 name: lossy-favourite
 description: The highest node loses most of what it sends, and stays a follower.

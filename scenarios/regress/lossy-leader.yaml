@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n4 gets three of five messages. That is enough to pass most of its trials, but now and then an event waits for seconds.
-# Only the sum of many trials shows the loss.
+# n4 gets three of five messages. That is enough to answer most probes, but now and then an event waits for seconds.
+# Only the sum of many probes shows the loss.
 version: 1
 name: lossy-leader
 description: A leader that loses 40% of its messages is replaced, and does not return.

@@ -3,7 +3,7 @@
 # n6 tries again and again after n4 has been relieved.
 version: 1
 name: one-lucky-link
-description: A node that loses 28% does not pass the easy trial because of one lucky link.
+description: A node that loses 28% does not take over because of one lucky link.
 seed: 199
 duration: 60s
 nodes:

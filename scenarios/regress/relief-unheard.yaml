@@ -3,7 +3,7 @@
 # The leader misses the claim that replaces it.
 version: 1
 name: relief-unheard
-description: A slow leader that finds a lower one in its place does not return by the easy trial.
+description: A slow leader that finds a lower one in its place does not return while it is slow.
 seed: 8046304
 duration: 60s
 nodes: [{name: n1, id: 1}, {name: n2, id: 3}, {name: n3, id: 2}]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Its other links are idle, so n6 can pass a trial.
+# Its other links are idle, so n6 can pass a rehearsal.
 version: 1
 name: takeover-behind-a-queue
 description: A node does not take over while its link from the leader is seconds behind.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Probes do not wait for the disk, so n3 passed its trial while a write was under way. Its claim came ten seconds late.
+# Probes do not wait for the disk, so n3 passed its rehearsal while a write was under way. Its claim came ten seconds late.
 version: 1
 name: takeover-behind-a-write
 description: A node does not take over while it waits for its disk.

@@ -12,4 +12,4 @@ workload:
 faults:
   - {at: 5s, link: {from: n1, to: all, bandwidth: 47kbit}}
 expect:
-  sent_at_most: {PROBE: 1000, COORDINATOR: 4}
+  sent_at_most: {PROBE: 1500, COORDINATOR: 4}

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n5 fails many trials while its links are thin. Afterwards they lose no more than all others.
+# n5 fails many rehearsals while its links are thin. Afterwards they lose no more than all others.
 version: 1
 name: thin-then-lossy
-description: A node that has often failed its trials still passes them on a lossy network.
+description: A node that has often failed its rehearsals still passes them on a lossy network.
 seed: 20
 duration: 30s
 nodes: 5

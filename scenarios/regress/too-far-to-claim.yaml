@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n3 ranks highest, but its round trip is longer than a claim waits. The leader n5 reports a pace that is due to loss.
+# n3 ranks highest, but its round trip is longer than a claim waits. The leader n5 has a lag that is due to loss.
 version: 1
 name: too-far-to-claim
 description: A node that is too distant to win a claim leaves a lossy leader alone.

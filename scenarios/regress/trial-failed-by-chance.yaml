@@ -3,7 +3,7 @@
 # n8 loses 7%. n3 and n9 outrank it, but will not take over.
 version: 1
 name: trial-failed-by-chance
-description: A node that fails one trial does not wait for the higher nodes all over again.
+description: A node that fails one rehearsal does not wait for the higher nodes all over again.
 duration: 14s
 nodes:
   - {name: n1, id: 1}

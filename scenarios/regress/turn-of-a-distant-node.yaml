@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n9 is relieved. The trials of n8 take several round trips of 0.4 s, and n7 must not lead in between.
+# n9 is relieved. The rehearsals of n8 take several round trips of 0.4 s, and n7 must not lead in between.
 version: 1
 name: turn-of-a-distant-node
 description: A lower node does not overtake a distant one that is about to take over.

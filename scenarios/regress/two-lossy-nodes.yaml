@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 #
-# The two highest nodes both lose about 40% of their round trips. When n2 has been relieved, n1 would pass an easy trial
+# The two highest nodes both lose about 40% of their round trips. When n2 has been relieved, n1 would pass a short test
 # sooner or later.
 version: 1
 name: two-lossy-nodes

@@ -1,5 +1,7 @@
 #include "sim/explore/fingerprints.hpp"
 
+#include "core/elect/bully_election.hpp"
+#include "core/placement/placement.hpp"
 #include "sim/explore/state_hasher.hpp"
 
 namespace sim {
@@ -34,11 +36,11 @@ void hash_held_writes(StateHasher& hasher, const Process& process) {
   }
 }
 
-// After so many of its heartbeats, a leader forgets its back-off: see BullyElection::on_leading(). One that has none
+// After so many of its heartbeats, a leader forgets its back-off: see TakeoverBackoff::on_leading(). One that has none
 // gets it only from a disk that hangs.
 std::uint64_t heartbeats_that_count(const Process& process, const core::Timing& timing) {
   const core::NodeParts& node = process.node->parts();
-  const bool backs_off = process.disk_may_hang || node.election.takeover_backoff() != timing.heartbeat_interval;
+  const bool backs_off = process.disk_may_hang || node.placement->backoff().wait() != timing.heartbeat_interval;
   return node.role == core::Role::leader && backs_off ? node.epochs.followed().heartbeat_count : 0;
 }
 

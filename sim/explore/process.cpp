@@ -153,8 +153,8 @@ void ProcessRunner::start(Process& process, core::Member member, bool forgot) {
   const bool first = ++process.incarnation == 1;
   process.now = process.now + kLong;
   process.node.emplace(config_, member, *process.disk,
-                       core::Rng::stream(seed_, core::Purpose::node, {member, process.incarnation}));
-  process.node->skip_trials();
+                       core::Rng::stream(seed_, core::Purpose::node, {member, process.incarnation}),
+                       core::PlacementPolicy::by_rank);
   effects_->fact({.kind = first ? core::Kind::start : core::Kind::restart,
                   .forgot = forgot,
                   .node = member,

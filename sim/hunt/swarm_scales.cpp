@@ -62,7 +62,11 @@ void make_faults_shorter(Scenario& out) {
 }  // namespace
 
 Scenario swarm(std::uint64_t seed) {
-  return draw_scenario(seed, kUsual);
+  constexpr std::uint64_t kTransport = 41;  // the stream's key
+  Scenario out = draw_scenario(seed, kUsual);
+  Random random{core::Rng::stream(seed, core::Purpose::fault, {kTransport})};
+  if (out.messages.empty() && random.one_in(8)) out.transport = TransportModel::tcp;
+  return out;
 }
 
 Scenario small_swarm(std::uint64_t seed) {

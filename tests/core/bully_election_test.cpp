@@ -16,7 +16,7 @@ struct Election {
   core::PeerTable peers = tests::peers_at(part, {0, 2, 3});
   core::ReplicatedLog log = tests::log_of(part, {});
   core::Participation participation{false, 0};
-  core::BullyElection election{part.config, Duration{}};
+  core::BullyElection election{part.config};
   core::Rng rng{1};
 
   [[nodiscard]] core::Electorate group() const { return {part.config, part.self, log, peers, participation}; }
@@ -127,101 +127,4 @@ TEST_CASE("rank counts only among nodes that are fit to lead") {
   CHECK_FALSE(self_too.may_lead());  // n1 and n3 would
   report(0, true), report(2, true);
   CHECK(self_too.may_lead());
-}
-
-TEST_CASE("who is next in line, if the leader shall be relieved") {
-  Election e;
-  const auto next = [&](bool patient = false) {
-    return e.election.has_its_turn(e.part.context(), e.group(), 4, patient);
-  };
-  CHECK_FALSE(next());  // n3 and n4 are there
-  for (const Member peer : std::vector<Member>{2, 3})
-    e.peers.on_heartbeat(e.part.context(), peer,
-                         {.hears = e.part.members({1}), .sees_quorum = true, .reserved = true, .last = {}});
-  CHECK(next());
-  CHECK_FALSE(next(true));  // they may soon be fit
-}
-
-TEST_CASE("a node lets a higher one go first that has failed with it and will soon be fit") {
-  Election e;
-  e.peers = tests::peers_at(e.part, {0, 2});
-  e.peers.on_heartbeat(e.part.context(), 2,
-                       {.hears = e.part.members({1}), .sees_quorum = true, .reserved = true, .last = {}});
-  const core::Timing& timing = e.part.config.timing;
-  e.election = {e.part.config, timing.election_timeout * 2};  // both have waited for so long
-  e.election.on_quorum(e.part.context(), true);
-  core::FollowedLeader leader{.leader = 0, .epoch = 1, .trusted = true};
-  leader.heartbeat_count = 1'000;
-  const auto takes_over = [&] { return e.election.takes_over(e.part.context(), e.group(), leader, true); };
-  e.part.now = e.part.now + e.election.takeover_backoff();
-  CHECK_FALSE(takes_over());
-  e.part.now = e.part.now + timing.heartbeat_interval * 3;
-  CHECK(takes_over());  // something else is wrong with the higher one
-  leader.heartbeat_count = 1;
-  CHECK_FALSE(takes_over());  // or it has only just begun to try
-}
-
-TEST_CASE("a node lets a higher one go first that may try again at the same time") {
-  Election e;
-  e.peers = tests::peers_at(e.part, {0, 2});
-  e.peers.on_heartbeat(e.part.context(), 2,
-                       {.hears = e.part.members({1}), .sees_quorum = true, .reserved = true, .last = {}});
-  const core::Timing& timing = e.part.config.timing;
-  e.election.on_quorum(e.part.context(), true);
-  core::Instant fit_since;
-  SECTION("both have lost the lead or their quorum") {}
-  SECTION("both were slow, much later") {
-    e.part.now = e.part.now + timing.election_timeout * 9;
-    fit_since = e.part.now + timing.election_timeout;
-  }
-  SECTION("both have claimed in vain, much later") {
-    e.part.now = e.part.now + timing.election_timeout * 9;
-    e.election.on_no_progress(e.part.context());
-  }
-  core::FollowedLeader leader{.leader = 0, .epoch = 1, .trusted = true};
-  leader.heartbeat_count = 1'000;
-  const auto takes_over = [&] { return e.election.takes_over(e.part.context(), e.group(), leader, true, fit_since); };
-  e.part.now = e.part.now + timing.election_timeout;
-  CHECK_FALSE(takes_over());
-  e.part.now = e.part.now + timing.heartbeat_interval * 3;
-  CHECK(takes_over());
-}
-
-TEST_CASE("a higher node takes over when it has caught up and has seen a quorum for long enough") {
-  Election e;
-  e.peers = tests::peers_at(e.part, {0, 2});
-  e.peers.on_recover(2);
-  const core::FollowedLeader leader{.leader = 0, .epoch = 1, .trusted = true};
-  const auto takes_over = [&](bool caught_up = true) {
-    return e.election.takes_over(e.part.context(), e.group(), leader, caught_up);
-  };
-  e.log = {e.part.config, {}, nullptr, {}};
-  e.log.write(e.part.context(),
-              {{1, 1,
-                std::make_shared<const core::Event>(core::Event{.id = core::EventId::made_in(1, 1),
-                                                                .depends_on = {},
-                                                                .type = std::string{core::kVotersChanged},
-                                                                .payload = "0 1 2",
-                                                                .rejects = {}})}});
-  e.election.start(e.part.context());
-  e.election.on_quorum(e.part.context(), true);
-  CHECK_FALSE(takes_over());
-  e.part.now = e.part.now + e.election.takeover_backoff();
-  CHECK(takes_over());
-  CHECK_FALSE(takes_over(false));
-  e.part.config.takeover = core::Takeover::eager;
-  CHECK(takes_over(false));
-  e.election.on_no_progress(e.part.context());
-  CHECK_FALSE(takes_over(false));  // not even if it is eager: it would never get the log that it lacks
-  e.part.config.takeover = core::Takeover::caught_up;
-  CHECK_FALSE(takes_over());
-  const Duration before = e.election.takeover_backoff();
-  e.election.on_takeover(e.part.context());
-  CHECK(e.election.takeover_backoff() == before * 2);
-  e.election.on_long_silence(e.part.context());
-  e.election.on_leading(e.part.context(), 9999);
-  CHECK(e.election.takeover_backoff() == before * 4);
-  e.part.now = e.part.now + e.part.config.timing.election_timeout * 3;
-  e.election.on_leading(e.part.context(), 9999);  // heartbeats
-  CHECK(e.election.takeover_backoff() == e.part.config.timing.heartbeat_interval);
 }

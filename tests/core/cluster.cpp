@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "core/elect/bully_election.hpp"
 #include "core/event/hash.hpp"
+#include "core/placement/placement.hpp"
 
 namespace tests {
 
@@ -37,10 +39,10 @@ void Cluster::configure(Member member, core::Config config) {
   hosts_[member].config = std::make_unique<const core::Config>(std::move(config));
 }
 
-void Cluster::start(Member member) {
+void Cluster::start(Member member, core::PlacementPolicy policy) {
   Host& host = hosts_[member];
   core::Rng rng = core::Rng::stream(seed_, core::Purpose::node, {member, ++host.incarnation});
-  host.node.emplace(host.config ? *host.config : *config_, member, host.disk, rng);
+  host.node.emplace(host.config ? *host.config : *config_, member, host.disk, rng, policy);
   const auto interval = static_cast<std::uint64_t>((host.config ? host.config : config_)->timing.heartbeat_interval.ns);
   const Duration phase{static_cast<std::int64_t>(rng.below(interval))};
   step(member, [&](core::Effects& out) {

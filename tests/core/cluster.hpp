@@ -61,8 +61,9 @@ class Cluster {
 
   // From its next start on the member has settings of its own.
   void configure(Member member, core::Config config);
-  void start(Member member);  // for the first time or again, with what its disk holds
-  void start_all();           // the founders
+  // For the first time or again, with what its disk holds.
+  void start(Member member, core::PlacementPolicy policy = core::PlacementPolicy::by_lag);
+  void start_all();  // the founders
   // The process ends without a word. What it has sent goes on its way; what was on the way to it is lost.
   void crash(Member member);
   // The process will end within its next step that sends such a message, just before the first one.

@@ -115,21 +115,11 @@ TEST_CASE("a claim waits twice as long for each epoch that was claimed in vain")
   }
 }
 
-TEST_CASE("an answer counts, whatever it is") {
-  Claimant c;
-  CHECK_FALSE(c.claim.answered_by_some());
-  c.promise(0, {}), c.refuse(1, Refusal::promised);
-  CHECK(c.claim.answered_by_some());
-  CHECK(c.claim.answered_by(0));
-  CHECK(c.claim.answered_by(1));
-  CHECK_FALSE(c.claim.answered_by(2));
-}
-
 TEST_CASE("silent voters are asked again") {
   Claimant c;
   c.promise(0, {}), c.refuse(1, Refusal::promised);
   core::LogSync sync;
-  CHECK(c.claim.on_timer(c.part.next(), c.log, sync, true) == Result::open);
+  CHECK(c.claim.on_timer(c.part.next(), c.log, sync) == Result::open);
   CHECK(tests::sent<Claim>(c.part.out).size() == 2);  // n3 and n4
 }
 

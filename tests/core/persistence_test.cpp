@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 #include <map>
 
+#include "core/placement/placement.hpp"
 #include "tests/core/chaos.hpp"
 
 using core::Effect;
@@ -138,7 +139,7 @@ void check_equal(const core::Node& node, const PersistentState& disk, const core
   REQUIRE(node.log() == disk.log);
   REQUIRE(parts.events.outbox().next_number() == disk.last_number + 1);
   REQUIRE(parts.events.outbox().pending() == disk.pending);
-  REQUIRE(parts.election.takeover_backoff() == disk.takeover_backoff);
+  REQUIRE(parts.placement->backoff().wait() == disk.takeover_backoff);
   REQUIRE(parts.log.crashes() == disk.crashes);
   REQUIRE(parts.participation.recovering() == (disk.recovering && config.quorum == core::Quorum::majority));
   REQUIRE(node.voters() == voters_by(disk, config));

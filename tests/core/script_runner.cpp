@@ -43,8 +43,10 @@ std::string time_of(Instant now) {
 // A message on a link that is not simply open.
 struct Rule {
   std::set<std::pair<Member, Member>> links;
-  std::set<std::string> types;  // none: all
-  bool lose = false;            // else: held
+  std::set<std::string> types;    // none: all
+  std::optional<Duration> takes;  // nothing: it is lost; forever: held
+  std::uint64_t percent = 100;    // of the messages, evenly spread
+  std::uint64_t seen = 0;
 
   [[nodiscard]] bool covers(const Flight& flight) const {
     return links.contains({flight.from, flight.to}) &&
@@ -81,7 +83,8 @@ class Story {
   std::vector<Rule> rules_;
   std::vector<std::string> fates_;  // of the messages of the current step: "", "(lost)", "(held)", "(down)"
   std::size_t fate_ = 0;
-  std::set<std::string, std::less<>> hidden_{"HEARTBEAT", "disk"};
+  std::set<std::string, std::less<>> hidden_{"HEARTBEAT", "PROBE", "PROBE_ACK", "disk"};
+  std::set<std::string, std::less<>> only_;  // empty: all that are not hidden
   bool quiet_ = false;
   std::string out_;
 };
@@ -94,9 +97,10 @@ void Story::command(const std::string& line) {
   if (verb == "start") return start(words);
   if (verb == "crash") return crash(words);
   if (verb == "forget") return cluster_->forget(member_of(words.at(1)));
+  if (verb == "standby") return cluster_->start(member_of(words.at(1)), core::PlacementPolicy::standby);
   if (verb == "detect") return detect(words);
   if (verb == "leave") return cluster_->leave(member_of(words.at(1)));
-  if (verb == "lose" || verb == "hold") return rule(words);
+  if (verb == "lose" || verb == "hold" || verb == "delay" || verb == "lossy") return rule(words);
   if (verb == "pass") return rules_.clear();
   if (verb == "open") return open();
   if (verb == "break") return break_links(words);
@@ -104,6 +108,7 @@ void Story::command(const std::string& line) {
   if (verb == "state") return state();
   if (verb == "run") return cluster_->run(duration_of(words.at(1)));
   if (verb == "settle") return static_cast<void>(cluster_->settle());
+  if (verb == "only") return only_.insert(words.begin() + 1, words.end());
   if (verb == "show" || verb == "hide") {
     for (std::size_t i = 1; i < words.size(); ++i)
       if (verb == "hide")
@@ -189,7 +194,15 @@ void Story::detect(const Words& words) {
 }
 
 void Story::rule(const Words& words) {
-  rules_.push_back({links_of(words.at(1)), {words.begin() + 2, words.end()}, words[0] == "lose"});
+  Rule& rule = rules_.emplace_back();
+  rule.links = links_of(words.at(1));
+  if (words[0] == "hold") rule.takes = Duration::forever();
+  if (words[0] == "delay")
+    rule.takes = duration_of(words.at(2));
+  else if (words[0] == "lossy")
+    rule.percent = std::stoul(words.at(2));
+  else
+    rule.types = {words.begin() + 2, words.end()};
 }
 
 void Story::open() {
@@ -225,16 +238,20 @@ void Story::state() {
     if (base != 0) text += " after " + words(node.log().base()) + ":";
     for (core::Seq seq = base + 1; seq <= node.log().size(); ++seq)
       text += (seq > base + 1 ? ", " : " ") + words(node.log().at(seq));
+    if (node.why_reserved() != core::Reason::none) text += "; reserved: " + std::string{name_of(node.why_reserved())};
     line(member, "state", text);
   }
 }
 
 std::optional<Duration> Story::route(const Flight& flight) {
   const auto found = std::ranges::find_if(rules_, [&](const Rule& rule) { return rule.covers(flight); });
-  const bool open = found == rules_.end();
-  fates_.push_back(!open ? (found->lose ? "(lost)" : "(held)") : cluster_->up(flight.to) ? "" : "(down)");
-  if (open) return Duration::ms(1);
-  return found->lose ? std::nullopt : std::optional{Duration::forever()};
+  const bool strikes = found != rules_.end() && ++found->seen * found->percent % 100 < found->percent;
+  const std::optional<Duration> takes = strikes ? found->takes : Duration::ms(1);
+  fates_.push_back(!takes                         ? "(lost)"
+                   : takes == Duration::forever() ? "(held)"
+                   : cluster_->up(flight.to)      ? ""
+                                                  : "(down)");
+  return takes;
 }
 
 std::string Story::receivers(const Step& step, std::size_t& first) {
@@ -274,6 +291,7 @@ void Story::print(const Step& step) {
 }
 
 void Story::line(Member member, std::string_view word, const std::string& text) {
+  if (!only_.empty() && !only_.contains(word)) return;
   if (!quiet_ && !hidden_.contains(word)) out_ += time_of(cluster_->now()) + name_of(member) + " " + text + "\n";
 }
 

@@ -13,6 +13,8 @@ void flat_fields(auto& record, auto&& visit) {
   visit(record.at), visit(record.kind), visit(record.role), visit(record.type), visit(record.forgot);
   visit(record.node), visit(record.peer), visit(record.phi_milli), visit(record.left), visit(record.epoch);
   visit(record.seq), visit(record.number), visit(record.id);
+  visit(record.reason);
+  visit(record.lag_ms);
 }
 
 // The details that a record of a node can have; the others are of faults, which the run records.

@@ -15,6 +15,7 @@ host: 127.0.0.1               # where others find this node; an address that oth
 # id: 3                       # a whole number or a UUID; the highest leads. Made once and kept if left out
 # name: n3
 # rank: 0                     # compared before the id
+# standby: false              # true: it votes, but leads only if no other member can
 discovery: [beacon]           # multicast, beacon, seeds
 # seeds: [10.0.0.1:8888, 10.0.0.2:8888]
 # multicast_group: 239.255.255.250

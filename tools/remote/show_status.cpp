@@ -7,6 +7,7 @@
 #include <set>
 #include <sstream>
 
+#include "core/trace/reason.hpp"
 #include "net/client/line_call.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/mesh/endpoint_text.hpp"
@@ -104,6 +105,7 @@ std::vector<std::string> row(const Json& status) {
             "-",
             "-",
             "-",
+            "-",
             cell_text(status.value("progress", Json("-")))};
   return {cell_text(node["name"]),
           at,
@@ -114,7 +116,23 @@ std::vector<std::string> row(const Json& status) {
           cell_text(log.value("first", Json())) + ".." + cell_text(log.value("last", Json())),
           cell_text(buffers.value("outbox", Json())) + "/" + cell_text(buffers.value("hold_back", Json())),
           std::to_string(status.value("uptime_ms", std::uint64_t{0}) / 1000) + " s",
+          status.value("lag_ms", Json()).is_null() ? "-" : cell_text(status["lag_ms"]) + " ms",
           phis(status)};
+}
+
+// A later release may have other reasons.
+std::string reason_text(const std::string& name) {
+  const auto* const known = std::ranges::find(core::kReasonTexts, name, &core::ReasonText::name);
+  return known == core::kReasonTexts.end() ? cell_text(name) : std::string{known->clause};
+}
+
+void print_placement(const Json& status) {
+  const std::string name = cell_text(status["node"]["name"]);
+  const std::string reason = net::text_or_empty(status, "reason");
+  if (!reason.empty() && status["role"] == "leader")
+    std::cout << name << ": leads because " << reason_text(reason) << '\n';
+  if (const std::string reserved = net::text_or_empty(status, "reserved"); !reserved.empty())
+    std::cout << name << ": is reserved because " << reason_text(reserved) << '\n';
 }
 
 void print_troubles(const Json& status) {
@@ -133,7 +151,7 @@ void print_troubles(const Json& status) {
 
 void print_table(const std::vector<Json>& status) {
   std::vector<std::vector<std::string>> rows{
-      {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "phi of the others"}};
+      {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "lag", "phi of the others"}};
   for (const Json& one : status) rows.push_back(row(one));
   const std::vector<std::string> voters = voters_in(status);
   for (const std::string& name : voters)
@@ -147,6 +165,7 @@ void print_table(const std::vector<Json>& status) {
     for (std::size_t i = 0; i < cells.size(); ++i) line += cells[i] + std::string(widths[i] + 2 - cells[i].size(), ' ');
     std::cout << line.substr(0, line.find_last_not_of(' ') + 1) << '\n';
   }
+  for (const Json& one : status) print_placement(one);
   for (const Json& one : status) print_troubles(one);
   if (voters.empty()) return;
   std::cout << "voters:";

@@ -184,6 +184,9 @@ RebuiltScenario rebuild_scenario(const std::vector<RecordedRun>& runs, const sim
   scenario.events = events_of(group, scenario.duration);
   scenario.membership = membership_of(group, scenario.duration);
   note_city(runs.front().initial_state.config.apps.of<core::CityPlan>(), scenario, out.notes);
+  for (const RecordedRun& run : runs)
+    if (run.initial_state.placement == core::PlacementPolicy::standby)
+      out.notes.push_back(run.file + " is of a member on standby; a scenario cannot express that");
   out.has_messages = std::ranges::all_of(runs, [](const RecordedRun& run) { return run.replayed.compared; });
   if (!out.has_messages) {
     if (original == nullptr) scenario.network.loss_ppm = 0;

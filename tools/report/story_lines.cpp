@@ -23,9 +23,7 @@ StoryLines::StoryLines(const sim::Scenario& scenario)
       record_text_(scenario),
       suspicions_(scenario),
       leads_(scenario.group.size(), 0),
-      voters_(core::founders_of(scenario.group)),
-      follows_(scenario.group.size(), core::kNobody),
-      replaces_(follows_) {}
+      voters_(core::founders_of(scenario.group)) {}
 
 void StoryLines::on(const Record& record) {
   suspicions_.on(record);
@@ -51,9 +49,6 @@ void StoryLines::on(const Record& record) {
       return on_refusal(record);
     case Kind::loss:
       return on_loss(record);
-    case Kind::leader:
-      follows_[record.node] = record.peer;
-      return;
     case Kind::role:
       return on_role(record);
     case Kind::fault:
@@ -78,10 +73,7 @@ void StoryLines::on_node(const Record& record) {
   group_.members.push_back(record.node);
   if (record.kind == Kind::crash || record.kind == Kind::pause)
     on_leader_lost(record, leads_[record.node], record.kind == Kind::crash ? "crashed" : "was paused");
-  if (record.kind == Kind::leave) leaving_.insert(record.node);
   if (record.kind != Kind::crash) return;
-  leaving_.erase(record.node);
-  follows_[record.node] = core::kNobody;
   leads_[record.node] = 0;
   recovering_.erase(record.node);
 }
@@ -91,13 +83,13 @@ void StoryLines::on_role(const Record& record) {
   if (record.role != core::Role::recovering) recovering_.erase(record.node);
   if (record.role == core::Role::recovering && recovering_.insert(record.node).second)
     add_line(record, record_text_.sentence(record));
-  if (record.role == core::Role::claiming) replaces_[record.node] = follows_[record.node];
   if (record.role == core::Role::claiming && record.epoch > newest_) rivals_[record.epoch] = record.node;
   if (record.role == core::Role::leader) {
     rivals_[record.epoch] = record.node;
     std::string text = record_text_.sentence(record);
     if (loss_ && record.epoch > newest_)
       text += ", " + sim::in_seconds(record.at - loss_->at) + " after " + loss_->text;
+    if (record.lag_ms != 0) text += "; the old leader's lag was " + sim::in_seconds(core::Duration::ms(record.lag_ms));
     if (record.epoch > newest_) loss_.reset();
     newest_ = std::max(newest_, record.epoch);
     add_line(record, text);
@@ -105,35 +97,44 @@ void StoryLines::on_role(const Record& record) {
     Json fields = record_text_.fields(record);
     fields["led"] = led;
     add_line(record,
-             record_text(fields) + (node_traits(scenario_).have_roles ? ": " + why_it_steps_down(record, led) : ""));
+             record_text(fields) + (record.reason != core::Reason::none ? ": " + why_it_steps_down(record) : ""));
     on_leader_lost(record, led, "stepped down");
   }
 }
 
-std::string StoryLines::why_it_steps_down(const Record& record, core::Epoch led) const {
-  const core::Config& group = scenario_.group;
+// The reason is the node's own. The other records tell who takes over.
+std::string StoryLines::why_it_steps_down(const Record& record) const {
+  using core::Reason;
   const std::string epoch = "epoch " + std::to_string(record.epoch);
-  if (record.role == core::Role::claiming) return "a member has promised a later one, so it claims " + epoch;
-  if (record.epoch > led) {
-    const auto rival = rivals_.find(record.epoch);
-    if (rival == rivals_.end()) return "it learns of " + epoch;
-    const std::string name = record_text_.name(rival->second);
-    if (replaces_[rival->second] != record.node)
-      return "it learns that " + name + (leads_[rival->second] == record.epoch ? " leads " : " has claimed ") + epoch;
-    return group.outranks(rival->second, record.node) ? name + " is higher and takes over"
-                                                      : "it is slow, so " + name + " takes over";
+  const auto rival = rivals_.find(record.epoch);
+  const std::string name = rival == rivals_.end() ? "another node" : record_text_.name(rival->second);
+  switch (record.reason) {
+    case Reason::rank:
+      return name + " is higher and takes over";
+    case Reason::slow_leader:
+      return "it is slow, so " + name + " takes over";
+    case Reason::stalling_leader:
+      return "it stalls, so " + name + " takes over";
+    case Reason::retiring:
+      return "it leaves the group";
+    case Reason::no_quorum:
+      return hears_quorum(record.node) ? "no quorum hears it" : "it hears no quorum";
+    case Reason::later_epoch:
+      if (record.role == core::Role::claiming) return "a member has promised a later one, so it claims " + epoch;
+      if (const auto leader = std::ranges::find(leads_, record.epoch); leader != leads_.end())
+        return "it learns that " + record_text_.name(static_cast<core::Member>(leader - leads_.begin())) + " leads " +
+               epoch;
+      return "it learns of " + epoch;
+    default:
+      return std::string{core::clause_of(record.reason)};
   }
-  if (leaving_.contains(record.node) || record.role == core::Role::learner) return "it leaves the group";
-  std::size_t heard = 0, two_way = 0;
-  for (core::Member peer = 0; peer < group.size(); ++peer) {
-    if (leads_[peer] == led) return record_text_.name(peer) + " leads it too";
-    if (!voters_.has(peer) || recovering_.contains(peer) || suspicions_.suspects(record.node, peer)) continue;
-    ++heard;
-    if (!suspicions_.suspects(peer, record.node)) ++two_way;
-  }
-  const std::size_t quorum = group.quorum_of(voters_.count());
-  if (heard < quorum) return "it hears no quorum";
-  return two_way < quorum ? "no quorum hears it" : "no quorum has answered it in time";
+}
+
+bool StoryLines::hears_quorum(core::Member node) const {
+  std::size_t heard = 0;
+  for (core::Member peer = 0; peer < scenario_.group.size(); ++peer)
+    if (voters_.has(peer) && !recovering_.contains(peer) && !suspicions_.suspects(node, peer)) ++heard;
+  return heard >= scenario_.group.quorum_of(voters_.count());
 }
 
 void StoryLines::on_leader_lost(const Record& record, core::Epoch led, const std::string& how) {

@@ -36,7 +36,8 @@ class StoryLines : public core::RecordSink {
 
   void on_node(const core::Record& record);
   void on_role(const core::Record& record);
-  [[nodiscard]] std::string why_it_steps_down(const core::Record& record, core::Epoch led) const;
+  [[nodiscard]] std::string why_it_steps_down(const core::Record& record) const;
+  [[nodiscard]] bool hears_quorum(core::Member node) const;
   void on_fault(const core::Record& record);
   void on_submit(const core::Record& record);
   void on_named_event(const core::Record& record);
@@ -59,14 +60,12 @@ class StoryLines : public core::RecordSink {
   core::Epoch newest_ = 0;          // highest epoch that had a leader
   core::MemberSet voters_;
   std::set<core::EventId> voter_changes_;  // that have a line
-  std::set<core::Member> recovering_, leaving_;
+  std::set<core::Member> recovering_;
   std::map<core::Epoch, core::Member> rivals_;  // who leads it, or else has claimed it last
-  std::vector<core::Member> follows_;           // by member: the leader that it trusts
-  std::vector<core::Member> replaces_;          // the same, at its last claim
   std::map<core::EventId, std::string> named_;  // events that have a line, and are not yet decided
   std::set<std::string> submitted_;             // the names of all that have a line
-  std::set<core::Link> refusals_;  // that have a line
-  std::optional<Line> loss_;       // how the newest leader was lost, until there is another
+  std::set<core::Link> refusals_;               // that have a line
+  std::optional<Line> loss_;                    // how the newest leader was lost, until there is another
 };
 
 }  // namespace tools

@@ -67,6 +67,8 @@ void RecordJson::fields(JsonLine& line, const Record& record) const {
       return;
     case Kind::role:
       line.text("role", name_of(record.role)).number("epoch", record.epoch);
+      if (record.reason != core::Reason::none) line.text("reason", name_of(record.reason));
+      if (record.lag_ms != 0) line.number("lag_ms", record.lag_ms);
       return;
     case Kind::leader:
       line.raw("leader", name(record.peer)).number("epoch", record.epoch);

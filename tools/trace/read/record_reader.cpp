@@ -76,6 +76,8 @@ void RecordReader::read(const Json& line) {
       return;
     case Kind::role:
       record_.role = named<core::Role>(line, "role", kRoleCount), record_.epoch = number(line, "epoch");
+      if (line.contains("reason")) record_.reason = named<core::Reason>(line, "reason", core::kReasonTexts.size());
+      if (line.contains("lag_ms")) record_.lag_ms = static_cast<std::uint16_t>(number(line, "lag_ms"));
       return;
     case Kind::leader:
       record_.peer = member(line, "leader"), record_.epoch = number(line, "epoch");

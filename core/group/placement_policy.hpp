@@ -1,0 +1,14 @@
+// How one process of a member takes part in placement (core/placement). Members need not agree on it.
+#pragma once
+
+#include <cstdint>
+
+namespace core {
+
+enum class PlacementPolicy : std::uint8_t {
+  by_lag,
+  standby,  // it votes and reports its lag, but leads only if no other member can
+  by_rank,  // it measures no link, and takes all for good: for searches without time
+};
+
+}  // namespace core

@@ -1,0 +1,60 @@
+// Idle links say nothing about their bandwidth. So a node that may take the lead *rehearses*: for a few rounds, its
+// probes carry the load to all voters. This says when they do.
+#pragma once
+
+#include <algorithm>
+
+#include "core/placement/lag_constants.hpp"
+
+namespace core {
+
+class Rehearsal {
+ public:
+  explicit Rehearsal(std::uint64_t load) : load_{load} {}
+
+  // With each heartbeat. `well`: the node's lag is within its limit. A pass is void if the load has outgrown it.
+  void advance(bool well, std::uint64_t load) {
+    if (!well && state_ != State::resting) {
+      enter(State::resting, rest_);
+      rest_ = std::min(rest_ * 2, lag::kLongestRest);
+      return;
+    }
+    if (state_ != State::resting && load > (load_ * lag::kHeadroom) + lag::kSmallLoad) {
+      load_ = load;
+      enter(State::trying, lag::kLoadedRounds);
+      return;
+    }
+    left_ = std::max(left_ - 1, 0);
+    if (left_ > 0 || !well) return;
+    if (is_loaded()) {
+      enter(State::passed, lag::kLongestRest);
+      rest_ = 1;
+    } else {
+      load_ = load;
+      enter(state_ == State::passed ? State::renewing : State::trying, lag::kLoadedRounds);
+    }
+  }
+
+  [[nodiscard]] bool is_loaded() const { return state_ == State::trying || state_ == State::renewing; }
+  [[nodiscard]] bool has_passed() const { return state_ == State::passed || state_ == State::renewing; }
+
+ private:
+  enum class State : std::uint8_t {
+    trying,    // with the load
+    passed,    // without it, while the pass holds
+    renewing,  // with it again
+    resting,   // without it, after a failure, and until the lag is within the limit again
+  };
+
+  void enter(State state, int length) {
+    state_ = state;
+    left_ = length;
+  }
+
+  std::uint64_t load_;  // when it last began to carry it
+  State state_ = State::trying;
+  int left_ = lag::kLoadedRounds;  // heartbeats in this state
+  int rest_ = 1;                   // after the next failure
+};
+
+}  // namespace core
