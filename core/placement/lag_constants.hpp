@@ -48,8 +48,8 @@ constexpr int kTurn = 3;
 constexpr int kHeadroom = 2;
 // The load is a moving average over about this time.
 constexpr int kLoadMemory = 4;
-// Growth by fewer bytes voids no pass: the probes of a round are about as many.
-constexpr std::uint64_t kSmallLoad = 500;
+// And so many bytes more, since a leader also answers the probes of its followers.
+constexpr std::uint64_t kOverhead = 500;
 // Rounds in a row that must carry it: one may fit into a buffer.
 constexpr int kLoadedRounds = 2;
 // A pass holds for this time, and the rest after a failure doubles up to it. So rehearsals leave an uplink mostly free.

@@ -71,7 +71,7 @@ bool LagRule::reports_slow_leader(const Electorate& group, Member follower) cons
   return report.rate != 0 && report.lag(group.config) > slow_lag(group);
 }
 
-// Complaints alone are not enough, since events also wait for causes, disks and processors.
+// Complaints alone are not enough, since events also wait for disks and processors.
 bool LagRule::finds_leader_slow(const Electorate& group) const {
   const Duration slow = slow_lag(group);
   std::size_t reports = 0;
@@ -128,9 +128,12 @@ bool LagRule::outdoes_leader(const Electorate& group) const {
 }
 
 // A complaint raises the leader's lag, and must not end for that.
-bool LagRule::waits_for_link(const Electorate& group) const {
+bool LagRule::waits_for_link(const Situation& now) const {
+  const Electorate& group = now.group;
   const Duration beyond_slow = load_.backlog_age() - heartbeats(group.config, lag::kSlow);
   if (beyond_slow <= Duration{} || report_.rate == 0) return false;
+  const auto is_missing = [&](EventId cause) { return cause.number > group.log.clients().last_of(cause.origin); };
+  if (std::ranges::any_of(now.outbox.pending().front()->depends_on, is_missing)) return false;
   return report_.is_complaint() || beyond_slow > leaders_lag(group) * lag::kLongWait;
 }
 
@@ -138,7 +141,7 @@ bool LagRule::waits_for_link(const Electorate& group) const {
 bool LagRule::has_reason_to_rehearse(const Situation& now) const {
   const Electorate& group = now.group;
   if (now.leader == kNobody) return now.role == Role::claiming || rehearsal_ || is_unfit();
-  return now.outranks_leader() || group.is_reserved(now.leader) || finds_leader_slow(group) || waits_for_link(group) ||
+  return now.outranks_leader() || group.is_reserved(now.leader) || finds_leader_slow(group) || waits_for_link(now) ||
          any_complaint(group);
 }
 
@@ -200,7 +203,7 @@ void LagRule::update_report(const Situation& now) {
   const Duration lag = lag_to(config, leader_);
   if (now.leader == kNobody || !now.group.peers.links().two_way(leader_))
     report_ = {};
-  else if (waits_for_link(now.group) && rehearsal_ && rehearsal_->has_passed() &&
+  else if (waits_for_link(now) && rehearsal_ && rehearsal_->has_passed() &&
            lag - own_lag(now.group) > heartbeats(config, 1) / lag::kNoise)
     report_ = LagReport::complaint();
   else
@@ -226,7 +229,7 @@ ProbeLoad LagRule::load_towards(const Situation& now, Member peer) const {
     return {.bytes = group.voters().any_of(complains) ? load * lag::kHeadroom : 0, .both_ways = true};
   }
   if (now.leader == kNobody || !rehearsal_->is_loaded()) return {};
-  return {.bytes = load * (must_outdo(now) ? lag::kAdvantage : lag::kHeadroom)};
+  return {.bytes = (load * (must_outdo(now) ? lag::kAdvantage : lag::kHeadroom)) + lag::kOverhead};
 }
 
 }  // namespace core

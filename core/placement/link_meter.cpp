@@ -36,11 +36,13 @@ void LinkMeter::test(const Context& c, Member peer, ProbeLoad load) {
   send_round(c, peer, !is_clean(), load);
 }
 
-// A link with a queue gets no more than it takes to see when the queue is gone.
+// A link with a queue gets no more than it takes to see when the queue is gone. Bursts are two round trips
+// apart, or on a very thin link they would cause the lag that they measure.
 // The times in the datagrams differ by a nanosecond each, so that an answer which comes twice counts once.
 void LinkMeter::send_round(const Context& c, Member peer, bool doubts_loss, ProbeLoad load) {
   const bool queued = delay_ > heartbeats(c.config, lag::kSlow);
-  const bool bursts = doubts_loss && !queued;
+  const bool bursts = doubts_loss && !queued && c.now >= last_burst_ + round_trip_ * 2;
+  if (bursts) last_burst_ = c.now;
   open_.push_back({c.now, bursts ? std::size_t{lag::kBurst} : 1});
   for (std::size_t i = 0; i < open_.back().datagrams; ++i)
     send_probe(c, peer, c.now - Duration{static_cast<std::int64_t>(i)}, 0);

@@ -57,6 +57,7 @@ class LinkMeter {
   // Loss.
   std::vector<Round> open_;            // whose answers may still come, oldest first
   std::bitset<lag::kSamples> losses_;  // of the last datagrams
+  Instant last_burst_;
   int samples_ = 0;
   int clean_run_ = 0;
   bool missed_ = false;  // an answer in the last round

@@ -92,6 +92,16 @@ void Placement::before_heartbeat(const Context& c, const Situation& now, Duratio
   reserve_.on_disk_delay(c.config, disk_delay);
   reserve_.on_heartbeat(c, backoff_.must_prove_itself(c));
   if (policy_ != PlacementPolicy::by_rank) lag_.on_heartbeat(c, now);
+  log_reservation(c, why_reserved(now.role));
+}
+
+// Under load, a node often lacks entries for a moment. That is not worth a line.
+void Placement::log_reservation(const Context& c, Reason reason) {
+  if (reason == Reason::behind || reason == logged_) return;
+  logged_ = reason;
+  c.out.fact(
+      Record{.kind = Kind::log, .node = c.self},
+      Details{.text = reason == Reason::none ? "may lead again" : "is reserved: " + std::string{clause_of(reason)}});
 }
 
 // An idle disk looks healthy, so a node that doubts its disk or may soon lead writes to it.

@@ -41,8 +41,10 @@ class Placement {
  private:
   [[nodiscard]] Reason ground_for_challenge(const Context& c, const Situation& now) const;
   [[nodiscard]] int nodes_ahead(const Situation& now) const;
+  void log_reservation(const Context& c, Reason reason);
 
   PlacementPolicy policy_;
+  Reason logged_ = Reason::none;
   Reserve reserve_;
   TakeoverBackoff backoff_;
   LagRule lag_;      // by_rank: it gets no heartbeats, and so finds nothing

@@ -19,7 +19,7 @@ class Rehearsal {
       rest_ = std::min(rest_ * 2, lag::kLongestRest);
       return;
     }
-    if (state_ != State::resting && load > (load_ * lag::kHeadroom) + lag::kSmallLoad) {
+    if (state_ != State::resting && load > (load_ * lag::kHeadroom) + lag::kOverhead) {
       load_ = load;
       enter(State::trying, lag::kLoadedRounds);
       return;

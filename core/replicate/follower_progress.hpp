@@ -19,7 +19,6 @@ struct FollowerProgress {
   Instant moved;    // when `matched` last grew
   Backoff nack;
   Point asked;                        // the place the last NACK named
-  Instant asked_at;                   // when it was sent
   Seq asked_until = 0;                // and the end of the gap, if it knew one
   Instant heard{};                    // Route::received_until when the last NACK was sent
   std::map<Seq, Order> out_of_order;  // came too early; by the seq that they follow

@@ -83,10 +83,6 @@ void LogSync::ask(const Context& c, const Route& route, Point have) {
   c.timers.set(Timer::nack, progress_.nack.due);
   if (route.next_hop == kNobody) return;
   if (const auto next_piece = resume_snapshot(route.epoch)) return c.send(route.next_hop, *next_piece);
-  // Entries that it knows of only from its neighbours are probably queued. Questions would fill the link back.
-  const auto heartbeats = (c.now - progress_.asked_at).ns / c.config.timing.heartbeat_interval.ns;
-  if (std::cmp_less(heartbeats, route.lag) && route.lag > 0 && progress_.out_of_order.empty()) return;
-  progress_.asked_at = c.now;
   progress_.asked = have;
   progress_.asked_until = progress_.gap_end(have.seq);
   progress_.heard = route.received_until;

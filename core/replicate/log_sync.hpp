@@ -16,7 +16,6 @@ struct Route {
   Member next_hop = kNobody;  // towards the leader; kNobody: none is trusted
   Epoch epoch = 0;            // that this node follows
   Instant received_until{};   // when the next hop sent the newest message that came from it, by its clock
-  std::uint64_t lag = 0;      // in heartbeats: messages from there come at least so much later than at other nodes
 };
 
 // The entries that a node can send to others: its own log, as far as that equals the log of `leader` in `epoch`.

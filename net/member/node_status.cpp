@@ -102,6 +102,8 @@ std::string log_text(const core::Config& config, core::Member self, const core::
     case Kind::leader:
       if (record.peer == self) return "";
       return record.peer == core::kNobody ? "follows no leader" : "follows " + peer() + " in epoch " + epoch;
+    case Kind::log:
+      return record.more->text;
     case Kind::suspect:
       return "suspects " + peer();
     case Kind::trust:

@@ -1,5 +1,5 @@
 // Notices a member that has a leader and delivers nothing, though events wait: its disk hangs, or entries do not reach
-// it. Also logs when the member is reserved.
+// it.
 #pragma once
 
 #include <functional>
@@ -68,17 +68,8 @@ class ProgressWatch {
     caught_up_ = has_caught_up();
   }
 
-  // Under load, a member often lacks entries for a moment.
-  void log_reservation() {
-    const core::Reason reason = runtime_.engine.node().why_reserved();
-    if (reason == core::Reason::behind || reason == reserved_) return;
-    reserved_ = reason;
-    log_(reason == core::Reason::none ? "may lead again" : "is reserved: " + std::string{core::clause_of(reason)});
-  }
-
   void on_timer() {
     watch_catching_up();
-    log_reservation();
     const core::Node& node = runtime_.engine.node();
     const core::Instant now = net::machine_time();
     const bool moved = std::exchange(delivered_, runtime_.delivered.last()) != runtime_.delivered.last();
@@ -109,7 +100,6 @@ class ProgressWatch {
   std::uint64_t received_ = 0;     // of a snapshot
   std::optional<core::Seq> goal_;  // the end of the log when this member began to follow
   bool caught_up_ = false;
-  core::Reason reserved_{};  // as last logged
   core::Instant since_ = net::machine_time();
   std::string problem_;
   boost::asio::steady_timer timer_;

@@ -196,6 +196,8 @@ std::string words(const core::Record& fact) {
     case core::Kind::role:
       return "is " + std::string{name_of(fact.role)} + ", epoch " + number(fact.epoch) +
              (fact.reason == core::Reason::none ? "" : ": " + std::string{name_of(fact.reason)});
+    case core::Kind::log:
+      return fact.more->text;
     case core::Kind::leader:
       return leader_words(fact);
     case core::Kind::submit:

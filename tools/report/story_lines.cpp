@@ -49,6 +49,9 @@ void StoryLines::on(const Record& record) {
       return on_refusal(record);
     case Kind::loss:
       return on_loss(record);
+    case Kind::log:
+      if (node_traits(scenario_).have_roles) add_line(record, record_text_.name(record.node) + " " + record.more->text);
+      return;
     case Kind::role:
       return on_role(record);
     case Kind::fault:
