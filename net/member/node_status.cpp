@@ -78,7 +78,7 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["leader"] = leader_in(runtime.config);
   out["leader_name"] = leader_in(runtime.named);
   out["hears_quorum"] = node.heartbeat().sees_quorum;
-  out["reason"] = to_json(node.parts().last_reason);
+  out["lead_reason"] = to_json(node.parts().last_reason);
   out["reserved"] = to_json(node.why_reserved());
   out["lag_ms"] = lag_ms_of(node);
   out["commit"] = node.commit();

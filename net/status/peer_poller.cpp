@@ -13,7 +13,7 @@ using net::Json;
 Json summary_of(const Json& status) {
   Json summary = Json::object();
   for (const char* key : {"state", "role", "epoch", "leader", "hears_quorum", "commit", "delivered", "log", "buffers",
-                          "incarnation", "uptime_ms", "lamps", "reason", "reserved", "lag_ms"})
+                          "incarnation", "uptime_ms", "lamps", "lead_reason", "reserved", "lag_ms"})
     if (const auto found = status.find(key); found != status.end()) summary[key] = *found;
   return summary;
 }

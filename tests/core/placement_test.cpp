@@ -88,7 +88,8 @@ TEST_CASE("a higher node takes over when it has caught up and has seen a quorum 
   CHECK_FALSE(backoff.allows_takeover(part.context(), false));
   part.config.takeover = core::Takeover::eager;
   CHECK(backoff.allows_takeover(part.context(), false));
-  backoff.on_no_progress(part.context());
+  backoff.on_no_progress(part.context(), /*fetching=*/true);
+  CHECK_FALSE(backoff.allows_takeover(part.context(), false));
   CHECK_FALSE(backoff.allows_claim(part.now));
 
   const Duration first = backoff.wait();

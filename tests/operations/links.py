@@ -107,3 +107,20 @@ def case_hanging_disk(lab):
     follow(lab, 1)
     until(lambda: lab.offer(2, "news") and "delivers nothing after event" in lab.log(1))
     serves_without(lab, 1)
+
+
+def case_standby(lab):
+    lab.found()
+    until(lambda: lab.status(1).get("leader") == "n3")
+    lab.stop(3, gently=True)
+    lab.start(3, flags="--standby --record recordings")
+    until(lambda: "is reserved: it is on standby" in lab.log(3))
+    until(lambda: lab.status(3).get("leader") == "n2" and lab.status(3).get("lag_ms") is not None)
+    assert lab.status(3)["reserved"] == "standby"
+    assert 'reason="standby"} 1' in lab.get(3, "/metrics", bytes.decode)[1]
+    assert "n3: is reserved because it is on standby" in lab.call(f"status {lab.at(3)}").stdout
+    lab.stop(3, gently=True)
+    assert "all equal" in lab.call("replay recordings --node-only").stdout
+    lab.start(3)
+    until(lambda: lab.status(3).get("role") == "leader")
+    until(lambda: "the old leader has a lower rank" in lab.log(3))

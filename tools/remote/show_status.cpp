@@ -128,7 +128,7 @@ std::string reason_text(const std::string& name) {
 
 void print_placement(const Json& status) {
   const std::string name = cell_text(status["node"]["name"]);
-  const std::string reason = net::text_or_empty(status, "reason");
+  const std::string reason = net::text_or_empty(status, "lead_reason");
   if (!reason.empty() && status["role"] == "leader")
     std::cout << name << ": leads because " << reason_text(reason) << '\n';
   if (const std::string reserved = net::text_or_empty(status, "reserved"); !reserved.empty())
