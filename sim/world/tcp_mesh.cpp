@@ -1,7 +1,6 @@
 #include "sim/world/tcp_mesh.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace sim {
 namespace {
@@ -27,9 +26,8 @@ Duration median_latency(Network& network, Link link) {
 
 }  // namespace
 
-TcpMesh::TcpMesh(const core::Config& group, Timeline& timeline, Network& network,
-                 std::function<void(const Due&)> on_lost)
-    : timeline_{timeline}, network_{network}, on_lost_{std::move(on_lost)}, hosts_(group.size()) {
+TcpMesh::TcpMesh(const core::Config& group, Timeline& timeline, Network& network, LostArrivals& lost)
+    : timeline_{timeline}, network_{network}, lost_{lost}, hosts_(group.size()) {
   connections_.reserve(group.size() * group.size());
   for (Member from = 0; from < group.size(); ++from) {
     if (group.members[from].founder) hosts_[from].process = ++processes_;
@@ -48,7 +46,7 @@ TcpMesh::TcpMesh(const core::Config& group, Timeline& timeline, Network& network
 void TcpMesh::send(const Due& arrival, std::size_t bytes) {
   Connection& connection = at({arrival.peer(), arrival.node()});
   if (connection.state != State::open) {
-    on_lost_(arrival);
+    lost_.on_lost(arrival);
     return;
   }
   connection.messages.push_back({connection.sender.write(bytes), arrival});
@@ -223,7 +221,7 @@ void TcpMesh::break_off(Connection& connection) {
 }
 
 void TcpMesh::lose_messages(Connection& connection) {
-  for (const Written& message : connection.messages) on_lost_(message.arrival);
+  for (const Written& message : connection.messages) lost_.on_lost(message.arrival);
   connection.messages.clear();
 }
 

@@ -7,7 +7,6 @@
 #pragma once
 
 #include <deque>
-#include <functional>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -20,11 +19,17 @@
 
 namespace sim {
 
+// Takes the arrivals that will never happen.
+struct LostArrivals {
+  virtual ~LostArrivals() = default;
+  virtual void on_lost(const Due& arrival) = 0;
+};
+
 class TcpMesh {
  public:
-  // The founders run, and are connected. `on_lost` gets the arrivals that will never happen.
-  // REQUIRES: timeline and network outlive it.
-  TcpMesh(const core::Config& group, Timeline& timeline, Network& network, std::function<void(const Due&)> on_lost);
+  // The founders run, and are connected.
+  // REQUIRES: all but the group outlive it.
+  TcpMesh(const core::Config& group, Timeline& timeline, Network& network, LostArrivals& lost);
 
   [[nodiscard]] bool is_open(core::Link link) const { return connections_[index_of(link)].state == State::open; }
   [[nodiscard]] bool runs(Member member) const { return hosts_[member].process != 0; }
@@ -119,7 +124,7 @@ class TcpMesh {
 
   Timeline& timeline_;
   Network& network_;
-  std::function<void(const Due&)> on_lost_;
+  LostArrivals& lost_;
   std::vector<Host> hosts_;
   std::uint32_t processes_ = 0;
   std::vector<Connection> connections_;

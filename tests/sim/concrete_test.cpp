@@ -112,7 +112,8 @@ TEST_CASE("a random run is the same when its random decisions are written into t
   const auto seed = GENERATE(range(std::uint64_t{1}, std::uint64_t{11}));
   CAPTURE(seed);
   Scenario scenario = sim::swarm(seed);
-  scenario.expect = {};  // link faults that became fates disturb the judge no more
+  scenario.transport = sim::TransportModel::messages;  // only these have fates
+  scenario.expect = {};                                // link faults that became fates disturb the judge no more
   check_concrete(scenario);
 }
 

@@ -30,10 +30,11 @@ world_test::RecordLog with_fault(const std::string& fault) {
 Duration longest_travel(const world_test::RecordLog& log) {
   std::map<std::uint64_t, core::Instant> sent;
   std::map<core::Link, std::uint64_t> newest;
+  const std::set datagrams{core::MessageType::heartbeat, core::MessageType::probe, core::MessageType::probe_ack};
   Duration longest;
   for (const auto& note : log.notes) {
     const core::Record& record = note.record;
-    if (!core::is_about_message(record.kind) || record.type == core::MessageType::heartbeat) continue;
+    if (!core::is_about_message(record.kind) || datagrams.contains(record.type)) continue;
     if (record.kind == Kind::drop) FAIL("a connection has lost a message");
     if (record.kind == Kind::send) {
       sent[record.number] = record.at;
@@ -73,7 +74,7 @@ TEST_CASE("reordered and duplicated packets cause no timeout") {
 TEST_CASE("a short partition delays messages beyond its end") {
   const auto run = world_test::run(three_nodes(
       "latency: 2ms, loss: 0%", "workload: [{submit: 20/s, from: n1}]\nfaults: [{at: 10s, isolate: n1, for: 1s}]"));
-  CHECK(longest_travel(run.log).ns == Approx(Duration::ms(204 * 7).ns).epsilon(0.05));
+  CHECK(longest_travel(run.log).ns == Approx(Duration::ms(204).ns * 7).epsilon(0.05));
 }
 
 TEST_CASE("faults break connections as they do live, and members connect again") {
