@@ -24,6 +24,10 @@ constexpr int kBurst = 8;
 constexpr int kMarkers = 3;
 // A link that is well gets one round in this time, which keeps an idle group quiet.
 constexpr int kQuiet = 5;
+// A longer silence of the leader is left to the failure detector, whose patience the user has chosen.
+constexpr int kSilence = 3;
+// Unless it comes within this time after the last one, as on a link that single messages fill.
+constexpr int kRecurs = 20;
 // A lag below H divided by this is noise, and is not reported.
 constexpr int kNoise = 8;
 

@@ -155,6 +155,7 @@ void LagRule::on_heartbeat(const Context& c, const Situation& now) {
   const Electorate& group = now.group;
   if (now.leader != kNobody && now.leader != leader_) {
     leader_ = now.leader;
+    silence_ = {};
     start_over();
   }
   load_.on_heartbeat(c.now, now.outbox, any_complaint(group));
@@ -169,6 +170,9 @@ void LagRule::on_heartbeat(const Context& c, const Situation& now) {
     return;
   }
 
+  const FailureDetector& detector = group.peers.links();
+  if (now.follows() && detector.two_way(leader_) && silence_.is_single_silence(c, detector.last_heard(leader_)))
+    links_.erase(leader_);
   for (auto& [peer, link] : links_) link.update(c);
   if (rehearsal_) judge_rehearsal(now);
   update_report(now);
@@ -213,7 +217,11 @@ void LagRule::update_report(const Situation& now) {
 void LagRule::send_probes(const Context& c, const Situation& now) {
   if (!rehearsal_) {
     std::erase_if(links_, [&](const auto& link) { return link.first != leader_; });
-    if (now.leader != kNobody) links_[leader_].watch(c, leader_, has_higher_rival(now));
+    if (now.leader == kNobody) return;
+    if (silence_.may_recur(c))
+      links_[leader_].test(c, leader_, {});
+    else
+      links_[leader_].watch(c, leader_, has_higher_rival(now));
     return;
   }
   for (Member peer = 0; peer < c.config.size(); ++peer)

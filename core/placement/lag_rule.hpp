@@ -8,6 +8,7 @@
 #include "core/placement/lag_report.hpp"
 #include "core/placement/load_meter.hpp"
 #include "core/placement/rehearsal.hpp"
+#include "core/placement/silence_watch.hpp"
 #include "core/placement/situation.hpp"
 
 namespace core {
@@ -58,6 +59,7 @@ class LagRule {
   Member leader_ = kNobody;  // the last one that the node has trusted
   std::map<Member, LinkMeter> links_;
   LoadMeter load_;
+  SilenceWatch silence_;
   std::optional<Rehearsal> rehearsal_;
   LagReport report_;
   Standing standing_ = Standing::fit;

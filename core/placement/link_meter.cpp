@@ -54,6 +54,7 @@ void LinkMeter::send_round(const Context& c, Member peer, bool doubts_loss, Prob
     left -= bytes;
   }
   for (int i = 0; i < (bursts ? lag::kMarkers : 1); ++i) send_probe(c, peer, c.now, 1);
+  first_round_ = std::min(first_round_, c.now);
   last_round_ = c.now;
   waits_since_ = std::min(waits_since_, c.now);
 }
@@ -64,7 +65,7 @@ void LinkMeter::on_answer(const Context& c, const ProbeAck& ack) {
     for (Round& round : open_)
       if (ack.sent <= round.sent && ack.sent > round.sent - Duration{lag::kBurst})
         round.answered.set(static_cast<std::size_t>((round.sent - ack.sent).ns));
-  } else if (ack.sent > last_echoed_) {
+  } else if (ack.sent > last_echoed_ && ack.sent >= first_round_) {
     const Duration trip = std::min(c.now - ack.sent, heartbeats(c.config, lag::kLost));
     longest_trip_ = std::max(trip, longest_trip_.value_or(trip));
     last_echoed_ = ack.sent;

@@ -63,6 +63,7 @@ class LinkMeter {
   bool missed_ = false;  // an answer in the last round
 
   // Delay.
+  Instant first_round_ = Instant::never();  // answers to earlier probes do not count
   Instant last_round_, last_echoed_;        // when they were sent
   Instant waits_since_ = Instant::never();  // the oldest round that the connection has not answered
   std::optional<Duration> longest_trip_;    // since the last update

@@ -31,7 +31,8 @@ class Rehearsal {
       rest_ = 1;
     } else {
       load_ = load;
-      enter(state_ == State::passed ? State::renewing : State::trying, lag::kLoadedRounds);
+      const int rounds = std::max(lag::kLoadedRounds, rest_ / 2);  // after many failures, two could be chance
+      enter(state_ == State::passed ? State::renewing : State::trying, rounds);
     }
   }
 

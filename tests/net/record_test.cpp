@@ -91,9 +91,9 @@ Small record_small(const fs::path& folder, const std::string& heard = "hello", s
 
 // Takes all that a node sends and records.
 struct ProbeCounter final : net::Transport, core::RecordSink {
-  std::multiset<std::uint64_t> numbers;  // of its probes
-  void send(core::Member, const core::Message& message, std::string_view) override {
-    if (message.type() == core::MessageType::probe) numbers.insert(message.number);
+  std::set<core::Member> receivers;  // of its probes
+  void send(core::Member to, const core::Message& message, std::string_view) override {
+    if (message.type() == core::MessageType::probe) receivers.insert(to);
   }
   void flush() override {}
   void close() override {}
@@ -102,7 +102,7 @@ struct ProbeCounter final : net::Transport, core::RecordSink {
 
 }  // namespace
 
-// n3 hears that the links of its leader n4 are thin. It sends two probes to n1, then the same two to n2.
+// n3 hears that the links of its leader n4 are thin. It probes n1, n2 and n4, between heartbeats to all.
 TEST_CASE("a replay shows no difference where messages to several members alternate") {
   const Folder folder;
   net::InitialState state{.group = "demo", .config = tests::quick_group(Storage::durable), .self = 2};
@@ -125,11 +125,10 @@ TEST_CASE("a replay shows no difference where messages to several members altern
     for (const core::Member from : {core::Member{0}, core::Member{1}, core::Member{3}})
       engine.step(core::Message{from, beat, clock.now()});
     io.poll();  // after that, until() waits for a timer of the node
-    return probes.numbers.size() >= 4;
+    return probes.receivers.size() == 3;
   });
   engine.stop();
   recording.reset();
-  CHECK(probes.numbers.count(*probes.numbers.begin()) == 2);
   CHECK_FALSE(replay_file(file).difference);
 }
 

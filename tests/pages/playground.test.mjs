@@ -242,7 +242,7 @@ test('a report tells its story and its results, answers "why?" of a fault, and c
       assert.match(await page.textContent('.notice'), /The scenario asks for it: .*nth: 200.*crash: leader/);
       for (const key of '0++++++') await page.keyboard.press(key);
       const { from, to } = await page.evaluate(() => window.__viewer.state.view.value);
-      assert.ok(from < 11.912e9 && 11.913e9 < to && to - from < 1e9, 'zoom stays at the crash');
+      assert.ok(from < 11.904e9 && 11.905e9 < to && to - from < 1e9, 'zoom stays at the crash');
       await press(page, 'Edit and run');
       assert.equal(await press(page, 'Run'), 'Passed. It is the same run as before.');
     },

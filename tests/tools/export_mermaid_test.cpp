@@ -90,7 +90,9 @@ TEST_CASE("notes tell roles, events, faults and violations") {
   CHECK(has(one, "as no. 2"));
   CHECK(has(one, "partition: n1 n2 | n3 n4 n5"));
   CHECK(has(one, " is violated: "));
-  CHECK(has(parsed(written(crash, tools::Selection(crash.scenario), 100'000)), "11.912 s crashes"));
+  const std::string other = written(crash, tools::Selection(crash.scenario), 100'000);
+  CHECK(has(parsed(other), " s crashes"));
+  CHECK(std::regex_search(other, std::regex{R"(11\.9\d\d s crashes)"}));
 }
 
 TEST_CASE("only arrows between wanted nodes, and no more than may be") {

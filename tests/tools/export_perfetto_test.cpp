@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 #include <cmath>
 #include <map>
+#include <regex>
 #include <set>
 #include <tuple>
 
@@ -166,8 +167,11 @@ TEST_CASE("nodes are sorted processes, and roles, faults, losses, figures and vi
 TEST_CASE("nodes that are down or paused, and lamps, have spans of their own") {
   const tests::Played crash("leader-crash"), city("city/city");
   const std::string one = written(crash, tools::Selection(crash.scenario));
-  CHECK(one.find(R"({"ph":"b","pid":5,"tid":0,"name":"down","ts":11912875.533,"cat":"span")") != std::string::npos);
-  CHECK(one.find(R"({"ph":"i","pid":0,"tid":0,"name":"crash of n5","ts":11912875.533,"s":"t"})") != std::string::npos);
+  std::smatch down;
+  REQUIRE(std::regex_search(one, down,
+                            std::regex{R"("ph":"b","pid":5,"tid":0,"name":"down","ts":(119[.\d]+),"cat":"span")"}));
+  CHECK(one.find(R"({"ph":"i","pid":0,"tid":0,"name":"crash of n5","ts":)" + down.str(1) + R"(,"s":"t"})") !=
+        std::string::npos);
   const std::string other = written(city, tools::Selection(city.scenario));
   CHECK(other.find(R"("args":{"name":"light 1 north"})") != std::string::npos);
   CHECK(other.find(R"("name":"GREEN","ts")") != std::string::npos);

@@ -68,10 +68,11 @@ TEST_CASE("members as text") {
 
 TEST_CASE("a story has each leader, how it was lost, and how long the group had none") {
   using core::Role;
-  const std::string text =
-      story_of({record(Kind::start, 0, 0), record(Kind::start, 1, 0), leads(2, 1, Role::leader, 1'000),
-                record(Kind::crash, 2, 10'000'000'000), leads(1, 2, Role::leader, 12'500),
-                leads(1, 2, Role::follower, 20'000), leads(2, 3, Role::leader, 20'250)});
+  core::Record steps_down = leads(1, 2, Role::follower, 20'000);
+  steps_down.reason = core::Reason::no_progress;
+  const std::string text = story_of({record(Kind::start, 0, 0), record(Kind::start, 1, 0),
+                                     leads(2, 1, Role::leader, 1'000), record(Kind::crash, 2, 10'000'000'000),
+                                     leads(1, 2, Role::leader, 12'500), steps_down, leads(2, 3, Role::leader, 20'250)});
   CHECK(has(text, "  0.000 s  n1 and n2 start\n"));
   CHECK(has(text, "  1.000 s  n3 leads epoch 1\n"));
   CHECK(has(text, " 10.000 s  n3 crashes\n"));

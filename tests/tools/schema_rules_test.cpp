@@ -134,7 +134,10 @@ void vary(Json& json, const Values& values, core::Rng& rng) {
   if (from == values.begin()) std::advance(from, rng.below(values.size()));
   const Json& value = one_of(from->second, rng);
   // The decoder takes a number as a name or a description, too. Nobody means that, so the schema does not.
-  if (!child->is_string() || value.is_structured() || value.is_string()) *child = value;
+  const auto own = values.find(json.items()[child.index].key);
+  const bool was_text = child->is_structured() && own != values.end() &&
+                        std::ranges::any_of(own->second, [](const Json& one) { return one.is_string(); });
+  if (!(child->is_string() || was_text) || value.is_structured() || value.is_string()) *child = value;
 }
 
 }  // namespace
