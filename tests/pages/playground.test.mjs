@@ -186,11 +186,13 @@ test('bad links are refused; a long run shows progress and can be stopped', () =
 test('each step of each tour shows what its text says', () =>
   play(async (page) => {
     const lamps = (north, east) => `[aria-label^="Intersection 1: north ${north}, east ${east}"]`;
+    // Either north or south gets its green first.
+    const collision = `${lamps('green', 'green')}, ${lamps('red', 'green, south green')}`;
     const [held, card] = ['.results.held', '.card.open[data-invariant=prefix_agreement]'];
     for (const [title, ...sights] of [
       ['fences a bully', held, held, held, held],
       ['split brain', '.badge.fail', card, '.status :text("to 2 nodes")', held],
-      ['leases', lamps('red', 'green'), lamps('green', 'green'), lamps('red', 'red'), lamps('green', 'red')],
+      ['leases', lamps('red', 'green'), collision, lamps('red', 'red'), lamps('green', 'red')],
     ]) {
       await choose(page, 'Tours', title);
       for (const [step, sight] of sights.entries()) {
