@@ -32,6 +32,12 @@ bool has_higher_rival(const Situation& now) {
   });
 }
 
+// A large event waits at its sender and travels a few fragments at a time, so probes find no queue in the link.
+// REQUIRES: the outbox is not empty.
+bool waits_in_fragments(const Situation& now) {
+  return is_large(*now.outbox.pending().front());
+}
+
 }  // namespace
 
 // --- The leader.
@@ -131,10 +137,19 @@ bool LagRule::outdoes_leader(const Electorate& group) const {
 bool LagRule::waits_for_link(const Situation& now) const {
   const Electorate& group = now.group;
   const Duration beyond_slow = load_.backlog_age() - heartbeats(group.config, lag::kSlow);
-  if (beyond_slow <= Duration{} || report_.rate == 0) return false;
+  if (beyond_slow <= Duration{}) return false;
+  if (report_.rate == 0 && !waits_in_fragments(now)) return false;
   const auto is_missing = [&](EventId cause) { return cause.number > group.log.clients().last_of(cause.origin); };
   if (std::ranges::any_of(now.outbox.pending().front()->depends_on, is_missing)) return false;
   return report_.is_complaint() || beyond_slow > leaders_lag(group) * lag::kLongWait;
+}
+
+// Its own links carry the load, so the trouble is at the leader's end.
+bool LagRule::has_reason_to_complain(const Situation& now) const {
+  if (!waits_for_link(now) || !rehearsal_ || !rehearsal_->has_passed()) return false;
+  const Config& config = now.group.config;
+  const Duration excess = lag_to(config, leader_) - own_lag(now.group);
+  return waits_in_fragments(now) || excess > heartbeats(config, 1) / lag::kNoise;
 }
 
 // Without a leader, only a node that claims or is in doubt has to know its lag.
@@ -204,14 +219,12 @@ void LagRule::judge_rehearsal(const Situation& now) {
 
 void LagRule::update_report(const Situation& now) {
   const Config& config = now.group.config;
-  const Duration lag = lag_to(config, leader_);
   if (now.leader == kNobody || !now.group.peers.links().two_way(leader_))
     report_ = {};
-  else if (waits_for_link(now) && rehearsal_ && rehearsal_->has_passed() &&
-           lag - own_lag(now.group) > heartbeats(config, 1) / lag::kNoise)
+  else if (has_reason_to_complain(now))
     report_ = LagReport::complaint();
   else
-    report_ = LagReport::of(config, lag);
+    report_ = LagReport::of(config, lag_to(config, leader_));
 }
 
 void LagRule::send_probes(const Context& c, const Situation& now) {

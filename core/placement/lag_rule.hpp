@@ -48,6 +48,7 @@ class LagRule {
   [[nodiscard]] Duration proven_lag(const Electorate& group, int handicap) const;
   [[nodiscard]] Duration limit(const Situation& now) const;
   [[nodiscard]] bool waits_for_link(const Situation& now) const;
+  [[nodiscard]] bool has_reason_to_complain(const Situation& now) const;
   [[nodiscard]] bool has_reason_to_rehearse(const Situation& now) const;
   [[nodiscard]] ProbeLoad load_towards(const Situation& now, Member peer) const;
 
