@@ -22,6 +22,7 @@ void DurabilityChecker::on_ack(const Record& record, EventIndex event) {
   acked_.insert(event);
   if (record.seq == 0) return;  // by a program; its first delivery gives the number
   promise(event, record.seq);
+  if (history_->orders_may_differ()) return;
   const EventIndex there = history_->at(record.seq) != 0 ? history_->at(record.seq) : promised_.get(record.seq);
   if (facts.seq != 0 && facts.seq != record.seq) {
     findings_->violated(Invariant::durability, record.at,
@@ -46,6 +47,7 @@ void DurabilityChecker::promise(EventIndex event, core::Seq seq) {
 void DurabilityChecker::on_deliver(const Record& record, EventIndex event) {
   const EventFacts& facts = history_->facts(event);
   if (facts.acked == 0 && acked_.has(event)) promise(event, record.seq);
+  if (history_->orders_may_differ()) return;
   const EventIndex promised = promised_.get(record.seq);
   if (facts.acked != 0 && facts.acked != record.seq) {
     findings_->violated(Invariant::durability, record.at, [&] {
@@ -81,7 +83,7 @@ void DurabilityChecker::end(core::Instant at) {
     findings_->violated(Invariant::durability, at,
                         [&] { return acknowledged(event) + "was never delivered by anybody"; });
   });
-  check_nodes(at);
+  if (!history_->orders_may_differ()) check_nodes(at);
 }
 
 // A node that has delivered beyond the number of an acknowledged event must have the event.

@@ -29,13 +29,19 @@ bool is_about_order(Invariant invariant) {
   }
 }
 
+bool is_judged_by_test(Invariant invariant, const Scenario& scenario) {
+  if (!scenario.test || !judges_order(*scenario.test)) return false;
+  const bool needs_total_order = invariant == Invariant::prefix_agreement || invariant == Invariant::fifo;
+  return is_about_order(invariant) && !(needs_total_order && orders_may_differ(scenario));
+}
+
 }  // namespace
 
 Findings::Findings(const Scenario& scenario) {
   const Expect& expect = scenario.expect;
   for (std::size_t i = 0; i < kInvariants; ++i) {
     const auto invariant = static_cast<Invariant>(i);
-    const bool judged_by_test = scenario.test && judges_order(*scenario.test) && is_about_order(invariant);
+    const bool judged_by_test = is_judged_by_test(invariant, scenario);
     const bool observed = (observes_deliveries(scenario) && is_about_order(invariant)) ||
                           (observes_leaders(scenario) && invariant == Invariant::epoch_leader);
     if (!node_traits(scenario).have_roles && !judged_by_test && !observed) continue;
@@ -78,7 +84,7 @@ std::vector<RuleAccount> Findings::accounts(const Scenario& scenario) const {
   for (std::size_t i = 0; i < kInvariants; ++i) {
     const auto invariant = static_cast<Invariant>(i);
     const bool recorded = node_traits(scenario).have_roles || invariant == Invariant::prefix_agreement ||
-                          (judges_order(*scenario.test) && is_about_order(invariant));
+                          is_judged_by_test(invariant, scenario);
     if (judged_[i] && recorded && applies(invariant, scenario))
       rules.push_back({std::string{name_of(invariant)}, exercised_[i], count(name_of(invariant)) > 0, skipped_[i]});
   }

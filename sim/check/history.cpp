@@ -12,7 +12,8 @@ std::uint64_t fingerprint(const std::vector<core::EventId>& ids) {
   return sum;
 }
 
-History::History(std::size_t members) : facts_(1), origins_(members), nodes_(members) {}
+History::History(std::size_t members, bool orders_may_differ)
+    : facts_(1), origins_(members), nodes_(members), orders_may_differ_{orders_may_differ} {}
 
 std::uint32_t History::origin_of(core::EventId id) {
   if (id.origin < nodes_.size()) return static_cast<std::uint32_t>(id.origin);

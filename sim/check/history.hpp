@@ -35,7 +35,10 @@ std::uint64_t fingerprint(const std::vector<core::EventId>& ids);
 
 class History {
  public:
-  explicit History(std::size_t members);
+  explicit History(std::size_t members, bool orders_may_differ = false);
+
+  // Then the number of an event is only that of its first delivery, and says nothing about other nodes.
+  [[nodiscard]] bool orders_may_differ() const { return orders_may_differ_; }
 
   EventIndex index_of(core::EventId id);                  // adds the event if it is new
   [[nodiscard]] EventIndex find(core::EventId id) const;  // 0 if it is unknown
@@ -96,6 +99,7 @@ class History {
   GrowingTable<EventIndex> order_;                       // the total order: event by number
   std::vector<Node> nodes_;
   Backlog backlog_;
+  bool orders_may_differ_;
 };
 
 }  // namespace sim

@@ -73,7 +73,7 @@ void OrderChecker::check_position(const Record& record, EventIndex event) {
     findings_->violated(Invariant::integrity, record.at, [&] {
       return names_.of(record.node) + " delivers " + names_.of(record.id) + " twice, now" + at_number(record.seq);
     });
-  } else if (facts.seq != 0 && facts.seq != record.seq) {
+  } else if (facts.seq != 0 && facts.seq != record.seq && !history_->orders_may_differ()) {
     findings_->violated(Invariant::integrity, record.at, [&] {
       return names_.of(record.node) + " delivers " + names_.of(record.id) + at_number(record.seq) + ", which stands" +
              at_number(facts.seq) + " elsewhere";

@@ -34,7 +34,8 @@ inline constexpr std::array kTotal{Word{"total", true}};
 inline constexpr auto test_keys = [](auto&& load, auto&& key) {
   constexpr Whole some{1, 1'000'000};
   key("test", load.test, OneOf{workload_names()},
-      About{"Clients test the programs that the nodes run. The tests are Maelstrom's, total-order, mutex and bank."}
+      About{"Clients test the programs that the nodes run. The tests are Maelstrom's, total-order, causal-order, mutex "
+            "and bank."}
           .always());
   key("rate", load.interval, kRate, {"Operations of all clients together.", "10/s"});
   key("rate_at", load.rate_at, RateTimes{}, {"Another rate from each of these times on.", "{5s: 200/s, 8s: 1/s}"});

@@ -73,6 +73,10 @@ bool reads_at_end(std::string_view test) {
   return workload_named(test).reads_at_end;
 }
 
+bool orders_may_differ(const Scenario& scenario) {
+  return scenario.test && workload_named(scenario.test->test).orders_may_differ;
+}
+
 bool judges_order(const TestLoad& test) {
   return has_model(test.test, DataModel::events);
 }

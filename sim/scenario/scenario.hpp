@@ -297,6 +297,10 @@ struct TestLoad {
   bool in_process = false;            // the programs are shared objects; set with `launcher`
   std::vector<RateChange> rate_at{};  // by time
   Duration set_up_by{};               // as `ready_by`, for all drawn faults
+  // What the files of nodes in C++ show; set with `launcher`.
+  bool has_monitor = false;
+  bool monitor_judges_end = false;  // it overrides on_end()
+  bool judges_agreement = false;    // they call deliver(), and the test has no events
 };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were
@@ -454,6 +458,8 @@ Duration recovery_time(const TestLoad& load, Duration run);
 
 // Programs deliver events in this test, and the ordering invariants apply.
 bool judges_order(const TestLoad& test);
+// In `causal-order`, each node may have an order of its own.
+bool orders_may_differ(const Scenario& scenario);
 
 // The names of all invariants (invariants.hpp), in the same order.
 const std::vector<std::string>& invariant_names();

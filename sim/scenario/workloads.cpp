@@ -41,6 +41,8 @@ const std::vector<TestWorkload>& workloads() {
        .requests = {{"txn", {{"txn", Field::writes}}, "txn", registers}}},
       {.name = "total-order", .model = DataModel::events,
        .requests = {{"submit", {{"event", Field::text}, {"depends_on", Field::texts}}}}},
+      {.name = "causal-order", .model = DataModel::events,
+       .requests = {{"submit", {{"event", Field::text}, {"depends_on", Field::texts}}}}, .orders_may_differ = true},
       {.name = "mutex", .model = DataModel::locks,
        .requests = {{"acquire", {{"key"}, {"owner"}}}, {"release", {{"key"}, {"owner"}}}}, .fits_commands = true},
       {.name = "bank", .model = DataModel::accounts,

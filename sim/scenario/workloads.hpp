@@ -50,9 +50,10 @@ struct TestWorkload {
   std::string_view name{};
   DataModel model = DataModel::none;
   std::vector<RequestForm> requests{};
-  bool reads_at_end = false;      // these reads must show all that was acknowledged
-  bool fits_commands = false;     // `program` may be a command line for each request
-  bool always_available = false;  // a node that runs must answer, whatever its links are
+  bool reads_at_end = false;       // these reads must show all that was acknowledged
+  bool fits_commands = false;      // `program` may be a command line for each request
+  bool always_available = false;   // a node that runs must answer, whatever its links are
+  bool orders_may_differ = false;  // of the events that the nodes deliver
 
   [[nodiscard]] const RequestForm* request(std::string_view type) const;  // or null
   [[nodiscard]] bool has_transactions() const { return request("txn") != nullptr; }

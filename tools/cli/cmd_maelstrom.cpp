@@ -62,6 +62,7 @@ void add_maelstrom(CLI::App& command, Invocation& invocation) {
       "\"depends_on\": [\"c1:2\"]}, and a node answers submit_ok once the event is durable. Each node sends the\n"
       "service `judge` what it delivers, in its order: {\"type\": \"deliver\", \"event\": \"c3:5\", \"seq\": 7}, with\n"
       "seq from 1. After a restart it begins again at 1, or continues where it stopped.\n"
+      "causal-order is the same, but each node may have an order of its own.\n"
       "Examples:\n"
       "  bellwether maelstrom test -w echo --bin ./echo.py --node-count 1 --time-limit 10\n"
       "  bellwether maelstrom test -w broadcast --bin ./node --nemesis partition --seeds 1..20\n"
