@@ -53,7 +53,8 @@ const FaultType& type_of(const Action& action) {
 }
 
 const FaultType& type_of(FaultKind kind) {
-  return *std::ranges::find(fault_types(), kFaultKindNames.at(static_cast<std::size_t>(kind)), &FaultType::name);
+  const bool is_of_link = std::ranges::count(kLinkTroubles, kind) > 0;
+  return *std::ranges::find(fault_types(), name_of(is_of_link ? FaultKind::link : kind), &FaultType::name);
 }
 
 const Action* action_of(const core::Record& record, const Scenario& scenario) {

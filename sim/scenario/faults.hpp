@@ -42,10 +42,15 @@ constexpr FaultEffects kNeedsProcess = kStop | kStopInTurn | kUse;  // strikes o
 
 }  // namespace effect
 
-// What `fuzz --faults` allows in a search of programs and servers. Each is named after one of its faults.
+// What `fuzz --faults` allows in a search of programs and servers. Each is named after one of its faults, or is one of
+// the troubles that a `link` can have.
 enum class FaultKind : std::uint8_t {
   partition,
   link,
+  loss,
+  delay,
+  reorder,
+  duplicate,
   pause,
   clock,
   crash,
@@ -63,8 +68,14 @@ enum class FaultKind : std::uint8_t {
   hang
 };
 inline constexpr auto kFaultKindNames = std::to_array<std::string_view>(
-    {"partition", "link", "pause", "clock", "crash", "terminate", "power_off", "torn_write", "full", "io_error",
-     "flip_bit", "cut_file", "corrupt", "rollback", "remove", "slow", "hang"});
+    {"partition", "link",     "loss",      "delay",     "reorder",    "duplicate", "pause",
+     "clock",     "crash",    "terminate", "power_off", "torn_write", "full",      "io_error",
+     "flip_bit",  "cut_file", "corrupt",   "rollback",  "remove",     "slow",      "hang"});
+inline constexpr std::array kLinkTroubles{FaultKind::loss, FaultKind::delay, FaultKind::reorder, FaultKind::duplicate};
+
+constexpr std::string_view name_of(FaultKind kind) {
+  return kFaultKindNames.at(static_cast<std::size_t>(kind));
+}
 
 enum class PlayedBy : std::uint8_t { all_nodes, built_in_nodes, servers, group_members };
 

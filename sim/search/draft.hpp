@@ -80,6 +80,7 @@ void draw_race(Draft& draft);
 void draw_bridge(Draft& draft);
 void draw_rotation(Draft& draft);
 void draw_pursuit(Draft& draft);
+void draw_short_run(Draft& draft);
 
 // Requests cost most of a server's run, so there are fewer while no fault begins or ends.
 void thin_load(Draft& draft);

@@ -141,6 +141,29 @@ void draw_bridge(Draft& draft) {
   links.requests.end();
 }
 
+// From the start on, messages take about as long as the nodes wait for them. So rounds overlap, and answers come in a
+// later round than they were meant for. Such errors show soon or never, so the run is short. A node that logs a line
+// has usually decided something; if it is cut off then, the others may decide otherwise.
+void draw_short_run(Draft& draft) {
+  constexpr std::uint32_t kMostLoss = 300'000;
+  Random& random = draft.random;
+  const Duration timeout = draft.timeout;
+  draft.until = random.span(timeout * 8, timeout * 16);
+  if (!draft.out.events.empty()) draft.last_as_given();
+  LinkPatch slow;
+  slow.latency = {Latency::Shape::exponential, random.log_span(timeout / 6, timeout * 2), {}};
+  slow.reorder_ppm = 1'000'000;
+  if (random.one_in(3)) slow.loss_ppm = random.ppm(kMostLoss);
+  draft.add(At{}, LinkFault{everybody(), everybody(), slow});
+  if (draft.allows(FaultKind::partition) && !random.one_in(4)) {
+    const std::uint64_t line = random.one_in(3) ? 1 + random.below(8) : 1;
+    draft.add(When{.kind = core::Kind::log, .nth = line, .plus = {}}, Isolate{struck_node()}, timeout * 4);
+  }
+  if (!draft.may_stop() || !random.one_in(3)) return;
+  for (Duration at = random.span({}, timeout * 2); at < draft.until; at = at + random.span(timeout / 4, timeout * 4))
+    draft.add_stop(At{at}, only(draft.any_node()), Duration::ms(20));
+}
+
 // Each silence begins just after some writes.
 void draw_rotation(Draft& draft) {
   draft.last_for(draft.out.servers ? 10 : 24);

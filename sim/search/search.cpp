@@ -13,6 +13,7 @@
 #include "sim/scenario/request_rates.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/search/draft.hpp"
+#include "sim/search/link_troubles.hpp"
 
 namespace sim {
 namespace {
@@ -21,7 +22,7 @@ namespace {
 using Need = unsigned;
 constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kFirstStart = 32, kRandomLoad = 64,
                kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096,
-               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768, kLeaders = 65536;
+               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768, kLeaders = 65536, kCheapRuns = 131072;
 
 struct Style {
   const char* name;
@@ -50,7 +51,8 @@ constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 6, 3},
                              Style{"overlaps", draw_overlaps, kTimedFaults, 3, 3},
                              Style{"absence", draw_absence, kAbsences, 1, 1, true},
                              Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true},
-                             Style{"succession", draw_succession, kCuts | kMessages | kLeaders | kRandomLoad, 10, 1}};
+                             Style{"succession", draw_succession, kCuts | kMessages | kLeaders | kRandomLoad, 10, 1},
+                             Style{"short", draw_short_run, kBadLinks | kMessages | kCheapRuns, 60, 0}};
 
 unsigned needs_met(const ProgramSearch& search) {
   const Scenario& given = search.given;
@@ -71,6 +73,7 @@ unsigned needs_met(const ProgramSearch& search) {
       {kStalls, allows(effect::kDelaySyncs) || (allows(effect::kPause) && talk && !probe.answers.empty())},
       {kTimedFaults, has_timed_faults},
       {kMessages, talk},
+      {kCheapRuns, !node_traits(given).make_calls},
       {kLeaders, observes_leaders(given)},
       {kFirstStart, may_disturb_first_start(search) && (has_timed_faults || may_fail_start)},
       {kRandomLoad, has_clients(given) && given.events.empty()},
@@ -153,6 +156,19 @@ void end_draft(Draft& draft) {
   if (out.servers && test.rate_at.empty() && !draft.has_fixed_load() && !draft.random.one_in(8)) thin_load(draft);
 }
 
+// One fault of a link seldom meets the message whose copy does harm. TCP would hide the copies.
+void add_duplicates(Draft& draft) {
+  if (!draft.allows(FaultKind::duplicate) || node_traits(draft.out).use_sockets || draft.random.one_in(2)) return;
+  LinkPatch copies;
+  copies.duplicate_ppm = 50'000 + draft.random.ppm(450'000);
+  draft.add(At{}, LinkFault{everybody(), everybody(), copies});
+}
+
+// A monitor may demand progress at the end, so the nodes need time for it after the last fault.
+void leave_time_to_settle(Scenario& out) {
+  if (out.test->monitor_judges_end) out.duration = std::max(out.duration, out.test->stop + out.expect.settle);
+}
+
 }  // namespace
 
 std::vector<core::MemberInfo> numbered_from_zero(std::size_t count) {
@@ -193,7 +209,12 @@ Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   out.seed = seed;
   begin_draft(draft, style);
   style.draw(draft);
-  if (draft.until > Duration{}) end_draft(draft);  // else it has the times of the file
+  if (draft.until > Duration{}) {  // else it has the times of the file
+    add_duplicates(draft);
+    end_draft(draft);
+  }
+  keep_allowed_link_troubles(draft);
+  leave_time_to_settle(out);
   out.name = (out.file.empty() ? out.test->test : search.given.name) + "-" + std::to_string(seed);
   out.description = std::string{"Drawn in the style "} + style.name + ".";
   if (std::ranges::count(out.expect.tolerated, kMissedFault) == 0) out.expect.tolerated.emplace_back(kMissedFault);

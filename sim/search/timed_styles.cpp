@@ -5,6 +5,7 @@
 #include "sim/hunt/swarm_parts.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/search/link_troubles.hpp"
 #include "sim/search/troubles.hpp"
 
 namespace sim {
@@ -70,7 +71,7 @@ void draw_slow_network(Draft& draft) {
   LinkModel& network = draft.out.network;
   const bool recovers = reads_at_end(draft.out.test->test) || judges_order(*draft.out.test);
   const Duration timeout = recovers ? std::min(draft.timeout, Duration::ms(400)) : draft.timeout;
-  if (random.one_in(4)) network.loss_ppm = random.ppm(30'000);
+  if (random.one_in(4) && draft.allows(FaultKind::loss)) network.loss_ppm = random.ppm(30'000);
   if (random.below(5) < 2) return;
   Latency latency{Latency::Shape::exponential, std::min(random.span(timeout / 10, timeout / 4), Duration::ms(400)), {}};
   if (random.one_in(3)) latency = {Latency::Shape::lognormal, latency.a / 20, timeout * 2};
@@ -79,7 +80,7 @@ void draw_slow_network(Draft& draft) {
   slow.reorder_ppm = 1'000'000;
   // No timeout can promise a leader at a given moment on such links. As a fault, they end with the others.
   if (draft.out.expect.final_leader) return draft.add(At{}, LinkFault{everybody(), everybody(), slow});
-  slow.apply_to(network);
+  allowed_part(draft, slow).apply_to(network);
 }
 
 // Of any nodes, even all.
@@ -99,7 +100,7 @@ void draw_stops(Draft& draft) {
 void draw_variation(Draft& draft) {
   const Scenario& given = draft.search.given;
   draft.out = vary(given, draft.out.seed);
-  if (!draft.allows(FaultKind::link)) draft.out.network = given.network;
+  draft.out.network = allowed_network(draft, given.network, draft.out.network);
   std::erase_if(draft.out.faults, [&](const Fault& fault) {
     const std::optional<FaultKind> kind = type_of(fault.action).search;
     return kind && !draft.allows(*kind);

@@ -1,7 +1,6 @@
 #include "sim/search/troubles.hpp"
 
 #include "sim/hunt/swarm_parts.hpp"
-#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -33,7 +32,7 @@ LinkPatch draw_patch(Draft& draft) {
   else if (random.one_in(3))
     patch.bits_per_second = kThinnest << random.below(6);
   if ((!patch.latency && !patch.bits_per_second) || random.one_in(2)) patch.loss_ppm = 100'000 + random.ppm(800'000);
-  if (node_traits(draft.out).tolerate_duplicates && random.one_in(4)) patch.duplicate_ppm = random.ppm(500'000);
+  if (draft.allows(FaultKind::duplicate) && random.one_in(4)) patch.duplicate_ppm = random.ppm(500'000);
   return patch;
 }
 

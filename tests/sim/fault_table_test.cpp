@@ -19,7 +19,8 @@ TEST_CASE("each struct of a fault has a row, and each row is found by its action
 TEST_CASE("each kind of a search allows the fault that it is named after") {
   for (std::size_t i = 0; i < sim::kFaultKindNames.size(); ++i) {
     const auto kind = static_cast<sim::FaultKind>(i);
-    CHECK(sim::type_of(kind).search == kind);
+    const bool is_of_link = std::ranges::count(sim::kLinkTroubles, kind) > 0;
+    CHECK(sim::type_of(kind).search == (is_of_link ? sim::FaultKind::link : kind));
   }
 }
 

@@ -50,7 +50,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
                    "As --crashes, and some crashes lose the writes that were not synced");
   command
       .add_option("--faults", options->faults,
-                  "For programs and servers: draw only these kinds of fault, as in crash,pause")
+                  "For programs and servers: draw only these kinds of fault, as in crash,pause or delay,reorder")
       ->type_name("KINDS");
   command.add_flag("--fresh-starts", options->fresh_starts,
                    "Reuse no loaded program and no result of `setup` from an earlier run");

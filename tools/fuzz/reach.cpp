@@ -36,7 +36,9 @@ void Reach::on(const core::Record& record) {
 
 void Reach::on_fault(const core::Record& record) {
   const sim::FaultType& type = type_of(record, scenario_);
-  if (type.search) reached_[std::string{type_of(*type.search).name()}] = 1;
+  if (type.search) reached_[std::string{name_of(*type.search)}] = 1;
+  if (const sim::LinkPatch* const patch = patch_of(scenario_.faults.at(record.number).action))
+    for (const sim::FaultKind trouble : troubles_of(*patch)) reached_[std::string{name_of(trouble)}] = 1;
   if (!type.has(kAbsences | sim::effect::kFailWrites)) return;
   const Duration start = std::max(scenario_.test->ready_by, Duration::s(1));
   if (!has_served_ && record.at <= core::Instant{} + start) reached_[kInFirstStart] = 1;
@@ -62,10 +64,12 @@ void Reach::note_absences(const core::Record& record) {
 
 Counts aims_of(const sim::ProgramSearch& search) {
   const bool is_group = search.given.group.size() > 1;
-  Counts aims{{kInFirstStart, 0}, {kOverlap, 0}};
+  Counts aims;
   for (const sim::FaultKind kind : search.kinds)
     if (is_group || !type_of(kind).has(sim::effect::kCloseLinks | sim::effect::kDegradeLinks))
-      aims.emplace(type_of(kind).name(), 0);
+      aims.emplace(name_of(kind), 0);
+  if (kinds_with(search.kinds, kAbsences | sim::effect::kFailWrites).empty()) return aims;
+  aims.insert({{kInFirstStart, 0}, {kOverlap, 0}});
   if (!kinds_with(search.kinds, sim::effect::kStop).empty()) aims.emplace(kInRestart, 0);
   if (is_group && search.given.servers) aims.emplace(kAtLeader, 0);
   for (const auto& length : kLengths) aims.emplace(length.second, 0);

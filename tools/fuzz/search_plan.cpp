@@ -28,6 +28,7 @@ sim::FaultKinds allowed_kinds(const sim::Scenario& given, const FuzzOptions& opt
         throw BadInput("--faults: terminate is for servers; use crash");
       kinds.insert(*kind);
     }
+    kinds = with_link_troubles(kinds, given);
   }
   if (options.crashes) kinds.insert(FaultKind::crash);
   if (options.power_loss) kinds.insert({FaultKind::crash, FaultKind::power_off, FaultKind::torn_write});
