@@ -1,4 +1,5 @@
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 
 namespace sim {
 
@@ -45,8 +46,14 @@ const std::vector<InvariantRule>& test_rules() {
        "When all faults have ended, each type of request succeeds again at some node. That may take `expect.settle`, "
        "at least 15 s, and as long again as the faults have lasted without a break, up to 2 min.",
        kOmission},
-      {"wrong-delivery", "total-order: nodes deliver events that clients have submitted, and count them from 1."},
-      {"nothing-delivered", "total-order: some node tells the service `judge` what it delivers.", kOfNoNode},
+      {"wrong-delivery",
+       "Nodes count their deliveries from 1. In total-order and causal-order, they deliver only events that clients "
+       "have "
+       "submitted."},
+      {"nothing-delivered", "total-order, causal-order: some node tells the service `judge` what it delivers.",
+       kOfNoNode},
+      {"agreement", "In all other tests, and without one: nodes that deliver the same number deliver the same value.",
+       kShownByLine},
       {"not-available", "With `availability: total`, and in the test `echo`, every operation succeeds."},
       {"not-decided", "The answers suffice to judge them.", kMayNeedTime | kOfNoNode},
       {"wrong-echo", "echo: the answer has the text of the request."},
@@ -104,6 +111,8 @@ bool failure_is(std::string_view signature, unsigned any_trait) {
   unsigned traits = signature.starts_with("expect ") ? failure::kOmission : 0;
   if (signature == "expect delivered" || signature == "expect final_leader")
     traits |= failure::kNeedsLinksAtEnd | failure::kMayNeedTime;
+  if (signature.starts_with(kMonitorRuleAtEnd))
+    traits = failure::kOmission | failure::kNeedsWholeRun | failure::kOfNoNode;
   for (const InvariantRule& rule : test_rules())
     if (rule.name == signature) traits = rule.traits;
   return (traits & any_trait) != 0;

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::uint32_t kSetupClient = 0;
 constexpr core::Duration kReadinessPoll = core::Duration::ms(10);
-constexpr std::string_view kJudge = "judge";  // a service, see OrderedEvents
+constexpr std::string_view kJudge = "judge";  // a service, see OrderedEvents and AgreedValues
 constexpr std::string_view kSilent = "has printed nothing at all: does it flush its stdout after each line?";
 
 std::string client_name(std::uint32_t number) {
@@ -58,7 +58,8 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
       setup_{plan_},
       planned_{plan_.requests},
       next_operation_{core::Instant{} + NodeSetup::kTimeout},
-      has_printed_(plan_.node_names.size()) {
+      has_printed_(plan_.node_names.size()),
+      agreement_{plan_.node_names} {
   core::check(plan_.problem().empty(), "the test plan is usable");
   if (plan_.fresh_clients && plan_.has_final_reads()) replace_waiting_at_ = plan_.first_final_read();
   if (plan_.judges_order()) events_.emplace(plan_.node_names.size());
@@ -85,7 +86,7 @@ void MaelstromClients::on_line(core::Instant now, core::Member from, std::string
   if (!read.rule.empty()) report(now, from, read.rule, "printed " + read.detail);
   if (!read.message) return;
   WireMessage& message = *read.message;
-  const bool to_judge = events_ && message.dest == kJudge;
+  const bool to_judge = message.dest == kJudge;
   if (const std::string marked = mark_long_integers(line); marked != line)
     message.body = read_line(marked).message->body;
   if (to_judge || services_.contains(message.dest)) return on_service_request(now, from, message, out);
@@ -302,7 +303,15 @@ void MaelstromClients::on_service_request(core::Instant now, core::Member from, 
 }
 
 Json MaelstromClients::on_delivery(core::Instant now, core::Member from, const Json& body, Output& out) {
-  const std::string problem = events_->on_delivery(from, body, out.facts);
+  const std::optional<Delivery> delivery = delivery_in(body);
+  std::string problem;
+  if (!delivery)
+    problem = "sent the judge " + excerpt_of(body_text(body)) +
+              R"(; a delivery is like {"type": "deliver", "event": "c3:5", "seq": 7}, and the first seq is 1)";
+  else if (events_)
+    problem = events_->on_delivery(from, *delivery, out.facts);
+  else
+    agreement_.on_delivery(now, from, *delivery, out.facts);
   if (problem.empty()) return {{"type", "deliver_ok"}};
   report(now, from, "wrong-delivery", problem);
   return service_error(12, problem);

@@ -18,6 +18,7 @@
 #include "core/base/rng.hpp"
 #include "sim/history/operation.hpp"
 #include "sim/history/wire.hpp"
+#include "sim/workload/agreed_values.hpp"
 #include "sim/workload/node_setup.hpp"
 #include "sim/workload/open_requests.hpp"
 #include "sim/workload/ordered_events.hpp"
@@ -59,6 +60,7 @@ class MaelstromClients final : public sim::Outside {
   // Operations without a result yet are unknown.
   [[nodiscard]] const History& history() const { return history_; }
   [[nodiscard]] OperationStats stats() const { return stats_of(history_); }
+  [[nodiscard]] const AgreedValues& agreement() const { return agreement_; }
   // Between nodes and Maelstrom's services, both ways.
   [[nodiscard]] std::uint64_t service_messages() const { return service_messages_; }
 
@@ -122,7 +124,8 @@ class MaelstromClients final : public sim::Outside {
   core::Instant replace_waiting_at_ = core::Instant::never();  // see TestPlan::fresh_clients
   std::uint64_t service_messages_ = 0;
   std::vector<bool> has_printed_;        // by node
-  std::optional<OrderedEvents> events_;  // of the workload total-order
+  std::optional<OrderedEvents> events_;  // of the workloads that have events
+  AgreedValues agreement_;               // in all others
   std::vector<Problem> problems_;
   std::set<std::pair<core::Member, std::string>> reported_;  // node, rule: each once
 };

@@ -44,17 +44,12 @@ void OrderedEvents::on_result(const Operation& operation, Facts& out) const {
   }
 }
 
-std::string OrderedEvents::on_delivery(core::Member member, const Json& body, Facts& out) {
-  const Json type = body.value("type", Json()), name = body.value("event", Json()), seq = body.value("seq", Json());
-  if (type != "deliver" || !name.is_string() || !seq.is_number_unsigned() || seq == 0)
-    return "sent the judge " + excerpt_of(body_text(body)) +
-           R"(; a delivery is like {"type": "deliver", "event": "c3:5", "seq": 7}, and the first seq is 1)";
-  const auto found = events_.find(name.get<std::string>());
-  if (found == events_.end())
-    return "delivered " + excerpt_of(name.get<std::string>()) + ", which no client had submitted";
+std::string OrderedEvents::on_delivery(core::Member member, const Delivery& delivery, Facts& out) {
+  const auto found = events_.find(delivery.event);
+  if (found == events_.end()) return "delivered " + excerpt_of(delivery.event) + ", which no client had submitted";
   Submitted& submitted = found->second;
   Node& node = nodes_[member];
-  const auto place = seq.get<core::Seq>();
+  const core::Seq place = delivery.seq;
   const bool goes_on = std::exchange(node.starts, false) && place > 1 && place - 1 <= node.last;
   if (goes_on) out.push_back({.record = {.kind = core::Kind::snapshot, .node = member, .seq = place - 1}});
   out.push_back({.record = {.kind = core::Kind::deliver, .node = member, .seq = place, .id = submitted.event->id},

@@ -1,6 +1,6 @@
-// The workload `total-order`. Clients submit events to nodes: {"type": "submit", "event": "c3:5", "depends_on":
-// ["c1:2"]}. The answer is `submit_ok` once the event is durable. Each node tells the service `judge` of every event
-// that it delivers, in its order: {"type": "deliver", "event": "c3:5", "seq": 7}. `seq` counts its deliveries from 1.
+// The workloads `total-order` and `causal-order`. Clients submit events to nodes: {"type": "submit", "event": "c3:5",
+// "depends_on": ["c1:2"]}. The answer is `submit_ok` once the event is durable. Each node tells the service `judge` of
+// every event that it delivers, in its order. `seq` counts its deliveries from 1.
 //
 // Here this becomes the records that the nodes of this project write themselves: submit, ack, reject and deliver. So
 // the same invariants are checked (sim/check).
@@ -15,6 +15,7 @@
 
 #include "sim/history/operation.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/workload/delivery.hpp"
 #include "sim/world/outside.hpp"
 
 namespace tools {
@@ -29,8 +30,8 @@ class OrderedEvents {
   // A client has sent the request of this operation, or it has got its result.
   void on_request(const Operation& operation, Facts& out);
   void on_result(const Operation& operation, Facts& out) const;
-  // A node has sent this body to the judge. Returns what is wrong with it, to go after "n1 "; empty: nothing.
-  std::string on_delivery(core::Member node, const Json& body, Facts& out);
+  // Returns what is wrong with it, to go after "n1 "; empty: nothing.
+  std::string on_delivery(core::Member node, const Delivery& delivery, Facts& out);
 
   [[nodiscard]] bool any_delivered() const { return any_delivered_; }
 
