@@ -64,7 +64,7 @@ suite(one_program quick 5 ${with_ptrace} ${program} run scenarios/programs/broad
 suite(programs rest 150 ${with_ptrace} $<TARGET_FILE:tools_tests> [programs])
 suite(planted programs 100 ${with_ptrace} ${tests}/planted/run ${program} --quick)
 suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
-suite(own programs 30 PORTS ${with_ptrace} ${tests}/own/run ${program} Commands Leaders Nodes Released)
+suite(own programs 50 PORTS ${with_ptrace} ${tests}/own/run ${program} Commands Leaders Nodes Monitors Ordinary Released)
 suite(own_examples rest 120 ${with_ptrace} ${tests}/own/run ${program} Examples)
 suite(servers rest 400 ${tests}/servers/run ${program} -k "[a-k]*")
 suite(servers_2 rest 400 ${tests}/servers/run ${program} -k "[!a-k]*")

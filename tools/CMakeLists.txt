@@ -1,5 +1,5 @@
 # The commands. A directory uses only those before it.
-folder(heap HOT)
+folder(heap HOT LINKS ${CMAKE_DL_LIBS})
 if(CMAKE_CXX_FLAGS MATCHES sanitize)
   target_compile_definitions(bellwether_tools_heap PRIVATE WITH_SANITIZER)
 endif()
@@ -22,7 +22,13 @@ if(ALL_COMMANDS)
   folder(export USES tools/trace/read tools/report)
   folder(view USES tools/trace/read tools/page)
   folder(history USES sim/workload tools/base)
-  folder(hosted HOT LINKS ${CMAKE_DL_LIBS} USES sim/scenario/write sim/process/computer)
+  folder(hosted HOT LINKS ${CMAKE_DL_LIBS} USES sim/scenario/write sim/process/computer tools/base)
+  if(CMAKE_CXX_FLAGS MATCHES sanitize)
+    target_compile_definitions(bellwether_tools_hosted PRIVATE WITH_SANITIZER)
+  else()  # for the sanitizers of nodes
+    target_link_options(bellwether_tools_hosted INTERFACE
+      LINKER:--export-dynamic-symbol=__asan_*,--export-dynamic-symbol=__ubsan_*)
+  endif()
   target_include_directories(bellwether_tools_hosted PRIVATE ${PROJECT_SOURCE_DIR}/net/include)
   folder(maelstrom USES sim/search sim/process/debug sim/process/live tools/hosted tools/history tools/runner)
   folder(coverage HOT USES sim/hunt)
@@ -56,7 +62,7 @@ set_source_files_properties(trace/records_json.cpp PROPERTIES SKIP_UNITY_BUILD_I
   COMPILE_DEFINITIONS RECORDS="${records}" OBJECT_DEPENDS "${records}")
 
 # The files of `init --node`.
-file(GLOB project_files examples/nodes/* ../net/include/bellwether/node.hpp)
+file(GLOB project_files examples/nodes/* ../net/include/bellwether/node.hpp ../net/include/bellwether/monitor.hpp)
 set_source_files_properties(cli/node_project.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS ROOT="${PROJECT_SOURCE_DIR}" OBJECT_DEPENDS "${project_files}")
 

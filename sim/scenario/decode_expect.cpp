@@ -8,6 +8,7 @@
 #include "sim/scenario/format_nodes.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/key_reader.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 
 namespace sim {
@@ -27,6 +28,7 @@ void decode_invariant(const yaml::Node& item, std::string_view key, Words& out, 
   if (context.programs && key == "tolerated") known.insert(known.end(), kPatternRules.begin(), kPatternRules.end());
   if (!item.scalar())
     return context.problems.add(item, where + "expected an invariant's name, not " + kind_in_words(item));
+  if (context.programs && key != "invariants" && is_monitor_rule(item.text)) known.push_back(item.text);
   if (std::find(known.begin(), known.end(), item.text) == known.end())
     return context.problems.add(item, where + "unknown invariant " + quoted(item.text) + hint(item.text, known));
   if (std::find(out.begin(), out.end(), item.text) != out.end()) {

@@ -62,7 +62,8 @@ inline NodeTraits node_traits(const Scenario& scenario) {
   if (scenario.servers) return kServerNodes;
   if (!scenario.test) return kBuiltInNodes;
   NodeTraits traits = kProgramNodes;
-  traits.are_observed = scenario.observe.judges() || !scenario.expect.command.empty();
+  traits.are_observed = scenario.observe.judges() || !scenario.expect.command.empty() || scenario.test->has_monitor ||
+                        scenario.test->judges_agreement;
   traits.make_calls = !scenario.test->in_process;
   return traits;
 }

@@ -13,7 +13,8 @@
 // clang-format off
 asm(".pushsection .rodata\n"
     "bellwether_project_files:\n"
-    EMBEDDED("/net/include/", "bellwether/node.hpp") EXAMPLE("Makefile")
+    EMBEDDED("/net/include/", "bellwether/node.hpp") EMBEDDED("/net/include/", "bellwether/monitor.hpp")
+    EXAMPLE("Makefile")
     EXAMPLE("bully.cpp") EXAMPLE("bully.yaml")
     EXAMPLE("sequencer.cpp") EXAMPLE("sequencer.yaml")
     EXAMPLE("raft.cpp") EXAMPLE("raft.yaml")
@@ -34,7 +35,8 @@ void write_node_project(const std::filesystem::path& directory, const std::strin
   if (!texts.contains(example + ".cpp"))
     throw BadInput("--example: expected bully, sequencer or raft, not '" + example + "'");
 
-  const std::string names[] = {example + ".cpp", example + ".yaml", "Makefile", "bellwether/node.hpp"};
+  const std::string names[] = {example + ".cpp", example + ".yaml", "Makefile", "bellwether/node.hpp",
+                               "bellwether/monitor.hpp"};
   for (const std::string& name : names)
     if (std::error_code unreadable; std::filesystem::exists(directory / name, unreadable))
       throw BadInput("--node: " + (directory / name).native() + " exists; name a new directory");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 #include "tools/explain/evidence.hpp"
 
 namespace tools {
@@ -37,6 +38,8 @@ std::vector<RecordIndex> recorded_evidence(const CausalGraph& graph, RecordIndex
     return last([&](const Record& r) {
       return r.kind == Kind::answer && !r.more->fact.empty() && std::ranges::count(found.requests, r.id) > 0;
     });
+  if (sim::is_monitor_rule(found.text) && !found.text.starts_with(sim::kMonitorRuleAtEnd))
+    return last([](const Record& r) { return r.kind != Kind::violation; });  // the fact that the monitor was handling
   if (sim::failure_is(found.text, sim::failure::kShownByLine))
     return last([](const Record& r) { return r.kind == Kind::log; });
   return found.text == "two-leaders" ? claims_before(graph, violation) : evidence_for(graph, violation);

@@ -5,6 +5,7 @@
 #include "sim/check/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
 #include "tools/explain/completion.hpp"
@@ -56,6 +57,24 @@ class ProgramBranches {
     }
     add_last(branch, roles, kMostRoles);
     add_last(branch, uses, kMostUses);
+    return branch;
+  }
+
+  // Of each type and node only the last few, so that frequent facts do not crowd out rare ones.
+  [[nodiscard]] Branch facts() const {
+    constexpr std::size_t kMostOfOneKind = 4;
+    std::map<std::pair<core::Member, std::string>, std::vector<RecordIndex>> kinds;
+    std::size_t all = 0;
+    for (RecordIndex index = 0; index < end_; ++index) {
+      const Record& r = graph_.at(index);
+      if (r.kind != Kind::log || !r.more->text.starts_with(sim::kReports)) continue;
+      kinds[{r.node, r.more->text.substr(0, r.more->text.find('{'))}].push_back(index);
+      ++all;
+    }
+    Branch branch{"The facts that the monitor has got", kNoRecord, {}};
+    for (const auto& [kind, records] : kinds) add_last(branch, records, kMostOfOneKind);
+    if (all > branch.records.size())
+      branch.title += " (of each type and node the last; `run --trace` has all " + std::to_string(all) + ")";
     return branch;
   }
 
@@ -210,6 +229,8 @@ std::vector<Branch> program_branches(const CausalGraph& graph, RecordIndex viola
   const ProgramBranches finder{graph, violation, at, scenario};
   std::vector<Branch> branches{finder.disturbances(), finder.message_faults()};
   const std::vector<RecordIndex> evidence = completion_of(graph, violation, scenario).evidence;
+  if (violation != kNoRecord && sim::is_monitor_rule(graph.at(violation).more->text))
+    branches.insert(branches.begin(), finder.facts());
   if (!node_traits(scenario).use_sockets && violation != kNoRecord && graph.at(violation).more->requests.empty())
     branches.push_back(finder.last_messages(evidence));
   add_causes(branches, finder, graph, evidence);

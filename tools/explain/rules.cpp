@@ -2,6 +2,7 @@
 
 #include "sim/scenario/format_expect.hpp"
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 
 namespace tools {
 
@@ -10,6 +11,8 @@ std::string rule_of(const std::string& name) {
   for (const std::vector<sim::InvariantRule>* all : {&sim::invariants(), &sim::test_rules()})
     for (const sim::InvariantRule& one : *all)
       if (one.name == name) return one.rule;
+  if (name.starts_with(sim::kMonitorRuleAtEnd)) return "The monitor of the nodes requires this at the end of the run.";
+  if (name.starts_with(sim::kMonitorRule)) return "The monitor of the nodes requires this.";
   if (name == "expect faults")
     return "Each fault of the scenario strikes, unless `expect.tolerated` lists missed-fault.";
   std::string rule;

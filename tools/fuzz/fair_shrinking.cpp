@@ -4,6 +4,7 @@
 
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/key_writer.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/servers.hpp"
@@ -37,6 +38,14 @@ bool is_rounded(const sim::Fault& old, sim::Fault fault, const sim::Scenario& sc
   return fault_json(old, {scenario}) == fault_json(fault, {scenario});
 }
 
+// Nobody knows which nodes and requests a monitor needs to see the progress that it demands.
+bool has_same_work(const sim::Scenario& given, const sim::Scenario& smaller) {
+  const sim::TestLoad& before = *given.test;
+  const sim::TestLoad& after = *smaller.test;
+  return given.group.size() == smaller.group.size() && given.events.size() == smaller.events.size() &&
+         (!has_clients(given) || (before.interval == after.interval && before.stop == after.stop));
+}
+
 void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
   if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.reason)) return;
   if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
@@ -52,6 +61,7 @@ bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller,
       !has_time_to_start(smaller))
     return false;
   if (!node_traits(given).are_observed || !sim::failure_is(signature, sim::failure::kOmission)) return true;
+  if (signature.starts_with(sim::kMonitorRuleAtEnd) && !has_same_work(given, smaller)) return false;
   if (sim::failure_is(signature, sim::failure::kNeedsWholeRun) && smaller.duration < given.duration) return false;
   return std::ranges::all_of(given.faults, [&](const sim::Fault& use) {
     const auto leaves_it_alone = [&](const sim::Fault& fault) {
@@ -74,6 +84,8 @@ void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim:
   for (const sim::Violation& one : outcome.judgement.violations) {
     if (std::ranges::count(expect.violations, one.invariant) > 0) continue;
     if (one.invariant == sim::kPatternUnmatched) tolerate_beside(failure, sim::rule_of_pattern(one.condition), expect);
+    if (one.invariant.starts_with(sim::kMonitorRuleAtEnd) && !failure.signature.starts_with(sim::kMonitorRuleAtEnd))
+      tolerate_beside(failure, one.invariant, expect);
     if (one.invariant == "never-ready" && failure.at.ns < shrunk.test->ready_by.ns)
       tolerate_beside(failure, one.invariant, expect);
   }

@@ -4,8 +4,17 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/rng.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 
 namespace tools {
+namespace {
+
+// A fact has its shape in its type, and runs have many facts.
+std::string_view without_values(std::string_view line) {
+  return line.starts_with(sim::kReports) ? line.substr(0, line.find('{')) : line;
+}
+
+}  // namespace
 
 std::uint64_t shape_of_line(std::string_view line) {
   constexpr std::string_view kGaps = " \t\",:=()[]{}";
@@ -33,7 +42,7 @@ void ProgramCoverage::on(const core::Record& record) {
 
   const std::string type{is_message ? type_of_message(record) : ""};
   const std::uint64_t nth = ++counts_[{record.kind, type}];
-  const std::uint64_t shape = shape_of_line(record.kind == log ? record.more->text : type);
+  const std::uint64_t shape = shape_of_line(record.kind == log ? without_values(record.more->text) : type);
   const std::uint64_t what =
       shape + static_cast<unsigned>(record.kind) + 64 * std::uint64_t{static_cast<unsigned>(record.role)};
   Node& node = nodes_[record.node];

@@ -62,6 +62,9 @@ sim::Scenario read_again(const std::string& text, const std::string& path, const
   scenario.test->program = shrunk.test->program;
   scenario.test->launcher = shrunk.test->launcher;
   scenario.test->in_process = shrunk.test->in_process;
+  scenario.test->has_monitor = shrunk.test->has_monitor;
+  scenario.test->monitor_judges_end = shrunk.test->monitor_judges_end;
+  scenario.test->judges_agreement = shrunk.test->judges_agreement;
   scenario.observe = shrunk.observe;
   scenario.servers = shrunk.servers;
   for (std::size_t i = 0; i < scenario.faults.size(); ++i)
@@ -71,7 +74,9 @@ sim::Scenario read_again(const std::string& text, const std::string& path, const
 
 void check_fails_again(const sim::Scenario& scenario, const sim::Failure& failure) {
   const auto again = sim::try_out(scenario, scenario.seed);
-  if (!again || !is_same(failure, *again)) refuse_changed(again ? "it fails by " + again->signature : "it passes");
+  if (again && is_same(failure, *again)) return;
+  if (node_traits(scenario).are_processes) throw BadInput(kCannotRepeat);
+  refuse_changed(again ? "it fails by " + again->signature : "it passes");
 }
 
 // The events that led to the failure, as `explain` tells them. If that run has the very same failure, no other is

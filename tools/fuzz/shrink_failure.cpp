@@ -1,5 +1,6 @@
 #include "tools/fuzz/shrink_failure.hpp"
 
+#include "core/base/bad_input.hpp"
 #include "core/base/check.hpp"
 #include "sim/hunt/concrete.hpp"
 #include "sim/scenario/late_faults.hpp"
@@ -90,6 +91,7 @@ std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
     bench.share_starts(false);
   }
   if (!result) result = shrink_and_confirm(scenario, *before, bench);
+  if (!result && node_traits(scenario).are_processes) throw BadInput(kCannotRepeat);
   core::check(result.has_value(), "a shrunk scenario fails in the same way");
   return result;
 }

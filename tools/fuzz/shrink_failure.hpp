@@ -11,6 +11,10 @@
 
 namespace tools {
 
+constexpr const char* kCannotRepeat =
+    "the same run does not always fail in the same way, so it cannot be shrunk. The nodes depend on something that is "
+    "not simulated, such as a global variable or an address; `run --twice` shows where two runs part";
+
 struct ShrinkResult {
   sim::Failure before;  // of the given scenario
   sim::Shrunk shrunk;   // its scenario contains the seed with which it fails

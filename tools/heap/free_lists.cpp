@@ -1,5 +1,7 @@
 #include "tools/heap/free_lists.hpp"
 
+#include <dlfcn.h>
+
 #include <cstdlib>
 #include <new>
 #include <utility>
@@ -43,7 +45,15 @@ bool FreeLists::keep(void* block, std::size_t bytes) {
 
 #ifndef WITH_SANITIZER  // which has to see each `new` and `delete`
 
+namespace {
+
+// One that is preloaded for a user's node must see each block with its true size, too.
+const bool kHasSanitizer = dlsym(RTLD_DEFAULT, "__asan_init") != nullptr;
+
+}  // namespace
+
 void* operator new(std::size_t bytes) {
+  if (kHasSanitizer) return std::malloc(bytes);  // which does not return null
   const bool is_small = bytes <= tools::FreeLists::kLargest;
   void* block = is_small && tools::of_this_thread != nullptr ? tools::of_this_thread->take(bytes) : nullptr;
   if (block == nullptr) block = std::malloc(is_small ? tools::rounded(bytes) : bytes);
@@ -53,7 +63,7 @@ void* operator new(std::size_t bytes) {
 
 void operator delete(void* block, std::size_t bytes) noexcept {
   const bool may_keep = block != nullptr && bytes <= tools::FreeLists::kLargest && tools::of_this_thread != nullptr;
-  if (!may_keep || !tools::of_this_thread->keep(block, bytes)) std::free(block);
+  if (kHasSanitizer || !may_keep || !tools::of_this_thread->keep(block, bytes)) std::free(block);
 }
 
 void operator delete(void* block) noexcept {

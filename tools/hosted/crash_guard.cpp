@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 #include <execinfo.h>
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -17,6 +18,7 @@
 #include <span>
 #include <sstream>
 #include <system_error>
+#include <utility>
 
 namespace tools {
 namespace {
@@ -24,6 +26,7 @@ namespace {
 // Ticks that a thread misses while others run, or in a debugger, count as one. Debuggers pass this signal in silence.
 constexpr int kTickSignal = SIGVTALRM;
 constexpr int kExited = 0;  // in place of a signal
+constexpr int kReturned = -1;
 constexpr timespec kTick{0, 10'000'000};
 constexpr int kTicksOfLoop = 200;
 constexpr int kTicksOfKnownLoop = 10;  // shrinking meets it again and again
@@ -44,6 +47,7 @@ struct GuardedCall {
 };
 
 thread_local GuardedCall guarded;
+thread_local std::string complaint;  // of the present call
 thread_local volatile sig_atomic_t is_in_call = 0;
 std::atomic<int> ticks_allowed = kTicksOfLoop;
 pid_t guarded_process = 0;
@@ -56,6 +60,12 @@ void write_or_give_up(int file, std::string_view text) {
   [[maybe_unused]] const ssize_t written = write(file, text.data(), text.size());
 }
 
+void show_sanitizer_output() {
+  std::array<char, 4096> text{};
+  for (ssize_t at = 0, size = 0; (size = pread(sanitizer_output(), text.data(), text.size(), at)) > 0; at += size)
+    write_or_give_up(STDERR_FILENO, {text.data(), static_cast<std::size_t>(size)});
+}
+
 [[noreturn]] void end_process(std::string_view cause) {
   static std::atomic<pid_t> reporter = 0;
   is_in_call = 0;
@@ -65,6 +75,7 @@ void write_or_give_up(int file, std::string_view text) {
   }
   const FatalReport& report = own_report != nullptr ? *own_report : *newest_report;
   write_or_give_up(open(report.path.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0666), report.scenario);
+  show_sanitizer_output();
   write_or_give_up(STDERR_FILENO, "\nbellwether: program-ended: a node ");
   write_or_give_up(STDERR_FILENO, cause);
   write_or_give_up(STDERR_FILENO, report.advice);
@@ -97,11 +108,19 @@ bool is_of_allocator(const void* address) {
   return name.ends_with("alloc") || name.ends_with("free") || name == "_Znwm";
 }
 
+// Then the sanitizer has given up, and cannot report again.
+bool is_of_sanitizer(const void* address) {
+  const char* const library = owner_of(address).dli_fname;
+  return library != nullptr && is_sanitizer_runtime(library);
+}
+
 void on_crash_signal(int signal) {
   const bool was_in_call = is_in_call != 0;
   is_in_call = 0;
   guarded.signal = signal;
   if (was_in_call) guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
+  if (was_in_call && signal == SIGABRT && std::ranges::any_of(guarded.frames(), is_of_sanitizer))
+    end_process("has caused the sanitizer's report above");
   if (!was_in_call || std::ranges::any_of(guarded.frames(), is_of_allocator))
     end_process("has probably damaged memory, and the simulator has crashed");
   siglongjmp(guarded.escape, 1);
@@ -131,6 +150,7 @@ void escape_from_exit() {
 
 void install_handlers() {
   guarded_process = getpid();
+  sanitizer_output();  // a signal handler must not open it
   std::at_quick_exit([] { end_process("has called quick_exit()"); });
   backtrace(guarded.stack.data(), 1);  // its first call loads a library
   struct sigaction action {};
@@ -205,19 +225,48 @@ CrashGuard::~CrashGuard() {
 std::optional<CrashGuard::Crash> CrashGuard::call(const void* object, void (*work)(void*), void* argument) {
   guarded.object = object;
   guarded.ticks = 0;
-  guarded.signal = 0;
+  guarded.depth = 0;
   if (sigsetjmp(guarded.escape, 0) == 0) {
     is_in_call = 1;
     work(argument);
-    is_in_call = 0;
-    return std::nullopt;
+    guarded.signal = kReturned;
   }
   is_in_call = 0;
+  if (!complaint.empty()) return Crash{std::exchange(complaint, {}) + place_of_crash(), false};
+  if (guarded.signal == kReturned) return std::nullopt;
   if (guarded.signal == kExited) return Crash{"has called _exit()" + place_of_crash(), false};
   if (guarded.signal != kTickSignal)
     return Crash{std::string{"has crashed ("} + strsignal(guarded.signal) + ")" + place_of_crash(), false};
   ticks_allowed = kTicksOfKnownLoop;
   return Crash{"does not return from a handler; is it in an endless loop?", true};
+}
+
+bool is_in_guarded_call() {
+  return is_in_call != 0;
+}
+
+void complain(std::string what) {
+  if (is_in_call == 0) end_process("has probably damaged memory, and a sanitizer has noticed that in the simulator");
+  if (complaint.empty()) complaint = std::move(what);
+}
+
+void abandon_call(ShowPlace show) {
+  guarded.depth = show == ShowPlace::yes ? backtrace(guarded.stack.data(), guarded.stack.size()) : 0;
+  siglongjmp(guarded.escape, 1);
+}
+
+int sanitizer_output() {
+  static const int file = [] {
+    const int made = memfd_create("sanitizer", MFD_CLOEXEC);
+    fcntl(made, F_SETFL, O_APPEND);
+    return made;
+  }();
+  return file;
+}
+
+bool is_sanitizer_runtime(std::string_view library) {
+  const std::string_view name = library.substr(library.rfind('/') + 1);
+  return name.starts_with("libasan.") || name.starts_with("libubsan.") || name.starts_with("libclang_rt.");
 }
 
 }  // namespace tools

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace tools {
 
@@ -43,5 +44,18 @@ class CrashGuard {
   stack_t outer_stack_{};
   timer_t timer_{};
 };
+
+// For functions that the user's code calls.
+bool is_in_guarded_call();
+// The call will count as crashed, for the first such reason. `what`: a clause that follows a node's name.
+// Outside a call, this ends the process.
+void complain(std::string what);
+// REQUIRES: complain() was called. `show`: the complaint does not tell where the node was.
+enum class ShowPlace : bool { no, yes };
+[[noreturn]] void abandon_call(ShowPlace show);
+
+// A file that gets what a sanitizer prints. If that ends the process, the file's text is shown.
+int sanitizer_output();
+bool is_sanitizer_runtime(std::string_view library);
 
 }  // namespace tools

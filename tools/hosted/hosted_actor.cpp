@@ -4,7 +4,10 @@
 
 #include "sim/history/wire.hpp"
 #include "sim/process/program_actor.hpp"
+#include "sim/process/tracee/virtual_clock.hpp"
+#include "sim/record/timeline.hpp"
 #include "sim/scenario/command_words.hpp"
+#include "sim/scenario/start_date.hpp"
 #include "sim/text/excerpt.hpp"
 #include "tools/hosted/node_loader.hpp"
 
@@ -19,37 +22,35 @@ std::string text_of(const bellwether::abi::Item& input) {
   return input.kind == bellwether::abi::Kind::timer ? "a timer" : cut(input.text.copy(), 300);
 }
 
-bool is_utf8(const std::string& text) {
-  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; }) || as_utf8(text) == text;
+std::uint64_t seed_of(const ComputerRun& run, const sim::NodeStart& start) {
+  const std::uint64_t shared = run.scenario.test->program_seed;
+  return random_for(shared != 0 ? shared : run.seed, start).next();
 }
 
 }  // namespace
 
-HostedActor::HostedActor(const ComputerRun& run, const sim::NodeStart& start, SavedValues& saved, CrashGuard& guard)
-    : run_{run},
+HostedActor::HostedActor(HostedRun& shared, const sim::NodeStart& start)
+    : shared_{shared},
+      run_{shared.run},
       self_{start.member},
-      saved_{saved},
-      guard_{guard},
-      command_{command_of(*run.scenario.test, self_)},
-      entry_{load_node(command_.front())} {
-  const auto emit = [](void* self, const Item* item) {
-    static_cast<HostedActor*>(self)->outputs_.push_back(
-        {item->kind, item->text.copy(), item->name.copy(), static_cast<core::Member>(item->peer)});
-  };
-  const std::uint64_t shared = run.scenario.test->program_seed;
-  node_ = entry_.make(random_for(shared != 0 ? shared : run.seed, start).next(), emit, this);
-}
+      own_{shared.nodes[self_]},
+      command_{command_of(*run_.scenario.test, self_)},
+      node_{*load_node(command_.front()).node, seed_of(run_, start), shared.guard} {}
 
 HostedActor::~HostedActor() {
-  if (node_ != nullptr)
-    if (const auto crash = guard_.call(&entry_, [this] { entry_.destroy(node_); }))
-      run_.output.warn("a node's destructor " + crash->what);
+  if (const auto why = node_.destroy()) run_.output.warn("a node's destructor " + *why);
+  own_.has_timer = false;
   run_.output.on_end(self_);
 }
 
+void HostedActor::set_wall_clock(core::Duration ahead) {
+  node_.set_date_ahead(sim::start_date(run_.scenario).value_or(program::VirtualClock::kRealtimeStart) + ahead);
+}
+
 void HostedActor::start(core::Instant now, core::Effects& out) {
+  shared_.monitor.on_start(self_);
   for (const std::string& argument : std::span{command_}.subspan(1)) step(now, {Kind::argument, argument}, out);
-  for (const auto& [key, value] : saved_) step(now, {Kind::saved, value, key}, out);
+  for (const auto& [key, value] : own_.saved) step(now, {Kind::saved, value, key}, out);
 }
 
 void HostedActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
@@ -75,26 +76,21 @@ void HostedActor::step(core::Instant now, const Item& input, core::Effects& out)
   ended_ = all.stopped;
   if (ended_) return out.fact({.kind = core::Kind::crash, .node = self_});
   const std::optional<std::string> end = call_handler(now, input);
-  for (Output& output : outputs_)
-    if (!end || output.kind == Kind::log) carry_out(now, std::move(output), out);
+  for (Output& output : node_.outputs())
+    if (!end || output.kind == Kind::log || output.kind == Kind::fact) carry_out(now, std::move(output), out);
+  own_.has_timer = next_timer() != core::Instant::never();
+  if (input.kind == Kind::timer || input.kind == Kind::message) shared_.last_active = run_.parts.timeline.now();
   ended_ = end || all.is_storm(now);
   if (end) return report_end(*end, input, out);
   if (ended_) stop_node(self_, "message-storm", name_of(self_) + " " + stop_storm(now, text_of(input), all), out);
 }
 
 std::optional<std::string> HostedActor::call_handler(core::Instant now, const Item& input) {
-  outputs_.clear();
-  std::int64_t timer = bellwether::abi::kNever;
-  if (const auto crash = guard_.call(&entry_, [&] { timer = entry_.step(node_, now.ns, &input); })) {
-    node_ = nullptr;
-    if (crash->is_endless) outputs_.clear();  // their number depends on the machine
-    return crash->what;
-  }
+  if (std::optional<std::string> why = node_.step(now, input)) return why;
   // A timer that is due already comes a little later, or one that sets itself could stop the time.
-  const bool is_held = timer <= now.ns && input.kind == Kind::timer;
-  next_timer_ = std::clamp(core::Instant{timer}, is_held ? now + kToItself : now, core::Instant::never());
-  for (const Output& output : outputs_) {
-    if (output.kind == Kind::failure) return "has failed: " + as_utf8(output.text);
+  const bool is_held = node_.next_timer() <= now && input.kind == Kind::timer;
+  next_timer_ = std::clamp(node_.next_timer(), is_held ? now + kToItself : now, core::Instant::never());
+  for (const Output& output : node_.outputs()) {
     if (output.kind == Kind::message && !is_utf8(output.text))
       return "has sent a string that is not UTF-8 in " + output.name + "; use a std::vector for bytes";
   }
@@ -103,9 +99,14 @@ std::optional<std::string> HostedActor::call_handler(core::Instant now, const It
 
 void HostedActor::carry_out(core::Instant now, Output output, core::Effects& out) {
   if (output.kind == Kind::saved) {
-    saved_[output.name] = std::move(output.text);
+    own_.saved[output.name] = std::move(output.text);
     return;
   }
+  if (output.kind == Kind::erased) {
+    own_.saved.erase(output.name);
+    return;
+  }
+  if (output.kind == Kind::fact) return shared_.monitor.on_fact(self_, output.name, output.text);
   if (output.kind == Kind::log) {
     std::istringstream lines{output.text};
     for (std::string line; std::getline(lines, line);) record_log({self_, now, line}, run_.output, out);
@@ -124,10 +125,10 @@ void HostedActor::carry_out(core::Instant now, Output output, core::Effects& out
 void HostedActor::report_end(const std::string& why, const Item& input, core::Effects& out) {
   std::string occasion = text_of(input);
   if (input.kind == Kind::message) occasion += " from " + name_of(static_cast<core::Member>(input.peer));
-  core::Details details{
-      .text = "program-ended", .detail = name_of(self_) + " " + why + "\n  It was handling " + occasion, .fact = why};
-  std::erase_if(details.fact, [](char one) { return one >= '0' && one <= '9'; });  // `shrink` keeps to the rest
-  out.fact({.kind = core::Kind::violation, .node = self_}, std::move(details));
+  core::Details report = report_of_end(name_of(self_), why, occasion);
+  if (const auto [first, is_new] = shared_.first_to_end.try_emplace(why, self_); !is_new)
+    report.detail = name_of(self_) + " has ended as " + name_of(first->second) + " did before";
+  out.fact({.kind = core::Kind::violation, .node = self_}, std::move(report));
   out.fact({.kind = core::Kind::crash, .node = self_});
 }
 

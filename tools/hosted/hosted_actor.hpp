@@ -1,19 +1,31 @@
 // One node of a shared object, from its start to its crash.
 #pragma once
 
-#include <bellwether/node.hpp>
-
 #include "sim/process/computer/computers.hpp"
-#include "tools/hosted/crash_guard.hpp"
+#include "tools/hosted/hosted_object.hpp"
+#include "tools/hosted/run_monitor.hpp"
 
 namespace tools {
 
-using SavedValues = std::map<std::string, std::string>;
+// What the actors of a run share, and what outlives them.
+struct HostedRun {
+  const ComputerRun& run;
+  CrashGuard& guard;
+  RunMonitor& monitor;
+
+  struct Node {
+    std::map<std::string, std::string> saved;
+    bool has_timer = false;  // after its last step
+  };
+  std::vector<Node> nodes;
+  std::map<std::string, core::Member> first_to_end{};  // by the reason
+  std::optional<core::Instant> last_active{};          // when a node last handled a timer or a message
+};
 
 class HostedActor final : public sim::Actor {
  public:
-  // REQUIRES: all but `start` outlive the actor.
-  HostedActor(const ComputerRun& run, const sim::NodeStart& start, SavedValues& saved, CrashGuard& guard);
+  // REQUIRES: `shared` outlives the actor.
+  HostedActor(HostedRun& shared, const sim::NodeStart& start);
   ~HostedActor() override;
   HostedActor(const HostedActor&) = delete;
   HostedActor& operator=(const HostedActor&) = delete;
@@ -23,15 +35,12 @@ class HostedActor final : public sim::Actor {
   void on_device(core::Instant now, std::string_view line, core::Effects& out) override;
   void on_timers(core::Instant now, core::Effects& out) override;
   [[nodiscard]] core::Instant next_timer() const override { return std::min(next_timer_, own_due_); }
+  void set_wall_clock(core::Duration ahead) override;
 
  private:
-  using Item = bellwether::abi::Item;
-  using Kind = bellwether::abi::Kind;
-  struct Output {
-    Kind kind;
-    std::string text, name;
-    core::Member peer;
-  };
+  using Item = HostedObject::Item;
+  using Kind = HostedObject::Kind;
+  using Output = HostedObject::Output;
 
   void step(core::Instant now, const Item& input, core::Effects& out);
   std::optional<std::string> call_handler(core::Instant now, const Item& input);  // returns why the node ends
@@ -39,15 +48,13 @@ class HostedActor final : public sim::Actor {
   void report_end(const std::string& why, const Item& input, core::Effects& out);
   [[nodiscard]] const std::string& name_of(core::Member node) const { return run_.scenario.group.members[node].name; }
 
+  HostedRun& shared_;
   const ComputerRun& run_;
   core::Member self_;
-  SavedValues& saved_;
-  CrashGuard& guard_;
+  HostedRun::Node& own_;
   std::vector<std::string> command_;
-  const bellwether::abi::Entry& entry_;
-  void* node_;  // null after a crash, which may have left it in any state
+  HostedObject node_;
   bool ended_ = false;
-  std::vector<Output> outputs_;  // of the present step
   std::vector<Output> own_messages_;
   core::Instant next_timer_ = core::Instant::never();
   core::Instant own_due_ = core::Instant::never();

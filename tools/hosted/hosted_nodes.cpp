@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "sim/check/names.hpp"
 #include "sim/process/computer/program_computers.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
@@ -32,8 +33,21 @@ std::vector<std::string> without_effect(const sim::Scenario& scenario) {
   }
   if (scenario.disk_latency) names.emplace("disk.latency");
   if (scenario.test->threads != sim::ThreadSwitches{}) names.emplace("threads");
-  if (!scenario.test->date.empty()) names.emplace("date");
   return {names.begin(), names.end()};
+}
+
+// Only a request can wake such a group. It may be done, or in a deadlock. Nodes that only ever answer requests are idle
+// by design, and so is any group after the load.
+std::optional<std::string> note_on_silence(const HostedRun& nodes) {
+  constexpr core::Duration kLeast = core::Duration::s(1);
+  const sim::Scenario& scenario = nodes.run.scenario;
+  if (!nodes.first_to_end.empty() || std::ranges::any_of(nodes.nodes, &HostedRun::Node::has_timer)) return std::nullopt;
+  if (has_clients(scenario) && !nodes.last_active) return std::nullopt;
+  const core::Instant since = nodes.last_active.value_or(core::Instant{});
+  const core::Duration busy = has_clients(scenario) ? scenario.test->stop : scenario.duration;
+  if (since + kLeast > core::Instant{} + busy) return std::nullopt;
+  return "the group is silent from " + sim::in_seconds(since) + " on: no node has a timer, and no message arrives" +
+         (scenario.test->monitor_judges_end ? "" : ". If that is a deadlock, a monitor can demand progress");
 }
 
 class HostedNodes final : public ProgramComputers {
@@ -42,18 +56,26 @@ class HostedNodes final : public ProgramComputers {
       : ProgramComputers{run},
         run_{std::move(run)},
         guard_{fatal_report_of(run_, failures)},
-        saved_(run_.scenario.group.size()) {}
+        monitor_{run_, guard_},
+        nodes_{run_, guard_, monitor_, std::vector<HostedRun::Node>(run_.scenario.group.size())} {}
 
   std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
-    if (start.forgot) saved_[start.member].clear();
-    return std::make_unique<HostedActor>(run_, start, saved_[start.member], guard_);
+    if (start.forgot) nodes_.nodes[start.member].saved.clear();
+    return std::make_unique<HostedActor>(nodes_, start);
+  }
+
+  void on_crash(core::Member member, sim::Disk::OnCrash writes, bool power_off) override {
+    ProgramComputers::on_crash(member, writes, power_off);
+    monitor_.on_crash(member);
   }
 
   std::vector<std::string> end() override {
     std::vector<std::string> notes = ProgramComputers::end();
+    monitor_.end(notes);
+    if (std::optional<std::string> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())
-      notes.push_back(sim::untested(list_text(names) +
-                                    ", since a shared object has no files, threads or date; build it as a program"));
+      notes.push_back(
+          sim::untested(list_text(names) + ", since a shared object has no files or threads; build it as a program"));
     if (globals_have_changed())
       run_.output.warn(
           "a node has written to a global or static variable, which all nodes and runs share; unless it is a constant, "
@@ -61,12 +83,19 @@ class HostedNodes final : public ProgramComputers {
     return notes;
   }
 
+  [[nodiscard]] std::vector<sim::RuleAccount> accounts() const override {
+    std::vector<sim::RuleAccount> rules = ProgramComputers::accounts();
+    rules.insert(rules.end(), monitor_.accounts().begin(), monitor_.accounts().end());
+    return rules;
+  }
+
   NodeFiles files_of(core::Member /*member*/) override { return {}; }
 
  private:
   ComputerRun run_;
   CrashGuard guard_;
-  std::vector<SavedValues> saved_;
+  RunMonitor monitor_;
+  HostedRun nodes_;
 };
 
 }  // namespace

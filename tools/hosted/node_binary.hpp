@@ -5,8 +5,9 @@
 
 namespace tools {
 
-// Completes the scenario with what its programs' files show: whether they are shared objects, and tell who leads.
+// Completes the scenario with what its programs' files show: whether they are shared objects, tell who leads, deliver,
+// and have a monitor. Returns warnings. For an object with AddressSanitizer, it starts the command anew.
 // Throws BadInput. REQUIRES: it has programs, with whole paths, and no servers.
-void inspect_programs(sim::Scenario& scenario);
+std::vector<std::string> inspect_programs(sim::Scenario& scenario);
 
 }  // namespace tools

@@ -19,26 +19,51 @@
 #include <sstream>
 
 #include "core/base/bad_input.hpp"
+#include "core/base/rng.hpp"
 #include "sim/process/computer/computers.hpp"
 #include "sim/scenario/placeholders.hpp"
+#include "sim/text/group_text.hpp"
+#include "tools/hosted/crash_guard.hpp"
+#include "tools/hosted/node_environment.hpp"
 #include "tools/hosted/own_symbols.hpp"
+#include "tools/hosted/sanitizer.hpp"
+#include "tools/hosted/unsimulated_imports.hpp"
 
 namespace tools {
 namespace {
 
+constexpr const char* kSanitizerInit = "__asan_init";
+
 std::mutex loader_mutex;
-std::map<std::string, const bellwether::abi::Entry*> loaded_nodes;  // by path
+std::map<std::string, LoadedNode> loaded_nodes;  // by path
 std::set<std::string> unique_symbols;
 std::map<std::string, std::string> loaded_libraries;  // the paths of those that nodes link to, by name
-std::map<const char*, std::string> first_contents;    // of writable segments, by their address
+
+// A writable segment of an object.
+struct Globals {
+  std::span<const std::uint64_t> words;
+  std::uint64_t first_checksum;
+};
+std::vector<Globals> loaded_globals;
+
+// AddressSanitizer forbids the gaps between variables, also to memcpy() and memcmp().
+[[gnu::no_sanitize_address]] std::uint64_t checksum_of(std::span<const std::uint64_t> words) {
+  std::uint64_t sum = 0;
+  for (const std::uint64_t word : words) sum = core::mix64(sum ^ word);
+  return sum;
+}
 
 void remember_globals(std::string path) {
   const auto visit = [](dl_phdr_info* object, std::size_t /*size*/, void* wanted) {
+    constexpr std::size_t kWord = sizeof(std::uint64_t);
     if (*static_cast<std::string*>(wanted) != object->dlpi_name) return 0;
     for (const auto& segment : std::span{object->dlpi_phdr, object->dlpi_phnum}) {
-      const auto* begin = std::bit_cast<const char*>(object->dlpi_addr + segment.p_vaddr);
-      if (segment.p_type == PT_LOAD && (segment.p_flags & PF_W) != 0)
-        first_contents.try_emplace(begin, begin, segment.p_memsz);
+      if (segment.p_type != PT_LOAD || (segment.p_flags & PF_W) == 0) continue;
+      const std::size_t begin = object->dlpi_addr + segment.p_vaddr;
+      const std::size_t first = begin / kWord;
+      const std::size_t end = (begin + segment.p_memsz + kWord - 1) / kWord;
+      const std::span words{std::bit_cast<const std::uint64_t*>(first * kWord), end - first};
+      loaded_globals.push_back({words, checksum_of(words)});
     }
     return 1;
   };
@@ -79,18 +104,39 @@ class ChangedCopy {
                  "; link the library statically, or test the two in separate commands");
 }
 
-// A process has only one library of each name, wherever an object would look for it.
-void require_same_libraries(const std::string& path, const std::string& image) {
-  if (!has_library_path(image)) return;
+// The paths of all that the object needs, by name.
+std::map<std::string, std::string> libraries_of(const std::string& path) {
+  std::map<std::string, std::string> libraries;
   std::istringstream lines{run_command({"ldd", path}, std::filesystem::current_path(), [] {}).output};
   for (std::string line; std::getline(lines, line);) {  // "\tNAME => FILE (ADDRESS)"
     const std::size_t arrow = line.find(" => ");
     const std::size_t address = line.rfind(" (");
     if (arrow == std::string::npos || address == std::string::npos) continue;
-    const std::string file = line.substr(0, address).substr(arrow + std::strlen(" => "));
-    const std::string& first = loaded_libraries.try_emplace(line.substr(0, arrow), file).first->second;
+    libraries[line.substr(0, arrow)] = line.substr(0, address).substr(arrow + std::strlen(" => "));
+  }
+  return libraries;
+}
+
+// A process has only one library of each name, wherever an object would look for it.
+void require_same_libraries(const std::string& path, const std::string& image) {
+  if (!has_library_path(image)) return;
+  for (const auto& [name, file] : libraries_of(path)) {
+    const std::string& first = loaded_libraries.try_emplace(name, file).first->second;
     if (first != file && bytes_of_file(first) != bytes_of_file(file)) refuse_second_library(path, file, first);
   }
+}
+
+// Of the object, and of the libraries that have come into the process with it. They follow it in the loader's list.
+std::string warning_on_imports(const std::string& path, void* object) {
+  link_map* library = nullptr;
+  dlinfo(object, RTLD_DI_LINKMAP, static_cast<void*>(&library));
+  std::set<std::string> names;
+  for (; library != nullptr; library = library->l_next)
+    if (!is_sanitizer_runtime(library->l_name)) names.merge(unsimulated_imports(bytes_of_file(library->l_name)));
+  if (names.empty()) return "";
+  return path + " imports " + list_text({names.begin(), names.end()}) +
+         ", which a shared object gets from the real machine. If a node calls that, its runs may not be repeatable; "
+         "then build it as a program, without -shared";
 }
 
 // The constructors of global variables run while an object is loaded, so a child process tries that first. Returns
@@ -116,12 +162,14 @@ std::string trial_load(const std::string& path) {
   return std::string{"crashes ("} + strsignal(WTERMSIG(status)) + ")";
 }
 
-const bellwether::abi::Entry* load_anew(const std::string& path) {
+LoadedNode load_anew(const std::string& path) {
   std::string image = bytes_of_file(path);
   require_same_libraries(path, image);
   std::optional<ChangedCopy> copy;
   if (bind_to_own_symbols(image, unique_symbols)) copy.emplace(path, image);
   const std::string& file = copy ? copy->path() : path;
+  NodeEnvironment of_constructors{0};
+  const InEnvironment inside{of_constructors};
   if (const std::string end = trial_load(file); !end.empty())
     throw BadInput(path + " " + end +
                    " while it is loaded; check the constructors of its global variables, or build it as a program, "
@@ -132,22 +180,38 @@ const bellwether::abi::Entry* load_anew(const std::string& path) {
   void* const entry = dlsym(object, "bellwether_node_1");
   if (entry == nullptr) throw BadInput(path + " has no node; end its source with BELLWETHER_NODE(YourClass, ...)");
   remember_globals(file);
-  return reinterpret_cast<const bellwether::abi::Entry* (*)()>(entry)();
+  if (has_sanitizer_runtime()) catch_sanitizer_reports();
+  void* const monitor = dlsym(object, "bellwether_monitor_1");
+  return {reinterpret_cast<const bellwether::abi::Entry* (*)()>(entry)(),
+          monitor == nullptr ? nullptr : reinterpret_cast<const bellwether::abi::MonitorEntry* (*)()>(monitor)(),
+          warning_on_imports(path, object)};
 }
 
 }  // namespace
 
-const bellwether::abi::Entry& load_node(const std::string& path) {
+const LoadedNode& load_node(const std::string& path) {
   const std::scoped_lock lock{loader_mutex};
   if (!loaded_nodes.contains(path)) loaded_nodes.emplace(path, load_anew(path));
-  return *loaded_nodes.at(path);
+  return loaded_nodes.at(path);
+}
+
+// Its own code may be without the sanitizer, and only a library of it with.
+std::string sanitizer_runtime_of(const std::string& path) {
+  const std::string image = bytes_of_file(path);
+  const bool is_sanitized = imports_of(image).contains(kSanitizerInit);
+  if (!is_sanitized && !has_library_path(image)) return "";
+  for (const auto& [name, file] : libraries_of(path))
+    if (is_sanitizer_runtime(file) && name.find("asan") != std::string::npos) return file;
+  if (!is_sanitized) return "";
+  throw BadInput(path +
+                 " is built with AddressSanitizer, but its library is not found; link with -fsanitize=address, and "
+                 "with clang also with -shared-libasan -Wl,-rpath,$(clang++ -print-runtime-dir)");
 }
 
 bool globals_have_changed() {
   const std::scoped_lock lock{loader_mutex};
-  return std::ranges::any_of(first_contents, [](const auto& segment) {
-    return std::string_view{segment.first, segment.second.size()} != segment.second;
-  });
+  return std::ranges::any_of(loaded_globals,
+                             [](const Globals& one) { return checksum_of(one.words) != one.first_checksum; });
 }
 
 std::string bytes_of_file(const std::string& path) {

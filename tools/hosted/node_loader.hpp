@@ -5,12 +5,22 @@
 
 namespace bellwether::abi {
 struct Entry;
-}
+struct MonitorEntry;
+}  // namespace bellwether::abi
 
 namespace tools {
 
-// A shared object stays loaded. Throws BadInput.
-const bellwether::abi::Entry& load_node(const std::string& path);
+struct LoadedNode {
+  const bellwether::abi::Entry* node;
+  const bellwether::abi::MonitorEntry* monitor;  // or null
+  std::string warning;                           // about its imports; or empty
+};
+
+// A shared object stays loaded. Throws BadInput. REQUIRES: if it needs a sanitizer's runtime, the process has that.
+const LoadedNode& load_node(const std::string& path);
+
+// The library of AddressSanitizer, if the object needs it; or else empty. Throws BadInput.
+std::string sanitizer_runtime_of(const std::string& path);
 
 // Some loaded object has changed one of its global or static variables.
 bool globals_have_changed();

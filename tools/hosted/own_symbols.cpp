@@ -98,6 +98,17 @@ bool bind_to_own_symbols(std::string& image, std::set<std::string>& unique) try 
   return false;  // the loader says what is wrong
 }
 
+std::set<std::string> imports_of(const std::string& image) try {
+  const ElfImage elf{image};
+  std::set<std::string> names;
+  for (const std::size_t offset : elf.relocated_symbols())
+    if (const auto symbol = elf.read<Elf64_Sym>(offset); symbol.st_shndx == SHN_UNDEF)
+      names.insert(elf.name_of(symbol));
+  return names;
+} catch (const std::out_of_range&) {
+  return {};
+}
+
 bool has_library_path(const std::string& image) try {
   const ElfImage elf{image};
   return elf.has(DT_RPATH) || elf.has(DT_RUNPATH);

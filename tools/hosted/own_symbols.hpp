@@ -14,6 +14,9 @@ namespace tools {
 // `unique`: the names of the unique symbols in the objects loaded so far; gets those of this one.
 bool bind_to_own_symbols(std::string& image, std::set<std::string>& unique);
 
+// The names that the object expects from libraries. Empty if it is no such file.
+std::set<std::string> imports_of(const std::string& image);
+
 // The object names directories in which its libraries are looked for (RPATH or RUNPATH).
 bool has_library_path(const std::string& image);
 

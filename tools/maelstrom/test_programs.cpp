@@ -105,13 +105,17 @@ std::map<std::string, std::vector<std::size_t>> by_rule(const std::vector<Contra
   return first;
 }
 
-// Such a run may take very long, so the report would come too late. Once for all runs of a command.
-void warn_at_once(const program::Warning& warning) {
+// For all runs of a command.
+void warn_once(const std::string& topic, const std::string& text) {
   static std::mutex mutex;
   static std::set<std::string> told;
   const std::scoped_lock lock{mutex};
-  if (told.insert(sim::topic_of(warning.what)).second)
-    print_text(std::cerr, "warning: " + program::plain_text(warning.text()) + "\n");
+  if (told.insert(topic).second) print_text(std::cerr, "warning: " + program::plain_text(text) + "\n");
+}
+
+// Such a run may take very long, so the report would come too late.
+void warn_at_once(const program::Warning& warning) {
+  warn_once(sim::topic_of(warning.what), warning.text());
 }
 
 std::unique_ptr<Computers> computers_for(const ComputerRun& run, const TestOptions& options) {
@@ -125,6 +129,7 @@ class TestPrograms final : public sim::Programs {
                const sim::RunParts& parts, program::Zygotes* zygotes, SetupResults setups)
       : plan_{plan},
         has_workload_{has_clients(scenario)},
+        expects_deliveries_{scenario.test->judges_agreement},
         ends_with_reads_{options.ends_with_reads},
         check_{checker_for(scenario, plan.node_names, options.availability, &checker_notes_)},
         stalled_{scenario,
@@ -147,6 +152,8 @@ class TestPrograms final : public sim::Programs {
     const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes, std::move(setups)};
     computers_ = computers_for(run, options);
     notes_ = options.notes;
+    if (scenario.test->has_monitor && !scenario.test->in_process)
+      notes_.push_back(sim::untested("the monitor, since only a shared object can have one; build with -shared -fPIC"));
     if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
     if (!has_clients(scenario) && scenario.servers) return;
     clients_.emplace(plan, seed, [this](const std::string& workload, const History& history) {
@@ -182,6 +189,8 @@ class TestPrograms final : public sim::Programs {
     std::ranges::copy(computers_->end(), std::back_inserter(notes_));
     rules_ = computers_->accounts();
     if (has_workload_ && !plan_.judges_order()) rules_.push_back(workload_account());
+    if (clients_ && (expects_deliveries_ || clients_->agreement().judged() > 0))
+      rules_.push_back({kAgreement, clients_->agreement().judged()});
   }
 
   sim::ProgramReport report() override {
@@ -225,6 +234,7 @@ class TestPrograms final : public sim::Programs {
   TestPlan plan_;
   std::unique_ptr<StoredRun> store_;
   bool has_workload_;
+  bool expects_deliveries_;
   bool ends_with_reads_;
   std::set<std::string> checker_notes_;
   HistoryChecker check_;
@@ -270,9 +280,12 @@ void attach(sim::Scenario& scenario, const std::string& program, TestOptions opt
   complete_commands(scenario, program);
   if (!scenario.expect.command.empty()) attach_command(scenario, options.mode);
   if (!scenario.test) return;
-  scenario.servers ? check_servers(scenario) : inspect_programs(scenario);
+  if (scenario.servers)
+    check_servers(scenario);
+  else
+    for (const std::string& warning : inspect_programs(scenario)) warn_once(warning, warning);
   if (!has_clients(scenario) && !node_traits(scenario).are_observed)
-    throw BadInput(no_test + ", or rules under `observe`, or `expect.command`");
+    throw BadInput(no_test + ", or rules under `observe`, `expect.command`, or a monitor");
   if (options.mode == Mode::live) options.notes = fit_to_live(scenario, options.abilities);
   for (const std::string& note : options.notes) print_text(std::cerr, scenario.file + ": " + note + "\n");
   scenario.test->launcher = std::make_shared<TestLauncher>(options);

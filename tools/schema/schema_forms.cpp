@@ -1,6 +1,7 @@
 #include "tools/schema/schema_forms.hpp"
 
 #include "sim/scenario/invariants.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/write/yaml_text.hpp"
 #include "sim/scenario/yaml_tree.hpp"
@@ -59,7 +60,8 @@ Json SchemaOf::operator()(format::Rules) const {
   Json names(sim::invariant_names());
   for (const sim::InvariantRule& rule : sim::test_rules()) names.push_back(rule.name);
   for (const char* rule : sim::kPatternRules) names.push_back(rule);
-  return array_of({{"enum", names}});
+  const Json of_monitor{{"type", "string"}, {"pattern", sim::kMonitorRulePattern}};
+  return array_of({{"anyOf", Json::array({Json{{"enum", names}}, of_monitor})}});
 }
 
 Json SchemaOf::by_time(const Json& values) {

@@ -1,5 +1,6 @@
 // Raft (Ongaro and Ousterhout, 2014) as a key-value store, with its term, vote and log on disk. Reads go through the
 // log. It has no snapshots, no changes of membership, and no sessions: a duplicated request is applied twice.
+#include <bellwether/monitor.hpp>
 #include <bellwether/node.hpp>
 #include <set>
 
@@ -28,6 +29,21 @@ struct Appended {
   bool success;
   int index;  // the leader is to go on after this entry
   BELLWETHER_FIELDS(Appended, term, success, index)
+};
+
+// Facts, for the monitor at the end of this file.
+struct Leads {
+  int term;
+  BELLWETHER_FIELDS(Leads, term)
+};
+struct Stores {  // and drops all later entries
+  int term, index, entry_term;
+  std::string request;
+  BELLWETHER_FIELDS(Stores, term, index, entry_term, request)
+};
+struct Applies {  // all entries up to this one
+  int term, index;
+  BELLWETHER_FIELDS(Applies, term, index)
 };
 
 class Raft : public Node {
@@ -75,6 +91,7 @@ class Raft : public Node {
     if (std::ssize(votes_) * 2 <= size()) return;
     leader_ = self();
     lead(term_);
+    report(*this, Leads{term_});
     for (NodeId peer = 0; peer < size(); ++peer)
       if (peer != self()) followers_[peer] = {.sent = last_index(), .matched = 0};
     replicate();
@@ -152,6 +169,8 @@ class Raft : public Node {
     entries_.push_back(entry);
     save(std::to_string(index), entry);
     save("length", index);
+    report(*this,
+           Stores{term_, index, entry.term, entry.request.client + ":" + entry.request.get<Json>("msg_id").text});
   }
 
   void replicate() {
@@ -172,6 +191,7 @@ class Raft : public Node {
   }
 
   void commit(int index) {
+    if (index > commit_) report(*this, Applies{term_, index});
     for (; commit_ < index; ++commit_) apply(entries_[commit_].request);
   }
 
@@ -200,3 +220,58 @@ class Raft : public Node {
 };
 
 BELLWETHER_NODE(Raft, Request, RequestVote, Vote, Append, Appended)
+
+// The five properties of figure 3 in the paper.
+class Safety : public Monitor {
+ public:
+  void on_start(NodeId /*node*/) override { logs_.resize(size()); }
+
+  void on_fact(NodeId node, const Leads& fact) {
+    const NodeId first = leaders_.try_emplace(fact.term, node).first->second;
+    require(first == node, "election-safety", name_of(first), " and ", name_of(node), " both lead term ", fact.term);
+    for (int index = 1; index <= std::ssize(applied_); ++index) {
+      const Applied& entry = applied_[index - 1];
+      require(entry.in_term >= fact.term || term_at(node, index) == entry.term, "leader-completeness", name_of(node),
+              " leads term ", fact.term, " without entry ", index, ", which was committed in term ", entry.in_term);
+    }
+  }
+
+  // If each entry has the same predecessor in all logs, they are equal up to it.
+  void on_fact(NodeId node, const Stores& fact) {
+    const bool appends = fact.index > std::ssize(logs_[node]);
+    logs_[node].resize(fact.index);
+    logs_[node].back() = fact.entry_term;
+    const bool leads = leaders_.contains(fact.term) && leaders_[fact.term] == node;
+    require(appends || !leads, "leader-append-only", name_of(node), " replaces its entry ", fact.index);
+    const Content content{fact.request, term_at(node, fact.index - 1)};
+    const Content& first = contents_.try_emplace({fact.index, fact.entry_term}, content).first->second;
+    require(content == first, "log-matching", name_of(node), " has entry ", fact.index, " of term ", fact.entry_term,
+            " with another request or predecessor");
+  }
+
+  // By log matching, the last entry stands for all before it.
+  void on_fact(NodeId node, const Applies& fact) {
+    const int known = std::min<int>(fact.index, applied_.size());
+    const int term = known == 0 ? 0 : applied_[known - 1].term;
+    require(term_at(node, known) == term, "state-machine-safety", name_of(node), " applies entry ", known, " of term ",
+            term_at(node, known), ", where one of term ", term, " was applied");
+    for (int index = known + 1; index <= fact.index; ++index) applied_.push_back({term_at(node, index), fact.term});
+  }
+
+ private:
+  using Content = std::pair<std::string, int>;  // the request, and the term of the entry before it
+  struct Applied {
+    int term, in_term;  // of the entry, and of the first node that applied it
+  };
+
+  [[nodiscard]] int term_at(NodeId node, int index) const {
+    return index < 1 || index > std::ssize(logs_[node]) ? 0 : logs_[node][index - 1];
+  }
+
+  std::map<int, NodeId> leaders_;                    // by term
+  std::vector<std::vector<int>> logs_;               // by node: the term of each entry
+  std::map<std::pair<int, int>, Content> contents_;  // by index and term
+  std::vector<Applied> applied_;
+};
+
+BELLWETHER_MONITOR(Safety, Leads, Stores, Applies)

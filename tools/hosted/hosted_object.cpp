@@ -1,0 +1,52 @@
+#include "tools/hosted/hosted_object.hpp"
+
+#include "sim/history/wire.hpp"
+#include "sim/text/excerpt.hpp"
+
+namespace tools {
+namespace {
+
+void add_output(void* outputs, const HostedObject::Item* item) {
+  static_cast<std::vector<HostedObject::Output>*>(outputs)->push_back(
+      {item->kind, item->text.copy(), item->name.copy(), static_cast<core::Member>(item->peer)});
+}
+
+}  // namespace
+
+HostedObject::HostedObject(const bellwether::abi::Entry& entry, std::uint64_t seed, CrashGuard& guard)
+    : entry_{entry}, guard_{guard}, environment_{core::mix64(seed)}, object_{entry.make(seed, add_output, &outputs_)} {}
+
+std::optional<std::string> HostedObject::step(core::Instant now, const Item& input) {
+  outputs_.clear();
+  environment_.now = now;
+  const InEnvironment inside{environment_};
+  if (const auto crash = guard_.call(&entry_, [&] { next_timer_.ns = entry_.step(object_, now.ns, &input); })) {
+    object_ = nullptr;
+    if (crash->is_endless) outputs_.clear();  // their number depends on the machine
+    return as_utf8(crash->what);
+  }
+  for (const Output& output : outputs_)
+    if (output.kind == Kind::failure) return "has failed: " + as_utf8(output.text);
+  return std::nullopt;
+}
+
+std::optional<std::string> HostedObject::destroy() {
+  if (object_ == nullptr) return std::nullopt;
+  const InEnvironment inside{environment_};
+  const auto crash = guard_.call(&entry_, [this] { entry_.destroy(std::exchange(object_, nullptr)); });
+  return crash ? std::optional{as_utf8(crash->what)} : std::nullopt;
+}
+
+bool is_utf8(const std::string& text) {
+  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; }) || as_utf8(text) == text;
+}
+
+core::Details report_of_end(const std::string& who, const std::string& why, const std::string& occasion) {
+  core::Details details{.text = "program-ended",
+                        .detail = who + " " + why + "\n  It was handling " + occasion,
+                        .fact = why.substr(0, why.find('\n'))};
+  std::erase_if(details.fact, [](char one) { return one >= '0' && one <= '9'; });  // `shrink` keeps to the rest
+  return details;
+}
+
+}  // namespace tools

@@ -1,0 +1,17 @@
+// Nodes that are built with AddressSanitizer. Its report ends only the call that has caused it, so that the failure can
+// be shrunk like any other. A report of UndefinedBehaviorSanitizer ends the process, since that makes each only once.
+#pragma once
+
+#include <string>
+
+namespace tools {
+
+bool has_sanitizer_runtime();
+
+// The runtime must be loaded before the C library. So this starts the present command anew. Throws BadInput.
+[[noreturn]] void restart_with_sanitizer(const std::string& runtime);
+
+// After each load of an object, which may reset the runtime. REQUIRES: has_sanitizer_runtime().
+void catch_sanitizer_reports();
+
+}  // namespace tools

@@ -1,0 +1,12 @@
+// Shortens a report of AddressSanitizer for a verdict.
+#pragma once
+
+#include <string>
+
+namespace tools {
+
+// A clause that follows a node's name; its first line has the kind of error and the function. It leaves out addresses,
+// threads and the frames of the simulator, so each run with the same error gives the same text.
+std::string summary_of_report(const std::string& report);
+
+}  // namespace tools
