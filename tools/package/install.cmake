@@ -2,7 +2,13 @@
 include(GNUInstallDirs)
 set(data ${CMAKE_INSTALL_DATADIR})
 
-install(TARGETS bellwether)
+# For a project with nodes in C++: bellwether::bellwether is the program, and bellwether::node has the headers.
+add_library(bellwether_node INTERFACE)
+set_target_properties(bellwether_node PROPERTIES EXPORT_NAME node)
+target_compile_features(bellwether_node INTERFACE cxx_std_20)
+target_include_directories(bellwether_node INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
+install(TARGETS bellwether bellwether_node EXPORT bellwether-program)
+install(EXPORT bellwether-program NAMESPACE bellwether:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/bellwether)
 install(DIRECTORY scenarios DESTINATION ${data}/bellwether USE_SOURCE_PERMISSIONS PATTERN __pycache__ EXCLUDE)
 install(FILES README.md SECURITY.md CHANGELOG.md TYPE DOC)
 install(FILES LICENSE TYPE DOC RENAME copyright)
