@@ -1,7 +1,6 @@
 // What a node tells the service `judge`: {"type": "deliver", "event": "c3:5", "seq": 7}.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "core/base/ids.hpp"
@@ -14,12 +13,18 @@ struct Delivery {
   std::string event;
 };
 
-inline std::optional<Delivery> delivery_in(const Json& body) {
-  const Json event = body.value("event", Json());
+// What makes the body no delivery, to go after "n1 "; empty: nothing.
+inline std::string delivery_problem(const Json& body) {
   const Json seq = body.value("seq", Json());
-  if (body.value("type", Json()) != "deliver" || !event.is_string() || !seq.is_number_unsigned() || seq == 0)
-    return std::nullopt;
-  return Delivery{seq.get<core::Seq>(), event.get<std::string>()};
+  const bool has_event = body.value("event", Json()).is_string();
+  if (body.value("type", Json()) == "deliver" && has_event && seq.is_number_unsigned() && seq != 0) return "";
+  return "sent the judge " + excerpt_of(body_text(body)) +
+         R"(; a delivery is like {"type": "deliver", "event": "c3:5", "seq": 7}, and the first seq is 1)";
+}
+
+// REQUIRES: it has no problem.
+inline Delivery delivery_in(const Json& body) {
+  return {body["seq"].get<core::Seq>(), body["event"].get<std::string>()};
 }
 
 }  // namespace tools

@@ -303,15 +303,11 @@ void MaelstromClients::on_service_request(core::Instant now, core::Member from, 
 }
 
 Json MaelstromClients::on_delivery(core::Instant now, core::Member from, const Json& body, Output& out) {
-  const std::optional<Delivery> delivery = delivery_in(body);
-  std::string problem;
-  if (!delivery)
-    problem = "sent the judge " + excerpt_of(body_text(body)) +
-              R"(; a delivery is like {"type": "deliver", "event": "c3:5", "seq": 7}, and the first seq is 1)";
-  else if (events_)
-    problem = events_->on_delivery(from, *delivery, out.facts);
-  else
-    agreement_.on_delivery(now, from, *delivery, out.facts);
+  std::string problem = delivery_problem(body);
+  if (problem.empty() && events_)
+    problem = events_->on_delivery(from, delivery_in(body), out.facts);
+  else if (problem.empty())
+    agreement_.on_delivery(now, from, delivery_in(body), out.facts);
   if (problem.empty()) return {{"type", "deliver_ok"}};
   report(now, from, "wrong-delivery", problem);
   return service_error(12, problem);

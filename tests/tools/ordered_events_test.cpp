@@ -1,4 +1,4 @@
-// The workload `total-order`: histories that are right, and one that is wrong for each rule.
+// The workloads `total-order` and `causal-order`: histories that are right, and one that is wrong for each rule.
 #include "sim/workload/ordered_events.hpp"
 
 #include <catch2/catch.hpp>
@@ -15,10 +15,10 @@ namespace {
 
 constexpr core::Member n1 = 0, n2 = 1, n3 = 2;
 
-sim::Scenario three_programs() {
+sim::Scenario three_programs(const char* test) {
   sim::Scenario scenario = records::group_of(3);
   scenario.expect.tolerated.clear();
-  scenario.test.emplace().test = "total-order";
+  scenario.test.emplace().test = test;
   scenario.expect.delivered_all = true;
   return scenario;
 }
@@ -26,7 +26,7 @@ sim::Scenario three_programs() {
 // What clients and nodes do, at second 1. Everything that follows from it goes to the judge.
 class OrderTest {
  public:
-  OrderTest() { log_.start_all().at_s(1); }
+  explicit OrderTest(const char* test = "total-order") : log_{three_programs(test)} { log_.start_all().at_s(1); }
 
   // The next event of a client, at the node with the client's number.
   std::string submit(std::uint32_t client, const Json& causes = Json::array()) {
@@ -50,10 +50,9 @@ class OrderTest {
   }
   void acknowledge(const std::string& event) { answer(event, Operation::Result::ok); }
   // Returns what is wrong with the message.
-  std::string deliver(core::Member node, const Json& event, const Json& seq) {
+  std::string deliver(core::Member node, const std::string& event, core::Seq seq) {
     tools::OrderedEvents::Facts facts;
-    const Json body = {{"type", "deliver"}, {"event", event}, {"seq", seq}};
-    std::string problem = events_.on_delivery(node, Json::parse(body.dump()), facts);
+    std::string problem = events_.on_delivery(node, {seq, event}, facts);
     judge(facts);
     return problem;
   }
@@ -84,7 +83,7 @@ class OrderTest {
     }
   }
 
-  HandMadeRun log_{three_programs()};
+  HandMadeRun log_;
   tools::OrderedEvents events_{3};
   std::vector<Operation> operations_;
   std::map<std::uint32_t, std::uint64_t> count_;
@@ -182,9 +181,51 @@ TEST_CASE("total-order: the judge refuses what is no delivery, and says what one
   OrderTest test;
   const std::string a = test.submit(1);
   CHECK(test.deliver(n1, "x", 1) == R"(delivered "x", which no client had submitted)");
+  const auto problem_of = [](const Json& event, const Json& seq) {
+    const Json body = {{"type", "deliver"}, {"event", event}, {"seq", seq}};
+    return tools::delivery_problem(Json::parse(body.dump()));
+  };
   for (const Json& seq : {Json(0), Json(-1), Json(1.5), Json("1"), Json()})
-    CHECK(test.deliver(n1, a, seq).find(R"("seq": 7)") != std::string::npos);
-  CHECK(test.deliver(n1, Json(), 1).find(R"("seq": 7)") != std::string::npos);
+    CHECK(problem_of(a, seq).find(R"("seq": 7)") != std::string::npos);
+  CHECK(problem_of(Json(), 1).find(R"("seq": 7)") != std::string::npos);
+  CHECK(problem_of(a, 1).empty());
   test.acknowledge(a);
   CHECK(test.broken() == Names{"durability"});  // it was never delivered
+}
+
+TEST_CASE("causal-order: the orders may differ, but each node has each event once, after its causes") {
+  OrderTest test{"causal-order"};
+  const std::string a = test.submit(1), b = test.submit(2), c = test.submit(1, {b});
+  test.acknowledge(a);
+  test.deliver(n1, a, 1);
+  test.deliver(n1, b, 2);
+  test.deliver(n2, b, 1);
+  test.deliver(n2, a, 2);
+  test.acknowledge(b);
+  test.deliver(n3, b, 1);
+  SECTION("also after a restart, and against the order of a client") {
+    test.restart(n3);
+    test.deliver(n3, c, 2);
+    test.deliver(n3, a, 3);
+    CHECK(test.broken().empty());
+  }
+  SECTION("integrity: an event is delivered twice, with a restart between") {
+    test.deliver(n3, a, 2);
+    test.restart(n3);
+    test.deliver(n3, b, 3);
+    CHECK(test.broken() == Names{"integrity"});
+  }
+  SECTION("causal: an event is delivered before one that it depends on") {
+    test.deliver(n3, test.submit(3, {a}), 2);
+    test.deliver(n3, a, 3);
+    CHECK(test.broken() == Names{"causal"});
+  }
+  SECTION("durability: an acknowledged event is never delivered") {
+    test.deliver(n3, a, 2);
+    test.acknowledge(c);
+    CHECK(test.broken() == Names{"durability"});
+  }
+  SECTION("delivered: a node lacks an acknowledged event") {
+    CHECK(test.broken() == Names{"delivered"});
+  }
 }
