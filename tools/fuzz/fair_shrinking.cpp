@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/monitor_rules.hpp"
@@ -46,6 +47,23 @@ bool has_same_work(const sim::Scenario& given, const sim::Scenario& smaller) {
          (!has_clients(given) || (before.interval == after.interval && before.stop == after.stop));
 }
 
+bool loses_messages(const sim::Scenario& scenario) {
+  const auto patch_loses = [](const sim::LinkOverride& link) { return link.patch.loss_ppm > 0U; };
+  const auto fault_loses = [](const sim::Fault& fault) {
+    const sim::LinkPatch* const patch = patch_of(fault.action);
+    return has_effect(fault.action, sim::effect::kCloseLinks) || (patch != nullptr && patch->loss_ppm > 0U);
+  };
+  return scenario.network.loss_ppm > 0 || std::ranges::any_of(scenario.links, patch_loses) ||
+         std::ranges::any_of(scenario.faults, fault_loses) ||
+         std::ranges::count(scenario.messages, sim::MessageFate::What::drop, &sim::MessageFate::what) > 0;
+}
+
+// A cut is simpler than a delay, but a protocol may rely on its messages. Servers have TCP or must expect loss.
+bool adds_loss(const sim::Scenario& given, const sim::Scenario& smaller) {
+  const sim::NodeTraits nodes = node_traits(given);
+  return nodes.are_processes && !nodes.use_sockets && !loses_messages(given) && loses_messages(smaller);
+}
+
 void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
   if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.reason)) return;
   if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
@@ -54,6 +72,7 @@ void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::
 }  // namespace
 
 bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
+  if (adds_loss(given, smaller)) return false;
   const auto has_time_to_start = [](const sim::Scenario& one) {
     return one.events.empty() && missing_time_to_start(one) <= core::Duration{};
   };
@@ -85,6 +104,8 @@ void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim:
     if (std::ranges::count(expect.violations, one.invariant) > 0) continue;
     if (one.invariant == sim::kPatternUnmatched) tolerate_beside(failure, sim::rule_of_pattern(one.condition), expect);
     if (one.invariant.starts_with(sim::kMonitorRuleAtEnd) && !failure.signature.starts_with(sim::kMonitorRuleAtEnd))
+      tolerate_beside(failure, one.invariant, expect);
+    if (one.invariant == "nothing-answered" && shrunk.test->has_monitor)  // the monitor needs no answers to judge
       tolerate_beside(failure, one.invariant, expect);
     if (one.invariant == "never-ready" && failure.at.ns < shrunk.test->ready_by.ns)
       tolerate_beside(failure, one.invariant, expect);
