@@ -45,7 +45,7 @@ std::string FailoverReader::warning() const {
     return begin + "the probe saw no leader within " + show(trials_.front().from) +
            "; if the servers start slowly, add `observe.ready`";
   return begin + "no other node led within " + show(kLongest) +
-         " of the leader's isolation; if one should, shorten the servers' timers";
+         " of the leader's isolation; if one should, look for a bug in the election, or shorten its timers";
 }
 
 }  // namespace sim

@@ -14,6 +14,8 @@ int runs = 0;
 
 class Ordinary : public Node {
  public:
+  ~Ordinary() override { assert(!fails_at_end_); }
+
   void on_start() override { set_timer(0, 2500ms); }
 
   // NOLINTBEGIN(cert-msc30-c,cert-msc32-c,cert-msc50-cpp,cert-msc51-cpp,concurrency-mt-unsafe)
@@ -44,10 +46,13 @@ class Ordinary : public Node {
     if (name == "heap") log(first[beyond - 1]);
     if (name == "copy") log(std::string{reinterpret_cast<const char*>(first), beyond * 4});
     if (name == "overflow") log(INT32_MAX - 1 + static_cast<int>(beyond));
+    fails_at_end_ = name == "destructor";
     if (name == "pid") log(getpid());
     if (name == "global") require(++runs % 8 != 0, "it depends on earlier runs");
     numbers.reset();
     if (name == "freed") log(*first);  // NOLINT(clang-analyzer-cplusplus.NewDelete)
   }
+
+  bool fails_at_end_ = false;
 };
 BELLWETHER_NODE(Ordinary)

@@ -73,6 +73,7 @@ class Rules : public Monitor {
 
   void on_fact(NodeId node, const Holds& fact) {
     if (has(*this, "monitor-crashes")) std::abort();
+    if (has(*this, "hurried")) require(now() - last_ < 1s, "Größe der Pause");
     require(fact.round > rounds_[node], "rounds grow", name_of(node), " has round ", fact.round, " again");
     rounds_[node] = fact.round;
     last_ = now();
@@ -80,6 +81,7 @@ class Rules : public Monitor {
 
   void on_end(Time calm) override {
     if (has(*this, "tells-calm")) require(false, "calm", "for ", calm / 1s, " s");
+    if (has(*this, "hurried")) return;
     if (calm >= 10s && !has(*this, "tells-nothing")) require(now() - last_ < 2s, "progress");
   }
 

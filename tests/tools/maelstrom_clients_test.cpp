@@ -91,7 +91,7 @@ TEST_CASE("every workload runs to its end, and all operations are answered") {
 
 TEST_CASE("nodes that keep everything to themselves are found out in every workload with shared data") {
   for (const std::string_view name : sim::workload_names()) {
-    if (name == "echo" || name == "total-order") continue;  // nothing is shared, or the judge of the run finds it
+    if (name == "echo" || name.ends_with("-order")) continue;  // nothing is shared, or the judge of the run finds it
     DYNAMIC_SECTION(name) {
       const TestPlan plan = small_plan(std::string(name));
       std::vector<FakeNode> nodes;

@@ -60,8 +60,9 @@ class ProgramBranches {
     return branch;
   }
 
-  // Of each type and node only the last few, so that frequent facts do not crowd out rare ones.
+  // If there are many, of each type and node only the last few, so that frequent facts do not crowd out rare ones.
   [[nodiscard]] Branch facts() const {
+    constexpr std::size_t kMany = 60;
     constexpr std::size_t kMostOfOneKind = 4;
     std::map<std::pair<core::Member, std::string>, std::vector<RecordIndex>> kinds;
     std::size_t all = 0;
@@ -72,9 +73,9 @@ class ProgramBranches {
       ++all;
     }
     Branch branch{"The facts that the monitor has got", kNoRecord, {}};
-    for (const auto& [kind, records] : kinds) add_last(branch, records, kMostOfOneKind);
+    for (const auto& [kind, records] : kinds) add_last(branch, records, all < kMany ? all : kMostOfOneKind);
     if (all > branch.records.size())
-      branch.title += " (of each type and node the last; `run --trace` has all " + std::to_string(all) + ")";
+      branch.title += " (of each type and node the last few; `run --trace` has all " + std::to_string(all) + ")";
     return branch;
   }
 

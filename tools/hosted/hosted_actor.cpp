@@ -29,16 +29,27 @@ std::uint64_t seed_of(const ComputerRun& run, const sim::NodeStart& start) {
 
 }  // namespace
 
+core::Details HostedRun::report_end(core::Member node, const std::string& why, const std::string& occasion) {
+  const std::vector<core::MemberInfo>& members = run.scenario.group.members;
+  core::Details report = report_of_end(members[node].name, why, occasion);
+  if (const auto [first, is_new] = first_to_end.try_emplace(why, node); !is_new)
+    report.detail = members[node].name + " has ended as " + members[first->second].name + " did before";
+  return report;
+}
+
 HostedActor::HostedActor(HostedRun& shared, const sim::NodeStart& start)
     : shared_{shared},
       run_{shared.run},
       self_{start.member},
       own_{shared.nodes[self_]},
       command_{command_of(*run_.scenario.test, self_)},
-      node_{*load_node(command_.front()).node, seed_of(run_, start), shared.guard} {}
+      node_{*load_node(command_.front()).node, seed_of(run_, start), shared.guard} {
+  own_.object = &node_;
+}
 
 HostedActor::~HostedActor() {
-  if (const auto why = node_.destroy()) run_.output.warn("a node's destructor " + *why);
+  own_.failed_destructor = node_.destroy();
+  own_.object = nullptr;
   own_.has_timer = false;
   run_.output.on_end(self_);
 }
@@ -93,6 +104,8 @@ std::optional<std::string> HostedActor::call_handler(core::Instant now, const It
   for (const Output& output : node_.outputs()) {
     if (output.kind == Kind::message && !is_utf8(output.text))
       return "has sent a string that is not UTF-8 in " + output.name + "; use a std::vector for bytes";
+    if (output.kind == Kind::line && !is_utf8(output.text))
+      return "has delivered or answered with a string that is not UTF-8; write bytes as digits";
   }
   return std::nullopt;
 }
@@ -125,10 +138,7 @@ void HostedActor::carry_out(core::Instant now, Output output, core::Effects& out
 void HostedActor::report_end(const std::string& why, const Item& input, core::Effects& out) {
   std::string occasion = text_of(input);
   if (input.kind == Kind::message) occasion += " from " + name_of(static_cast<core::Member>(input.peer));
-  core::Details report = report_of_end(name_of(self_), why, occasion);
-  if (const auto [first, is_new] = shared_.first_to_end.try_emplace(why, self_); !is_new)
-    report.detail = name_of(self_) + " has ended as " + name_of(first->second) + " did before";
-  out.fact({.kind = core::Kind::violation, .node = self_}, std::move(report));
+  out.fact({.kind = core::Kind::violation, .node = self_}, shared_.report_end(self_, why, occasion));
   out.fact({.kind = core::Kind::crash, .node = self_});
 }
 

@@ -15,11 +15,16 @@ struct HostedRun {
 
   struct Node {
     std::map<std::string, std::string> saved;
-    bool has_timer = false;  // after its last step
+    bool has_timer = false;                          // after its last step
+    HostedObject* object = nullptr;                  // while it runs
+    std::optional<std::string> failed_destructor{};  // why, until that is reported
   };
   std::vector<Node> nodes;
   std::map<std::string, core::Member> first_to_end{};  // by the reason
   std::optional<core::Instant> last_active{};          // when a node last handled a timer or a message
+
+  // As report_of_end(), but each reason is told once.
+  core::Details report_end(core::Member node, const std::string& why, const std::string& occasion);
 };
 
 class HostedActor final : public sim::Actor {

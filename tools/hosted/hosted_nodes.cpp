@@ -4,6 +4,7 @@
 
 #include "sim/check/names.hpp"
 #include "sim/process/computer/program_computers.hpp"
+#include "sim/record/recorder.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/group_text.hpp"
@@ -67,12 +68,15 @@ class HostedNodes final : public ProgramComputers {
   void on_crash(core::Member member, sim::Disk::OnCrash writes, bool power_off) override {
     ProgramComputers::on_crash(member, writes, power_off);
     monitor_.on_crash(member);
+    report_destructor(member, std::exchange(nodes_.nodes[member].failed_destructor, std::nullopt));
   }
 
   std::vector<std::string> end() override {
     std::vector<std::string> notes = ProgramComputers::end();
     monitor_.end(notes);
     if (std::optional<std::string> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
+    for (core::Member member = 0; member < nodes_.nodes.size(); ++member)
+      if (HostedObject* const object = nodes_.nodes[member].object) report_destructor(member, object->destroy());
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())
       notes.push_back(
           sim::untested(list_text(names) + ", since a shared object has no files or threads; build it as a program"));
@@ -92,6 +96,13 @@ class HostedNodes final : public ProgramComputers {
   NodeFiles files_of(core::Member /*member*/) override { return {}; }
 
  private:
+  // A wrapped library frees its memory there, and so shows what it has done to it.
+  void report_destructor(core::Member member, const std::optional<std::string>& why) {
+    if (!why) return;
+    const core::Details report = nodes_.report_end(member, *why, "its destruction");
+    run_.parts.recorder.on({.kind = core::Kind::violation, .node = member, .more = &report});
+  }
+
   ComputerRun run_;
   CrashGuard guard_;
   RunMonitor monitor_;

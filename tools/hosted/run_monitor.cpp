@@ -13,14 +13,14 @@ namespace tools {
 namespace {
 
 constexpr sim::FaultEffects kTroubles = sim::effect::kPause | sim::effect::kCloseLinks | sim::effect::kDegradeLinks;
-constexpr std::size_t kLongestRule = 60;
+constexpr std::size_t kLongestRule = 50;  // characters
 constexpr std::size_t kLongestDetail = 300;
 
 // It also names files, and stands in scenarios.
-std::string rule_called(std::string name, bool at_end) {
-  name.resize(std::clamp<std::size_t>(name.size(), 1, kLongestRule));
+std::string rule_called(const std::string& given, bool at_end) {
+  std::string name = given.empty() ? "-" : cut(as_utf8(given), kLongestRule);
   for (char& sign : name)
-    if (sim::kSignsOfMonitorRule.find(sign) == std::string_view::npos) sign = '-';
+    if (!sim::is_sign_of_monitor_rule(sign)) sign = '-';
   return std::string{at_end ? sim::kMonitorRuleAtEnd : sim::kMonitorRule} + name;
 }
 
@@ -43,8 +43,7 @@ RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
 }
 
 RunMonitor::~RunMonitor() {
-  if (const auto why = monitor_ ? monitor_->destroy() : std::nullopt)
-    run_.output.warn("the monitor's destructor " + *why);
+  if (monitor_) monitor_->destroy();  // of a run that was cut short
 }
 
 void RunMonitor::on_start(core::Member node) {
@@ -70,6 +69,8 @@ void RunMonitor::end(std::vector<std::string>& notes) {
   if (!monitor_ || ended_) return;
   step({HostedObject::Kind::end, std::to_string(calm().ns)});
   ended_ = true;
+  if (const std::optional<std::string> why = monitor_->destroy())
+    record(core::Kind::violation, 0, report_of_end("the monitor", *why, "its destruction"));
   const auto is_of_end = [](const sim::RuleAccount& rule) { return rule.name.starts_with(sim::kMonitorRuleAtEnd); };
   if (accounts_.empty())
     notes.push_back(sim::untested("the monitor, which has required nothing; do the nodes call report()?"));
