@@ -18,7 +18,7 @@ class Ordinary : public Node {
 
   void on_start() override { set_timer(0, 2500ms); }
 
-  // NOLINTBEGIN(cert-msc30-c,cert-msc32-c,cert-msc50-cpp,cert-msc51-cpp,concurrency-mt-unsafe)
+  // NOLINTBEGIN(bugprone-random-generator-seed)
   void on_timer(int /*timer*/) override {
     unsigned entropy = 0;
     require(getrandom(&entropy, sizeof entropy, 0) > 0, "getrandom succeeds");
@@ -34,7 +34,7 @@ class Ordinary : public Node {
         std::chrono::system_clock::now().time_since_epoch() / 1s, ' ', date.tv_sec, '.', date.tv_usec);
     if (!arguments().empty()) make_mistake(arguments().front());
   }
-  // NOLINTEND(cert-msc30-c,cert-msc32-c,cert-msc50-cpp,cert-msc51-cpp,concurrency-mt-unsafe)
+  // NOLINTEND(bugprone-random-generator-seed)
 
  private:
   void make_mistake(const std::string& name) {
