@@ -1,6 +1,7 @@
 #include "core/placement/lag_rule.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace core {
@@ -32,10 +33,11 @@ bool has_higher_rival(const Situation& now) {
   });
 }
 
-// A large event waits at its sender and travels a few fragments at a time, so probes find no queue in the link.
-// REQUIRES: the outbox is not empty.
+// Large events wait at their sender and travel a few fragments at a time, so probes find no queue in the link.
+// A single one is no lasting load, however many small ones wait behind it.
 bool waits_in_fragments(const Situation& now) {
-  return is_large(*now.outbox.pending().front());
+  const auto large = std::ranges::count_if(now.outbox.pending(), [](const EventRef& one) { return is_large(*one); });
+  return std::cmp_greater_equal(large, lag::kBacklog);
 }
 
 }  // namespace
