@@ -167,8 +167,10 @@ void add_duplicates(Draft& draft) {
 // A monitor may demand progress at the end, so the nodes need time for it after the last fault.
 void leave_time_to_settle(Scenario& out) {
   if (!out.test->monitor_judges_end) return;
+  const Duration given = out.duration;
+  out.duration = given + out.expect.settle;  // a fault at the very end may strike now
   const Duration calm = std::max(out.test->stop, last_disturbance(out));
-  out.duration = std::max(out.duration, calm + out.expect.settle);
+  out.duration = std::max(given, calm + out.expect.settle);
 }
 
 }  // namespace
