@@ -30,7 +30,7 @@ const numberOf = (label) => parseFloat(label.replace(/\s/g, '')) * (PREFIXES[lab
 /** Interpolates between the two ticks around `place`. */
 export function valueAt({ title, ticks }, place) {
   const distance = ([, at]) => Math.abs(at - place);
-  const [near, far] = ticks.toSorted((a, b) => distance(a) - distance(b));
+  const [near, far] = [...ticks].sort((a, b) => distance(a) - distance(b));
   const [from, to] = [numberOf(near[0]), numberOf(far[0])];
   if (distance(near) < TOLERANCE) return from;
   if (!title.endsWith('log scale')) return from + ((to - from) * (place - near[1])) / (far[1] - near[1]);
