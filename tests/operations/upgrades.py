@@ -9,6 +9,7 @@ import threading
 import time
 
 from lab import ALL, TESTS, Load, shell, text, unpack, until
+from repetitions import numbered, send
 
 
 def has_all(lab, ids=ALL):
@@ -68,11 +69,42 @@ def case_folders_of_5d8b98a2(lab):
     assert lab.kv(4, "get stored") == (0, "in the snapshot\n")
 
 
-def case_folders_of_d8e60bbd(lab):
-    opens_with_key_and_cursor(lab, "d8e60bbd")
+def opens_with_backup(lab, release):
+    opens_with_key_and_cursor(lab, release)
     assert lab.call("restore backup --data n7").returncode == 0
     lab.start(7, flags="--config node.yaml", seeds=[])
     assert lab.kv(4, "get stored") == lab.kv(7, "get stored") == (0, "in the snapshot\n")
+
+
+def case_folders_of_d8e60bbd(lab):
+    opens_with_backup(lab, "d8e60bbd")
+
+
+def case_folders_of_4b6fe981(lab):
+    opens_with_backup(lab, "4b6fe981")
+
+
+def case_forgotten_clients_of_4b6fe981(lab):
+    """The group still knows a copy from its last client, and that it has forgotten the first."""
+    unpack("forgotten-clients")
+    assert lab.call("restore backup --data n7").returncode == 0
+    for i in 1, 7:
+        lab.start(i, flags="--moved", seeds=[])
+        last = lab.put(i, "next")
+        assert next(send(lab, i, numbered("job11-99", "job") | {"since": 1}))["seq"] < last
+        assert next(send(lab, i, numbered("first", "once") | {"since": 1}))["uncertain"]
+        lab.stop(i)
+
+
+def case_study_and_trace_of_4b6fe981(lab):
+    unpack("study-and-trace")
+    assert lab.call("run study.yaml --seeds 1..10 --csv today.csv").returncode == 0
+    then, today = (set(text(file).partition("\n")[0].split(",")) for file in ("study.csv", "today.csv"))
+    assert then <= today, then - today
+    for files in "study.csv", "study.csv today.csv":
+        done = lab.call(f"compare {files}")
+        assert done.returncode in (0, 1) and "failover_max_ms" in done.stdout, done
+    assert "holds effect back: it waits for cause" in lab.call("export held.jsonl --to mermaid --around effect").stdout
 
 
 def case_keys_and_backup_of_5d8b98a2(lab):
@@ -144,12 +176,13 @@ def case_migration_of_54085717_killed_at_each_write(lab):
 
 
 def case_recordings_and_shards(lab):
-    for release in "b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd":
+    for release in "b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd", "4b6fe981":
         unpack(release)
         done = lab.call("replay recordings --json")
         assert done.returncode == 0, done
         assert len(json.loads(done.stdout)["lives"]) == 4
-        assert "not compared" in lab.call("replay recordings").stdout  # their followers sent no probes
+        is_compared = release == "4b6fe981"  # earlier followers sent no probes
+        assert ("not compared" not in lab.call("replay recordings").stdout) == is_compared
         assert "crash: n2" in text("recordings/replay.yaml")
         assert json.loads(lab.call("run recordings/replay.yaml --json").stdout)["results"][0]["delivered"] >= 120
         assert json.loads(lab.call("fuzz --merge shards --json").stdout)["runs"] == 6
@@ -239,4 +272,14 @@ def case_rolling_upgrade_from_d8e60bbd(lab):
                 subprocess.run(words, input=f"once{step}\n", text=True, check=True, stdout=subprocess.DEVNULL)
 
     rolling_upgrade(lab, both_clients_submit)
+    assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
+
+
+def case_rolling_upgrade_from_4b6fe981(lab):
+    """Old and new members know a copy of an event that one of the others has accepted."""
+    def copies_come_to_all(step):
+        copy = numbered(f"client{step}", f"once{step}") | {"since": lab.status(step)["delivered"]}
+        assert all(next(send(lab, i, copy))["type"] == "ACK" for i in (step, *ALL))
+
+    rolling_upgrade(lab, copies_come_to_all)
     assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
