@@ -183,6 +183,7 @@ build() {
   shift
   (
     ! command -v flock >/dev/null || flock 9  # else two commands that are called at once would build at once
+    export CMAKE_BUILD_PARALLEL_LEVEL=${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc)}  # Ninja's extra jobs would only take memory
     NINJA_STATUS='[%f/%t] ' cmake --build "$folder" ${1:+--target "$@"} 2>&1 | show_progress
   ) 9>"$folder/.lock"
 }
