@@ -59,6 +59,12 @@ suite(fuzz quick 5 ${tests}/fuzz ${program})
 suite(determinism commands 60 ${tests}/determinism --quick --binary ${program})
 suite(corpora commands 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
 
+# The price of each feature in instructions.
+if(CMAKE_BUILD_TYPE STREQUAL Release)
+  suite(instructions speed 30 ${tests}/instructions/run ${program})
+  suite(instructions_checker speed 5 ${python} -B ${tests}/instructions/budget_test.py ${program})
+endif()
+
 # Programs and servers under virtual time.
 suite(one_program quick 5 ${with_ptrace} ${program} run scenarios/programs/broadcast.yaml scenarios/programs/broadcast-once.yaml)
 suite(programs rest 150 ${with_ptrace} $<TARGET_FILE:tools_tests> [programs])
