@@ -93,6 +93,7 @@ folder_tests(core ${core_folders})
 folder_tests(sim bellwether_sim_library bellwether_sim_socket)
 target_sources(sim_tests PRIVATE ../tools/check/worker_threads.cpp)  # one source, not all of tools/
 set_source_files_properties(../tools/check/worker_threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+tune(sim_tests NO_DECODER)
 folder_tests(net ${net_folders} OpenSSL::SSL)
 folder_tests(tools bellwether_tools_cli)
 folder_tests(house)
@@ -104,6 +105,13 @@ if(TARGET tools_tests)
   target_sources(tools_tests PRIVATE ../tools/bench/suites/live_group.cpp)
   set_source_files_properties(../tools/bench/suites/live_group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
+
+# The tests of tools/ that the gate also runs with sanitizers: the commands that read what nodes answer, and some programs.
+set(sample submit tail admission_client peer_poller virtual_process program_calls program_actor)
+list(TRANSFORM sample REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/tools/\\0_test.cpp")
+test_program(tools_sample SOURCES ${sample} LINKS bellwether_tools_cli)
+set_target_properties(tools_sample_tests PROPERTIES EXCLUDE_FROM_ALL ON)
+add_dependencies(tools_sample_tests bellwether)
 
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
@@ -117,5 +125,7 @@ if(LIBFUZZER)
   target_link_options(fuzzers PRIVATE -fsanitize=fuzzer)
 endif()
 
+include(runner/jobs.cmake)
 include(suites.cmake)
+include(gate.cmake)
 add_subdirectory(mutants)

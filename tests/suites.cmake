@@ -1,39 +1,11 @@
-# The suites that CTest runs. tools/docs/testing.md says what each checks. A NAME_sample repeats a part of others.
+# The suites that CTest runs. tools/docs/testing.md says what each checks, and runner/jobs.cmake explains suite().
+# A NAME_sample repeats a part of others.
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
 set(python ${Python3_EXECUTABLE})
 set(program $<TARGET_FILE:bellwether>)
 set(tests ${CMAKE_CURRENT_SOURCE_DIR})
 set(isolated ${tests}/isolated)
 set(with_ptrace ${tests}/with_ptrace ${program})
-execute_process(COMMAND unshare --net --mount --map-root-user true RESULT_VARIABLE no_namespaces OUTPUT_QUIET ERROR_QUIET)
-
-# suite(NAME STAGE SECONDS [REAL_TIME] [PORTS] COMMAND...): runs in the root of the repository. Exit code 77: skipped.
-#   STAGE      its label: the stage of .ci/run that runs it, or `rest`. A plain `tools/test` runs those of `quick`
-#   SECONDS    roughly how long it takes; the longest begin first
-#   REAL_TIME  its nodes have short timeouts, so all other suites get a lower priority
-#   PORTS      it uses loopback ports: in a network of its own, or else while no other such suite runs
-function(suite name stage seconds)
-  cmake_parse_arguments(PARSE_ARGV 3 arg "REAL_TIME;PORTS" "" "")
-  set(niceness 10)
-  if(arg_REAL_TIME)
-    set(niceness 0)
-  endif()
-  set(prefix nice -n ${niceness})
-  if(arg_PORTS AND NOT stage STREQUAL quick AND NOT no_namespaces)
-    list(APPEND prefix ${isolated})
-  elseif(arg_PORTS)
-    list(APPEND properties RESOURCE_LOCK loopback)
-  endif()
-  if(NOT stage STREQUAL quick)  # a plain `ctest` leaves it out; the presets pass `-C all`
-    set(on_request CONFIGURATIONS all)
-  endif()
-  add_test(NAME ${name} COMMAND ${prefix} ${arg_UNPARSED_ARGUMENTS} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} ${on_request})
-  set_tests_properties(${name} PROPERTIES LABELS ${stage} SKIP_RETURN_CODE 77 COST ${seconds} ${properties})
-  set_property(TEST ${name} PROPERTY ENVIRONMENT_MODIFICATION
-    XDG_STATE_HOME=set:${PROJECT_BINARY_DIR}/state  # nodes without --key store one there
-    PATH=path_list_append:${PROJECT_SOURCE_DIR}/build/servers/bin  # see tests/unpack_servers
-    COLUMNS=unset: FORCE_COLOR=unset: GITHUB_ACTIONS=unset:)  # they would change what the program prints
-endfunction()
 
 # Catch2. The cases marked [long] take minutes under a sanitizer, and so does each half of `tools`.
 set(units ~[long]~[survey]~[programs]~[live])
@@ -42,7 +14,7 @@ suite(core_long quick 10 $<TARGET_FILE:core_tests> [long])
 suite(sim quick 20 $<TARGET_FILE:sim_tests> ${units})
 suite(sim_long quick 30 $<TARGET_FILE:sim_tests> [long])
 suite(house quick 5 $<TARGET_FILE:house_tests>)
-suite(net nodes 40 REAL_TIME PORTS $<TARGET_FILE:net_tests> ${units})
+suite(net rest 40 REAL_TIME PORTS $<TARGET_FILE:net_tests> ${units})
 suite(tools commands 30 PORTS $<TARGET_FILE:tools_tests> "${units}~\"a*\"~\"t*\"")
 suite(tools_2 commands 30 PORTS $<TARGET_FILE:tools_tests> "${units}a*,${units}t*")
 suite(tools_long commands 20 $<TARGET_FILE:tools_tests> [long])
@@ -57,7 +29,7 @@ suite(scenarios quick 6 ${tests}/scenarios $<TARGET_FILE:bellwether-first>)
 suite(first quick 2 ${tests}/first $<TARGET_FILE:bellwether-first> ${program})
 suite(fuzz quick 5 ${tests}/fuzz ${program})
 suite(determinism commands 60 ${tests}/determinism --quick --binary ${program})
-suite(corpora commands 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
+suite(corpora rest 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
 
 # The price of each feature in instructions.
 if(CMAKE_BUILD_TYPE STREQUAL Release)
@@ -80,8 +52,9 @@ suite(kernel programs 30 ${with_ptrace} ${python} -B ${tests}/kernel/run ${progr
 suite(stores programs 10 ${with_ptrace} ${tests}/disks/stores ${program} --stores sqlite-wal sqlite-delete --runs 2)
 suite(failed_calls programs 15 ${with_ptrace} ${tests}/disks/failed_calls/run ${program} --out ${PROJECT_BINARY_DIR}/failed-calls
   --sizes 1 --stories first-start --only "(sync of data/store.db-wal|history/).*I/O error \\(")
-suite(programs_sample programs 100 ${with_ptrace} $<TARGET_FILE:tools_tests> --filenames-as-tags
-  "[programs][#virtual_process_test],[programs][#program_calls_test],[programs][#program_actor_test]")
+if(CMAKE_CXX_FLAGS MATCHES sanitize)
+  suite(programs_sample rest 100 ${with_ptrace} $<TARGET_FILE:tools_sample_tests> [programs])
+endif()
 suite(servers_sample programs 100 ${tests}/servers/run ${program}
   -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test
   -k node_timing_test -k test_sample_of)
@@ -95,21 +68,15 @@ suite(live_faults nodes 10 REAL_TIME PORTS ${python} ${tests}/tools/live_faults.
 suite(live_servers nodes 10 REAL_TIME ${with_ptrace} ${python} ${tests}/tools/live_servers.py ${program} Quick)
 suite(live_restarts rest 35 REAL_TIME ${with_ptrace} ${python} ${tests}/tools/live_servers.py ${program} Slow)
 suite(live_groups nodes 120 REAL_TIME PORTS $<TARGET_FILE:tools_tests> [live])
-if(CMAKE_CXX_FLAGS MATCHES sanitize)  # the commands that read what nodes answer
-  suite(clients_sample asan 40 REAL_TIME PORTS $<TARGET_FILE:tools_tests> --filenames-as-tags
-    "[#submit_test],[#tail_test],[#admission_client_test],[#peer_poller_test]")
-endif()
 suite(original_clients nodes 20 REAL_TIME PORTS ${python} tests/tools/original_client.py ${program})
 suite(original_light nodes 20 REAL_TIME PORTS ${python} tests/tools/original_light.py ${program})
 suite(amnesia nodes 20 REAL_TIME PORTS ${python} tests/tools/amnesia.py ${program})
-suite(torture nodes 35 REAL_TIME PORTS ${python} tests/tools/torture.py ${program} --seconds 30)
-suite(attacks nodes 90 REAL_TIME ${isolated} ${python} tests/tools/attacks.py ${program})
-suite(soak nodes 40 REAL_TIME ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
-suite(operations nodes 130 REAL_TIME ${python} ${tests}/operations/run ${program})
-suite(campaign nodes 30 REAL_TIME ${python} ${tests}/operations/campaign ${program} --runs 3)
 # These load their groups at a fixed rate, so nodes that get too little CPU time never catch up.
-set_tests_properties(operations PROPERTIES RUN_SERIAL ON)  # it runs six groups at once
-set_tests_properties(attacks soak torture campaign PROPERTIES PROCESSORS 2)
+suite(torture nodes 35 REAL_TIME PORTS SLOTS 2 ${python} tests/tools/torture.py ${program} --seconds 30)
+suite(attacks nodes 90 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/attacks.py ${program})
+suite(soak nodes 40 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
+suite(campaign nodes 30 REAL_TIME SLOTS 2 ${python} ${tests}/operations/campaign ${program} --runs 3)
+suite(operations nodes 130 REAL_TIME SLOTS ${all_slots} ${python} ${tests}/operations/run ${program})  # six groups at once
 
 # The simulator in the playground, and the pages in a real browser: in three parts that take about as long.
 set(pages ${tests}/pages/run ${program})

@@ -60,5 +60,6 @@ jobs:
             build/*/failed-calls
             build/*/fuzz-out
             build/*/results.xml
+            build/*/gate.xml
             build/*/Testing/Temporary/LastTest.log
             tests/fuzzers/regress

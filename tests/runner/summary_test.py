@@ -44,6 +44,10 @@ class Summary(unittest.TestCase):
         lines = self.summary(a=f"'{HERE}/../with_ptrace' refused true", b=f"'{HERE}/../with_ptrace' broken false")[1]
         self.assertEqual(lines, ["Skipped a: this machine does not permit ptrace", "0 passed, 1 failed, 1 skipped"])
 
+    def test_a_report_is_shown_although_its_suite_passes(self):
+        self.assertEqual(self.summary(ci="1", a="echo 'report: 5 million'; echo more"),
+                         (0, ["a: 5 million", "1 passed, 0 failed, 0 skipped"]))
+
     def test_skipped_cases_are_listed_and_fail_in_ci(self):
         self.assertEqual(self.summary(ci="1", a="true")[0], 0)
         for line in "skipped: no java", "test_x (a.B) ... skipped 'no java'", "ok 3 - x # SKIP no java":

@@ -28,7 +28,7 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
 endif()
 
-# tune(TARGET KIND): HOT has the flags of the build type. REST also has those of BELLWETHER_TUNE_REST, which presets set.
+# tune(TARGET KIND): adds the flags of BELLWETHER_TUNE_<KIND>, which presets set, to those of the build type. HOT has none.
 function(tune target kind)
   separate_arguments(flags UNIX_COMMAND "${BELLWETHER_TUNE_${kind}}")
   target_compile_options(${target} PRIVATE ${flags})
@@ -46,14 +46,15 @@ function(with_all_used out)
   set(${out} ${all} PARENT_SCOPE)
 endfunction()
 
-# folder(NAME [HOT] [WITHOUT SOURCE...] [LINKS LIBRARY...] [USES DIRECTORY...]): the target of a directory below
-# the present one, as bellwether_net_mesh for net/mesh. It is a static library of the sources that lie directly in it.
-#   HOT      it runs for each event or message, and is tuned so; all others are of the kind REST
-#   WITHOUT  sources that this build leaves out
-#   LINKS    libraries of others
-#   USES     directories that it includes, from the root, but not those that these use already
+# folder(NAME [HOT] [NO_DECODER] [WITHOUT SOURCE...] [LINKS LIBRARY...] [USES DIRECTORY...]): the target of a directory
+# below the present one, as bellwether_net_mesh for net/mesh. It is a static library of the sources that lie directly in it.
+#   HOT         it runs for each event or message, and is tuned so; all others are of the kind REST
+#   NO_DECODER  it decodes no bytes from a network or a file, so the gate builds it with fewer checks of the sanitizers
+#   WITHOUT     sources that this build leaves out
+#   LINKS       libraries of others
+#   USES        directories that it includes, from the root, but not those that these use already
 function(folder name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT" "" "WITHOUT;LINKS;USES")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;NO_DECODER" "" "WITHOUT;LINKS;USES")
   cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME top)
   list(TRANSFORM arg_USES REPLACE "/" "_")
   list(TRANSFORM arg_USES PREPEND bellwether_)
@@ -73,6 +74,9 @@ function(folder name)
       set(kind HOT)
     endif()
     tune(${target} ${kind})
+    if(arg_NO_DECODER)
+      tune(${target} NO_DECODER)
+    endif()
     precompile(${target} ${kind} ${used})
   else()
     set(scope INTERFACE)

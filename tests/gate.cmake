@@ -1,0 +1,54 @@
+# The jobs that only the gate has: the sanitized build with its suites, and lint. The background jobs run in this order:
+# the program, which most suites need; the other builds for suites.cmake; the sanitized build; and lint. No job waits for
+# lint, so it can fill the time to the end.
+get_property(release_builds GLOBAL PROPERTY bellwether_build_jobs)
+set(later_builds ${release_builds})
+list(REMOVE_ITEM later_builds build_bellwether)
+set_tests_properties(${later_builds} PROPERTIES DEPENDS build_bellwether)
+
+# These suites call Ninja in the build directory, or install from it.
+foreach(name guides package archive library)
+  if(TEST ${name})
+    set_property(TEST ${name} APPEND PROPERTY DEPENDS ${release_builds})
+  endif()
+endforeach()
+
+set(sanitized ${PROJECT_SOURCE_DIR}/build/asan-gate)
+build_job(asan ${sanitized} core_tests sim_tests net_tests tools_sample_tests fuzzers)
+set_tests_properties(build_asan PROPERTIES DEPENDS "${release_builds}")
+
+background_job(lint ${PROJECT_SOURCE_DIR}/.ci/lint)
+set_tests_properties(lint PROPERTIES LABELS lint DEPENDS build_asan)
+
+# sanitized_suite(NAME SECONDS ...): the suite asan_NAME. The other arguments are those of suite().
+function(sanitized_suite name seconds)
+  suite(asan_${name} asan ${seconds} ${ARGN})
+  set_tests_properties(asan_${name} PROPERTIES FIXTURES_REQUIRED asan
+    ENVIRONMENT ASAN_OPTIONS=malloc_context_size=5)  # short stacks save a fifth of the time
+endfunction()
+
+# sanitized_parts(FOLDER PARTS SECONDS): the unit tests of FOLDER as the suites asan_FOLDER_1 and so on, which get its
+# files in turn. A part names the files that it leaves to the others, so no case can be left out of all.
+function(sanitized_parts folder parts seconds)
+  file(GLOB files ${folder}/*_test.cpp)
+  foreach(part RANGE 1 ${parts})
+    set(cases ${units})
+    set(turn 0)
+    foreach(file ${files})
+      math(EXPR turn "${turn} % ${parts} + 1")
+      if(NOT turn EQUAL part)
+        cmake_path(GET file STEM stem)
+        string(APPEND cases "~[#${stem}]")
+      endif()
+    endforeach()
+    sanitized_suite(${folder}_${part} ${seconds} ${sanitized}/tests/${folder}_tests --filenames-as-tags ${cases})
+  endforeach()
+endfunction()
+
+sanitized_parts(core 2 60)
+sanitized_parts(sim 4 100)
+sanitized_suite(net 100 REAL_TIME PORTS ${sanitized}/tests/net_tests ${units})
+sanitized_suite(clients 40 REAL_TIME PORTS ${sanitized}/tests/tools_sample_tests [live])
+sanitized_suite(programs 150 ${tests}/with_ptrace ${sanitized}/bellwether ${sanitized}/tests/tools_sample_tests ~[live])
+sanitized_suite(corpora 60 ${tests}/fuzzers/run ${sanitized}/tests/fuzzers)
+sanitized_suite(flags 10 ${tests}/sanitizers/run ${sanitized})
