@@ -93,7 +93,6 @@ folder_tests(core ${core_folders})
 folder_tests(sim bellwether_sim_library bellwether_sim_socket)
 target_sources(sim_tests PRIVATE ../tools/check/worker_threads.cpp)  # one source, not all of tools/
 set_source_files_properties(../tools/check/worker_threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-tune(sim_tests NO_DECODER)
 folder_tests(net ${net_folders} OpenSSL::SSL)
 folder_tests(tools bellwether_tools_cli)
 folder_tests(house)

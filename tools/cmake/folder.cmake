@@ -49,7 +49,7 @@ endfunction()
 # folder(NAME [HOT] [NO_DECODER] [WITHOUT SOURCE...] [LINKS LIBRARY...] [USES DIRECTORY...]): the target of a directory
 # below the present one, as bellwether_net_mesh for net/mesh. It is a static library of the sources that lie directly in it.
 #   HOT         it runs for each event or message, and is tuned so; all others are of the kind REST
-#   NO_DECODER  it decodes no bytes from a network or a file, so the gate builds it with fewer checks of the sanitizers
+#   NO_DECODER  it decodes no bytes, so the gate builds it with fewer checks of the sanitizers
 #   WITHOUT     sources that this build leaves out
 #   LINKS       libraries of others
 #   USES        directories that it includes, from the root, but not those that these use already
