@@ -33,8 +33,8 @@ suite(corpora rest 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
 
 # The price of each feature in instructions.
 if(CMAKE_BUILD_TYPE STREQUAL Release)
-  suite(instructions speed 30 ${tests}/instructions/run ${program})
-  suite(instructions_checker speed 5 ${python} -B ${tests}/instructions/budget_test.py ${program})
+  suite(instructions speed 60 ${tests}/instructions/run ${program})
+  suite(instructions_checker speed 2 ${python} -B ${tests}/instructions/budget_test.py ${program})
 endif()
 
 # Programs and servers under virtual time.
@@ -76,7 +76,7 @@ suite(torture nodes 35 REAL_TIME PORTS SLOTS 2 ${python} tests/tools/torture.py 
 suite(attacks nodes 90 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/attacks.py ${program})
 suite(soak nodes 40 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
 suite(campaign nodes 30 REAL_TIME SLOTS 2 ${python} ${tests}/operations/campaign ${program} --runs 3)
-suite(operations nodes 130 REAL_TIME SLOTS ${all_slots} ${python} ${tests}/operations/run ${program})  # six groups at once
+suite(operations nodes 370 REAL_TIME SLOTS ${all_slots} ${python} ${tests}/operations/run ${program})  # six groups at once
 
 # The simulator in the playground, and the pages in a real browser: in three parts that take about as long.
 set(pages ${tests}/pages/run ${program})

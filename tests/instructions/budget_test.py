@@ -1,9 +1,9 @@
-"""When the budget of instructions fails, passes, or only reports.
+"""When the budget of instructions fails, passes, or only reports. A stand-in for Valgrind gives the counts.
 
 usage: python3 tests/instructions/budget_test.py BELLWETHER
 """
 
-import functools
+import os
 import pathlib
 import re
 import subprocess
@@ -13,47 +13,48 @@ import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 PROGRAM = sys.argv.pop(1)
-SHORT_RUN = "run scenarios/leader-crash.yaml --seeds 1..3 -j 1"
+VALGRIND = """#!/bin/sh
+for word; do
+  case $word in --cachegrind-out-file=*) echo "summary: {millions}000000" >"${{word#*=}}" ;; esac
+done
+exit {code}
+"""
 
 
-def check(compiler, millions, command=SHORT_RUN):
-    with tempfile.NamedTemporaryFile("w") as budget:
-        budget.write(f'compiler = "{compiler}"\n[runs.short]\ncommand = "{command}"\nmillions = {millions}\n')
-        budget.flush()
-        done = subprocess.run([HERE / "run", PROGRAM, budget.name], capture_output=True, text=True)
+def check(compiler, millions, code=0):
+    """The exit code and output, if a run with a budget of 1,000 million takes so many and ends with this code."""
+    with tempfile.TemporaryDirectory() as scratch:
+        budget, valgrind = pathlib.Path(scratch, "budget.toml"), pathlib.Path(scratch, "valgrind")
+        budget.write_text(f'compiler = "{compiler}"\n[runs.short]\ncommand = "run"\nmillions = 1000\n')
+        valgrind.write_text(VALGRIND.format(millions=millions, code=code))
+        valgrind.chmod(0o755)
+        done = subprocess.run([HERE / "run", PROGRAM, budget], capture_output=True, text=True,
+                              env=os.environ | {"PATH": f"{scratch}:{os.environ['PATH']}"})
     return done.returncode, done.stdout + done.stderr
 
 
-@functools.cache
-def measured():
-    """The compiler of the program, and the millions of the short run."""
-    _, output = check("another", 1)
-    return re.search("this is (.*)", output)[1], int(re.search(r"takes (\d+) million", output)[1])
-
-
 class Budget(unittest.TestCase):
-    def with_growth(self, percent):
-        compiler, millions = measured()
-        return check(compiler, millions / (1 + percent / 100))
+    def setUp(self):
+        self.compiler = re.search("this is (.*)", check("another", 1000)[1])[1]
 
-    def test_two_percent_pass_and_four_fail(self):
-        self.assertEqual(self.with_growth(2)[0], 0)
-        code, output = self.with_growth(4)
+    def test_it_fails_from_three_percent_on(self):
+        self.assertEqual(check(self.compiler, 1029)[0], 0)
+        code, output = check(self.compiler, 1031)
         self.assertEqual(code, 1)
         self.assertIn("Over the budget by 3% or more: short", output)
 
     def test_a_gain_passes_and_is_pointed_out(self):
-        code, output = self.with_growth(-10)
+        code, output = check(self.compiler, 900)
         self.assertEqual(code, 0)
-        self.assertIn("lower the budget", output)
+        self.assertIn("-10.0% against its budget; lower the budget", output)
 
     def test_another_compiler_only_reports(self):
-        code, output = check("another", 1)
+        code, output = check("another", 2000)
         self.assertEqual(code, 0)
-        self.assertRegex(output, r"report: not judged.*\nreport: short takes \d+ million, \+")
+        self.assertRegex(output, r"report: not judged.*\nreport: short takes 2000 million, \+100.0%")
 
     def test_a_run_that_fails_is_not_counted(self):
-        code, output = check(measured()[0], 1000, "run no-such-file.yaml")
+        code, output = check(self.compiler, 1, code=2)
         self.assertEqual(code, 2)
         self.assertIn("has failed with exit code 2", output)
 
