@@ -18,13 +18,14 @@
 #include <time.h>
 #include <unistd.h>
 
-#define REAL(name) ((__typeof__(&name))dlsym(RTLD_NEXT, #name))
+#define REAL(name) ((__typeof__(&(name)))dlsym(RTLD_NEXT, #name))
 
 static char failing_kind[16], pattern[256];
 static int error;
 static long long from, until;
 
 __attribute__((constructor)) static void read_setting(void) {
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the test itself writes these numbers
   sscanf(getenv("FAIL"), "%15s %255s %d %lld %lld", failing_kind, pattern, &error, &from, &until);
 }
 
