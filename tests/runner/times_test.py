@@ -1,6 +1,7 @@
 """The table at the end of the gate, from a real CTest."""
 
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -40,6 +41,7 @@ class Times(unittest.TestCase):
         code, rows, lines = self.table("graph\t8\t1\t1\t1\n", properties, build="false", later="true", fine="true",
                                        hangs="sleep 60")
         self.assertEqual((code, lines[-2]), (1, "== FAILED: build, hangs"))
+        self.assertEqual(sorted(re.search(r"-R '\^\((.*)\)", lines[-1])[1].split("|")), ["build", "hangs", "later"])
         self.assertEqual((rows["later"][2], rows["fine"][2], rows["hangs"][1]), ("not run", "passed", "-"))
 
     def test_a_step_that_fails_without_a_failed_job_is_named(self):
