@@ -21,11 +21,11 @@ exit {code}
 """
 
 
-def check(compiler, millions, code=0):
+def check(compiler, millions, code=0, figure="millions = 1000"):
     """The exit code and output, if a run with a budget of 1,000 million takes so many and ends with this code."""
     with tempfile.TemporaryDirectory() as scratch:
         budget, valgrind = pathlib.Path(scratch, "budget.toml"), pathlib.Path(scratch, "valgrind")
-        budget.write_text(f'compiler = "{compiler}"\n[runs.short]\ncommand = "run"\nmillions = 1000\n')
+        budget.write_text(f'compiler = "{compiler}"\n[runs.short]\ncommand = "run"\n{figure}\n')
         valgrind.write_text(VALGRIND.format(millions=millions, code=code))
         valgrind.chmod(0o755)
         done = subprocess.run([HERE / "run", PROGRAM, budget], capture_output=True, text=True,
@@ -52,6 +52,12 @@ class Budget(unittest.TestCase):
         code, output = check("another", 2000)
         self.assertEqual(code, 0)
         self.assertRegex(output, r"report: not judged.*\nreport: short takes 2000 million, \+100.0%")
+
+    def test_a_mistake_in_the_budget_names_the_file(self):
+        for figure in "millions = 6,47", "million = 647", "millions = 0", 'millions = "647"':
+            code, output = check(self.compiler, 1, figure=figure)
+            self.assertEqual(code, 2, output)
+            self.assertRegex(output, r"^tests/instructions/run: \S*budget.toml: ")
 
     def test_a_run_that_fails_is_not_counted(self):
         code, output = check(self.compiler, 1, code=2)
