@@ -1,5 +1,6 @@
 """Folders that are copied, restored, replaced, or cannot be used as they are."""
 import contextlib
+import os
 import signal
 import socket
 import sqlite3
@@ -83,10 +84,20 @@ def case_few_open_files(lab):
     assert len(lab.events(1)) == 60
 
 
+def delete_at_once(lab, paths):
+    """The nodes are paused meanwhile. They could otherwise write into a half-deleted directory, or copy a file back."""
+    for node in lab.nodes.values():
+        node.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, node.pid, os.WSTOPPED)
+    shell(f"rm -r {paths}")
+    for node in lab.nodes.values():
+        node.send_signal(signal.SIGCONT)
+
+
 def case_deleted_while_it_runs(lab):
     lab.found(1)
     lab.put(1, "before")
-    shell("rm -r n1")
+    delete_at_once(lab, "n1")
     assert not lab.offer(1, "after")
     assert lab.nodes[1].wait(30) == 1
     assert "was deleted while the node used it" in lab.log(1)
@@ -113,11 +124,11 @@ def case_history_deleted_while_it_runs(lab):
         lab.put(1, f"e{n}")
     before = lab.events(1)
     until(lambda: all(lab.events(i) == before for i in ALL))
-    shell("rm -r n1/history n2/history/11-20")
+    delete_at_once(lab, "n1/history n2/history/11-20")
     until(lambda: "history/1-10" in lab.log(1) and "history/11-20" in lab.log(2))
     until(lambda: all(lab.status(i)["history_complete"] for i in ALL))
     assert all(lab.events(i) == before for i in ALL)
-    shell("rm n?/history/1-10")
+    delete_at_once(lab, "n?/history/1-10")
     until(lambda: lab.call(f"status {lab.at(1)}").stdout.count("lacks the events 1 to 10, and no voter has them") == 3)
 
 
