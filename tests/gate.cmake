@@ -23,8 +23,9 @@ set_tests_properties(lint PROPERTIES LABELS lint DEPENDS build_asan)
 # sanitized_suite(NAME SECONDS ...): the suite asan_NAME. The other arguments are those of suite().
 function(sanitized_suite name seconds)
   suite(asan_${name} asan ${seconds} ${ARGN})
+  # Short stacks save a fifth of the time. Debian's clang comes without LLVM's symbolizer.
   set_tests_properties(asan_${name} PROPERTIES FIXTURES_REQUIRED asan
-    ENVIRONMENT ASAN_OPTIONS=malloc_context_size=5)  # short stacks save a fifth of the time
+    ENVIRONMENT ASAN_OPTIONS=malloc_context_size=5:external_symbolizer_path=/usr/bin/addr2line)
 endfunction()
 
 # sanitized_parts(FOLDER PARTS SECONDS): the unit tests of FOLDER as the suites asan_FOLDER_1 and so on, which get its
