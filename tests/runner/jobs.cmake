@@ -12,6 +12,8 @@ math(EXPR all_slots "2 * ${cores}")
 set(cost_of_real_time_slot 1000)
 math(EXPR cost_of_background "(${all_slots} + 1) * ${cost_of_real_time_slot}")
 
+set(seconds_of_a_day 86400)  # for no timeout: CTest 3.25 takes 0 for the timeout of the preset
+
 # job(NAME CONFIGURATIONS COMMAND...): runs in the root of the repository, and prints its CPU time. Exit code 77: skipped.
 function(job name configurations)
   add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/timed ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
@@ -27,7 +29,7 @@ function(background_job name)
     set(prefix nice -n 19)
   endif()
   job(${name} gate ${prefix} ${ARGN})
-  set_tests_properties(${name} PROPERTIES RESOURCE_LOCK background COST ${cost_of_background} TIMEOUT 0)
+  set_tests_properties(${name} PROPERTIES RESOURCE_LOCK background COST ${cost_of_background} TIMEOUT ${seconds_of_a_day})
 endfunction()
 
 # build_job(NAME FOLDER TARGET...): the job build_NAME. Choosing a job that requires the fixture NAME chooses it too.
