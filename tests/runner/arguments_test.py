@@ -16,6 +16,10 @@ class Arguments(unittest.TestCase):
     def test_a_second_tier_or_build_is_not_ignored_in_silence(self):
         self.says("tools/test --help --all --asan", 0, "--all --asan cannot be combined")
 
+    def test_help_comes_before_a_build_that_follows_it(self):
+        done = subprocess.run(["tools/test", "--help", "--gate"], cwd=ROOT, capture_output=True, text=True)
+        self.assertRegex(done.stdout, "^usage: tools/test")
+
     def test_a_choice_without_a_name_is_pointed_out(self):
         self.says("tools/test --help -R", 0, "-R has no name")
 
