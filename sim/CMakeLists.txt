@@ -1,6 +1,6 @@
 # Virtual time. A directory uses only those before it.
 folder(text USES core/json core/trace)
-folder(queue USES core/base)
+folder(queue HOT NO_DECODER USES core/base)
 folder(tcp HOT NO_DECODER USES core/base)
 folder(scenario LINKS ${yaml_library} USES core/apps/city core/apps/key_value core/node sim/tcp)
 folder(scenario/json USES sim/text sim/scenario)

@@ -30,13 +30,9 @@ class Timeline {
 
   // Advances the time to the next event and returns it in `due`. False: none is due up to `end`.
   bool next(core::Instant end, Due& due) {
-    if (queue_.empty() || queue_.top().at > end) {
-      now_ = end;
-      return false;
-    }
-    due = queue_.pop();
-    now_ = due.at;
-    return true;
+    const bool is_due = queue_.pop_until(end, due);
+    now_ = is_due ? due.at : end;
+    return is_due;
   }
 
  private:

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "sim/machine/disk.hpp"
-#include "sim/queue/event_queue.hpp"
+#include "sim/queue/due.hpp"
 
 namespace sim {
 

@@ -26,8 +26,9 @@ void hold(benchmark::State& state) {
     bare.push({ahead(bare_rng), ++order});
   }
   const auto turn = [&] {
-    for (int i = 0; i < kTurn; ++i)
-      queue.push({queue.pop().at + core::Duration{ahead(rng)}, sim::Due::Kind::deliver, 0});
+    sim::Due due;
+    for (int i = 0; i < kTurn && queue.pop_until(core::Instant::never(), due); ++i)
+      queue.push({due.at + core::Duration{ahead(rng)}, sim::Due::Kind::deliver, 0});
     return kTurn;
   };
   const auto bare_turn = [&] {

@@ -30,7 +30,7 @@ endfunction()
 foreach(folder core/base core/json core/group core/detect core/order core/message core/store core/app
     core/step core/replicate core/elect core/placement core/node core/apps/city
     core/apps/key_value sim/text sim/scenario sim/scenario/json sim/scenario/write sim/network sim/machine sim/tcp
-    sim/check sim/audit sim/record sim/explore sim/world sim/hunt tools/figures tools/report tools/explain)
+    sim/queue sim/check sim/audit sim/record sim/explore sim/world sim/hunt tools/figures tools/report tools/explain)
   string(REPLACE / _ name ${folder})
   unit(${name} ${folder}/*)
 endforeach()
