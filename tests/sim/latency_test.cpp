@@ -118,6 +118,20 @@ TEST_CASE("greater words give no smaller latencies, across all cells") {
   }
 }
 
+TEST_CASE("a draw does not depend on the draws before it") {
+  const Latency hardly_spread{Spread::lognormal, Duration::s(3'600), Duration::s(3'600) + Duration{1}};
+  for (const Latency& latency : {kNormal, kLognormal, kExponential, hardly_spread}) {
+    const LatencyTable used{latency};
+    Duration last = Duration::forever();
+    for (std::uint64_t cell = 4'096; cell-- > 0;) {
+      const std::uint64_t word = cell << 52 | 0x7'FFFF'FFFF'FFFF;
+      REQUIRE(LatencyTable{latency}.at(word) == used.at(word));
+      REQUIRE(used.at(word) <= last);
+      last = used.at(word);
+    }
+  }
+}
+
 TEST_CASE("the tails end half a cell from the edge") {
   const LatencyTable table{kNormal};
   CHECK(static_cast<double>(table.at(0).ns) == Approx(20e6 - 3.668 * 3e6).epsilon(0.001));
