@@ -5,6 +5,7 @@
 // from it.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,7 @@ class StepAudit {
   void on_start(core::Member member, const Disk& disk);
   // Records a `violation` if the step breaks a rule.
   void on_step(const NodeStep& step) {
-    const bool idle = step.effects().empty() && (step.input == nullptr || step.received<core::Heartbeat>() != nullptr);
-    if (on_ && !idle) audit(step);
+    if (on_ && !is_routine(step)) audit(step);
   }
 
  private:
@@ -33,6 +33,18 @@ class StepAudit {
     const Disk* disk = nullptr;
     ReceivedVotes votes;
   };
+
+  // No rule is about these, and they are two thirds of all messages. A new rule about one must take it out here.
+  static bool is_routine(const core::Message& message) {
+    using enum core::MessageType;
+    return message.type() == heartbeat || message.type() == probe || message.type() == probe_ack;
+  }
+  // The step has written nothing, has no facts, and has received and sent only such messages.
+  static bool is_routine(const NodeStep& step) {
+    if (step.input != nullptr && !is_routine(*step.input)) return false;
+    if (!step.all.persists().empty() || !step.all.facts().empty()) return false;
+    return std::ranges::all_of(step.all.messages(), [](const core::Message& sent) { return is_routine(sent); });
+  }
 
   void audit(const NodeStep& step);
   void on_input(const NodeStep& step);
