@@ -24,17 +24,26 @@ Recorder::Recorder(const Scenario& scenario, const Timeline& timeline, std::span
       are_slow_{node_traits(scenario).are_processes || !scenario.steps.empty()},
       sent_{.bytes = std::vector<std::uint64_t>(scenario.group.size())},
       items_{scenario} {
-  for (const MessageFate& item : scenario.messages)
-    if (item.type) is_read_[static_cast<std::size_t>(*item.type)] = true;
   for (core::RecordSink* sink : sinks) add_sink(*sink);
-  is_read_[static_cast<std::size_t>(core::MessageType::program)] = true;  // the digest has their contents
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const auto* when = std::get_if<When>(&scenario.faults[i].trigger);
     if (when == nullptr) continue;
     watches_.push_back({*when, static_cast<std::uint32_t>(i)});
     watched_[static_cast<std::size_t>(when->kind)] = true;
-    for (std::size_t type = 0; type < core::kMessageTypes && core::is_about_message(when->kind); ++type)
-      if (when->type.empty() || when->type == name_of(static_cast<core::MessageType>(type))) is_read_[type] = true;
+  }
+  choose_read_messages();
+}
+
+void Recorder::choose_read_messages() {
+  is_read_.fill(!message_sinks_.empty());
+  is_read_[static_cast<std::size_t>(core::MessageType::program)] = true;  // the digest has their contents
+  for (const MessageFate& item : scenario_.messages)
+    if (item.type) is_read_[static_cast<std::size_t>(*item.type)] = true;
+  for (const Watch& watch : watches_) {
+    const When& when = watch.record;
+    if (watch.is_over() || !core::is_about_message(when.kind)) continue;
+    for (std::size_t type = 0; type < core::kMessageTypes; ++type)
+      if (when.type.empty() || when.type == core::kMessageNames[type]) is_read_[type] = true;
   }
 }
 
@@ -42,7 +51,7 @@ void Recorder::add_sink(core::RecordSink& sink) {
   sinks_.push_back(&sink);
   if (!sink.needs_messages()) return other_sinks_.push_back(&sink);
   message_sinks_.push_back(&sink);
-  is_read_.fill(true);
+  choose_read_messages();
 }
 
 void Recorder::begin_command(std::uint64_t seed, const std::string& directory) {
@@ -126,15 +135,19 @@ bool Recorder::fits(const When& when, const core::Record& record) const {
 }
 
 void Recorder::trigger(const core::Record& record) {
-  for (Watch& watch : watches_)
-    if (fits(watch.record, record) && ++watch.seen == watch.record.nth)
-      triggered_.push_back({watch.fault, record.node});
+  for (Watch& watch : watches_) {
+    if (watch.is_over() || !fits(watch.record, record)) continue;
+    ++watch.seen;
+    if (!watch.is_over()) continue;
+    triggered_.push_back({watch.fault, record.node});
+    if (core::is_about_message(record.kind)) choose_read_messages();
+  }
 }
 
 std::uint64_t Recorder::left_until_trigger(const core::Record& record) const {
   std::uint64_t least = 0;
   for (const Watch& watch : watches_) {
-    if (watch.seen >= watch.record.nth || !fits(watch.record, record)) continue;
+    if (watch.is_over() || !fits(watch.record, record)) continue;
     const std::uint64_t left = watch.record.nth - watch.seen;
     if (least == 0 || left < least) least = left;
   }

@@ -82,7 +82,7 @@ class Recorder final : public core::RecordSink {
   void tell_time();  // see RecordSink::on_time
 
   [[nodiscard]] std::uint64_t count(core::Kind kind) const { return counts_[static_cast<std::size_t>(kind)]; }
-  // How many records were like the one that this `when` fault waits for; 0 for other faults.
+  // How many records were like the one that this `when` fault waits for, up to its `nth`; 0 for other faults.
   [[nodiscard]] std::uint64_t count_for(std::uint32_t fault) const;
   [[nodiscard]] bool watches(core::Kind kind) const { return watched_[static_cast<std::size_t>(kind)]; }
   // So many records like this one trigger a fault; 0: none waits for them.
@@ -106,7 +106,10 @@ class Recorder final : public core::RecordSink {
     When record;
     std::uint32_t fault = 0;
     std::uint64_t seen = 0;  // records that fit
+
+    [[nodiscard]] bool is_over() const { return seen >= record.nth; }
   };
+  void choose_read_messages();
   void write(const core::Record& record);
   void write_violations();
   void on_send(const core::Record& record);
@@ -124,7 +127,7 @@ class Recorder final : public core::RecordSink {
   std::vector<core::RecordSink*> other_sinks_;
   Judge judge_;
   bool judge_reads_messages_ = judge_.needs_messages();
-  std::array<bool, core::kMessageTypes> is_read_{};   // by a sink, a `when` fault or an item of `messages`
+  std::array<bool, core::kMessageTypes> is_read_{};   // by a sink, a waiting `when` or an item of `messages`
   std::array<std::uint64_t, core::kKinds> unread_{};  // records that the judge has not counted
   WithDigest digest_;
   bool are_slow_;  // the messages, so the time is told at each
