@@ -78,7 +78,8 @@ struct Forger {
 
 }  // namespace
 
-std::optional<core::Message> forgery_after(const core::Message& truth, core::Member to, const core::Config& group) {
+[[gnu::noinline]] std::optional<core::Message> forgery_after(const core::Message& truth, core::Member to,
+                                                             const core::Config& group) {
   const auto time = static_cast<std::uint64_t>(truth.sent.ns);
   Forger forger{group, truth.from, to, core::Rng::stream(time, core::Purpose::fault, {to, truth.body.index()})};
   Forger::Lie lie = std::visit(forger, truth.body);

@@ -16,7 +16,7 @@ void OldCopies::take(Member member) {
 }
 
 // A real member also asks two peers a second how far their disks are.
-void OldCopies::on_message(core::Instant now, Member to, const core::Message& message) {
+[[gnu::noinline]] void OldCopies::on_message(core::Instant now, Member to, const core::Message& message) {
   const SimulatedHost& sender = hosts_[message.from];
   Seen& seen = machines_[to].seen[message.from];
   if (seen.start != sender.incarnation) seen = {.start = sender.incarnation, .asked = now};
