@@ -7,14 +7,6 @@
 #include "sim/scenario/monitor_rules.hpp"
 
 namespace tools {
-namespace {
-
-// A fact has its shape in its type, and runs have many facts.
-std::string_view without_values(std::string_view line) {
-  return line.starts_with(sim::kReports) ? line.substr(0, line.find('{')) : line;
-}
-
-}  // namespace
 
 std::uint64_t shape_of_line(std::string_view line) {
   constexpr std::string_view kGaps = " \t\",:=()[]{}";
@@ -30,6 +22,17 @@ std::uint64_t shape_of_line(std::string_view line) {
   return shape.digest().low;
 }
 
+ProgramCoverage::Type& ProgramCoverage::type_named(std::string_view name) {
+  auto found = types_.find(name);
+  if (found == types_.end()) found = types_.emplace(name, Type{.shape = shape_of_line(name)}).first;
+  return found->second;
+}
+
+// A fact has its shape in its type, and runs have many facts.
+std::uint64_t ProgramCoverage::shape_of_logged(std::string_view line) {
+  return line.starts_with(sim::kReports) ? type_named(line.substr(0, line.find('{'))).shape : shape_of_line(line);
+}
+
 void ProgramCoverage::on(const core::Record& record) {
   using enum core::Kind;
   if (record.kind == fault || record.kind == heal) {
@@ -40,9 +43,10 @@ void ProgramCoverage::on(const core::Record& record) {
   const bool is_message = record.kind == send || record.kind == recv;
   if (!is_message && record.kind != log && record.kind != role) return;
 
-  const std::string type{is_message ? type_of_message(record) : ""};
-  const std::uint64_t nth = ++counts_[{record.kind, type}];
-  const std::uint64_t shape = shape_of_line(record.kind == log ? without_values(record.more->text) : type);
+  const std::string_view name = is_message ? type_of_message(record) : "";
+  Type& type = type_named(name);
+  const std::uint64_t nth = ++type.records[static_cast<std::size_t>(record.kind)];
+  const std::uint64_t shape = record.kind == log ? shape_of_logged(record.more->text) : type.shape;
   const std::uint64_t what =
       shape + static_cast<unsigned>(record.kind) + 64 * std::uint64_t{static_cast<unsigned>(record.role)};
   Node& node = nodes_[record.node];
@@ -51,7 +55,7 @@ void ProgramCoverage::on(const core::Record& record) {
   const std::uint64_t hash = core::mix64(core::mix64(core::mix64(node.before_last) + node.last) + what) + trouble;
   node.before_last = std::exchange(node.last, what);
   const auto feature = static_cast<std::uint32_t>(core::mix64(hash) % Features::kBits);
-  if (features_.insert(feature)) first_hits_.push_back({feature, {record.kind, nth, record.at, type}});
+  if (features_.insert(feature)) first_hits_.push_back({feature, {record.kind, nth, record.at, std::string{name}}});
 }
 
 }  // namespace tools

@@ -2,6 +2,7 @@
 // a log line, together with what its node did before, and with the node's trouble.
 #pragma once
 
+#include <array>
 #include <map>
 #include <string>
 #include <vector>
@@ -26,8 +27,17 @@ class ProgramCoverage final : public core::RecordSink {
     bool restarted = false, cut = false;
   };
 
+  // Of a message or a fact. A run has few types, and each very often.
+  struct Type {
+    std::uint64_t shape = 0;
+    std::array<std::uint64_t, core::kKinds> records{};  // so far, by kind
+  };
+
+  Type& type_named(std::string_view name);
+  std::uint64_t shape_of_logged(std::string_view line);
+
   std::vector<Node> nodes_;
-  std::map<std::pair<core::Kind, std::string>, std::uint64_t> counts_;  // by kind and type
+  std::map<std::string, Type, std::less<>> types_;  // "": for the records of no message
   Features features_;
   std::vector<FirstHit> first_hits_;
 };
