@@ -26,6 +26,15 @@ bool has_text(const Json& object, const char* key) {
   return found != object.end() && found->is_string();
 }
 
+// Names seldom have anything to escape.
+void append_name(std::string& line, std::string_view name) {
+  const auto is_plain = [](char one) { return one >= ' ' && one <= '~' && one != '"' && one != '\\'; };
+  if (std::ranges::all_of(name, is_plain))
+    line.append("\"").append(name).append("\"");
+  else
+    line += Json(name).dump();
+}
+
 std::string unexpected_key(const Json& message) {
   for (const auto& [key, value] : message.items())
     if (key != "src" && key != "dest" && key != "body" && key != "id") return key;
@@ -62,7 +71,16 @@ NodeLine read_line(std::string_view line) {
 }
 
 std::string write_line(std::uint64_t id, std::string_view src, std::string_view dest, const Json& body) {
-  return Json{{"id", id}, {"src", src}, {"dest", dest}, {"body", body}}.dump();
+  constexpr std::size_t kUsualEnvelope = 64;  // bytes
+  const std::string text = body.dump();  // as a part of the line's tree, the body would be copied
+  std::string line;
+  line.reserve(kUsualEnvelope + text.size());
+  line.append(R"({"id":)").append(std::to_string(id)).append(R"(,"src":)");
+  append_name(line, src);
+  line += R"(,"dest":)";
+  append_name(line, dest);
+  line.append(R"(,"body":)").append(text).append("}");
+  return line;
 }
 
 std::string mark_long_integers(std::string_view line) {

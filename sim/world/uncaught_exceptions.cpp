@@ -3,13 +3,21 @@
 #include <algorithm>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/monitor_rules.hpp"
 
 namespace sim {
+namespace {
+
+bool is_fact_for_monitor(std::string_view line) {
+  return line.starts_with(kReports) && line.ends_with('}');
+}
+
+}  // namespace
 
 void UncaughtExceptions::on(const core::Record& record) {
   constexpr std::size_t kMost = 5;
   if (record.kind == core::Kind::crash) readers_.erase(record.node);
-  if (record.kind != core::Kind::log) return;
+  if (record.kind != core::Kind::log || is_fact_for_monitor(record.more->text)) return;
   const auto found = readers_[record.node].on_line(record.more->text);
   if (!found) return;
   const auto known =

@@ -1,5 +1,7 @@
 #include "tools/hosted/hosted_object.hpp"
 
+#include <cstring>
+
 #include "sim/history/wire.hpp"
 #include "sim/text/excerpt.hpp"
 
@@ -15,6 +17,18 @@ std::optional<std::string> failure_in(const std::vector<HostedObject::Output>& o
   for (const HostedObject::Output& output : outputs)
     if (output.kind == HostedObject::Kind::failure) return "has failed: " + as_utf8(output.text);
   return std::nullopt;
+}
+
+// Eight bytes at a time, since each message is looked at.
+bool is_ascii(std::string_view text) {
+  constexpr std::uint64_t kTopBits = 0x8080'8080'8080'8080;
+  std::uint64_t bits = 0;
+  for (std::uint64_t word = 0; text.size() >= sizeof word; text.remove_prefix(sizeof word)) {
+    std::memcpy(&word, text.data(), sizeof word);
+    bits |= word;
+  }
+  for (const char byte : text) bits |= static_cast<unsigned char>(byte);
+  return (bits & kTopBits) == 0;
 }
 
 }  // namespace
@@ -43,7 +57,7 @@ std::optional<std::string> HostedObject::destroy() {
 }
 
 bool is_utf8(const std::string& text) {
-  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; }) || as_utf8(text) == text;
+  return is_ascii(text) || as_utf8(text) == text;
 }
 
 core::Details report_of_end(const std::string& who, const std::string& why, const std::string& occasion) {
