@@ -35,6 +35,6 @@ void start_applications(NodeParts& node, const Context& c);
 // Submits what the applications propose.
 void ask_applications(NodeParts& node, const Context& c);
 // `gathers`: the caller will call submit_pending().
-EventId submit(NodeParts& node, const Context& c, const Submission& submission, bool gathers = false);
+EventId submit(NodeParts& node, const Context& c, Submission submission, bool gathers = false);
 
 }  // namespace core

@@ -6,13 +6,13 @@
 
 namespace core {
 
-EventId LocalEvents::accept(const Context& c, const Submission& submission, std::uint64_t origin) {
+EventId LocalEvents::accept(const Context& c, Submission submission, std::uint64_t origin) {
   check(!outbox_.full(), "an event is accepted only if there is room");
   const EventId id{origin, outbox_.next_number()};
   auto event = std::make_shared<const Event>(Event{.id = id,
-                                                   .depends_on = submission.depends_on,
-                                                   .type = submission.type,
-                                                   .payload = submission.payload,
+                                                   .depends_on = std::move(submission.depends_on),
+                                                   .type = std::move(submission.type),
+                                                   .payload = std::move(submission.payload),
                                                    .rejects = encode_since(submission.since),
                                                    .client = submission.client,
                                                    .client_number = submission.client_number});

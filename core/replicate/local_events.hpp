@@ -22,7 +22,7 @@ class LocalEvents {
   [[nodiscard]] const Outbox& outbox() const { return outbox_; }
   [[nodiscard]] bool empty() const { return outbox_.empty(); }
 
-  EventId accept(const Context& c, const Submission& submission, std::uint64_t origin);
+  EventId accept(const Context& c, Submission submission, std::uint64_t origin);
   // The outbox was empty: the wait for a repeat counts from now, not from the last decision.
   void restart_wait(const Context& c);
 

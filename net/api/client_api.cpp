@@ -143,20 +143,22 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
     return refuse_finally(request, connection,
                           "number " + std::to_string(earlier->number) + " of its client was refused, and comes first");
   if (Json objection = earlier ? Json() : objection_to(request, connection); !objection.is_null()) return objection;
-  const core::EventId id = earlier ? core::EventId{} : node_.submit(event);
+  std::string client = event.client;  // the node takes the event
+  const std::uint64_t number = event.client_number;
+  const std::uint64_t content = content_sum(event);
+  const core::EventId id = earlier ? core::EventId{} : node_.submit(std::move(event));
   if (id.number == 0) {
-    on_refused(connection, event.client, event.client_number);
+    on_refused(connection, client, number);
     return refusal(node_.retiring() ? "stopping" : "overloaded");
   }
-  on_settled(connection, event);
+  on_settled(connection, client, number);
   if (last != last_.end()) {
     last->second = id;
   } else {
     std::erase_if(last_, [](const auto& one) { return one.first.expired(); });
     last_.emplace(connection, id);
   }
-  waiting_.push_back({id, connection, std::move(request.id), request.operation, std::move(event.client),
-                      event.client_number, content_sum(event)});
+  waiting_.push_back({id, connection, std::move(request.id), request.operation, std::move(client), number, content});
   return Json();
 }
 
@@ -185,7 +187,7 @@ Json ClientApi::refuse_finally(const EventRequest& request, const std::shared_pt
   const core::Submission& event = request.event;
   Json answer = refusal(reason, true);
   if (event.client.empty() || request.may_skip) {
-    on_settled(connection, event);
+    on_settled(connection, event.client, event.client_number);
     return answer;
   }
   on_refused(connection, event.client, event.client_number, true);
@@ -193,11 +195,11 @@ Json ClientApi::refuse_finally(const EventRequest& request, const std::shared_pt
   return answer;
 }
 
-void ClientApi::on_settled(const std::shared_ptr<ClientConnection>& connection, const core::Submission& event) {
+void ClientApi::on_settled(const std::shared_ptr<ClientConnection>& connection, const std::string& client,
+                           std::uint64_t number) {
   if (const auto refused = refused_.find(connection); refused != refused_.end())
-    std::erase_if(refused->second, [&](const auto& first) {
-      return first.first == event.client && first.second.number == event.client_number;
-    });
+    std::erase_if(refused->second,
+                  [&](const auto& first) { return first.first == client && first.second.number == number; });
 }
 
 void ClientApi::on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client,

@@ -41,7 +41,7 @@ class NodeApi {
   // The functions below require that it is a member.
   [[nodiscard]] virtual const core::Config& config() const = 0;
   [[nodiscard]] virtual Acceptance acceptance_of(const core::Submission& /*event*/) const { return {}; }
-  virtual core::EventId submit(const core::Submission& event) = 0;
+  virtual core::EventId submit(core::Submission event) = 0;
   // Why the key-value store cannot be used yet; empty: it can. Throws BadValue if the group has none.
   [[nodiscard]] virtual std::string store_problem() const = 0;
   // The last sequence number that the node has delivered, and the client table as of then.
@@ -145,7 +145,7 @@ class ClientApi final : public LineHandler {
   void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number,
                   bool final = false);
   // It was accepted, or its client skips it: later ones need not wait for it.
-  void on_settled(const std::shared_ptr<ClientConnection>& connection, const core::Submission& event);
+  void on_settled(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number);
   // An earlier event of this client that must come first.
   [[nodiscard]] std::optional<Refused> refused_before(const std::shared_ptr<ClientConnection>& connection,
                                                       const core::Submission& event) const;

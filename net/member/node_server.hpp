@@ -60,7 +60,7 @@ class NodeServer final : public Session,
   [[nodiscard]] net::Acceptance acceptance_of(const core::Submission& event) const override {
     return store_->acceptance_of(event);
   }
-  core::EventId submit(const core::Submission& event) override { return store_->submit(event); }
+  core::EventId submit(core::Submission event) override { return store_->submit(std::move(event)); }
   [[nodiscard]] std::string store_problem() const override;
   [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
     return core::check_causes(runtime_->engine.node().parts(), runtime_->config, runtime_->self, causes);

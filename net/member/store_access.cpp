@@ -52,14 +52,14 @@ net::Acceptance StoreAccess::acceptance_of(const core::Submission& event) const 
                      std::to_string(quota_mb_) + " MiB; delete keys, or start the nodes with a larger --quota"};
 }
 
-core::EventId StoreAccess::submit(const core::Submission& event) {
+core::EventId StoreAccess::submit(core::Submission event) {
   const core::OnDemandStore* const store = store_for(event);
-  if (store == nullptr) return engine_.step(event);
+  if (store == nullptr) return engine_.step(std::move(event));
   if (const std::uint64_t version = possible_version(*store); version > std::max(opened_, store->version())) {
     if (engine_.step(core::OnDemandStore::opening(version)).number == 0) return {};
     opened_ = version;
   }
-  return engine_.step(event);
+  return engine_.step(std::move(event));
 }
 
 }  // namespace tools

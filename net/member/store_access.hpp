@@ -19,7 +19,7 @@ class StoreAccess {
   // These take any event.
   [[nodiscard]] bool counts_against_quota(const core::Submission& event) const;
   [[nodiscard]] net::Acceptance acceptance_of(const core::Submission& event) const;
-  core::EventId submit(const core::Submission& event);
+  core::EventId submit(core::Submission event);
 
  private:
   [[nodiscard]] const core::OnDemandStore* store_for(const core::Submission& event) const;

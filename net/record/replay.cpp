@@ -74,7 +74,7 @@ class Runner {
     effects_.clear();
     next_ = numbered_ = 0;
     written_of_ = UINT32_MAX;
-    const core::EventId accepted = apply(node_, input_.now, input_.input, effects_);
+    const core::EventId accepted = apply(node_, input_.now, Input{input_.input}, effects_);
     if (observer_ != nullptr && !is_own(input_.input)) observer_->on_input(input_, accepted);
   }
 

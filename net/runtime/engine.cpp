@@ -25,13 +25,13 @@ Engine::Engine(asio::io_context& io, const Options& options, core::PersistentSta
   if (dependencies.store != nullptr) disk_.emplace(io, *dependencies.store);
 }
 
-core::EventId Engine::step(const Input& input, std::string_view written) {
+core::EventId Engine::step(Input input, std::string_view written) {
   if (stopped_) return {};
   started_ = true;
   if (std::holds_alternative<core::Submission>(input) && ++submissions_ == 2) step(BeginGathering{});
   const core::Instant now = dependencies_.clock.now();
   if (dependencies_.observer != nullptr) dependencies_.observer->on_input(now, input, written);
-  const core::EventId accepted = apply(node_, now, input, next_.effects);
+  const core::EventId accepted = apply(node_, now, std::move(input), next_.effects);
   schedule();
   return accepted;
 }

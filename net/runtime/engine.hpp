@@ -61,7 +61,7 @@ class Engine final : public MessageHandler {
 
   // Gives the node one input. The first one must be Start; messages that arrive before it are dropped. Returns the id
   // of an accepted submission, else a null id. `written`: see EngineObserver::on_input().
-  core::EventId step(const Input& input, std::string_view written = {});
+  core::EventId step(Input input, std::string_view written = {});
   // Closes the transport and ignores all further inputs.
   void stop();
   // To be called when the rate of the clock has changed.

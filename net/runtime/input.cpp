@@ -13,7 +13,7 @@ struct InputVisitor {
   void operator()(const core::Message& message) { node.on_message(now, message, out); }
   void operator()(const LinkDown& broken) { node.on_link_down(now, broken.peer, out); }
   void operator()(const TimerFired&) { node.on_timers(now, out); }
-  void operator()(const core::Submission& submission) { accepted = node.submit(now, submission, out); }
+  void operator()(core::Submission& submission) { accepted = node.submit(now, std::move(submission), out); }
   void operator()(const BeginGathering&) { node.begin_gathering(); }
   void operator()(const EndGathering&) { node.end_gathering(now, out); }
   void operator()(const Leave&) { node.leave(now, out); }
@@ -24,7 +24,7 @@ struct InputVisitor {
 
 }  // namespace
 
-core::EventId apply(core::Node& node, core::Instant now, const Input& input, core::Effects& out) {
+core::EventId apply(core::Node& node, core::Instant now, Input&& input, core::Effects& out) {
   InputVisitor visitor{node, now, out};
   std::visit(visitor, input);
   return visitor.accepted;

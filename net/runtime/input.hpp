@@ -27,6 +27,6 @@ using Input = std::variant<Start, core::Message, LinkDown, TimerFired, core::Sub
                            Remove, BeginGathering, EndGathering>;
 
 // Gives the input to the node. Returns the id of an accepted submission, else a null id.
-core::EventId apply(core::Node& node, core::Instant now, const Input& input, core::Effects& out);
+core::EventId apply(core::Node& node, core::Instant now, Input&& input, core::Effects& out);
 
 }  // namespace net

@@ -35,9 +35,9 @@ struct TestNode final : net::NodeApi {
   std::string on_announcement(const Json&) override { return R"({"type":"SIGHTINGS","heard":[]})"; }
   [[nodiscard]] std::string unavailable_because() const override { return closed_reason; }
   [[nodiscard]] const core::Config& config() const override { return members; }
-  core::EventId submit(const core::Submission& event) override {
+  core::EventId submit(core::Submission event) override {
     if (full) return {};
-    events.push_back(event);
+    events.push_back(std::move(event));
     return core::EventId::of(1, events.size());
   }
   [[nodiscard]] core::CauseReport check_causes(const std::vector<core::EventId>& causes) const override {
