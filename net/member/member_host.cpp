@@ -56,6 +56,7 @@ void MemberHost::start() {
 
 void MemberHost::run() {
   own_thread_ = std::this_thread::get_id();
+  if (setup_.on_thread_start) setup_.on_thread_start();
   keeping_error([this] { run_sessions(); });
   finish();
   own_thread_ = std::thread::id{};

@@ -21,6 +21,7 @@ class MemberHost final : private core::RecordSink {
     tools::SessionFactory session;  // is destroyed when the member has ended
     tools::Log log;
     std::function<void()> on_end{};
+    std::function<void()> on_thread_start{};  // the first thing that the member's thread does
   };
 
   // Opens the directory and makes the session. Throws BadInput, and what a session throws.

@@ -14,6 +14,7 @@
 #include "net/member/node_server.hpp"
 #include "sim/process/tracee/open_files.hpp"
 #include "tools/base/inert_text.hpp"
+#include "tools/heap/free_lists.hpp"
 #include "tools/heap/heap.hpp"
 #include "tools/node/line_printer.hpp"
 #include "tools/node/node_extensions.hpp"
@@ -59,6 +60,11 @@ std::string reach_of(const NodeOptions& options) {
   return "listens for members and clients on loopback only; for other machines, give --host and --key";
 }
 
+// Until this thread ends.
+void keep_small_blocks() {
+  thread_local FreeLists lists;
+}
+
 // `name`: gets that of the node, once its directory has told it.
 ExitCode run_member(const NodeOptions& options, const Log& log, std::string& name) {
   boost::asio::io_context io;  // of this thread, which only waits for signals
@@ -68,8 +74,12 @@ ExitCode run_member(const NodeOptions& options, const Log& log, std::string& nam
     if (const std::string text = reach_of(options); !text.empty()) log(text);
     return std::make_unique<NodeServer>(context, node_extensions);
   };
-  bellwether::Member member{std::make_unique<bellwether::MemberHost>(
-      bellwether::MemberHost::Setup{.options = options, .session = session, .log = log, .on_end = [&] { io.stop(); }})};
+  bellwether::MemberHost::Setup setup{.options = options,
+                                      .session = session,
+                                      .log = log,
+                                      .on_end = [&] { io.stop(); },
+                                      .on_thread_start = keep_small_blocks};
+  bellwether::Member member{std::make_unique<bellwether::MemberHost>(std::move(setup))};
   ExitCode code = ExitCode::held;
   const std::function<void(boost::system::error_code, int)> on_signal = [&](boost::system::error_code, int signal) {
     if (signal == SIGINT) code = ExitCode::interrupted;
