@@ -14,7 +14,9 @@ void put_binary(Writer& out, const Message& message) {
 }
 
 std::string to_binary(const Message& message) {
-  Writer out;
+  std::string bytes;
+  bytes.reserve(size_of(message));
+  Writer out{std::move(bytes)};
   put_binary(out, message);
   return out.take();
 }

@@ -17,6 +17,15 @@ std::string history_head(std::string_view entries) {
   return "bellwether-history 1 " + hex_of(core::checksum(entries)) + "\n";
 }
 
+const std::size_t kHeadBytes = history_head("").size();
+
+// Leaves room for the head. So the entries are written once, and never moved.
+core::Writer begin_file() {
+  std::string content(kHeadBytes, ' ');
+  content.reserve(EventHistory::kFileBytes);
+  return core::Writer{std::move(content)};
+}
+
 }  // namespace
 
 EventHistory::EventHistory(fs::path folder, std::uint64_t limit, HistoryFirst* store, OnFailedWrite on_failure)
@@ -92,7 +101,10 @@ void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& even
   if (unwritten_.first != 0 && seq != unwritten_.last + 1) flush();
   added_ = seq;
   if (limit_ == 0 || has(seq)) return;
-  if (unwritten_.first == 0) unwritten_.first = seq;
+  if (unwritten_.first == 0) {
+    unwritten_.first = seq;
+    entries_ = begin_file();
+  }
   unwritten_.last = seq;
   unwritten_.bytes += size_of(event);
   entries_.put(seq), entries_.put(epoch), entries_.put(event);
@@ -100,14 +112,14 @@ void EventHistory::add(core::Seq seq, core::Epoch epoch, const core::Event& even
 }
 
 void EventHistory::flush(Sync sync) {
-  if (unwritten_.first != 0) write(std::exchange(unwritten_, {}), std::exchange(entries_, {}).take(), sync);
+  if (unwritten_.first != 0) write(std::exchange(unwritten_, {}), entries_.take(), sync);
   if (store_ != nullptr) store_->on_complete(added_);
 }
 
 void EventHistory::fill(std::span<const core::Entry> entries) {
   if (entries.empty() || first_missing(entries.front().seq) != entries.front().seq) return;
   const core::Seq first = entries.front().seq, last = std::min(entries.back().seq, next_after(first) - 1);
-  core::Writer out;
+  core::Writer out = begin_file();
   for (const core::Entry& entry : entries.first(last - first + 1)) out.put(entry);
   write({first, last}, out.take(), Sync::now);
 }
@@ -127,10 +139,10 @@ bool EventHistory::may_have_dropped() const {
   return bytes_ + kLargestFile > limit_;
 }
 
-void EventHistory::write(File file, const std::string& entries, Sync sync) {
-  std::string content = history_head(entries) + entries;
+void EventHistory::write(File file, std::string content, Sync sync) {
+  content.replace(0, kHeadBytes, history_head(std::string_view{content}.substr(kHeadBytes)));
   file.bytes = content.size();
-  if (!try_to_write([&] { save(file, content, sync); }, on_failure_)) file.unsaved = std::move(content);
+  if (!try_to_write([&] { save(file, content, sync); }, on_failure_)) file.unsaved = content;  // not its spare room
   keep(std::move(file));
   drop_beyond(limit_);
 }

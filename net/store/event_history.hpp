@@ -60,7 +60,7 @@ class EventHistory {
   [[nodiscard]] std::filesystem::path path_of(const File& file) const;
   [[nodiscard]] bool has(core::Seq seq) const;
   void find_deleted();
-  void write(File file, const std::string& entries, Sync sync);
+  void write(File file, std::string content, Sync sync);  // `content` begins with room for the head
   void save(const File& file, std::string_view content, Sync sync);
   void keep(File file);
   void drop_beyond(std::uint64_t limit);
