@@ -95,10 +95,11 @@ void LineLink::read() {
 void LineLink::on_bytes(std::string_view bytes) {
   const Connection* const connection = connection_.get();
   for (std::size_t end_of_line = 0; (end_of_line = bytes.find('\n')) != std::string_view::npos;) {
-    const std::string line = std::exchange(received_, {}).append(bytes.substr(0, end_of_line));
+    received_ += bytes.substr(0, end_of_line);
+    std::string line = std::exchange(received_, {});
     bytes.remove_prefix(end_of_line + 1);
     if (line == kTokenNeeded) return denied_ = Denied::token, end("the server needs the right --token");
-    handlers_.on_line(line);
+    handlers_.on_line(std::move(line));
     if (connection != connection_.get()) return;
   }
   received_ += bytes;

@@ -27,7 +27,7 @@ class LineLink {
   // These functions may connect or close.
   struct Handlers {
     std::function<void()> on_open;
-    std::function<void(const std::string& line)> on_line;  // without line end
+    std::function<void(std::string line)> on_line;  // without line end
     std::function<void(const std::string& why)> on_close;  // or could not be opened; it is closed then
   };
   // What the other side has refused on the last connection.

@@ -23,7 +23,7 @@ LineSocket::LineSocket(std::string group, KeyOptions key, std::shared_ptr<net::C
              .max_line = net::kMaxMessageBytes,
              .time_limit = true},
             {.on_open = [this] { state_ = State::open; },
-             .on_line = [this](const std::string& line) { on_line(line); },
+             .on_line = [this](std::string line) { on_line(std::move(line)); },
              .on_close = [this](const std::string&) { state_ = State::closed; }}} {}
 
 // So a command that runs for long outlives a change of them.
@@ -55,9 +55,9 @@ void LineSocket::close() {
   bytes_ = 0;
 }
 
-void LineSocket::on_line(const std::string& line) {
+void LineSocket::on_line(std::string line) {
   bytes_ += sizeof line + line.size();
-  lines_.push_back(line);
+  lines_.push_back(std::move(line));
 }
 
 // Reads no further while many lines wait for the command.

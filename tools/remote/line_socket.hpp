@@ -45,7 +45,7 @@ class LineSocket {
   LineSocket(std::string group, KeyOptions key, std::shared_ptr<net::Credentials> credentials);
 
   void reread_secrets();
-  void on_line(const std::string& line);
+  void on_line(std::string line);
   bool run_ready_handlers();
 
   const std::string group_;
