@@ -55,7 +55,6 @@ void DueWheel::turn(core::Instant limit) {
   if (present_.capacity() > kKeptRoom) present_ = std::vector<Due>{};
   present_.clear();
   next_ = 0;
-  shown_ = 0;
   const std::uint64_t used = size_ > 0 ? next_used_slice() : UINT64_MAX;
   slice_ = std::max(slice_, std::min(used, slice_of(limit)));
   if (slice_ != used) return;

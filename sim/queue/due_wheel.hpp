@@ -48,19 +48,14 @@ class DueWheel {
     return present_[next_++];
   }
 
-  // The next few events of the present slice, once all that were shown before are gone. Valid until the next turn.
-  std::span<const Due> look_ahead() {
-    if (next_ < shown_) return {};
-    shown_ = std::min(next_ + kShownAtOnce, present_.size());
-    return std::span{present_}.subspan(next_, shown_ - next_);
-  }
+  // The events that are left of the present slice, in order. Valid until the next turn.
+  [[nodiscard]] std::span<const Due> present() const { return std::span{present_}.subspan(next_); }
 
   [[nodiscard]] std::size_t size() const { return size_; }
   // So many events fit into the memory that it holds.
   [[nodiscard]] std::size_t capacity() const;
 
  private:
-  static constexpr std::size_t kShownAtOnce = 16;
   static constexpr std::size_t kKeptRoom = 4096;  // events; the memory of a larger burst is given back
   static constexpr std::uint64_t kWordBits = 64;
 
@@ -85,7 +80,6 @@ class DueWheel {
   std::uint64_t slice_ = 0;   // the present one, counted from the start of the run
   std::vector<Due> present_;  // its events, in order
   std::size_t next_ = 0;      // those before this index are gone
-  std::size_t shown_ = 0;     // those before this index were shown by look_ahead()
   Chunks spare_;
   std::size_t spares_ = 0;
   std::array<std::uint64_t, kSlices / kWordBits> used_{};  // a bit for each place that has events

@@ -23,7 +23,7 @@ class Timeline {
   [[nodiscard]] core::Instant next_at() { return queue_.empty() ? core::Instant::never() : queue_.top().at; }
 
   // See EventQueue.
-  std::span<const Due> look_ahead() { return queue_.look_ahead(); }
+  [[nodiscard]] std::span<const Due> look_ahead() const { return queue_.look_ahead(); }
 
   // Uses up an insertion number, for something that happens at once and needs no event.
   std::uint64_t next_insertion_number() { return queue_.next_insertion_number(); }

@@ -29,7 +29,7 @@ class StepRunner {
   void on_event(const Due& due);
   // The same for the next input from TcpMesh. False: there is none.
   bool take_tcp_input();
-  // Fetches the memory that these events will probably need. Changes nothing.
+  // Fetches memory that the coming events will probably need. To be called for each event. Changes nothing.
   void prefetch(std::span<const Due> events) const;
   // Submits an event of a load, now or as soon as the host accepts input. REQUIRES: the process is up.
   void submit(Member member, std::uint32_t load, const core::Submission& submission);
