@@ -10,7 +10,7 @@ void Effects::persist(WriteAheadRecord record) {
 }
 
 std::uint32_t Effects::make(Member from, Body&& body, Instant sent) {
-  messages_.emplace_back(from, std::move(body), sent);
+  messages_.emplace_back(from, std::move(body), sent, 0);  // with a field left out, g++ would clear all of them first
   return static_cast<std::uint32_t>(messages_.size() - 1);
 }
 
