@@ -19,6 +19,13 @@ std::optional<std::uint32_t> client_named(std::string_view name) {
   return number && *number >> 32 == 0 ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
 }
 
+std::string name_of_origin(const Config& config, EventId id) {
+  if (id.internal()) return "@" + std::to_string(id.epoch());
+  if (id.of_client()) return "c" + std::to_string(id.client());
+  if (id.incarnation() == 0) return name_of(config, id.member());
+  return name_of(config, id.member()) + "~" + std::to_string(id.incarnation());
+}
+
 }  // namespace
 
 std::string name_of(const Config& config, Member member) {
@@ -27,11 +34,10 @@ std::string name_of(const Config& config, Member member) {
 }
 
 std::string name_of(const Config& config, EventId id) {
-  const std::string number = ":" + std::to_string(id.number);
-  if (id.internal()) return "@" + std::to_string(id.epoch()) + number;
-  if (id.of_client()) return "c" + std::to_string(id.client()) + number;
-  const std::string origin = name_of(config, id.member());
-  return (id.incarnation() == 0 ? origin : origin + "~" + std::to_string(id.incarnation())) + number;
+  std::string name = name_of_origin(config, id);
+  name += ':';
+  name += std::to_string(id.number);
+  return name;
 }
 
 std::optional<Member> member_named(const Config& config, std::string_view name) {

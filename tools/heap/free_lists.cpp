@@ -30,6 +30,7 @@ void* FreeLists::take(std::size_t bytes) {
   Block*& first = lists_[rounded(bytes) / 16];
   if (first == nullptr) return nullptr;
   room_ += rounded(bytes);
+  __builtin_prefetch(first->next, 1);  // a live node frees events by the thousand, long before it needs their blocks
   return std::exchange(first, first->next);
 }
 
