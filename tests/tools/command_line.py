@@ -155,6 +155,14 @@ class Files(unittest.TestCase):
         self.assertEqual(sh("(bellwether shrink - <fails.yaml; true) | bellwether validate -").returncode, 0)
         self.assertFalse(os.path.exists("-"))
 
+    def test_wrong_turns_lead_on(self):
+        for command in "view", "logs", "export --to mermaid", "diff pass.yaml":
+            self.refused(f"bellwether {command} pass.yaml", "run pass.yaml --trace")
+        self.refused("bellwether pass.yaml", "bellwether run pass.yaml")
+        self.refused("bellwether run pass.yaml --seed 1..10", "--seeds 1..10")
+        self.assertIn("First steps", sh("bellwether --help").stdout)
+        self.assertNotIn("First steps", sh("bellwether run --help").stdout)
+
     def test_values_that_would_have_no_effect(self):
         for flags, words in [("--set x-a.b=1", "no effect"), ("--set fualts=null", "not in the file"),
                              ("--set group.quorum=none --set group={}", "would undo"), ("--set seed=1 --seeds 1..2", "would undo")]:

@@ -21,10 +21,13 @@ bool has_text(const Json& object, const char* field) {
   return object.contains(field) && object[field].is_string();
 }
 
-std::string why_no_trace(std::optional<char> first_byte) {
+std::string why_no_trace(const std::string& path, std::optional<char> first_byte) {
   if (!first_byte) return "is empty";
   if (first_byte == 0x1F) return "is no trace; it looks compressed, so unpack it first";
-  return "is no trace: the first line must be its header";
+  if (path.ends_with(".yaml") || path.ends_with(".yml"))
+    return "is no trace, but a scenario. `bellwether run " + path +
+           " --trace run.jsonl` writes its trace, and `--report run.html` its page";
+  return "is no trace: the first line must be its header. `bellwether run SCENARIO --trace FILE` writes one";
 }
 
 }  // namespace
@@ -35,7 +38,7 @@ TraceReader::TraceReader(const std::string& path) : path_(path), file_(std::make
   file_->open(input_path(path), std::ios::binary);
   if (!*file_) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
   const std::optional<char> first = in_.peek();
-  if ((first != '{' && first != '\n' && first != ' ') || !next()) wrong(1, why_no_trace(first));
+  if ((first != '{' && first != '\n' && first != ' ') || !next()) wrong(1, why_no_trace(path, first));
   header_ = checked_header();
 }
 

@@ -25,7 +25,11 @@ void check_calls_flag(const sim::Scenario& scenario, const std::string& node) {
 
 void add_scenario_flags(CLI::App& command, RunOptions& options) {
   command.add_option("FILE", options.files, "Scenario files (YAML); - is stdin")->required();
-  CLI::Option* seed = add_number(command, "--seed", options.seed, {}, "Override the file's seed");
+  const auto read_seed = [&options](const std::string& flag, const std::string& text) {
+    if (text.find("..") != std::string::npos) wrong_usage(flag + " takes one seed; for a range, write --seeds " + text);
+    options.seed = whole_number(flag, text, 0, UINT64_MAX);
+  };
+  CLI::Option* seed = add_flag_with(command, "--seed", "N", "Override the file's seed", read_seed);
   add_flag_with(
       command, "--seeds", "A..B", "Every seed from A to B, both included",
       [&options](const std::string& flag, const std::string& text) { options.seeds = seed_range(flag, text); })

@@ -80,6 +80,10 @@ std::string describe(const CLI::ParseError& error, const CLI::App& app, const st
   const sim::Words commands = command_names();
   if (std::count(commands.begin(), commands.end(), name) == 0) {
     const bool flag = name.starts_with('-');
+    if (!flag && (name.ends_with(".yaml") || name.ends_with(".yml")))
+      return sim::quoted(name) + " is no command; to play this scenario: bellwether run " + name;
+    if (!flag && name.ends_with(".jsonl"))
+      return sim::quoted(name) + " is no command; to look at this trace: bellwether view " + name;
     return (flag ? "unknown flag " : "unknown command ") + sim::quoted(name) +
            sim::hint(name, flag ? flag_names(app) : commands);
   }
@@ -158,7 +162,7 @@ ExitCode run_command_line(const std::vector<std::string>& given, const Parts& pa
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend() - 1));
   } catch (const CLI::CallForHelp&) {
-    print_text(std::cout, (given.size() == 1 ? first_steps() : "") + app.help());
+    print_text(std::cout, (app.get_subcommands().empty() ? first_steps() : "") + app.help());
   } catch (const CLI::CallForVersion& version) {
     std::cout << version.what();
   } catch (const CLI::ParseError& error) {
