@@ -72,6 +72,10 @@ struct Whole {
   std::uint64_t least = 0;
   std::uint64_t most = UINT64_MAX;
 };
+// The same, of bytes: it may have a unit.
+struct Bytes : Whole {
+  static constexpr const char* kPattern = "^[0-9]+(\\.[0-9]+)? ?(B|bytes|[kKM]B|[KM]iB)$";
+};
 struct Integer {};      // may be negative
 struct Thousandths {};  // a number above 0 and up to 100, of which the member holds thousandths
 struct Id {};           // a whole number or a UUID

@@ -6,7 +6,7 @@
 
 namespace sim::format {
 
-inline constexpr Whole kPayload{0, 1 << 20};
+inline constexpr Bytes kPayload{{0, 1 << 20}};
 
 // An operation of the key-value store.
 Parsed<std::string> parse_operation(std::string_view text);

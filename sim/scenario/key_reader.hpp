@@ -36,6 +36,9 @@ class KeyReader {
   void read(std::string_view key, auto& out, format::Whole whole) const {
     fields_.count(key, out, whole.least, whole.most);
   }
+  void read(std::string_view key, auto& out, format::Bytes bytes) const {
+    fields_.count(key, out, bytes.least, bytes.most, parse_bytes);
+  }
   void read(std::string_view key, auto& out, format::Integer) const { fields_.get(key, out, parse_integer); }
   void read(std::string_view key, auto& out, format::Thousandths) const { fields_.get(key, out, parse_milli); }
   void read(std::string_view key, auto& out, format::Id) const { fields_.get(key, out, parse_id); }

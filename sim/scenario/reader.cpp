@@ -217,8 +217,8 @@ bool Fields::truth(std::string_view name, bool& out) {
   return value.has_value();
 }
 
-std::optional<std::uint64_t> Fields::whole(const yaml::Node& node, std::string_view name) {
-  if (!node.scalar() || node.plain) return read(node, name, parse_whole, problems_);
+std::optional<std::uint64_t> Fields::whole(const yaml::Node& node, std::string_view name, ParseCount parse) {
+  if (!node.scalar() || node.plain || node.text.ends_with('B')) return read(node, name, parse, problems_);
   problems_.add(node, std::string{name} + ": expected a whole number without quotes");
   return std::nullopt;
 }

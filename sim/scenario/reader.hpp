@@ -89,10 +89,11 @@ class Fields {
     out = value;
     return true;
   }
+  using ParseCount = Parsed<std::uint64_t> (*)(std::string_view);
   template <class Out>
-  bool count(std::string_view name, Out& out, std::uint64_t least, std::uint64_t most) {
+  bool count(std::string_view name, Out& out, std::uint64_t least, std::uint64_t most, ParseCount parse = parse_whole) {
     const yaml::Node* node = find(name);
-    const std::optional<std::uint64_t> value = node != nullptr ? whole(*node, name) : std::nullopt;
+    const std::optional<std::uint64_t> value = node != nullptr ? whole(*node, name, parse) : std::nullopt;
     if (!value) return false;
     if (*value < least || *value > most) {
       return out_of_range(name, std::to_string(*value), std::to_string(least), std::to_string(most));
@@ -118,7 +119,7 @@ class Fields {
   void choices(std::string_view name, std::string& out, const Words& words);
 
  private:
-  std::optional<std::uint64_t> whole(const yaml::Node& node, std::string_view name);
+  std::optional<std::uint64_t> whole(const yaml::Node& node, std::string_view name, ParseCount parse);
   bool out_of_range(std::string_view name, const std::string& shown, const std::string& least, const std::string& most);
   void wrong_word(const yaml::Node& node, std::string_view name, const Words& words);
 

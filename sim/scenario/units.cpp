@@ -25,6 +25,8 @@ constexpr std::array<Unit, 6> kTimeUnits{{{"ns", 1},
                                           {"h", 3'600'000'000'000}}};
 constexpr std::array<Unit, 2> kShareUnits{{{"ppm", 1}, {"%", 10'000}}};
 constexpr std::array<Unit, 4> kBitUnits{{{"bit", 1}, {"kbit", 1'000}, {"Mbit", 1'000'000}, {"Gbit", 1'000'000'000}}};
+constexpr std::array<Unit, 5> kByteUnits{
+    {{"B", 1}, {"kB", 1'000}, {"KiB", 1'024}, {"MB", 1'000'000}, {"MiB", 1'048'576}}};
 constexpr core::Duration kLongestDuration{360'000'000'000'000'000};  // 100,000 h
 
 // Other spellings of these units that have only one meaning. To tc, "mbps" is bytes.
@@ -34,7 +36,7 @@ constexpr Spelling kSpellings[]{
     {"sec", "s"},     {"secs", "s"},    {"second", "s"},  {"seconds", "s"}, {"min", "m"},     {"mins", "m"},
     {"minute", "m"},  {"minutes", "m"}, {"hr", "h"},      {"hour", "h"},    {"hours", "h"},   {"milliseconds", "ms"},
     {"bps", "bit"},   {"kbps", "kbit"}, {"Kbps", "kbit"}, {"Mbps", "Mbit"}, {"Gbps", "Gbit"}, {"Kbit", "kbit"},
-    {"mbit", "Mbit"}, {"gbit", "Gbit"}};
+    {"mbit", "Mbit"}, {"gbit", "Gbit"}, {"KB", "kB"},     {"bytes", "B"}};
 
 // A kind of value with a unit: its name, an example, and the two units that a bare number most likely means.
 struct Family {
@@ -46,6 +48,7 @@ constexpr Family kTime{"a duration", "60s", "s", "ms", kTimeUnits};
 constexpr Family kShare{"a share", "1%", "%", "", kShareUnits};
 constexpr Family kDrift{"a drift", "200ppm", "ppm", "", kShareUnits};
 constexpr Family kBits{"a bandwidth", "10Mbit", "Mbit", "bit", kBitUnits};
+constexpr Family kBytes{"a size in bytes", "100 or 10kB", "B", "", kByteUnits};
 
 // A number that a text begins with: digits / scale. At most 18 digits, so that nothing overflows.
 struct Decimal {
@@ -196,6 +199,12 @@ Parsed<std::uint64_t> parse_bandwidth(std::string_view text) {
   const auto bits = scaled(text, kBits);
   if (bits.value && *bits.value == 0) return Parsed<std::uint64_t>::wrong("the bandwidth is 0; cut the link instead");
   return bits;
+}
+
+Parsed<std::uint64_t> parse_bytes(std::string_view text) {
+  const Parsed<std::uint64_t> whole = parse_whole(text);
+  const Decimal number = read_decimal(text);
+  return whole.value || !number.ok || number.rest.empty() ? whole : scaled(text, kBytes);
 }
 
 Parsed<std::uint32_t> parse_milli(std::string_view text) {

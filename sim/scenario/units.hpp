@@ -40,6 +40,7 @@ Parsed<std::uint32_t> parse_share(std::string_view text);      // 0.5% or 5000pp
 Parsed<core::Duration> parse_step(std::string_view text);      // a duration that may be negative: -50ms
 Parsed<std::int32_t> parse_drift(std::string_view text);       // -200ppm: up to 200000 parts per million either way
 Parsed<std::uint64_t> parse_bandwidth(std::string_view text);  // 10Mbit -> bits per second, > 0
+Parsed<std::uint64_t> parse_bytes(std::string_view text);      // a whole number, or 10kB
 Parsed<std::uint32_t> parse_milli(std::string_view text);      // 8.5 -> 8500; > 0, at most 100
 Parsed<std::uint64_t> parse_count(std::string_view text);      // 0 to 2^64 - 1, decimal
 Parsed<std::uint64_t> parse_whole(std::string_view text);      // the same, also as +5, 5.0, 0x1F or 0o17

@@ -31,7 +31,7 @@ std::string form_named(const std::string& pattern) {
       {format::kDuration.pattern, "duration"},  {format::kJump.pattern, "duration, also negative"},
       {format::kRate.pattern, "rate"},          {format::kDrift.pattern, "share, also negative"},
       {format::kShare.pattern, "share"},        {format::kBandwidth.pattern, "bandwidth"},
-      {format::kOperation.pattern, "operation"}};
+      {format::kOperation.pattern, "operation"}, {format::Bytes::kPattern, "size"}};
   const auto name = names.find(pattern);
   return name == names.end() ? "text" : name->second;
 }
@@ -166,6 +166,7 @@ constexpr const char* kValues = R"(| value | written as |
 | share | `1%`, `200ppm` (parts per million) |
 | rate | `20/s`, `1200/m`, `1/130ms` |
 | bandwidth | `10Mbit` a second; units `bit kbit Mbit Gbit`, also as `Mbps` or `Mbit/s` |
+| size | `10kB`; units `B kB KiB MB MiB` |
 | latency | `5ms`; `1ms..10ms`, uniform; or one of the distributions below |
 | nodes | a name, a word, or a list of these |
 )";

@@ -23,6 +23,9 @@ struct SchemaOf {
   Json operator()(sim::format::Whole whole) const {
     return {{"type", "integer"}, {"minimum", whole.least}, {"maximum", whole.most}};
   }
+  Json operator()(sim::format::Bytes bytes) const {
+    return {{"anyOf", {(*this)(sim::format::Whole{bytes}), pattern(sim::format::Bytes::kPattern)}}};
+  }
   Json operator()(sim::format::Integer) const { return {{"type", "integer"}}; }
   Json operator()(sim::format::Thousandths) const {
     return {{"type", "number"}, {"exclusiveMinimum", 0}, {"maximum", 100}};
