@@ -55,22 +55,31 @@ enum class Kind : std::uint8_t {
   hold,
   release,
   fate,
+  store,
+  blocked,
 };
-constexpr std::size_t kKinds = 36;
+constexpr std::size_t kKinds = 38;
 
 constexpr std::string_view name_of(Kind kind) {
   constexpr std::array<std::string_view, kKinds> names{
-      "start",   "restart", "crash",     "pause",    "resume", "send",    "recv",     "drop",    "suspect",
-      "trust",   "role",    "leader",    "submit",   "order",  "commit",  "deliver",  "ack",     "reject",
-      "fault",   "heal",    "violation", "snapshot", "leave",  "refused", "dispatch", "light",   "application",
-      "request", "answer",  "log",       "lie",      "call",   "loss",    "hold",     "release", "fate"};
+      "start",     "restart",  "crash",  "pause",   "resume",   "send",    "recv",        "drop",    "suspect", "trust",
+      "role",      "leader",   "submit", "order",   "commit",   "deliver", "ack",         "reject",  "fault",   "heal",
+      "violation", "snapshot", "leave",  "refused", "dispatch", "light",   "application", "request", "answer",  "log",
+      "lie",       "call",     "loss",   "hold",    "release",  "fate",    "store",       "blocked"};
   return names[static_cast<std::size_t>(kind)];
 }
 
 // A note explains other records. No digest or recording has it.
 constexpr bool is_note(Kind kind) {
-  return kind == Kind::hold || kind == Kind::release || kind == Kind::fate;
+  return kind == Kind::hold || kind == Kind::release || kind == Kind::fate || kind == Kind::store ||
+         kind == Kind::blocked;
 }
+
+// The reasons in a `blocked` record. Only behind a disk does the event wait; else its client is turned away.
+constexpr const char* kBlockedByDisk = "disk";
+constexpr const char* kBlockedByCrash = "down";
+constexpr const char* kBlockedByPause = "paused";
+constexpr const char* kBlockedWithoutNode = "no node";
 
 // recovering: it has lost its memory and asks the others; learner: it follows and has no vote.
 enum class Role : std::uint8_t { follower, electing, claiming, leader, recovering, learner };
@@ -88,8 +97,8 @@ struct Link {
 
 // What only rare kinds carry.
 struct Details {
-  std::string text{};    // drop, reject, refused, lie: the reason; fault, heal: its name; violation: the invariant;
-                         // application: the operation; log: the line
+  std::string text{};    // drop, reject, refused, lie, blocked: the reason; fault, heal: its name; violation: the
+                         // invariant; application: the operation; log: the line
   std::string detail{};  // violation: what happened, in words; application: the result; send, recv, drop,
                          // request, answer: the type of a program's message
   std::vector<Member> nodes{};  // fault, heal: whom it strikes
@@ -127,16 +136,16 @@ struct Record {
   bool left = false;              // crash: it has left the group, as it was asked to by `leave`
   Reason reason{};                // role: for display, not in the digest
   std::uint16_t lag_ms = 0;       // role, if the reason is a slow leader: its lag; likewise
-  Epoch epoch = 0;                // role, leader, order, commit, deliver, snapshot (the entry's); send: the sender's
-  Seq seq = 0;                    // order, commit, deliver, ack, snapshot; start, restart: what its state covers;
+  Epoch epoch = 0;                // role, leader, commit; order, store, deliver, snapshot: the entry's; send: own
+  Seq seq = 0;                    // order, store, commit, deliver, ack, snapshot; start, restart: its state's;
                                   // send: its bytes, not in the digest (0: unknown)
   std::uint64_t number = 0;       // send, recv, drop: the message's; start, restart: incarnation; fault, heal, fate:
                                   // place in the file, from 0; release: nanoseconds that the event has waited
-  EventId id{};                   // submit, order, deliver, ack, reject (null event: number 0), hold, release; request,
-                                  // answer: the request's
+  EventId id{};                   // submit, order, store, deliver, ack, reject (null event: number 0), hold, release;
+                                  // request, answer: the request's
   const Event* event = nullptr;   // submit, deliver; order, if it changes the voters
   const Details* more = nullptr;  // send, recv (of a program's message), drop, reject, refused, lie, fault, heal,
-                                  // violation, dispatch, light, application, request, answer, log, hold
+                                  // violation, dispatch, light, application, request, answer, log, hold, blocked
   const EventNames* names = nullptr;  // null: no event has a name so far
 };
 
@@ -165,7 +174,7 @@ inline Instant happened_at(const Record& record) {
 struct RecordSink {
   virtual ~RecordSink() = default;
   virtual void on(const Record& record) = 0;
-  // False: `send`, `recv` and `drop` may be left out, which are most of all records. Asked once.
+  // False: `send`, `recv`, `drop` and `store` may be left out, which are most of all records. Asked once.
   [[nodiscard]] virtual bool needs_messages() const { return true; }
   // In place of some of the records that are left out, about one in 1,000; and before a failed check ends the run.
   virtual void on_time(Instant /*now*/) {}

@@ -5,6 +5,8 @@
 #include <span>
 #include <utility>
 
+#include "core/trace/stored_entries.hpp"
+
 namespace net {
 
 using boost::system::error_code;
@@ -142,7 +144,13 @@ void Engine::hand_over_until(std::size_t end) {
     if (effect.kind == core::Effect::Kind::send) send(effect);
     if (effect.kind == core::Effect::Kind::fact) hand_over(effect);
     if (effect.kind == core::Effect::Kind::command) ++commands_;
+    if (effect.kind == core::Effect::Kind::persist && dependencies_.notes != nullptr) note_stored(effect);
   }
+}
+
+void Engine::note_stored(const core::Effect& write) {
+  if (const auto* log = std::get_if<core::LogWritten>(&executing_.effects.persists()[write.index]))
+    core::tell_stored(self_, log->entries, *dependencies_.notes);
 }
 
 void Engine::hand_over(const core::Effect& fact) {

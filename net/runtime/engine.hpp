@@ -99,6 +99,7 @@ class Engine final : public MessageHandler {
   void finish_part(std::size_t end);
   void show_outputs(EngineObserver& observer);
   void hand_over_until(std::size_t end);
+  void note_stored(const core::Effect& write);
   void hand_over(const core::Effect& fact);
   void send_commands();
   void send(const core::Effect& effect);

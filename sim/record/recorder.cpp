@@ -170,7 +170,7 @@ Outcome Recorder::end(std::uint64_t events, const std::vector<std::string>& faul
                       const std::vector<core::EventId>& planned) {
   const std::optional<core::Details> complaint = command_ ? command_->judge() : std::nullopt;
   if (complaint) on({.kind = core::Kind::violation, .node = 0, .more = &*complaint});
-  for (const core::Kind kind : {core::Kind::send, core::Kind::recv})
+  for (const core::Kind kind : {core::Kind::send, core::Kind::recv, core::Kind::store})
     judge_.add_count(kind, unread_[static_cast<std::size_t>(kind)]);
   judge_.end(timeline_.now(), violations_);
   write_violations();

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/digest.hpp"
+#include "core/trace/stored_entries.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/record/outcome.hpp"
 #include "sim/record/record_digest.hpp"
@@ -78,6 +79,13 @@ class Recorder final : public core::RecordSink {
     ++counts_[kind];
     if (counts_[kind] % kTellTimeEvery == 0) tell_time();
     return true;
+  }
+  // These entries are safe on the node's disk. If nobody reads their records, they are only counted.
+  void on_stored(Member node, std::span<const core::Entry> entries) {
+    constexpr auto kStore = static_cast<std::size_t>(core::Kind::store);
+    if (!message_sinks_.empty() || watched_[kStore]) return core::tell_stored(node, entries, *this);
+    unread_[kStore] += entries.size();
+    counts_[kStore] += entries.size();
   }
   void tell_time();  // see RecordSink::on_time
 

@@ -45,17 +45,22 @@ EffectExecutor::Next EffectExecutor::persist(EffectBatch& batch, Disk& disk) {
   if (batch.write_through || batch.next >= batch.written) {
     if (disk.full()) return Next::stop;
     if (batch.write_through) {
-      disk.write_through(batch.effects.persists()[batch.effects.list()[batch.next++].index]);
-      return Next::effect;
+      disk.write_through(batch.effects.persists()[batch.effects.list()[batch.next].index]);
+      return on_safe(batch);
     }
     write_ahead(batch, disk);
   }
-  if (batch.last_write > disk.safe()) {
-    batch.waits = true;
-    batch.needs = batch.last_write;
-  } else {
-    ++batch.next;
-  }
+  if (batch.last_write <= disk.safe()) return on_safe(batch);
+  batch.waits = true;
+  batch.needs = batch.last_write;
+  return Next::effect;
+}
+
+// The write whose turn it is has reached the disk.
+EffectExecutor::Next EffectExecutor::on_safe(EffectBatch& batch) {
+  const core::WriteAheadRecord& write = batch.effects.persists()[batch.effects.list()[batch.next].index];
+  ++batch.next;
+  if (const auto* log = std::get_if<core::LogWritten>(&write)) recorder_.on_stored(batch.node, log->entries);
   return Next::effect;
 }
 

@@ -34,7 +34,8 @@ class EffectExecutor {
  private:
   Next execute_early(EffectBatch& batch, SimulatedHost& host);
   Next execute(EffectBatch& batch, const core::Effect& effect, SimulatedHost& host);
-  static Next persist(EffectBatch& batch, Disk& disk);
+  Next persist(EffectBatch& batch, Disk& disk);
+  Next on_safe(EffectBatch& batch);
   Next on_fact(SimulatedHost& host, core::Record fact);
   void send(EffectBatch& batch, const core::Effect& effect, SimulatedHost& host);
 

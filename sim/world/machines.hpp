@@ -51,6 +51,8 @@ class Machines {
   // Submits an event, which may take time. `load`: index in the workload; after the loads come the planned events, each
   // with an index of its own (see dispatch_load() and traffic_load()). REQUIRES: the member is up.
   virtual void submit(Member member, std::uint32_t load, const core::Submission& submission) = 0;
+  // Writes a `blocked` record. The member may be kNobody.
+  virtual void block(Member member, const char* reason) = 0;
   // Id of the load's newest submission. Null while that takes time, or if the node has refused it.
   [[nodiscard]] virtual core::EventId newest_submission(std::uint32_t load) const = 0;
   // The event's `submit` record was written, by the present process of its node or by one that this one remembers.

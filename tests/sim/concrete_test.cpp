@@ -34,13 +34,14 @@ std::string line_of(const Note& note) {
 }
 
 // All records in order, but for those of faults and fates, what a judge who knows of faults makes of them, and drops:
-// what would arrive after the end is dropped instead. What arrives, `recv` tells.
+// what would arrive after the end is dropped instead. What arrives, `recv` tells. Nor does a file list the events
+// that were turned away.
 std::vector<std::string> story_of(const Scenario& scenario) {
   std::vector<std::string> lines;
   for (const Note& note : run(scenario, scenario.seed).log.notes) {
     const Kind kind = note.record.kind;
     if (kind != Kind::fault && kind != Kind::heal && kind != Kind::violation && kind != Kind::drop &&
-        kind != Kind::fate)
+        kind != Kind::fate && kind != Kind::blocked)
       lines.push_back(line_of(note));
   }
   return lines;

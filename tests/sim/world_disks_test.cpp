@@ -210,7 +210,8 @@ TEST_CASE("nothing leaves a node whose disk hangs until the fault ends, with syn
     CHECK(broken(run) == "");
     CHECK(run.outcome.judgement.passed);
     const std::vector<Note> during = run.log.those([](const Note& n) {
-      const bool own = n.record.node == 0 && n.record.kind != Kind::fault && n.record.kind != Kind::recv;
+      const bool arrives = n.record.kind == Kind::recv || n.record.kind == Kind::blocked;
+      const bool own = n.record.node == 0 && n.record.kind != Kind::fault && !arrives;
       return own && ms(n.record.at) > 8'200 && ms(n.record.at) < 10'000;
     });
     CHECK(during.empty());

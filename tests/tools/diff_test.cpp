@@ -235,3 +235,14 @@ TEST_CASE("the command ends with 0, 1 or 2, and --json says the same") {
   CHECK(equal["digest"] == "00ff");
   CHECK(equal["line"].is_null());
 }
+
+TEST_CASE("a trace from before the records `store` and `blocked` equals one with them") {
+  Lines later = kTrace;
+  later.back() = R"({"kind":"end","at":2000000000,"verdict":"pass","digest":"00ff","counts":{"start":1,"store":1}})";
+  later.insert(later.begin() + 3, R"({"kind":"store","at":5,"node":"n1","seq":1,"epoch":1,"event":"@1:1"})");
+  CHECK(diff_of(joined(kTrace), joined(later)).equal());
+  CHECK(diff_of(joined(later), joined(kTrace)).equal());
+  Lines other = later;
+  other[3] = R"({"kind":"store","at":5,"node":"n1","seq":2,"epoch":1,"event":"@1:1"})";
+  CHECK(diff_of(joined(later), joined(other)).line == 4);
+}

@@ -12,7 +12,8 @@ using core::Record;
 
 bool belongs_to_a_node(const Record& record) {
   return record.node != core::kNobody && record.kind != Kind::drop && record.kind != Kind::fault &&
-         record.kind != Kind::heal && record.kind != Kind::violation;
+         record.kind != Kind::heal && record.kind != Kind::violation && record.kind != Kind::store &&
+         record.kind != Kind::blocked;
 }
 
 // The costs of edges in a path. A message costs more than any number of records; one without events costs more than one

@@ -56,6 +56,7 @@ void PerfettoExport::on(const Record& record) {
       return events_.everywhere(record.at, record_text_.predicate(record));
     case Kind::light:
       return on_light(record);
+    case Kind::blocked:
     case Kind::drop:
       return events_.instant(kLost, record.at, record_text_.sentence(record));
     default:

@@ -27,13 +27,15 @@ bool is_message(Kind kind) {
 }
 
 bool belongs_to_no_node(const Record& record) {
-  return record.kind == Kind::fault || record.kind == Kind::heal || record.kind == Kind::violation;
+  return record.kind == Kind::fault || record.kind == Kind::heal || record.kind == Kind::violation ||
+         record.node == core::kNobody;
 }
 
 Ink ink_of(Kind kind) {
   switch (kind) {
     case Kind::send:
     case Kind::recv:
+    case Kind::store:
     case Kind::commit:
       return Ink::faint;
     case Kind::drop:
@@ -42,6 +44,7 @@ Ink ink_of(Kind kind) {
     case Kind::lie:
     case Kind::refused:
     case Kind::reject:
+    case Kind::blocked:
     case Kind::fault:
     case Kind::heal:
     case Kind::fate:

@@ -228,8 +228,15 @@ void LiveCluster::damage_disk(Member member, sim::DiskFault::What) {
 }
 
 void LiveCluster::submit(Member member, std::uint32_t load, const core::Submission& submission) {
+  const sim::Disk::Condition& disk = nodes_[member].condition.disk;
+  if (disk.hangs || disk.slow != nullptr) block(member, core::kBlockedByDisk);
   newest_[load] = {++ticket_, {}};
   send(member, SubmitEvent{submission, ticket_});
+}
+
+void LiveCluster::block(Member member, const char* reason) {
+  const core::Details details{.text = reason};
+  records_.on({.kind = Kind::blocked, .node = member, .more = &details});
 }
 
 bool LiveCluster::submitted(core::EventId id) const {

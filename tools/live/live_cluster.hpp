@@ -42,6 +42,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void set_condition(core::Member member, const sim::MachineCondition& condition) override;
   void damage_disk(core::Member member, sim::DiskFault::What how) override;
   void submit(core::Member member, std::uint32_t load, const core::Submission& submission) override;
+  void block(core::Member member, const char* reason) override;
   [[nodiscard]] core::EventId newest_submission(std::uint32_t load) const override { return newest_[load].id; }
   [[nodiscard]] bool submitted(core::EventId id) const override;
   [[nodiscard]] core::Seq delivered() const override { return delivered_; }

@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "core/base/check.hpp"
+#include "core/trace/stored_entries.hpp"
 #include "net/member/live_node.hpp"
 #include "net/store/recover_store.hpp"
 #include "net/store/sqlite.hpp"
@@ -164,6 +165,8 @@ class NodeProcess {
     record.seq = stored_.durable.applied();
     record.number = stored_.incarnation;
     trace_.on(record);
+    const core::Log& log = stored_.durable.log;
+    core::tell_stored(setting_.self, log.up_to(log.size()), trace_);
     for (const core::EventRef& event : stored_.durable.accepted_after(setting_.self, setting_.submitted))
       trace_.accepted_before(*event);
     stored_.durable = {};  // the engine has its own copy

@@ -20,7 +20,7 @@ bool is_about_nodes_or_faults(core::Kind kind) {
 // Each event or request has only one of each.
 bool is_about_waits(core::Kind kind) {
   using enum core::Kind;
-  constexpr std::array kKinds{submit, ack, reject, request, answer, hold, release, suspect, trust};
+  constexpr std::array kKinds{blocked, submit, ack, reject, request, answer, hold, release, suspect, trust};
   return std::ranges::count(kKinds, kind) > 0;
 }
 

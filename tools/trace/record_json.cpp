@@ -85,6 +85,7 @@ void RecordJson::fields(JsonLine& line, const Record& record) const {
       return;
     case Kind::submit:
     case Kind::order:
+    case Kind::store:
     case Kind::deliver:
     case Kind::ack:
     case Kind::reject:
@@ -95,6 +96,9 @@ void RecordJson::fields(JsonLine& line, const Record& record) const {
     case Kind::hold:
     case Kind::release:
       return note_fields(line, record);
+    case Kind::blocked:
+      line.text("reason", record.more->text);
+      return;
     case Kind::fate:
       return fate_fields(line, record);
     case Kind::dispatch:
@@ -144,7 +148,7 @@ void RecordJson::message_fields(JsonLine& line, const Record& record) const {
 }
 
 void RecordJson::event_fields(JsonLine& line, const Record& record) const {
-  if (record.kind == Kind::order || record.kind == Kind::deliver)
+  if (record.kind == Kind::order || record.kind == Kind::store || record.kind == Kind::deliver)
     line.number("seq", record.seq).number("epoch", record.epoch);
   id_fields(line, record);
   if (record.kind == Kind::ack) line.number("seq", record.seq);

@@ -24,6 +24,20 @@ bool is_same_record(const TraceReader& a, const TraceReader& b) {
   return one && other && differing_fields(*one, *other).empty();
 }
 
+// These follow from the other records, and traces of earlier releases lack them.
+constexpr std::array kDerivedKinds{"store", "blocked"};
+
+bool is_derived(const TraceReader& trace) {
+  const std::optional<Json> record = trace.record();
+  return record && std::ranges::any_of(kDerivedKinds, [&](const char* kind) { return (*record)["kind"] == kind; });
+}
+
+Json without_derived(Json counts) {
+  if (counts.is_object())
+    for (const char* kind : kDerivedKinds) counts.erase(kind);
+  return counts;
+}
+
 std::vector<HeaderField> compare_headers(const TraceReader& a, const TraceReader& b) {
   if (a.text() == b.text()) return {};
   const Json one = a.header().flatten(), other = b.header().flatten();
@@ -74,6 +88,9 @@ Divergence divergence(TraceReader& trace, bool has_line) {
 std::vector<std::string> differing_fields(const Json& a, const Json& b) {
   std::vector<std::string> out = names_that_differ(a, b);
   std::erase(out, "phi_milli");
+  if (a.contains("counts") && b.contains("counts") &&
+      same_json(without_derived(a["counts"]), without_derived(b["counts"])))
+    std::erase(out, "counts");
   return out;
 }
 
@@ -82,7 +99,14 @@ TraceDiff compare(TraceReader& a, TraceReader& b) {
   out.header = compare_headers(a, b);
   Recent same;
   bool in_a = a.next(), in_b = b.next();
-  for (; in_a && in_b && is_same_record(a, b); in_a = a.next(), in_b = b.next()) same.add(a.text());
+  while (in_a && in_b) {
+    const bool are_same = is_same_record(a, b);
+    const bool skips_a = are_same || is_derived(a), skips_b = are_same || is_derived(b);
+    if (!are_same && skips_a == skips_b) break;
+    if (are_same) same.add(a.text());
+    if (skips_a) in_a = a.next();
+    if (skips_b) in_b = b.next();
+  }
   out.records = same.count();
   if (in_a || in_b) {
     out.line = (in_a ? a : b).line();

@@ -19,7 +19,8 @@ using core::Kind;
 constexpr std::size_t kRoleCount = 6, kColourCount = 3;
 
 bool needs_node(Kind kind) {
-  return kind != Kind::drop && kind != Kind::fault && kind != Kind::heal && kind != Kind::violation;
+  return kind != Kind::drop && kind != Kind::fault && kind != Kind::heal && kind != Kind::violation &&
+         kind != Kind::blocked;
 }
 
 sim::Scenario scenario_in(const TraceReader& trace) {
@@ -104,6 +105,7 @@ void RecordReader::read(const Json& line) {
       return;
     case Kind::submit:
     case Kind::order:
+    case Kind::store:
     case Kind::deliver:
     case Kind::ack:
     case Kind::reject:
@@ -126,6 +128,10 @@ void RecordReader::read(const Json& line) {
       return;
     case Kind::log:
       details_ = {.text = text(line, "text")}, record_.more = &details_;
+      return;
+    case Kind::blocked:
+      details_ = {.text = text(line, "reason")};
+      record_.more = &details_;
       return;
     case Kind::call:
       details_ = {.detail = text(line, "type"), .file = text(line, "file")};
@@ -214,7 +220,7 @@ void RecordReader::read_event(const Json& line) {
     const std::string name = line.contains("name") ? text(line, "name") : planned_name(record_, scenario_, names_);
     if (!name.empty()) names_[record_.id] = name;
   }
-  const bool placed = record_.kind == Kind::order || record_.kind == Kind::deliver;
+  const bool placed = record_.kind == Kind::order || record_.kind == Kind::store || record_.kind == Kind::deliver;
   if (placed) record_.epoch = number(line, "epoch");
   if (placed || record_.kind == Kind::ack) record_.seq = number(line, "seq");
   if (record_.kind == Kind::reject) details_ = {.text = text(line, "reason")}, record_.more = &details_;
