@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 
 namespace sim {
@@ -77,6 +78,13 @@ constexpr std::string_view name_of(Exemption exemption) {
   return kExemptionRules[static_cast<std::size_t>(exemption)].name;
 }
 
+// Why `progress` lets the events of a node wait.
+struct Excuse {
+  core::Member node = core::kNobody;
+  Exemption exemption{};
+  std::string_view why{};  // where the exemption has several causes
+};
+
 // A rule that has judged less than this share of its time or its cases is "barely tested".
 constexpr int kBarelyOneIn = 10;
 
@@ -88,8 +96,9 @@ struct JudgedTime {
   std::array<core::Duration, kExemptions> exempt{};
   // Only `progress`, summed over the members: how long events waited, and how much of that was not exempt.
   core::Duration waited{}, waited_judged{};
-  core::Duration longest_allowed{};  // to an event when it was accepted
-  core::Duration overloaded{};       // the part of `no_quorum` in which only the load kept a quorum from being well
+  std::uint64_t events = 0, events_judged = 0;  // those that were decided, or overdue, without an exemption
+  core::Duration longest_allowed{};             // to an event when it was accepted
+  core::Duration overloaded{};  // the part of `no_quorum` in which only the load kept a quorum from being well
 
   void book(Exemption exemption, core::Duration time) {
     core::Duration& sum = exempt[static_cast<std::size_t>(exemption)];
@@ -101,7 +110,7 @@ struct JudgedTime {
     return left < core::Duration{} ? core::Duration{} : left;
   }
   [[nodiscard]] bool is_barely_judged() const {
-    return judged() < total / kBarelyOneIn || waited_judged < waited / kBarelyOneIn;
+    return events > 0 ? events_judged * kBarelyOneIn < events : judged() < total / kBarelyOneIn;
   }
 };
 

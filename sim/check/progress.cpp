@@ -11,6 +11,33 @@ using core::Instant;
 using core::Kind;
 using core::Record;
 
+namespace {
+
+std::string_view cause_of(Exemption exemption) {
+  switch (exemption) {
+    case Exemption::bad_link:
+      return "delayed messages are still in transit";
+    case Exemption::election:
+      return "a leader is being elected";
+    case Exemption::slow_node:
+      return "the leader is slow";
+    case Exemption::catching_up:
+      return "a node catches up";
+    case Exemption::lost_message:
+      return "the scenario loses or delays messages that they need";
+    case Exemption::lost_cause:
+      return "their causes are not decided";
+    case Exemption::transfer:
+      return "links or disks are busy with earlier events";
+    case Exemption::no_quorum:
+    case Exemption::settling:
+      break;
+  }
+  return "no quorum of healthy nodes is connected";
+}
+
+}  // namespace
+
 ProgressChecker::ProgressChecker(const QuorumWatch::Sources& sources, Findings& findings)
     : findings_{&findings},
       on_{(findings.judges(Invariant::progress) || findings.judges(Invariant::stability) ||
@@ -26,6 +53,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
   if (!on_) return;
   judge(record.node, record.at);
   if (quorum_.exists() && elections_.on_submit(record.at)) on_leader(record);
+  ++times_.events;
   WaitingEvent added;
   added.event = event;
   added.volume = Volume::of(record);
@@ -49,8 +77,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
 void ProgressChecker::on_decided(const Record& record, EventIndex event) {
   if (!on_) return;
   judge(record.node, record.at);
-  if (nodes_[record.node].events.remove(event) && quorum_.has(record.node) && !exempt_.of(record.node))
-    findings_->exercised(Invariant::progress);
+  if (nodes_[record.node].events.remove(event) && quorum_.has(record.node) && !exempt_.of(record.node)) on_judged();
   update_outsider(record.node, record.at);
 }
 
@@ -129,6 +156,38 @@ void ProgressChecker::end(Instant at) {
   times_.total = at - Instant{};
 }
 
+std::vector<Excuse> ProgressChecker::excuses() const {
+  std::vector<Excuse> all;
+  for (Member member = 0; member < nodes_.size(); ++member) {
+    if (nodes_[member].events.empty()) continue;
+    if (!quorum_.has(member)) {
+      all.push_back({member, Exemption::no_quorum, why_outside(member)});
+    } else if (const auto exemption = exempt_.of(member) ? exempt_.of(member) : nodes_[member].events.exemption()) {
+      all.push_back({member, *exemption, cause_of(*exemption)});
+    }
+  }
+  return all;
+}
+
+std::string_view ProgressChecker::why_outside(Member member) const {
+  const QuorumWatch::Sources& sources = quorum_.sources();
+  if (!quorum_.exists() && quorum_.members_under_any_load().count() > 0)
+    return "the load takes over a quarter of the bandwidth";
+  if (!quorum_.exists()) return cause_of(Exemption::no_quorum);
+  if (!sources.connectivity.live(member)) return "the node is paused, or its disk hangs";
+  if (!quorum_.reaches(member)) return "the node is cut off from the quorum";
+  const auto is_troubled = [&](std::size_t other) {
+    return sources.conditions.is_troubled(member, static_cast<Member>(other));
+  };
+  if (quorum_.members().any(is_troubled)) return "an item of `messages` troubles a link of the node";
+  return "the node's links, disk, clock or state keep it out of the well quorum";
+}
+
+void ProgressChecker::on_judged() {
+  findings_->exercised(Invariant::progress);
+  ++times_.events_judged;
+}
+
 void ProgressChecker::end_exemptions(Instant at) {
   for (Instant end = exempt_.valid_until(); end <= at; end = exempt_.valid_until()) {
     judge_all(end);
@@ -157,7 +216,7 @@ void ProgressChecker::judge(Member member, Instant until) {
 }
 
 void ProgressChecker::report(Member member, const WaitingEvent& overdue, Instant at) {
-  findings_->exercised(Invariant::progress);
+  on_judged();
   findings_->violated(Invariant::progress, at, [&] {
     const Names names{quorum_.sources().scenario.group};
     const EventFacts& event = quorum_.sources().history.facts(overdue.event);

@@ -40,6 +40,7 @@ class ProgressChecker {
   [[nodiscard]] const QuorumWatch& quorum() const { return quorum_; }
   // REQUIRES: end() was called.
   [[nodiscard]] const JudgedTime& times() const { return times_; }
+  [[nodiscard]] std::vector<Excuse> excuses() const;  // REQUIRES: likewise
 
  private:
   struct Node {
@@ -48,6 +49,8 @@ class ProgressChecker {
     bool waits_outside = false;  // it has events, but there is a well quorum without it
   };
 
+  [[nodiscard]] std::string_view why_outside(Member member) const;
+  void on_judged();
   void end_exemptions(core::Instant at);
   void judge_all(core::Instant until);
   void judge(Member member, core::Instant until);

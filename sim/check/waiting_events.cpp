@@ -105,6 +105,16 @@ void WaitingEvents::run(Duration time, JudgedTime& times, std::int64_t members) 
   times.waited_judged = times.waited_judged + time - held - transfer - repeats;
 }
 
+std::optional<Exemption> WaitingEvents::exemption() const {
+  if (events_.empty() || events_.front().reported) return std::nullopt;
+  if (lacks_cause()) return Exemption::lost_cause;
+  const WaitingEvent& oldest = events_.front();
+  if (waited(oldest) <= TimeLimits::kBound) return std::nullopt;
+  const bool is_repeated =
+      oldest.allowed.repeats > Duration{} && waited(oldest) > oldest.allowed.bound + oldest.allowed.transfer;
+  return is_repeated ? Exemption::lost_message : Exemption::transfer;
+}
+
 const WaitingEvent* WaitingEvents::take_overdue() {
   if (events_.empty() || events_.front().reported || clock_ <= due()) return nullptr;
   for (WaitingEvent& event : events_) event.reported = true;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <optional>
 #include <vector>
 
 #include "sim/check/exemptions.hpp"
@@ -72,6 +73,8 @@ class WaitingEvents {
   // The oldest event if it is overdue, once for each time without progress; else null.
   const WaitingEvent* take_overdue();
 
+  // Under which the oldest event waits now; none if it needs none, or is overdue.
+  [[nodiscard]] std::optional<Exemption> exemption() const;
   [[nodiscard]] core::Duration waited(const WaitingEvent& event) const { return clock_ - event.began; }
   [[nodiscard]] bool empty() const { return events_.empty(); }
   [[nodiscard]] bool lacks_cause() const { return lacking_ > 0; }

@@ -6,6 +6,7 @@ usage: tests/tools/studies.py BELLWETHER
 
 import collections
 import csv
+import itertools
 import json
 import math
 import pathlib
@@ -86,6 +87,29 @@ def count_waits(records):
     return percentiles("ack", acks) | percentiles("delivery", by_all) | counts
 
 
+def count_clients(records):
+    """REQUIRES: the load begins after the first election; no node restarts, gets a snapshot or rejects an event."""
+    end = records[-1]["at"]
+    crashes = {record["node"]: record["at"] for record in of_kind(records, "crash")}
+    acks = {record["event"]: record["at"] for record in of_kind(records, "ack")}
+    submits = of_kind(records, "submit")
+    waits = [(one["at"], acks.get(one["event"], crashes.get(one["node"], end))) for one in submits]
+    refusals = [(one["at"], one["at"]) for one in of_kind(records, "blocked")]
+    stalls = []
+    for before, after in itertools.pairwise([0, *acks.values(), end]):
+        asked = [(begin, until) for begin, until in waits + refusals if until > before and begin <= after]
+        if asked:
+            last = after if after < end else max(until for _, until in asked)
+            stalls.append(last - max(before, min(asked)[0]))
+    return {
+        "stall_max_ms": max(stalls) / 1e6,
+        "wait_max_ms": max(until - begin for begin, until in waits) / 1e6,
+        "first_leader_wait_ms": 0,
+        "unanswered": len(submits) - len(acks),
+        "turned_away": len(refusals),
+    }
+
+
 def count_holds(records):
     since, waits = {}, []
     for record in of_kind(records, "hold", "release"):
@@ -153,7 +177,7 @@ class Figures(WithFolder):
                 figures = json.loads(output[output.index('{"results"') :])["results"][0]["figures"]
                 records = self.records()
                 counted = count_messages(records) | count_waits(records) | count_holds(records)
-                counted |= count_failover(records, "n5")
+                counted |= count_failover(records, "n5") | count_clients(records)
                 self.assertEqual(set(figures) - set(counted), {"submitted", "acknowledged"})
                 self.assert_figures(figures, counted)
 
@@ -166,7 +190,8 @@ class Figures(WithFolder):
 
     def test_a_leader_whose_disk_hangs_is_named_as_the_cause_and_its_missing_events_are_counted(self):
         text = answer(LOAD + "faults: [{at: 10s, disk: {node: leader, fault: hang}}]", "--details")
-        self.assertRegex(text, r"(?s)n2 leads epoch 2: the old leader stalls.*not at all nodes by the end [1-9]\d")
+        self.assertRegex(text, r"n2 leads epoch 2, \S+ s after the disk of n3 began to hang")
+        self.assertRegex(text, r"not at all nodes by the end [1-9]\d")
 
     def test_a_link_that_loses_all_is_a_silence(self):
         text = answer("faults: [{at: 10s, link: {from: n1, to: n2, loss: 100%}}]", "--details")
@@ -174,7 +199,8 @@ class Figures(WithFolder):
 
     def test_a_matrix_has_the_same_means_everywhere(self):
         study = "matrix: {nodes: [3, 8]}\nfaults: [{at: 10s, crash: leader}]"
-        text = answer(study, "--seeds", "1..4", "--csv", self.csv, duration="15s")
+        self.assertIn("these vary most; --details has", answer(study, "--seeds", "1..4", duration="15s"))
+        text = answer(study, "--seeds", "1..4", "--csv", self.csv, "--details", duration="15s")
         self.assertTrue(self.csv.read_text().startswith(RELEASED_COLUMNS))
         self.assertRegex(text, r"failover at most 0\.\d+ s")
         compared = json.loads(bellwether("compare", self.csv, "--json").stdout)["comparisons"][0]["metrics"]
@@ -245,7 +271,7 @@ class Stories(WithFolder):
         story = answer(HELD, "--trace", self.trace)
         self.assertRegex(story, r"n3 holds reply back: it waits for question\n.*6.000 s  n3 releases reply after 0\.79")
         named = {record["kind"] for record in self.records() if record.get("name") == "reply"}
-        self.assertEqual(named, {"submit", "hold", "release", "order", "deliver", "ack"})
+        self.assertEqual(named, {"submit", "hold", "release", "order", "store", "deliver", "ack"})
         self.assertIn("delivers reply as #", bellwether("logs", self.trace).stdout)
         diagram = bellwether("export", self.trace, "--to", "mermaid", "--around", "reply").stdout
         self.assertIn("holds reply back: it waits for question", diagram)

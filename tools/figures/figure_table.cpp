@@ -9,6 +9,7 @@
 
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
+#include "tools/figures/client_waits.hpp"
 #include "tools/figures/run_times.hpp"
 
 namespace tools {
@@ -52,8 +53,36 @@ Value wait(const Result& result) {
 }
 
 Value longest_failover(const Result& result) {
-  const std::vector<core::Duration>& all = judged(result).failovers;
-  return all.empty() ? std::nullopt : in_ms(std::ranges::max(all));
+  return judged(result).failovers.empty() ? std::nullopt : in_ms(judged(result).longest_failover);
+}
+
+template <std::uint64_t PerMille>
+Value wait_for_answer(const Result& result) {
+  return result.waits ? quantile_of(result.waits->answered, PerMille) : std::nullopt;
+}
+
+bool has_clients(const Result& result) {
+  return result.waits && (result.waits->longest || result.waits->turned_away > 0);
+}
+
+template <core::Duration ClientWaits::*Time>
+Value of_clients(const Result& result) {
+  return has_clients(result) ? in_ms(*result.waits.*Time) : std::nullopt;
+}
+
+Value longest_wait(const Result& result) {
+  return result.waits && result.waits->longest ? in_ms(result.waits->longest->length) : std::nullopt;
+}
+
+Value unanswered(const Result& result) {
+  if (!has_clients(result)) return std::nullopt;
+  std::uint64_t count = 0;
+  for (const ClientWaits::Unanswered& at_node : result.waits->unanswered) count += at_node.count;
+  return static_cast<double>(count);
+}
+
+Value turned_away(const Result& result) {
+  return has_clients(result) ? count_if(is_built_in(result), result.waits->turned_away) : std::nullopt;
 }
 
 template <core::Duration sim::Judgement::*Time>
@@ -104,8 +133,9 @@ Value undelivered(const Result& result) {
 
 Value throughput(const Result& result) {
   const core::Kind request = node_traits(*result.job.scenario).request;
-  if (result.times && result.times->ack.count() == 0) return count_if(result.outcome.count(request) > 0, 0);
-  return result.times ? per_second(result.times->ack.count(), result.times->answering) : std::nullopt;
+  if (!result.waits) return std::nullopt;
+  if (result.waits->answered.count() == 0) return count_if(result.outcome.count(request) > 0, 0);
+  return per_second(result.waits->answered.count(), result.waits->answering);
 }
 
 std::uint64_t all_bytes(const Result& result) {
@@ -140,10 +170,11 @@ Value records(const Result& result) {
 constexpr std::string_view kDetection =
     "From the moment when a node stops, or a fault cuts it off from another, until that one suspects it.";
 constexpr std::string_view kAcknowledgement =
-    "From the submission of an event, or the request to a program, to its answer. Events without one are left out.";
+    "From the submission of an event, or the request to a program, to its answer. Events without one are left out, "
+    "and so is the wait for the first leader.";
 constexpr std::string_view kDelivery =
     "From the submission of an event until all nodes have it that ran then and have not crashed since. Events that "
-    "one of them still lacks at the end are left out.";
+    "one of them still lacks at the end are left out, and so is the wait for the first leader.";
 constexpr std::string_view kBytes = "The sizes of the messages that a node has sent in the whole run.";
 
 constexpr std::array kFigureKinds{
@@ -157,7 +188,8 @@ constexpr std::array kFigureKinds{
                taken_back},
     FigureKind{"failover_max_ms", "failover", "longest", "ms",
                "From a fault that leaves a connected majority without a leader until it has one again, or falls apart, "
-               "or the run ends. Not if the old leader just comes back.",
+               "or the run ends; from when the disk of a leader hangs until another node leads. Not if the old leader "
+               "just comes back.",
                longest_failover},
     FigureKind{"election_messages", "election messages", "from the first fault on", "",
                "ELECTION, ANSWER, CLAIM, PROMISE, REFUSE and COORDINATOR, without those before the first fault.",
@@ -171,11 +203,9 @@ constexpr std::array kFigureKinds{
     FigureKind{"acknowledged_per_s", "throughput", "", "1/s",
                "Events or requests that were answered, over the time from the first submission to the last answer.",
                throughput},
-    FigureKind{"ack_p50_ms", "wait for acknowledgement", "median", "ms", kAcknowledgement,
-               wait<&RunTimes::ack, kMedian>},
-    FigureKind{"ack_p99_ms", "wait for acknowledgement", "p99", "ms", kAcknowledgement, wait<&RunTimes::ack, kP99>},
-    FigureKind{"ack_max_ms", "wait for acknowledgement", "longest", "ms", kAcknowledgement,
-               wait<&RunTimes::ack, kLongest>},
+    FigureKind{"ack_p50_ms", "wait for acknowledgement", "median", "ms", kAcknowledgement, wait_for_answer<kMedian>},
+    FigureKind{"ack_p99_ms", "wait for acknowledgement", "p99", "ms", kAcknowledgement, wait_for_answer<kP99>},
+    FigureKind{"ack_max_ms", "wait for acknowledgement", "longest", "ms", kAcknowledgement, wait_for_answer<kLongest>},
     FigureKind{"delivery_p50_ms", "wait until all deliver", "median", "ms", kDelivery,
                wait<&RunTimes::delivery, kMedian>},
     FigureKind{"delivery_p99_ms", "wait until all deliver", "p99", "ms", kDelivery, wait<&RunTimes::delivery, kP99>},
@@ -199,7 +229,8 @@ constexpr std::array kFigureKinds{
     FigureKind{"leaderless_total_ms", "later without a leader", "in all", "ms",
                "All time after the first election in which no connected majority has a leader, or there is none.",
                after_first_election<&sim::Judgement::later_in_all>},
-    FigureKind{"failovers", "failovers", "", "", "How often a fault has left a connected majority without a leader.",
+    FigureKind{"failovers", "failovers", "", "",
+               "How often a fault has left a connected majority without a leader, or made it replace one that hangs.",
                [](const Result& result) { return count_if(has_leaders(result), judged(result).failovers.size()); }},
     FigureKind{"leader_changes", "changes of leader", "", "", "How often a node has begun to lead, after the first.",
                [](const Result& result) { return count_if(has_leaders(result), judged(result).leader_changes); }},
@@ -215,7 +246,19 @@ constexpr std::array kFigureKinds{
     FigureKind{"bytes_per_node", "bytes sent", "per node", "bytes", kBytes, mean_bytes},
     FigureKind{"bytes_max_node", "bytes sent", "busiest node", "bytes", kBytes, most_bytes},
     FigureKind{"messages", "messages", "", "", "All that nodes have sent to each other, with those that were lost.",
-               [](const Result& result) { return count_if(true, result.outcome.count(core::Kind::send)); }}};
+               [](const Result& result) { return count_if(true, result.outcome.count(core::Kind::send)); }},
+    FigureKind{"stall_max_ms", "nobody served", "longest", "ms",
+               "A time in which clients wait or are turned away, and none is served at any node.",
+               of_clients<&ClientWaits::longest_stall>},
+    FigureKind{"wait_max_ms", "wait of a client", "longest", "ms",
+               "Of all events or requests, also those that are rejected or still wait at the end.", longest_wait},
+    FigureKind{"first_leader_wait_ms", "wait for the first leader", "longest", "ms",
+               "From the first event or request until some node leads. The other waits leave this time out.",
+               of_clients<&ClientWaits::for_first_leader>},
+    FigureKind{"unanswered", "unanswered at the end", "", "",
+               "Events or requests that have no answer when the run ends.", unanswered},
+    FigureKind{"turned_away", "turned away", "", "",
+               "Events that no node has accepted, since theirs was down, paused or full.", turned_away}};
 
 std::size_t place_of(std::string_view name) {
   const auto row = std::ranges::find(kFigureKinds, name, &FigureKind::name);

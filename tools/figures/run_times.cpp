@@ -2,9 +2,9 @@
 
 #include <map>
 #include <set>
+#include <utility>
 
 #include "sim/check/bit_set.hpp"
-#include "sim/scenario/node_traits.hpp"
 
 namespace tools {
 namespace {
@@ -34,6 +34,10 @@ class DeliveryTimes {
         return;
       case Kind::snapshot:
         return on_snapshot(record);
+      case Kind::role:
+        if (record.role != core::Role::leader || std::exchange(had_leader_, true)) return;
+        for (auto& [id, event] : open_) event.submitted = record.at;
+        return;
       default:
         return;
     }
@@ -85,6 +89,7 @@ class DeliveryTimes {
   Distribution& times_;
   sim::BitSet running_;
   Events open_;
+  bool had_leader_ = false;
 };
 
 // Sums up the uptime of the nodes, and counts the suspicions that are taken back.
@@ -117,19 +122,12 @@ class NodeWatch {
 
 class TimesSink : public core::RecordSink {
  public:
-  explicit TimesSink(const sim::NodeTraits& traits) : begins_{traits.request}, ends_{traits.answer} {}
-
   [[nodiscard]] bool needs_messages() const override { return false; }
 
   void on(const Record& record) override {
     deliveries_.on(record);
     nodes_.on(record);
     if (record.kind == Kind::release) times_.held.add(core::Duration{static_cast<std::int64_t>(record.number)});
-    if (record.kind == begins_) open_.try_emplace(record.id, record.at);
-    if (record.kind == begins_) first_ = std::min(first_, record.at);
-    if (record.kind != ends_) return;
-    times_.answering = record.at - std::min(first_, record.at);
-    if (const auto begun = open_.extract(record.id)) times_.ack.add(record.at - begun.mapped());
   }
 
   RunTimes end(core::Instant at) {
@@ -139,9 +137,6 @@ class TimesSink : public core::RecordSink {
   }
 
  private:
-  Kind begins_, ends_;
-  std::map<core::EventId, core::Instant> open_;
-  core::Instant first_ = core::Instant::never();
   RunTimes times_;
   NodeWatch nodes_{times_};
   DeliveryTimes deliveries_{times_.delivery};
@@ -151,7 +146,7 @@ class TimesSink : public core::RecordSink {
 
 Runner with_times(Runner runner) {
   return [runner = std::move(runner)](const Job& job, std::span<core::RecordSink* const> sinks) {
-    TimesSink times{node_traits(*job.scenario)};
+    TimesSink times;
     std::vector<core::RecordSink*> all(sinks.begin(), sinks.end());
     all.push_back(&times);
     std::optional<Result> result = runner(job, all);

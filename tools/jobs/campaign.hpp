@@ -20,6 +20,7 @@ struct Job {
   std::string tested{}, front{};  // see RunOptions
 };
 
+struct ClientWaits;
 struct RunTimes;
 
 struct Result {
@@ -28,6 +29,7 @@ struct Result {
   double wall_s = 0;
   std::shared_ptr<const RunTimes> times{};  // null: not measured (tools/figures/run_times.hpp)
   std::optional<bool> repeatable{};         // no value: the job ran only once
+  std::shared_ptr<const ClientWaits> waits{};  // null: not measured (tools/figures/client_waits.hpp)
 };
 
 // The jobs of a command: each scenario with its own seed, with the given one, or with each of a range.

@@ -7,6 +7,7 @@
 #include "sim/text/excerpt.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/style.hpp"
+#include "tools/figures/leading_figures.hpp"
 
 namespace tools {
 namespace {
@@ -89,20 +90,31 @@ std::string spread_table(const FigureSamples& samples) {
   return table_text(std::move(rows));
 }
 
-std::string variants_table(std::span<const VariantFigures> variants) {
+std::string variants_table(std::span<const VariantFigures> variants, bool in_full) {
   std::vector<Cells> rows = variant_heads(variants);
   const std::size_t heads = rows.size();
   std::vector<const FigureSamples*> all;
   for (const VariantFigures& variant : variants) all.push_back(&variant.samples);
+  const std::vector<std::string> leading = leading_figures(all);
+  std::size_t folded = 0;
   for (const std::string& name : names_in(all)) {
     Cells row{name};
     for (const FigureSamples* samples : all) {
       const std::optional<Spread> spread = samples->spread(name);
       row.push_back(spread ? rounded_text(spread->mean) : "-");
     }
-    if (differs(row)) rows.push_back(std::move(row));
+    if (!differs(row)) continue;
+    if (in_full || leading.empty() || std::ranges::count(leading, name) > 0)
+      rows.push_back(std::move(row));
+    else
+      ++folded;
   }
-  return heads == 0 || rows.size() == heads ? "" : table_text(std::move(rows));
+  if (heads == 0 || rows.size() == heads) return "";
+  const std::string indent(kTableIndent, ' ');
+  std::string text = table_text(std::move(rows));
+  if (folded > 0) text += indent + "(these vary most; --details has " + std::to_string(folded) + " more)\n";
+  if (const std::string note = note_on_probes(all); !note.empty()) text += indent + note + "\n";
+  return text;
 }
 
 }  // namespace tools

@@ -20,7 +20,8 @@ struct VariantFigures {
   FigureSamples samples{};
 };
 
-// A column for each variant, with the means of the figures that differ between them; empty if none does.
-std::string variants_table(std::span<const VariantFigures> variants);
+// A column for each variant, with the means of the figures that differ between them; empty if none does. Unless it is
+// `in_full`, it has only those that vary most.
+std::string variants_table(std::span<const VariantFigures> variants, bool in_full);
 
 }  // namespace tools

@@ -37,9 +37,8 @@ std::string waited_text(const sim::JudgedTime& time) {
 }
 
 std::string barely_judged_text(const sim::JudgedTime& time) {
-  const bool of_waits = time.waited_judged < time.waited / sim::kBarelyOneIn;
-  return "judged for " + (of_waits ? waited_share_text(time) + " of the time in which events waited"
-                                   : judged_share_text(time) + " of the run");
+  if (time.events == 0) return "judged for " + judged_share_text(time) + " of the run";
+  return "judged " + std::to_string(time.events_judged) + " of " + sim::counted(time.events, "event");
 }
 
 Json judged_json(const std::vector<sim::JudgedTime>& times) {

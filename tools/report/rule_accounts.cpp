@@ -74,7 +74,8 @@ std::string what_would_test(std::string_view invariant) {
     return "needs events that depend on others: add `chain: 3` to a load, or `after` to an event";
   if (is_one_of({"fifo", "durability"})) return "needs events that are acknowledged, as of a load `submit: 10/s`";
   if (invariant == "progress") return "needs events, and a quorum whose links carry four times their load";
-  if (invariant == "stability") return "needs a longer time without faults, on links that carry four times the load";
+  if (invariant == "stability")
+    return "needs a time in which no fault and no item of `messages` acts, on links that carry four times the load";
   if (is_one_of({"bully", "liveness"})) return "needs a longer time without faults, in which a majority is connected";
   if (is_one_of({"epoch_leader", "monotone"})) return "needs a leader: let a majority run for longer";
   if (is_one_of({"prefix_agreement", "no_gap", "integrity"})) return "needs events that are delivered";

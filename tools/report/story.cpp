@@ -19,6 +19,7 @@
 #include "tools/report/program_stats.hpp"
 #include "tools/report/recurrence.hpp"
 #include "tools/report/rule_accounts.hpp"
+#include "tools/report/waits_text.hpp"
 
 namespace tools {
 namespace {
@@ -35,8 +36,7 @@ std::string leader_text(const sim::Scenario& scenario, const sim::Judgement& jud
   if (!judgement.first_election)
     return text + "; a quorum was leaderless for at most " + sim::in_seconds(judgement.longest_leaderless);
   text += "; first election " + sim::in_seconds(*judgement.first_election);
-  const core::Duration failover =
-      judgement.failovers.empty() ? core::Duration{} : std::ranges::max(judgement.failovers);
+  const core::Duration failover = judgement.longest_failover;
   if (!judgement.failovers.empty()) text += "; failover at most " + sim::in_seconds(failover);
   if (judgement.longest_later > failover)
     text += "; later a quorum was leaderless for at most " + sim::in_seconds(judgement.longest_later);
@@ -48,11 +48,20 @@ std::string leader_text(const sim::Scenario& scenario, const sim::Judgement& jud
 
 void add_counts(const sim::Outcome& outcome, std::vector<Figure>& figures) {
   const auto count = [&](Kind kind) { return std::to_string(outcome.count(kind)); };
-  const sim::DetectorReport& detector = outcome.judgement.detector;
   const std::string rejected = outcome.count(Kind::reject) == 0 ? "" : ", " + count(Kind::reject) + " rejected";
   figures.push_back({"events", outcome.count(Kind::submit) == 0 ? "none submitted" + rejected
                                                                 : count(Kind::submit) + " submitted, " +
                                                                       count(Kind::ack) + " acknowledged" + rejected});
+}
+
+void add_waits(const Result& result, std::vector<Figure>& figures) {
+  if (const std::string text = waits_text(result); !text.empty()) figures.push_back({"clients' waits", text});
+  if (const std::string text = unanswered_text(result); !text.empty()) figures.push_back({"unanswered", text});
+}
+
+void add_traffic(const sim::Outcome& outcome, std::vector<Figure>& figures) {
+  const auto count = [&](Kind kind) { return std::to_string(outcome.count(kind)); };
+  const sim::DetectorReport& detector = outcome.judgement.detector;
   figures.push_back({"failure detector", detector_text(detector), detector.false_suspicions == 0});
   figures.push_back({"messages",
                      count(Kind::send) + " sent, " + count(Kind::recv) + " received, " + count(Kind::drop) + " lost",
@@ -106,9 +115,11 @@ std::string Story::text(const Result& result, const Style& style, const std::str
   Recurrence recurrence;
   recurrence.add(result);
   hint += recurrence.text("  ");
+  if (result.waits) timeline_.show(result.waits->stalls);
   const std::string picture =
       timeline_.draw(outcome.end, outcome.judgement.leaderless, style, outcome.judgement.without_quorum);
-  return title(result, style) + "\n" + picture + (picture.empty() ? "" : "\n") + lines_text() + "\n" + figures(result) +
+  return title(result, style) + "\n" + picture + (picture.empty() ? "" : "\n") + lines_text(result) + "\n" +
+         figures(result) +
          (node_traits(scenario_).serve_requests ? program_stats_text(outcome) + program_warnings_text(outcome, style)
                                                 : "") +
          (details_ || node_traits(scenario_).serve_requests ? "\n" : "") + verdict(result, style) +
@@ -128,8 +139,8 @@ std::string Story::title(const Result& result, const Style& style) const {
   return out;
 }
 
-std::string Story::lines_text() {
-  std::vector<StoryLine> lines = lines_.end();
+std::string Story::lines_text(const Result& result) {
+  std::vector<StoryLine> lines = lines_.in_hindsight(result);
   const auto fit = [&] { return details_ || lines.size() <= kFirstLines + kLastLines + 1; };
   std::size_t minor = 0;
   if (!fit()) {
@@ -162,6 +173,8 @@ std::vector<Figure> figures_of(const Result& result) {
   std::vector<Figure> figures;
   if (sim::knows_leaders(scenario)) figures.push_back({"final leader", leader_text(scenario, outcome.judgement)});
   if (are_built_in) add_counts(outcome, figures);
+  if (result.waits) add_waits(result, figures);
+  if (are_built_in) add_traffic(outcome, figures);
   add_from_table(result, figures);
   if (are_built_in) add_judged_times(outcome, figures);
   return figures;

@@ -32,7 +32,7 @@ class Story : public core::RecordSink {
 
  private:
   [[nodiscard]] std::string title(const Result& result, const Style& style) const;
-  [[nodiscard]] std::string lines_text();
+  [[nodiscard]] std::string lines_text(const Result& result);
   [[nodiscard]] std::string figures(const Result& result) const;
   [[nodiscard]] std::string verdict(const Result& result, const Style& style) const;
   [[nodiscard]] std::vector<std::string> expected_violations() const;

@@ -8,6 +8,7 @@
 #include "sim/check/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/group_text.hpp"
+#include "tools/figures/client_waits.hpp"
 
 namespace tools {
 namespace {
@@ -26,6 +27,8 @@ StoryLines::StoryLines(const sim::Scenario& scenario)
 
 void StoryLines::on(const Record& record) {
   suspicions_.on(record);
+  causes_.on(record);
+  stalls_.on(record);
   switch (record.kind) {
     case Kind::start:
     case Kind::restart:
@@ -99,7 +102,10 @@ void StoryLines::on_role(const Record& record) {
       text += ", " + sim::in_seconds(record.at - loss_->at) + " after " + loss_->text;
     else if (record.reason == core::Reason::stalling_leader && record.epoch > newest_)
       text.append(": ").append(core::clause_of(record.reason));
-    if (record.lag_ms != 0) text += "; the old leader's lag was " + sim::in_seconds(core::Duration::ms(record.lag_ms));
+    const std::string lag =
+        record.lag_ms == 0 ? "" : "; the old leader's lag was " + sim::in_seconds(core::Duration::ms(record.lag_ms));
+    text += lag;
+    terms_[{record.at, record.node}] = {record_text_.sentence(record), lag};
     if (record.epoch > newest_) loss_.reset();
     newest_ = std::max(newest_, record.epoch);
     add_line(record, text);
@@ -108,7 +114,7 @@ void StoryLines::on_role(const Record& record) {
     fields["led"] = led;
     add_line(record,
              record_text(fields) + (record.reason != core::Reason::none ? ": " + why_it_steps_down(record) : ""));
-    on_leader_lost(record, led, "stepped down");
+    if (record.reason != core::Reason::no_quorum) on_leader_lost(record, led, "stepped down");  // it was lost before
   }
 }
 
@@ -228,6 +234,22 @@ const std::vector<StoryLines::Line>& StoryLines::end() {
   }
   told_ = lines_.size();
   return lines_;
+}
+
+std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
+  std::vector<Line> lines = end();
+  for (const sim::Span& failover : result.outcome.judgement.failovers) {
+    for (Line& line : std::ranges::equal_range(lines, failover.to, {}, &Line::at)) {
+      const auto term = terms_.find({line.at, line.node});
+      if (line.kind != Kind::role || term == terms_.end() || !line.text.starts_with(term->second.begin)) continue;
+      line.text = term->second.begin + ", " + sim::in_seconds(failover.length()) + " after " +
+                  causes_.at(failover.from) + term->second.end;
+    }
+  }
+  if (!result.waits) return lines;
+  for (const Stall& stall : result.waits->stalls)
+    lines.insert(std::ranges::upper_bound(lines, stall.to, {}, &Line::at), stalls_.line_of(stall));
+  return lines;
 }
 
 }  // namespace tools

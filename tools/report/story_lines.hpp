@@ -9,8 +9,11 @@
 
 #include "core/base/member_set.hpp"
 #include "core/trace/record.hpp"
+#include "tools/jobs/campaign.hpp"
 #include "tools/report/device_faults.hpp"
 #include "tools/report/event_lines.hpp"
+#include "tools/report/failover_causes.hpp"
+#include "tools/report/stall_lines.hpp"
 #include "tools/report/suspicions.hpp"
 #include "tools/trace/record_text.hpp"
 
@@ -27,6 +30,8 @@ class StoryLines : public core::RecordSink {
   [[nodiscard]] bool needs_messages() const override { return false; }
   // All lines so far, in the order of time. Later records join none of them.
   const std::vector<Line>& end();
+  // The same, with what only the ended run can tell: the lengths of failovers, and the stalls of its clients.
+  [[nodiscard]] std::vector<Line> in_hindsight(const Result& result);
   [[nodiscard]] bool is_violated(const std::string& invariant) const { return violated_.contains(invariant); }
 
  private:
@@ -34,6 +39,11 @@ class StoryLines : public core::RecordSink {
   struct Group {
     core::Record first{};  // of their records, which carry no event and no details
     std::vector<core::Member> members;
+  };
+
+  // The line of a new leader, without what it says about the old one.
+  struct Term {
+    std::string begin, end;
   };
 
   void on_node(const core::Record& record);
@@ -55,6 +65,9 @@ class StoryLines : public core::RecordSink {
   Suspicions suspicions_;
   EventLines events_{scenario_, record_text_};
   DeviceFaults faults_{scenario_};
+  FailoverCauses causes_{scenario_};
+  StallLines stalls_{scenario_};
+  std::map<std::pair<core::Instant, core::Member>, Term> terms_;
   std::vector<Line> losses_;  // that are not yet among the lines
   std::vector<Line> lines_;
   std::size_t told_ = 0;  // of these, by end()

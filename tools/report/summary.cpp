@@ -8,6 +8,7 @@
 #include "sim/scenario/servers.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
+#include "tools/figures/client_waits.hpp"
 #include "tools/jobs/repeat_command.hpp"
 #include "tools/report/findings.hpp"
 #include "tools/report/judged_time.hpp"
@@ -51,7 +52,8 @@ Summary::Summary(const Jobs& jobs, std::ostream& out, Style style, std::string p
 void Summary::add(const Result& result) {
   const sim::Judgement& judgement = result.outcome.judgement;
   add_figures(result);
-  for (const core::Duration time : judgement.failovers) file_.failover.add(time, result.job.seed);
+  file_.failover.add(judgement.longest_failover, result.job.seed);
+  if (result.waits) add_waits(*result.waits, result.job.seed);
   file_.leaderless.add(judgement.first_election ? judgement.longest_later : judgement.longest_leaderless,
                        result.job.seed);
   file_.programs = !sim::knows_leaders(*result.job.scenario);
@@ -80,13 +82,24 @@ void Summary::Longest::add(core::Duration one, std::uint64_t its_seed) {
   if (one > time) *this = {one, its_seed};
 }
 
+void Summary::add_waits(const ClientWaits& waits, std::uint64_t seed) {
+  if (waits.longest && waits.longest->length > waits.long_from) file_.wait.add(waits.longest->length, seed);
+  if (!waits.stalls.empty()) file_.stall.add(waits.longest_stall, seed);
+}
+
+std::string Summary::text_of(const std::string& what, const Longest& longest) const {
+  return "; " + what + " at most " + sim::in_seconds(longest.time) +
+         (jobs_.per_scenario() > 1 ? " (seed " + std::to_string(longest.seed) + ")" : "");
+}
+
 std::string Summary::leaders_text() const {
-  const auto text = [&](const std::string& what, const Longest& longest) {
-    return "; " + what + " at most " + sim::in_seconds(longest.time) +
-           (jobs_.per_scenario() > 1 ? " (seed " + std::to_string(longest.seed) + ")" : "");
-  };
-  return (file_.failover.time > core::Duration{} ? text("failover", file_.failover) : "") +
-         (file_.leaderless.time > file_.failover.time ? text("without a leader for", file_.leaderless) : "");
+  return (file_.failover.time > core::Duration{} ? text_of("failover", file_.failover) : "") +
+         (file_.leaderless.time > file_.failover.time ? text_of("without a leader for", file_.leaderless) : "");
+}
+
+std::string Summary::clients_text() const {
+  if (file_.stall.time > file_.wait.time) return text_of("nobody served for", file_.stall);
+  return file_.wait.time > core::Duration{} ? text_of("clients waited", file_.wait) : "";
 }
 
 void Summary::add_figures(const Result& result) {
@@ -102,7 +115,7 @@ void Summary::print_figures() {
   const std::vector<VariantFigures> variants = std::exchange(variants_, {});
   if (details_ && variants.size() == 1) print_text(out_, spread_table(variants.front().samples));
   if (variants.size() < 2) return;
-  const std::string table = variants_table(variants);
+  const std::string table = variants_table(variants, details_);
   const std::string title =
       jobs_.per_scenario() > 1 ? "Figures that differ, as means over the seeds" : "Figures that differ";
   if (!table.empty()) print_text(out_, "\n  " + style_.bold(title) + "\n" + table + "\n");
@@ -113,6 +126,7 @@ void Summary::print_file(const std::string& name) {
   text << style_.mark(file_.failed == 0) << ' ' << padded(name, width_ + 2) << file_.passed << " passed";
   if (file_.failed != 0) text << ", " << style_.red(std::to_string(file_.failed) + " failed");
   if (!file_.programs) text << leaders_text();
+  text << clients_text();
   if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;
   if (file_.least_judged && details_) text << "; progress judged at least " << judged_share_text(*file_.least_judged);
   text << '\n' << sometimes_text(file_.tested, file_.passed + file_.failed, "    ", style_);

@@ -44,6 +44,7 @@ class Summary {
     DetectorTable detector;
     Recurrence recurrence;
     Longest failover, leaderless;                 // the second: after the first election, or if there was none
+    Longest wait, stall;                          // of clients, if they are long
     std::optional<sim::JudgedTime> least_judged;  // by `progress`
     std::map<std::string, Remark> remarks;        // warnings, and notes of what was not tested, by their topic
     std::map<std::string, std::uint64_t> tested;  // runs, by rule
@@ -51,7 +52,10 @@ class Summary {
     std::vector<std::uint64_t> more;              // seeds of the next few
   };
 
+  [[nodiscard]] std::string text_of(const std::string& what, const Longest& longest) const;
   [[nodiscard]] std::string leaders_text() const;
+  [[nodiscard]] std::string clients_text() const;
+  void add_waits(const ClientWaits& waits, std::uint64_t seed);
   void print_file(const std::string& name);
   void add_figures(const Result& result);
   void print_figures();

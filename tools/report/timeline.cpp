@@ -20,7 +20,7 @@ using core::Record;
 
 constexpr std::size_t kColumns = 80, kIndent = 2, kLabelGap = 2, kMaxName = 12, kMaxRows = 16;
 constexpr std::size_t kMaxRowsOfNote = 64;  // of nodes that led or were struck
-constexpr std::string_view kFaults = "faults", kNoLeader = "no leader", kViolated = "violated";
+constexpr std::string_view kFaults = "faults", kNoLeader = "no leader", kUnserved = "unserved", kViolated = "violated";
 
 std::string row_of(std::string_view label, std::size_t width, const std::string& row) {
   return std::string(kIndent, ' ') + padded(std::string(label), width + kLabelGap) + row + "\n";
@@ -84,6 +84,7 @@ const Timeline::Symbol& Timeline::symbol_of(State state) {
                                                          {"-", "-", Ink::plain, "is a learner"},
                                                          {"○", "o", Ink::yellow, "recovers its state"},
                                                          {"◇", "?", Ink::yellow, "is a candidate"},
+                                                         {"≈", "~", Ink::red, "its disk hangs"},
                                                          {"✕", "x", Ink::red, "is down"},
                                                          {"‖", "=", Ink::yellow, "is paused"},
                                                          {"▇", "L", Ink::green, "leads epoch 1"}}};
@@ -91,7 +92,7 @@ const Timeline::Symbol& Timeline::symbol_of(State state) {
 }
 
 Timeline::Timeline(const sim::Scenario& scenario)
-    : scenario_(scenario), histories_(scenario.group.size()), faults_(scenario) {}
+    : scenario_(scenario), histories_(scenario.group.size()), faults_(scenario), disks_(scenario) {}
 
 Timeline::State Timeline::state_of(core::Role role) {
   switch (role) {
@@ -110,7 +111,13 @@ Timeline::State Timeline::state_of(core::Role role) {
   return State::follower;
 }
 
+void Timeline::show(const std::vector<Stall>& stalls) {
+  stalls_.clear();
+  for (const Stall& stall : stalls) stalls_.push_back({stall.from, stall.to});
+}
+
 void Timeline::on(const Record& record) {
+  disks_.on(record);
   switch (record.kind) {
     case Kind::start:
     case Kind::restart:
@@ -178,7 +185,8 @@ std::vector<Member> Timeline::rows_to_show() const {
   return members;
 }
 
-Timeline::Slices Timeline::slices_of(const NodeHistory& history, const TimeScale& scale) const {
+Timeline::Slices Timeline::slices_of(Member node, const TimeScale& scale) const {
+  const NodeHistory& history = histories_[node];
   Slices out(scale.columns, State::absent);
   for (std::size_t i = 0; i < history.changes.size(); ++i) {
     const Instant from = history.changes[i].at,
@@ -186,6 +194,13 @@ Timeline::Slices Timeline::slices_of(const NodeHistory& history, const TimeScale
     if (to <= from) continue;
     for (std::size_t column = scale.column(from); column <= scale.last_column(from, to); ++column)
       out[column] = std::max(out[column], history.changes[i].state);
+  }
+  for (const HangingDisks::Hang& hang : disks_.all()) {
+    const Instant to = std::min(hang.to, scale.end);
+    if (hang.node != node || to <= hang.from) continue;
+    for (std::size_t column = scale.column(hang.from); column <= scale.last_column(hang.from, to); ++column)
+      if (State& state = out[column]; state != State::absent && state != State::down && state != State::paused)
+        state = State::hanging;
   }
   return out;
 }
@@ -255,9 +270,12 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   mark(gaps, without_quorum, no_quorum, scale);
   mark(gaps, leaderless, style.ascii ? "!" : "▒", scale);
   if (!gaps.blank()) out += line(kNoLeader, gaps);
+  Strip unserved(scale.columns);
+  mark(unserved, stalls_, style.ascii ? "!" : "▒", scale);
+  if (!unserved.blank()) out += line(kUnserved, unserved);
   std::vector<Slices> shown;
   for (const Member member : members) {
-    shown.push_back(slices_of(histories_[member], scale));
+    shown.push_back(slices_of(member, scale));
     out += line(short_name(member, scenario_), row(histories_[member], shown.back(), scale, style));
   }
   std::vector<std::string> notes = legend(shown, style);

@@ -7,6 +7,7 @@
 #include "tools/report/judged_time.hpp"
 #include "tools/report/program_stats.hpp"
 #include "tools/report/rule_accounts.hpp"
+#include "tools/report/waits_text.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 
 namespace tools {
@@ -87,6 +88,7 @@ Json verdict_json(const Result& result) {
             {"notes", judgement.notes},
             {"figures", figures_json(result)},
             {"bytes_by_node", bytes_json(result)}};
+  if (result.waits) json["clients"] = waits_json(result);
   if (!scenario.overrides.empty()) json["set"] = scenario.overrides;
   if (result.repeatable) json["repeatable"] = *result.repeatable;
   if (scenario.test && result.job.mode == Mode::live) json["digest"] = json["virtual_s"] = nullptr;

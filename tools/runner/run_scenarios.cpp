@@ -13,6 +13,7 @@
 #include "tools/base/output_place.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/terminal.hpp"
+#include "tools/figures/client_waits.hpp"
 #include "tools/figures/run_times.hpp"
 #include "tools/heap/heap.hpp"
 #include "tools/page/run_page.hpp"
@@ -141,7 +142,7 @@ ExitCode run_and_print(const Jobs& jobs, const RunOptions& options, const Runner
 }
 
 // To measure them takes a little time.
-bool shows_waits(const std::vector<sim::Scenario>& scenarios, const RunOptions& options) {
+bool shows_times(const std::vector<sim::Scenario>& scenarios, const RunOptions& options) {
   const bool has_matrix = std::ranges::adjacent_find(scenarios, are_variants) != scenarios.end();
   return has_matrix || options.details || options.json || !options.csv.empty() || !options.report.empty();
 }
@@ -186,8 +187,8 @@ ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOpt
   catch_interrupts();
   keep_freed_memory();
   if (std::ranges::all_of(scenarios, is_large_group)) use_huge_pages();
-  const ExitCode code =
-      run_and_print(jobs, options, shows_waits(scenarios, options) ? with_times(runner) : runner, files, print);
+  const Runner measured = with_waits(shows_times(scenarios, options) ? with_times(runner) : runner);
+  const ExitCode code = run_and_print(jobs, options, measured, files, print);
   if (code == ExitCode::interrupted) return code;
   files.end();
   if (code == ExitCode::held && options.mode == Mode::sim)

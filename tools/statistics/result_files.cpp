@@ -1,7 +1,7 @@
 #include "tools/statistics/result_files.hpp"
 
 #include "tools/base/annotation.hpp"
-#include "tools/figures/run_times.hpp"
+#include "tools/figures/client_waits.hpp"
 
 namespace tools {
 
@@ -19,10 +19,10 @@ void ResultFiles::add(const Result& result) {
   if (csv_) csv_->write(rows_.add(result));
   if (!page_) return;
   Distribution failovers;
-  for (const core::Duration time : result.outcome.judgement.failovers) failovers.add(time);
+  for (const sim::Span& failover : result.outcome.judgement.failovers) failovers.add(failover.length());
   results.failover.add(failovers, result.job.seed);
   results.figures.add(result);
-  results.ack.add(result.times->ack, result.job.seed);
+  results.ack.add(result.waits->answered, result.job.seed);
 }
 
 void ResultFiles::end() {

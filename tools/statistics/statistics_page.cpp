@@ -5,6 +5,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/units.hpp"
+#include "tools/figures/leading_figures.hpp"
 #include "tools/page/pages.hpp"
 #include "tools/page/report_file.hpp"
 
@@ -94,6 +95,8 @@ Json file_json(std::span<const ScenarioResults> variants) {
   json["figures"].push_back(
       kind_json({kFailedPercent, "failed runs", "", "%", "Runs that violate an invariant or miss an expectation."}));
   for (const std::string& name : names) json["figures"].push_back(kind_json(figure_kind(name)));
+  json["leading"] = leading_figures(samples);
+  json["note"] = note_on_probes(samples);
   for (const ScenarioResults& variant : variants) json["variants"].push_back(variant_json(variant, names));
   return json;
 }

@@ -4,9 +4,11 @@
 #include <iostream>
 
 #include "sim/check/names.hpp"
+#include "sim/check/verdict.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/base/output_place.hpp"
+#include "tools/figures/client_waits.hpp"
 #include "tools/page/account.hpp"
 #include "tools/page/report_file.hpp"
 #include "tools/trace/read/record_reader.hpp"
@@ -49,8 +51,23 @@ Json account_of(const std::string& path, bool violated, const std::string& progr
   Account listener(job);
   std::vector<core::RecordSink*> sinks;
   listener.listen(sinks, violated);
-  while (reader.next())
+  WaitMeter waits{scenario};
+  sinks.push_back(&waits);
+  sim::Judge judge{scenario};  // for its failovers; the trace has the violations already
+  std::vector<sim::Violation> violations;
+  core::Instant end;
+  while (reader.next()) {
     for (core::RecordSink* sink : sinks) sink->on(reader.record());
+    judge.on(reader.record(), violations);
+    end = reader.record().at;
+  }
+  if (reader.end() && reader.end()->value("at", Json()).is_number_unsigned())
+    end = {(*reader.end())["at"].get<std::int64_t>()};
+  judge.end(end, violations);
+  Result measured{job, {}};
+  measured.outcome.judgement = judge.judgement({}, std::vector<core::EventId>(scenario.events.size()));
+  measured.waits = std::make_shared<const ClientWaits>(waits.end(end));
+  listener.on_measured(std::move(measured));
   return listener.end(nullptr, program);
 }
 

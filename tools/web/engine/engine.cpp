@@ -9,6 +9,7 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/terminal.hpp"
+#include "tools/figures/client_waits.hpp"
 #include "tools/figures/run_times.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/page/account.hpp"
@@ -70,7 +71,7 @@ Json run_with_trace(const sim::Scenario& scenario, std::uint64_t most_records) {
   Account account(job);
   std::vector<core::RecordSink*> sinks{&limit, &trace};
   account.listen(sinks);
-  const std::optional<Result> result = with_times(run_job)(job, sinks);
+  const std::optional<Result> result = with_waits(with_times(run_job))(job, sinks);
   result ? trace.end(result->outcome) : trace.flush();
   return account.end(result ? &*result : nullptr, "bellwether");
 }
@@ -87,7 +88,7 @@ Json result_of(const Json& request, const sim::Scenario& scenario) {
   const Json& command = request["command"];
   if (command == "run") return run_with_trace(scenario, request["records"]);
   if (command == "judge")
-    return verdict_json(*with_times(run_job)({&scenario, request.value("seed", scenario.seed)}, {}));
+    return verdict_json(*with_waits(with_times(run_job))({&scenario, request.value("seed", scenario.seed)}, {}));
   if (command == "shrink") return shrunk_json(scenario);
   if (command == "edit") return scenario_yaml(scenario);
   return nullptr;
