@@ -60,7 +60,8 @@ for (const [name, scenario] of [
     for (const [colorScheme, width] of Object.entries({ light: 400, dark: 1400 })) {
       const options = { colorScheme, viewport: { width, height: 900 } };
       const { page, context, errors, requests } = await open(browser, `file://${file(`${name}.html`)}`, options);
-      for (const part of ['.plots', '.failures']) assert.equal(await page.locator(part).count(), scenario ? 1 : 0);
+      for (const part of ['article > .plots', '.failures'])
+        assert.equal(await page.locator(part).count(), scenario ? 1 : 0);
       assert.equal(await page.locator('.failover svg.plot').count(), 1);
       assert.equal(await page.locator('.failover td').first().textContent(), '5'); // one failover in each run
       assert.deepEqual([await faultsOfAccess(page), errors, requests.length], [[], [], 1]);

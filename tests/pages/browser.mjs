@@ -28,6 +28,14 @@ export async function open(browser, url, options = {}) {
   return { page, context, errors, requests };
 }
 
+/** Of a report, which may have opened without them. */
+export async function showDetails(page) {
+  await page.evaluate(async () => {
+    window.__viewer.state.detailed.value = true;
+    for (let frame = 0; frame < 4; ++frame) await new Promise(requestAnimationFrame);
+  });
+}
+
 /** What axe-core finds wrong with the page as it is now, in words. */
 export async function faultsOfAccess(page) {
   await page.evaluate(axe);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { launch, open } from './browser.mjs';
+import { launch, open, showDetails } from './browser.mjs';
 
 const program = process.env.BELLWETHER ?? 'build/release/bellwether';
 const folder = mkdtempSync(join(tmpdir(), 'bellwether-diagram-'));
@@ -31,6 +31,7 @@ function report(name, scenario) {
 async function look(url, options = {}) {
   const opened = await open(browser, url, { reducedMotion: 'reduce', ...options });
   await opened.page.waitForFunction(() => globalThis.__viewer?.loadMs > 0, null, { timeout: 30_000 });
+  await showDetails(opened.page);
   return opened;
 }
 

@@ -62,8 +62,34 @@ test('a link to a view has the details, unless it was made without them', async 
   await play(link, async (page) => assert.equal(await page.locator('.toolbar').count(), 0));
 });
 
-test('the table of a run that passed opens at the fault', () =>
-  visit('crash.html', (page) => page.waitForSelector('#records .kind:text-is("crash")'), LAPTOP));
+test('the report of a run that passed opens on the whole run, with roles and faults', () =>
+  visit('crash.html', async (page) => {
+    assert.deepEqual(await page.evaluate(() => window.__viewer.state.view.value), { from: 0, to: 60e9 });
+    assert.deepEqual(await legend(page), ['follower', 'crash']);
+  }, LAPTOP, 'as it opens'));
+
+test('a step of a tour has few controls, and a lost message ends at the lane of its receiver', () =>
+  play('', async (page) => {
+    await page.getByText('Tours').click();
+    for (const name of ['How a quorum fences a bully', 'Next']) {
+      await page.getByRole('button', { name }).click();
+      await page.waitForSelector('.status[data-busy=false]');
+    }
+    await page.waitForSelector('.logs .entries .stored');
+    assert.ok((await boxes(page, ':is(button, summary, input, select):not(.verdict *, .entry):visible')).length <= 7);
+    assert.deepEqual(await faultsOfAccess(page), []);
+    await page.waitForTimeout(100);
+    const lost = await page.evaluate(() => {
+      const { arrows, layout, state } = window.__viewer;
+      const all = state.trace.value;
+      const laneAt = (y) => layout.lanes.findLastIndex((lane) => layout.top + lane.y <= y);
+      const ends = arrows.flatMap((place, i) => (i % 5 === 4 ? [{ place, y: arrows[i - 1] }] : []));
+      const drops = ends.filter(({ place }) => all.kindOf(place) === 'drop');
+      return drops.map(({ place, y }) => [all.node[place], laneAt(y)]);
+    });
+    assert.ok(lost.length > 5);
+    assert.deepEqual(lost.filter(([receiver, lane]) => receiver !== lane), []);
+  }));
 
 test('no label of a crowded map covers another label, a sign or a lamp', () => {
   const dispatch = '{cars: 20, ambulances: 8, hospitals: 1, beds: 20, crash_every: 1s, start: 2s}';

@@ -16,12 +16,12 @@ async function assertCellsFitPhone(name) {
   assert.ok(edges.length > 0 && Math.max(...edges) <= 390, `${edges}`);
 }
 
-test("the README's report opens on its fault, with the terminal's times", () => {
+test("the README's report opens on the whole run, with the terminal's times", () => {
   const { stdout } = call('run', file('mine.yaml'), '--report', file('mine.html'));
   const times = [...stdout.matchAll(/(\d+\.\d{3} s) {2}n\d leads/g)].map((found) => found[1]);
   return visit('mine.html', async (page) => {
     const { from, to } = await page.evaluate(() => window.__viewer.state.view.value);
-    assert.ok(from < 10e9 && parseFloat(times[1]) * 1e9 < to && to - from < 8e9, `${from} to ${to}`);
+    assert.deepEqual([from, to], [0, 40e9]);
     const text = await page.innerText('#app');
     for (const time of times) assert.ok(text.includes(time), time);
   });

@@ -227,6 +227,7 @@ test('on the map an ambulance drives through its corridor to the crash, and on t
 test('accessible and without sideways scrolling from 400 to 1600 px, light and dark', () =>
   play(async (page) => {
     await choose(page, 'Tours', 'leases');
+    await page.click('button:text-is("Details")');
     await press(page, 'Run');
     for (const [width, colorScheme] of [[400, 'light'], [860, 'dark'], [1200, 'light'], [1600, 'dark']]) {
       await page.setViewportSize({ width, height: 800 });

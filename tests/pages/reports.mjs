@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
-import { launch, open } from './browser.mjs';
+import { launch, open, showDetails } from './browser.mjs';
 
 export const program = process.env.BELLWETHER ?? 'build/release/bellwether';
 const folder = mkdtempSync(join(tmpdir(), 'bellwether-pages-'));
@@ -38,11 +38,15 @@ function withOneLineChanged(trace) {
   return lines.join('\n');
 }
 
-/** Opens a report, does `act` with its page, and asks that nothing went wrong and nothing but the file was read. */
-export async function visit(name, act, options = {}) {
+/**
+ * Opens a report, does `act` with its page, and asks that nothing went wrong and nothing but the file was read. The
+ * page has its details, unless it is wanted 'as it opens'.
+ */
+export async function visit(name, act, options = {}, how = 'in detail') {
   const { page, context, errors, requests } = await open(browser, `file://${file(name)}`, options);
   await page.waitForSelector('main');
   await page.waitForFunction(() => window.__viewer?.drawn !== undefined);
+  if (how === 'in detail') await showDetails(page);
   try {
     await act(page);
     assert.deepEqual(errors, []);

@@ -9,7 +9,7 @@ const skip = /does not permit|only on Linux/.test(run.stderr) && String(run.stde
 
 test('packets are readable, and there are no panels for clients or suspicions', { skip }, () =>
   visit('bully.html', async (page) => {
-    assert.deepEqual(await page.getByRole('tab').allTextContents(), ['Records']);
+    assert.deepEqual(await page.getByRole('tab').allTextContents(), ['Records', 'Logs']);
     const packet = /sends UDP to n\d \(10\.0\.0\.\d:7000 → 10\.0\.0\.\d:7000\): \["n\d", "[A-Z]+"/;
     await page.getByRole('gridcell').filter({ hasText: packet }).first().waitFor();
   }));

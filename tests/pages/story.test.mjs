@@ -1,11 +1,11 @@
-// What a report makes of elections, the causal buffer, named events, fates of messages and waits, against its trace.
+// What a report makes of elections, logs, the causal buffer, named events, fates and waits, against its trace.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { faultsOfAccess, importSource, launch, open } from './browser.mjs';
+import { faultsOfAccess, importSource, launch, open, showDetails } from './browser.mjs';
 
 const program = process.env.BELLWETHER ?? 'build/release/bellwether';
 const folder = mkdtempSync(join(tmpdir(), 'bellwether-story-'));
@@ -47,6 +47,7 @@ async function visit(scenario, act) {
   const records = readFileSync(trace, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
   const { page, context, errors } = await open(browser, `file://${report}`, LAPTOP);
   await page.waitForFunction(() => window.__viewer?.drawn !== undefined);
+  await showDetails(page);
   await act(page, records);
   assert.deepEqual(errors, []);
   await context.close();
@@ -244,3 +245,86 @@ test('where the deliveries of a shortened trace end, no wait for the last one is
   assert.deepEqual(waits.acknowledged.map(({ wait }) => wait), [1, 2, 3]);
   assert.deepEqual([waits.delivered, waits.deliveriesEnd], [[{ place: 0, wait: 5 }], 23]);
 });
+
+const CUT_OFF = `
+duration: 40s
+nodes: 9
+workload: [{submit: 30/s, from: all, start: 2s, stop: 36s}]
+faults:
+  - {at: 10s, partition: [[n8, n9], [n1, n2, n3, n4, n5, n6, n7]], for: 8s}
+  - {at: 25s, power_off: n2, for: 2s}
+  - {at: 30s, disk: {node: n3, fault: hang}, for: 3s}
+`;
+
+/** For each node, its entries from #1 on and how far they are committed, by the records up to this time. */
+function logsIn(records, until) {
+  const logs = {};
+  for (const { kind, at, node, seq, event, epoch } of records) {
+    if (at > until) break;
+    if (kind === 'start' || kind === 'restart') logs[node] = { entries: [], committed: 0 };
+    if (kind === 'store') logs[node].entries.splice(seq - 1, Infinity, `${event}e${epoch}`);
+    if (kind === 'deliver' || kind === 'commit') logs[node].committed = Math.max(logs[node].committed, seq);
+  }
+  return logs;
+}
+
+const shownEntries = (page, selector) =>
+  page.$$eval(`.logs .entries ${selector}`, (all) =>
+    all.map((entry) => ({
+      node: entry.closest('tr').firstChild.textContent,
+      seq: Number(entry.parentElement.dataset.seq),
+      text: entry.textContent,
+      committed: entry.classList.contains('committed'),
+    })));
+
+test('the logs of nine nodes with a thousand entries are those of the records, also where entries are replaced', () =>
+  visit(CUT_OFF, async (page, records) => {
+    await page.click('button:text-is("Details")');
+    await page.click('button:text-is("Show the logs")');
+    for (const at of [5.004e9, 11e9, 17e9, 26e9, 32e9, 40e9]) {
+      await page.evaluate((time) => (window.__viewer.state.cursor.value = time), at);
+      await seen(page);
+      const logs = logsIn(records, at);
+      const shown = await shownEntries(page, '.entry:not(.replaced)');
+      const numbers = [...new Set(shown.map(({ seq }) => seq))].sort((a, b) => a - b);
+      const wanted = Object.entries(logs).flatMap(([node, { entries, committed }]) =>
+        numbers.filter((seq) => seq <= entries.length)
+          .map((seq) => ({ node, seq, text: entries[seq - 1], committed: seq <= committed })));
+      assert.deepEqual(shown, wanted, `at ${at}`);
+      for (const { entries } of Object.values(logs)) assert.ok(numbers.includes(entries.length), `an end at ${at}`);
+      assert.equal((await page.locator('.logs td.differs').count()) > 0, at === 17e9);
+    }
+    assert.ok(logsIn(records, 40e9).n1.entries.length > 1000);
+    const { bottom, right } = await page.$eval('.logs .entries', (table) => table.getBoundingClientRect().toJSON());
+    assert.ok(bottom <= 768 && right <= 1366, `${right} × ${bottom}`);
+
+    await page.click('button:text-is("Where entries are replaced")');
+    const [dropped] = await shownEntries(page, '.replaced');
+    assert.equal(dropped.text, logsIn(records, 17e9)[dropped.node].entries[dropped.seq - 1]);
+    assert.deepEqual(await faultsOfAccess(page), []);
+    await page.click('button:text-is("Step back")');
+    assert.deepEqual(await shownEntries(page, '.replaced'), []);
+  }));
+
+test('the logs list what the leader holds back, for as long as it does', () =>
+  visit(HELD_BACK, async (page, records) => {
+    await page.click('#tab-logs');
+    await page.evaluate(() => (window.__viewer.state.cursor.value = 5.9e9));
+    await page.waitForSelector('.holds :text("seq holds m2 back: it waits for m1")');
+    while ((await page.locator('.holds').count()) > 0) await page.click('button:text-is("Step on")');
+    const [release] = matching(records, { kind: 'release' });
+    assert.equal(await page.evaluate(() => window.__viewer.state.cursor.value), release.at);
+  }));
+
+test('a stall has a bar from the last ack to the next, and a disk that hangs a label', () =>
+  visit(CUT_OFF, async (page, records) => {
+    const acks = matching(records, { kind: 'ack' }).map(({ at }) => at);
+    const next = acks.find((at, i) => at - acks[i - 1] > 1e9);
+    const [stall, ...others] = await page.evaluate(() => window.__viewer.state.shownAccount.value.stalls);
+    assert.deepEqual([stall.to, others], [next, []]);
+    assert.ok(Math.abs(stall.from - acks.findLast((at) => at < next)) < 0.04e9);
+    await assertLegible(page, /^unserved$/, /^its disk hangs$/);
+    const { from, to } = await clickLine(page, 'nothing was acknowledged');
+    assertFrames({ from, to }, stall.from, stall.to);
+    await assertLegible(page, /^nobody is served for \d\.\d+ s$/);
+  }));

@@ -60,7 +60,10 @@ function meansOf(column, xKey, lineKey, line) {
   });
 }
 
+const unfold = (page) => page.$$eval('details:has(.plots)', (all) => all.forEach((one) => (one.open = true)));
+
 async function assertPlotsShowMeans(page, xKey, lineKey, lines) {
+  await unfold(page);
   const plots = await readPlots(page);
   const single = figures.filter(({ group, title }) => !group && plots.some((plot) => plot.title === title));
   for (const name of ['detection_p50_ms', 'bytes_per_node']) assert.ok(single.some((one) => one.name === name), name);
@@ -85,8 +88,17 @@ test('the points are the means of the CSV file, against either key, with a line 
     assert.equal(byInterval.x.title, `${INTERVAL} (ms)`);
   }));
 
+test('a study shows a few plots and figures, and folds the others', () =>
+  visit('study.html', async (page) => {
+    for (const [selector, most] of [['.plots figure', 7], ['.figures tbody tr', 7]]) {
+      const shown = await page.locator(`${selector}:visible`).count();
+      assert.ok(shown > 1 && shown <= most && (await page.locator(selector).count()) > shown, `${shown} ${selector}`);
+    }
+  }));
+
 test('the types of messages share a logarithmic plot, whose variants, lines and scale can be chosen', () =>
   visit('study.html', async (page) => {
+    await unfold(page);
     const byType = '.plots figure:has([aria-label="Log scale for messages by type"])';
     for (const line of ['200ms', '500ms']) {
       await page.locator(`${byType} select`).selectOption({ label: line });

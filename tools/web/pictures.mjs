@@ -33,6 +33,7 @@ const PICTURES = [
     both: true,
   },
   { name: 'violation', scenario: 'scenarios/split-brain.yaml', look: '', width: 1280, height: 800 },
+  { name: 'logs', look: '', width: 1366, height: 768, tour: 'How a quorum fences a bully', steps: 1 },
   { name: 'city', scenario: 'scenarios/city/city.yaml', look: '', width: 1280, height: 860, crash: 'car3/1' },
   {
     name: 'study',
@@ -40,7 +41,7 @@ const PICTURES = [
     seeds: '1..30',
     look: '',
     width: 1280,
-    height: 400,
+    height: 450,
   },
   {
     name: 'phi',
@@ -51,6 +52,14 @@ const PICTURES = [
     clip: { x: 0, y: 148, width: 909, height: 612 },
   },
 ];
+
+async function followTour(page, { tour, steps }) {
+  await page.getByText('Tours').click();
+  for (const button of [tour, ...Array(steps).fill('Next')]) {
+    await page.getByRole('button', { name: button }).click();
+    await page.waitForSelector('.status[data-busy=false]');
+  }
+}
 
 async function shoot(browser, picture) {
   const report = picture.scenario ? join(folder, `${picture.name}.html`) : join(root, 'scenarios/playground.html');
@@ -63,6 +72,7 @@ async function shoot(browser, picture) {
     await page.goto(`file://${report}${picture.look}`);
     await page.waitForSelector(picture.seeds ? 'svg' : 'canvas');
     if (picture.crash) await page.selectOption('.city select', picture.crash), await page.fill('.city input', '23.5');
+    if (picture.tour) await followTour(page, picture);
     await page.waitForTimeout(500); // a picture is drawn in the next frames
     await page.screenshot({ path: out(`${picture.name}${scheme === 'dark' ? '-dark' : ''}.png`), clip: picture.clip });
     await page.close();

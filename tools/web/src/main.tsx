@@ -5,6 +5,7 @@ import './report/base.css';
 import './panels/compare.css';
 import './panels/details.css';
 import './panels/help.css';
+import './panels/logs.css';
 import './panels/strips.css';
 import './panels/table.css';
 import './panels/verdict.css';

@@ -15,8 +15,8 @@ export interface Colours {
 const KINDS_OF: Partial<Record<Hue, string[]>> = {
   leader: ['role', 'leader'],
   candidate: ['suspect', 'trust'],
-  good: ['submit', 'hold', 'release', 'order', 'commit', 'deliver', 'ack', 'request', 'answer'],
-  fault: ['fault', 'heal', 'fate', 'crash', 'restart', 'pause', 'resume', 'drop', 'loss'],
+  good: ['submit', 'hold', 'release', 'order', 'store', 'commit', 'deliver', 'ack', 'request', 'answer'],
+  fault: ['fault', 'heal', 'fate', 'crash', 'restart', 'pause', 'resume', 'drop', 'loss', 'blocked'],
   bad: ['violation', 'reject', 'refused', 'lie'],
   quiet: ['send', 'recv', 'call'],
 };

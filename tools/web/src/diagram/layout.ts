@@ -26,7 +26,9 @@ export interface Layout {
   right: number;
   top: number;
   faultRows: number;
-  flags: boolean;
+  /** The places of these among the rows above the lanes; -1: there is no such row. */
+  stallRow: number;
+  flagRow: number;
   rows: Row[];
   /** Rows of nodes, by lane. */
   lanes: Row[];
@@ -43,7 +45,8 @@ const HEAD = 22;
 const APPROACH = [10, 7, 5];
 export const LAMP_GAP = 6;
 const AMBULANCE = 22;
-const TICKS = 26;
+/** Below the ticks. */
+export const FIRST_ROW = 26;
 export const HEAD_ROW = 17;
 const BELOW = 6;
 
@@ -51,8 +54,10 @@ export function layOut(model: Model, width: number, full: number, legend: number
   const height = full - legend;
   const left = width < 720 ? 84 : 124;
   const faultRows = model.faults.reduce((most, fault) => Math.max(most, fault.row + 1), 0);
-  const flags = model.violations.length > 0;
-  const top = TICKS + faultRows * HEAD_ROW + (flags ? HEAD_ROW : 0) + 4;
+  let heads = faultRows;
+  const stallRow = model.stalls.length > 0 ? heads++ : -1;
+  const flagRow = model.violations.length > 0 ? heads++ : -1;
+  const top = FIRST_ROW + heads * HEAD_ROW + 4;
   const nodes = model.trace.nodes;
   const room = height - top - BELOW;
   const hasCity = cityRows(model, folded, 0).length > 0;
@@ -69,7 +74,8 @@ export function layOut(model: Model, width: number, full: number, legend: number
     row.y = y;
     y += row.height;
   }
-  return { width, height, legend, left, right: width - 14, top, faultRows, flags, rows, lanes, content: y + BELOW };
+  const right = width - 14;
+  return { width, height, legend, left, right, top, faultRows, stallRow, flagRow, rows, lanes, content: y + BELOW };
 }
 
 /** The height of a node's lane: enough for labels and numbers if there are few nodes, at least a band otherwise. */

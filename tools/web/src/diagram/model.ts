@@ -1,4 +1,5 @@
 // Everything that the diagram needs from a trace, read once before the first drawing.
+import type { TraceAccount } from '../report/account';
 import { readHolds, type Hold } from '../trace/holds';
 import { KIND } from '../trace/kinds';
 import { NOWHERE, type Trace } from '../trace/trace';
@@ -16,12 +17,19 @@ export interface Ambulance {
 export const TOPICS = ['heartbeat', 'election', 'order', 'receipt', 'state'] as const;
 export type Topic = (typeof TOPICS)[number];
 
+/** A time in which no client is served. */
+export interface Stall extends Period {
+  /** In nanoseconds. */
+  length: number;
+}
+
 export interface Model {
   trace: Trace;
   courses: NodeTimelines;
   faults: Fault[];
   /** The periods with at least one fault in force. */
   troubled: Period[];
+  stalls: Stall[];
   holds: Hold[];
   violations: Violation[];
   intersections: Lamp[][];
@@ -54,16 +62,17 @@ const TOPIC_OF: Record<string, Topic> = {
   NACK: 'receipt',
 };
 
-export function readModel(trace: Trace): Model {
+export function readModel(trace: Trace, { stalls = [], hangs = [] }: Partial<TraceAccount> = {}): Model {
   const faults = readFaults(trace);
   const topics = Uint8Array.from(trace.labels, (label) => TOPICS.indexOf(TOPIC_OF[label] ?? 'state'));
   const sent = new Set<number>();
   for (let i = 0; i < trace.size; ++i) if (trace.kind[i] === KIND.send) sent.add(topics[trace.label[i]!]!);
   return {
     trace,
-    courses: readTimelines(trace),
+    courses: readTimelines(trace, hangs),
     faults,
     troubled: troubled(faults),
+    stalls: stalls.map(({ from, to }) => stallOf(trace, from, to)),
     holds: readHolds(trace),
     violations: readViolations(trace),
     intersections: byIntersection(readLamps(trace)),
@@ -73,6 +82,10 @@ export function readModel(trace: Trace): Model {
     sent,
     reach: reachOf(trace),
   };
+}
+
+function stallOf(trace: Trace, from: number, to: number): Stall {
+  return { from: trace.first(from), to: trace.first(to), until: to, length: to - from };
 }
 
 function byIntersection(lamps: Lamp[]): Lamp[][] {

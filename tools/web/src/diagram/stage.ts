@@ -1,6 +1,8 @@
 // Combines the signals into a scene and draws it onto the canvases.
 import { signal } from '@preact/signals';
-import { causes, chain, cursor, detailed, hovered, selected, shown, trace, view } from '../report/state';
+import {
+  accounts, causes, chain, cursor, detailed, hovered, selected, shown, trace, traces, view,
+} from '../report/state';
 import type { Trace } from '../trace/trace';
 import { CanvasPen } from './canvas';
 import type { Colours } from './colours';
@@ -28,7 +30,7 @@ const MANY_CROSSINGS = 12;
 export function modelOf(of: Trace): Model {
   const known = models.get(of);
   if (known !== undefined) return known;
-  const model = readModel(of);
+  const model = readModel(of, accounts.peek()[traces.peek().indexOf(of)]);
   models.set(of, model);
   if (model.intersections.length > MANY_CROSSINGS) folded.value = new Set([...folded.peek(), 'lights']);
   return model;

@@ -1,5 +1,6 @@
-// The timeline of each node: its roles, the leaders that it followed, and when it was down or paused. Ends are places,
-// exclusive; the number of records stands for the end of the run.
+// The timeline of each node: its roles, the leaders that it followed, and when it was down, paused or hanging. Ends are
+// places, exclusive; the number of records stands for the end of the run.
+import type { TraceAccount } from '../report/account';
 import { KIND } from '../trace/kinds';
 import { NOBODY, type Trace } from '../trace/trace';
 
@@ -16,7 +17,7 @@ export interface FollowSpan extends Span {
   leader: number;
 }
 export interface OutageSpan extends Span {
-  sort: 'down' | 'paused';
+  sort: 'down' | 'paused' | 'hanging';
 }
 
 export interface NodeTimelines {
@@ -42,7 +43,7 @@ class Open<S extends Span> {
   }
 }
 
-export function readTimelines(trace: Trace): NodeTimelines {
+export function readTimelines(trace: Trace, hangs: NonNullable<TraceAccount['hangs']> = []): NodeTimelines {
   const roles = new Open<RoleSpan>();
   const beliefs = new Open<FollowSpan>();
   const down = new Open<OutageSpan>();
@@ -78,5 +79,8 @@ export function readTimelines(trace: Trace): NodeTimelines {
         break;
     }
   }
-  return { roles: roles.done, follows: beliefs.done, outages: [...down.done, ...paused.done] };
+  const hanging = hangs.map(({ node, from, to }): OutageSpan => {
+    return { sort: 'hanging', lane: trace.lane(node), from: trace.first(from), to: trace.first(to ?? Infinity) };
+  });
+  return { roles: roles.done, follows: beliefs.done, outages: [...hanging, ...down.done, ...paused.done] };
 }

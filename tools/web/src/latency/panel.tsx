@@ -1,8 +1,8 @@
-// The tab "Waits" of a run of built-in nodes, and the button that leads there from the view without details.
+// The view "Waits" of a run of built-in nodes.
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { layoutNow } from '../diagram/stage';
-import { detailed, hasWaits, tab, trace } from '../report/state';
+import { trace } from '../report/state';
 import { clock } from '../trace/words';
 import { LatencyPlot, type Series } from './plot';
 import { readWaits } from './waits';
@@ -29,13 +29,4 @@ export function Waits(): JSX.Element | null {
       <LatencyPlot title="Wait of each event from its submit" series={series.value} frame={layout} height={HEIGHT} />
     </div>
   );
-}
-
-export function WaitsButton(): JSX.Element | null {
-  const show = (): void => {
-    tab.value = 'waits';
-    detailed.value = true;
-  };
-  if (detailed.value || !hasWaits.value) return null;
-  return <button class="small" title="How long each event waited" onClick={show}>Plot the waits</button>;
 }

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { RuleAccount } from '../report/account';
 import { detailed, selected, shownAccount, trace } from '../report/state';
 import { placeOf, showLine } from '../report/story_lines';
+import { NOWHERE } from '../trace/trace';
 import { clock } from '../trace/words';
 
 const AT_FIRST = 16; // lines
@@ -16,7 +17,7 @@ export function StoryLines() {
         {lines.slice(0, most).map((line, i) => {
           const place = placeOf(trace.value!, line);
           return (
-            <li key={i} class={place === selected.value ? 'now' : ''}>
+            <li key={i} class={place !== NOWHERE && place === selected.value ? 'now' : ''}>
               <time>{clock(line.at, 3)}</time>
               <button onClick={() => showLine(line)}>{line.text}</button>
             </li>

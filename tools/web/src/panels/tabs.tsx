@@ -1,28 +1,41 @@
-// The tabs below the diagram.
+// The views below the diagram: as tabs, or one alone.
 import type { ComponentChildren } from 'preact';
 import { Waits } from '../latency/panel';
 import { Operations } from '../operations/panel';
-import { hasClients, hasWaits, ofPrograms, tab, traces, type Tab } from '../report/state';
+import { hasClients, hasLogs, hasWaits, ofPrograms, soleView, tab, traces, type Tab } from '../report/state';
 import { Compare } from './compare';
+import { Logs } from './logs';
 import { Strips } from './strips';
 import { Table } from './table';
+
+const CONTENTS: Record<Tab, () => ComponentChildren> = {
+  operations: () => <Operations />,
+  events: () => <Table />,
+  phi: () => <Strips />,
+  waits: () => <Waits />,
+  logs: () => <Logs />,
+  compare: () => <Compare />,
+};
+
+export function SoleView(): ComponentChildren {
+  if (soleView.value === null) return null;
+  return (
+    <section class="bottom" aria-label="View below the diagram">
+      <div class="sole">{CONTENTS[soleView.value]()}</div>
+    </section>
+  );
+}
 
 export function Tabs() {
   const tabs: [Tab, string][] = [['events', 'Records']];
   if (hasClients.value) tabs.unshift(['operations', 'Operations']);
   if (!ofPrograms.value) tabs.push(['phi', 'Suspicion φ']);
   if (hasWaits.value) tabs.push(['waits', 'Waits']);
+  if (hasLogs.value) tabs.push(['logs', 'Logs']);
   if (traces.value.length > 1) tabs.push(['compare', 'Differences']);
-  const contents: Record<Tab, () => ComponentChildren> = {
-    operations: () => <Operations />,
-    events: () => <Table />,
-    phi: () => <Strips />,
-    waits: () => <Waits />,
-    compare: () => <Compare />,
-  };
   const chosen = tabs.some(([id]) => id === tab.value) ? tab.value : 'events';
   return (
-    <section class="bottom" aria-label="Records, suspicion, waits, differences">
+    <section class="bottom" aria-label="Records, suspicion, waits, logs, differences">
       <div role="tablist" aria-label="Views" onKeyDown={(event) => onKey(event, tabs.map(([id]) => id))}>
         {tabs.map(([id, name]) => (
           <button
@@ -39,7 +52,7 @@ export function Tabs() {
         ))}
       </div>
       <div role="tabpanel" id="tab-panel" aria-labelledby={`tab-${chosen}`}>
-        {contents[chosen]()}
+        {CONTENTS[chosen]()}
       </div>
     </section>
   );

@@ -1,6 +1,6 @@
 // The most important commands as buttons; the help dialog lists all.
 import { byId } from '../report/commands';
-import { axis, detailed, ofPrograms, pinned, playing, selected, speed, trace } from '../report/state';
+import { axis, detailed, inTour, ofPrograms, pinned, playing, selected, speed, trace } from '../report/state';
 import { NOWHERE } from '../trace/trace';
 import { copy } from './copy';
 import { ExportMenu } from './export';
@@ -22,8 +22,8 @@ export function DetailsSwitch() {
   const about = 'Messages, deliveries, filters, records and suspicion φ (a)';
   return (
     <div class="acts end">
-      {!detailed.value && <Act id="fit" sign="fit" />}
-      {!detailed.value && <Act id="help" sign="help" />}
+      {!detailed.value && !inTour.value && <Act id="fit" sign="fit" />}
+      {!detailed.value && !inTour.value && <Act id="help" sign="help" />}
       <button aria-pressed={detailed.value} title={about} onClick={byId.get('details')!.run}>Details</button>
     </div>
   );

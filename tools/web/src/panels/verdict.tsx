@@ -1,6 +1,5 @@
 // The violations of the run as cards, each with the events that led to it; its story, and its results.
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { WaitsButton } from '../latency/panel';
 import { chainOf, open, ordersOf, stories, type Story } from '../report/stories';
 import { select, showChain } from '../report/look';
 import { openCard, selected, shownAccount, trace } from '../report/state';
@@ -11,6 +10,7 @@ import { Copy } from './copy';
 import { Icon } from './icon';
 import { Orders } from './orders';
 import { Results, StoryLines } from './story';
+import { ViewButtons } from './view_buttons';
 
 export function Verdict() {
   const found = stories.value;
@@ -20,7 +20,7 @@ export function Verdict() {
     <section ref={box} class="verdict" aria-labelledby="verdict-title">
       <div class="acts">
         <h2 id="verdict-title">{heading(found)}</h2>
-        <WaitsButton />
+        <ViewButtons />
       </div>
       {found.map((one, i) => (
         <Card key={i} story={one} number={i} />

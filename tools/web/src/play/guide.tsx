@@ -1,15 +1,16 @@
 // The step of the current tour.
 import { showMoment } from '../report/look';
-import { cursor, detailed, showHeartbeats, shownAccount, tab } from '../report/state';
+import { cursor, detailed, inTour, showHeartbeats, shownAccount, soleView } from '../report/state';
 import { run, shrink } from './actions';
 import { text, tour } from './state';
 import type { Tour } from './tours';
 
 export async function goToStep(of: Tour, step: number): Promise<void> {
-  const { scenario, shrunk, look, moment, heartbeats = false } = of.steps[step]!;
+  const { scenario, shrunk, look, moment, view = null, heartbeats = false } = of.steps[step]!;
   tour.value = { of, step };
-  detailed.value = true;
-  tab.value = of.steps[step]!.tab ?? 'events';
+  inTour.value = true;
+  detailed.value = false;
+  soleView.value = view;
   showHeartbeats.value = heartbeats;
   text.value = scenario;
   if (!(await (shrunk ? shrink() : run(scenario, false)))) return;
@@ -18,6 +19,12 @@ export async function goToStep(of: Tour, step: number): Promise<void> {
   const { at } = shownAccount.value!.story!.find((line) => look.line.test(line.text))!;
   showMoment(at, look.before * 1e9, look.after * 1e9);
   if (moment !== undefined) cursor.value = moment * 1e9;
+}
+
+export function endTour(): void {
+  tour.value = null;
+  inTour.value = false;
+  soleView.value = null;
 }
 
 export function Guide() {
@@ -30,7 +37,7 @@ export function Guide() {
       <p aria-live="polite">{of.steps[step]!.text}</p>
       <div class="acts">
         <button disabled={step === 0} onClick={() => void goToStep(of, step - 1)}>Back</button>
-        <button class="primary" onClick={() => (last ? (tour.value = null) : void goToStep(of, step + 1))}>
+        <button class="primary" onClick={() => (last ? endTour() : void goToStep(of, step + 1))}>
           {last ? 'End the tour' : 'Next'}
         </button>
       </div>

@@ -5,10 +5,11 @@ import { restore, scenarioIn } from '../report/hash';
 import { showTraces } from '../report/show';
 import { detailed, linkedScenario, trace } from '../report/state';
 import { editShownRun, run, stop } from './actions';
+import { endTour } from './guide';
 import { decodeScenario } from './link';
 import './play.css';
 import { hasEngine } from './simulator';
-import { editing, outcome, shownText, task, text, tour } from './state';
+import { editing, outcome, shownText, task, text } from './state';
 import { Strike } from './strike';
 import { EditorSwitch, Workbench } from './workbench';
 
@@ -20,7 +21,7 @@ export async function openLink(): Promise<void> {
   showTraces([], []);
   linkedScenario.value = link;
   detailed.value = false;
-  tour.value = null;
+  endTour();
   text.value = shownText.value = await decodeScenario(link).catch(() => '');
   outcome.value = text.value === '' ? 'This link is damaged, cut short or too large. Choose an example.' : '';
   editing.value = true;

@@ -8,10 +8,12 @@ export interface TourStep {
   shrunk?: boolean;
   /** A line of the run's story, and the seconds around it that are in sight. Without it: the violation, or all. */
   look?: { line: RegExp; before: number; after: number };
-  /** The second that the map shows. */
+  /** The second that the map or the logs show. */
   moment?: number;
-  /** Below the diagram; the records if it is left out. */
-  tab?: Tab;
+  /** Below the diagram. */
+  view?: Tab;
+  /** The text asks the reader to run something, so the buttons for that are shown. */
+  invites?: boolean;
   /** The diagram shows them. */
   heartbeats?: boolean;
 }
@@ -89,9 +91,10 @@ const fence: TourStep[] = [
   },
   {
     text: `At 5 s, n3 is cut off. It is still the highest, and it takes itself for the leader. But no quorum stores
-      what it orders, so it delivers nothing. When it notices the silence, it steps down.`,
+      what it orders: the dashed entries of its log are never committed. When it notices the silence, it steps down.`,
     scenario: FENCE,
     look: { line: /^n3 steps down/, before: 2.5, after: 1 },
+    view: 'logs',
   },
   {
     text: `n2 claims epoch 2. A node that promises it ignores epoch 1. Any two quorums have a node in common, so n3
@@ -100,10 +103,12 @@ const fence: TourStep[] = [
     look: { line: /^n2 leads/, before: 0.018, after: 0.01 },
   },
   {
-    text: `n3 returns. The bully gets its place back, but by the same rules: it first fetches what it has missed, and
-      then needs a quorum for a new epoch. Try “pause” in place of “isolate”.`,
+    text: `n3 returns. The bully gets its place back, but by the same rules: entries of epoch 2 replace those that
+      only it had stored, and it needs a quorum for a new epoch. Try “pause” in place of “isolate”.`,
     scenario: FENCE,
     look: { line: /^n3 leads epoch 3/, before: 4, after: 1 },
+    view: 'logs',
+    invites: true,
   },
 ];
 
@@ -129,6 +134,7 @@ const split: TourStep[] = [
     text: `Mended: the first scenario again, with “quorum: majority”. n1 and n2 elect nobody. Their events wait, and are
       delivered after the partition. Try 100 seeds.`,
     scenario: group('mended', 5, 'majority', PARTITION),
+    invites: true,
   },
 ];
 
@@ -138,7 +144,7 @@ const detector: TourStep[] = [
       silence is, judged by the gaps between earlier heartbeats. It rises between messages, and each one resets it.`,
     scenario: silent(8),
     look: { line: /^n3 is paused/, before: 7, after: 0 },
-    tab: 'phi',
+    view: 'phi',
     heartbeats: true,
   },
   {
@@ -146,21 +152,22 @@ const detector: TourStep[] = [
       threshold of 8, where the odds of so long a gap are 1 in 10⁸, n1 suspects it. So does n2, and takes over.`,
     scenario: silent(8),
     look: { line: /^n3 is paused/, before: 1.5, after: 3 },
-    tab: 'phi',
+    view: 'phi',
   },
   {
     text: `With a threshold of 1 the silence is noticed sooner. But ordinary delays reach it too: each peak
       above the dashed line before 30 s, and each triangle on the lanes, is a false suspicion of a healthy node.`,
     scenario: silent(1),
     look: { line: /^n3 is paused/, before: 30, after: 3 },
-    tab: 'phi',
+    view: 'phi',
   },
   {
     text: `With 16 no delay on this network is mistaken for a failure, but the group is without a leader for longer.
-      The threshold trades speed for certainty. Try other values, and read “failure detector” under the story.`,
+      The threshold trades speed for certainty. Try other values, and compare the lengths of the failover.`,
     scenario: silent(16),
     look: { line: /^n3 is paused/, before: 1.5, after: 3 },
-    tab: 'phi',
+    view: 'phi',
+    invites: true,
   },
 ];
 
@@ -170,19 +177,23 @@ const causal: TourStep[] = [
       events as they arrive, so every node delivers m2 first. For unrelated events, that order is as good as any.`,
     scenario: overtaken(false, '6s'),
     look: { line: /submits m2/, before: 0.35, after: 1.1 },
+    moment: 6.25,
+    view: 'logs',
   },
   {
     text: `With “after: [m1]”, m2 is an answer to m1 and must not overtake it. The leader holds m2 back in its causal
-      buffer: the bar on its lane. When m1 arrives, it numbers m1, releases m2, and all deliver them in that order.`,
+      buffer, and no log has it. Step on: when m1 arrives, the leader numbers m1 and releases m2, in that order.`,
     scenario: overtaken(true, '6s'),
     look: { line: /submits m2/, before: 0.35, after: 1.1 },
+    moment: 5.9,
+    view: 'logs',
   },
   {
     text: `The leader does not wait for ever. Now m1 is delayed until 12 s. After “hold_timeout”, 5 s, m2 is rejected
       and never gets an ack, as the plot of the waits shows. An effect may be refused, but never precedes its cause.`,
     scenario: overtaken(true, '12s'),
     look: { line: /submits m2/, before: 1, after: 7.5 },
-    tab: 'waits',
+    view: 'waits',
   },
 ];
 

@@ -6,12 +6,14 @@ import { detailed, traces } from '../report/state';
 import { MOST_NODES_TO_SHRINK, run, SEEDS, shrink, stop, trySeeds } from './actions';
 import { Editor } from './editor';
 import { EXAMPLES, forEditor } from './examples';
-import { goToStep, Guide } from './guide';
+import { endTour, goToStep, Guide } from './guide';
 import { encodeScenario } from './link';
 import { editorHidden, outcome, progress, shownText, task, text, tour } from './state';
 import { TOURS } from './tours';
 
 export function Workbench() {
+  const step = detailed.value ? undefined : tour.value?.of.steps[tour.value.step];
+  const mayRun = step === undefined || step.invites === true || text.value !== shownText.value;
   return (
     <section class="workbench" aria-label="Scenario" hidden={editorHidden.value && detailed.value}>
       <div class="acts">
@@ -19,11 +21,11 @@ export function Workbench() {
         <Menu label="Tours" closes>
           {TOURS.map((one) => <button key={one.title} onClick={() => void goToStep(one, 0)}>{one.title}</button>)}
         </Menu>
-        <Menu label="Examples" closes><Examples /></Menu>
-        <Menu label="Share" closes><Share /></Menu>
+        {step === undefined && <Menu label="Examples" closes><Examples /></Menu>}
+        {step === undefined && <Menu label="Share" closes><Share /></Menu>}
       </div>
       <Guide />
-      <Actions />
+      {mayRun && <Actions />}
       <Status />
       <Editor />
     </section>
@@ -37,7 +39,7 @@ export function EditorSwitch() {
 
 function Examples() {
   const open = (file: string): void => {
-    tour.value = null;
+    endTour();
     void run(forEditor(file), false);
   };
   return Object.entries(EXAMPLES).flatMap(([topic, files]) => [

@@ -48,6 +48,10 @@ export interface TraceAccount {
   figures?: { name: string; text: string; detail?: boolean }[];
   notes?: string[];
   rules?: RuleAccount[];
+  /** The long times in which no client was served. */
+  stalls?: { from: number; to: number }[];
+  /** When disks hung; `to` is null if that lasts to the end. */
+  hangs?: { node: string; from: number; to: number | null }[];
 }
 
 export interface Account {

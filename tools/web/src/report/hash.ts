@@ -3,10 +3,12 @@ import { batch, effect } from '@preact/signals';
 import { NOWHERE } from '../trace/trace';
 import {
   axis, chain, current, detailed, hiddenNodes, linkedScenario, onlyMatches, openCard, pinned, query, selected,
-  showHeartbeats, tab, theme, trace, traces, view, type Tab, type Theme,
+  showHeartbeats, soleView, tab, theme, trace, traces, view, type Tab, type Theme,
 } from './state';
 
 const LATER = 250; // ms: browsers limit how often an address changes
+const TABS: [Tab, ...Tab[]] = ['events', 'operations', 'phi', 'waits', 'logs', 'compare'];
+const SOLE_VIEWS: Tab[] = ['phi', 'waits', 'logs'];
 
 /** Only the values that differ from the defaults. */
 export function encodeAddress(): string {
@@ -27,6 +29,7 @@ export function encodeAddress(): string {
     ['heartbeats', showHeartbeats.value && '1'],
     ['hide', hiddenNodes.value.size > 0 && [...hiddenNodes.value].map((lane) => all.nodes[lane]).join(',')],
     ['tab', tab.value !== 'events' && tab.value],
+    ['below', soleView.value ?? false],
     ['theme', theme.value !== 'auto' && theme.value],
   ];
   const told = parts.filter((part): part is [string, string] => part[1] !== false);
@@ -56,7 +59,8 @@ export function restore(hash: string): boolean {
     pinned.value = place(said.get('pin'));
     chain.value = (said.get('chain') ?? '').split('.').map(place).filter((at) => at !== NOWHERE);
     openCard.value = Number(said.get('card') ?? NOWHERE);
-    tab.value = oneOf<Tab>(said.get('tab'), ['events', 'operations', 'phi', 'waits', 'compare']);
+    tab.value = oneOf<Tab>(said.get('tab'), TABS);
+    soleView.value = SOLE_VIEWS.find((one) => one === said.get('below')) ?? null;
     theme.value = oneOf<Theme>(said.get('theme'), ['auto', 'light', 'dark']);
     const [from, to] = (said.get('view') ?? '').split('..').map(Number);
     if (to !== undefined && to > from!) view.value = { from: from!, to };

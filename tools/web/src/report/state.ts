@@ -10,7 +10,7 @@ import type { TraceAccount } from './account';
 
 export type Axis = 'time' | 'rank';
 export type Theme = 'auto' | 'light' | 'dark';
-export type Tab = 'operations' | 'events' | 'phi' | 'waits' | 'compare';
+export type Tab = 'operations' | 'events' | 'phi' | 'waits' | 'logs' | 'compare';
 
 /** The visible part of the axis: nanoseconds (time), or positions among the shown records (rank). */
 export interface Window {
@@ -28,6 +28,7 @@ export const trace = computed<Trace | null>(() => traces.value[current.value] ??
 export const ofPrograms = computed(() => hasClients.value || (trace.value !== null && runsServers(trace.value)));
 export const hasClients = computed(() => trace.value !== null && testsPrograms(trace.value));
 export const hasWaits = computed(() => !ofPrograms.value && trace.value?.kind.includes(KIND.submit) === true);
+export const hasLogs = computed(() => [KIND.store, KIND.deliver].some((kind) => trace.value?.kind.includes(kind)));
 export const shownAccount = computed(() => accounts.value[current.value]);
 /** The scenario as the address has it; '' while the page shows the run that the program wrote into it. */
 export const linkedScenario = signal('');
@@ -50,6 +51,10 @@ export const openCard = signal(NOWHERE);
 
 /** False: only roles and faults are shown, without the filters, the tabs and most commands. */
 export const detailed = signal(true);
+/** Without the details: the one view below the diagram, if any. */
+export const soleView = signal<Tab | null>(null);
+/** A tour draws the messages even without the details, and shows no control that its step does not need. */
+export const inTour = signal(false);
 export const showHeartbeats = signal(false);
 export const hiddenNodes = signal<ReadonlySet<number>>(new Set());
 /** The text of the search box. */
@@ -83,7 +88,7 @@ export const hits = computed<Uint8Array>(() =>
 export const shown = computed<Uint8Array>(() => {
   const all = trace.value;
   if (all === null) return new Uint8Array(0);
-  if (!detailed.value) return rolesAndFaults(all);
+  if (!detailed.value && !inTour.value) return rolesAndFaults(all);
   const mask = onlyMatches.value ? hits.value.slice() : new Uint8Array(all.size).fill(1);
   if (!showHeartbeats.value) hideHeartbeats(mask, all);
   hideNodes(mask, all, hiddenNodes.value);

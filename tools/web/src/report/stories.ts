@@ -7,8 +7,10 @@ import { KIND } from '../trace/kinds';
 import { ordersAround, type Order } from '../trace/orders';
 import { NOWHERE, type Trace } from '../trace/trace';
 import type { Explanation, Thread } from './account';
-import { showMoment, zoomToRecords, select } from './look';
-import { chain, hasClients, openCard, places, selected, shownAccount, trace, view } from './state';
+import { zoomToRecords, select } from './look';
+import {
+  chain, detailed, hasClients, ofPrograms, openCard, places, selected, shownAccount, trace, view,
+} from './state';
 
 export interface Story extends Explanation {
   /** The place of the violation's record; NOWHERE if it was found after the end of the run. */
@@ -129,14 +131,9 @@ export function openFirst(): void {
 }
 
 const READABLE = 1500; // records in sight; more are a wall of arrows
-const MARGIN = 0.4e9; // ns
 
-/** A report without a violation shows its first fault and what comes of it, unless the whole run can be read. */
+/** A report without a violation shows the whole run; of a long one with built-in nodes, only the roles and faults. */
 export function openOnStory(): void {
   if (stories.value.length > 0) return openFirst();
-  const lines = shownAccount.value?.story ?? [];
-  const fault = lines.find(({ kind }) => ['fault', 'fate', 'crash', 'pause'].includes(kind));
-  if (fault === undefined || places.value.length <= READABLE) return;
-  const leader = lines.find(({ kind, at }) => kind === 'role' && at > fault.at && at < fault.at + NEAR);
-  showMoment(fault.at, MARGIN, (leader?.at ?? fault.at + NEAR / 2) - fault.at + MARGIN);
+  if (places.value.length > READABLE && !ofPrograms.value) detailed.value = false;
 }

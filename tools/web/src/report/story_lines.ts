@@ -4,8 +4,8 @@ import { electionOf, isVictory } from '../trace/elections';
 import { KIND } from '../trace/kinds';
 import { NOWHERE, type Trace } from '../trace/trace';
 import type { StoryLine } from './account';
-import { showRecordOf } from './look';
-import { chain, current, trace } from './state';
+import { showMoment, showRecordOf } from './look';
+import { chain, current, shownAccount, trace } from './state';
 
 /** Of several records with the time, kind and node of the line, the one whose event the line mentions first. */
 export function placeOf(all: Trace, { at, kind, node, text }: StoryLine): number {
@@ -27,7 +27,15 @@ function episodeOf(all: Trace, place: number): number[] {
   return hold === undefined ? [place] : [hold.from, hold.to];
 }
 
+const AROUND_STALL = 0.15; // of its length
+
 export function showLine(line: StoryLine): void {
+  const isOfClients = line.node === null && (line.kind === 'ack' || line.kind === 'answer');
+  const stall = shownAccount.value?.stalls?.find(({ to }) => isOfClients && to === line.at);
+  if (stall !== undefined) {
+    const length = stall.to - stall.from;
+    return showMoment(stall.to, length * (1 + AROUND_STALL), length * AROUND_STALL);
+  }
   const all = trace.value!;
   const place = placeOf(all, line);
   const episode = episodeOf(all, place);

@@ -10,6 +10,10 @@ export interface StudyFile {
   description: string;
   /** In order of interest. */
   figures: Figure[];
+  /** The names of the few that vary most. */
+  leading?: string[];
+  /** What distorts them, or ''. */
+  note?: string;
   variants: Variant[];
 }
 
@@ -65,6 +69,11 @@ export interface Times {
 
 /** A run fails or passes, so this figure has a mean but no spread. */
 export const FAILED = 'failed_percent';
+
+/** It is shown at once; the others are folded. If none varies, none is folded. */
+export function leads({ leading = [] }: StudyFile, { name }: Figure): boolean {
+  return name === FAILED || leading.length === 0 || leading.includes(name);
+}
 
 export function parseStudy(json: string): Study {
   // A seed has 64 bits, more than a number keeps.

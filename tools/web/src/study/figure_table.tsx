@@ -1,8 +1,8 @@
-// All figures as numbers, also those that no plot shows.
-import { FAILED, type Figure, type StudyFile, type Summary } from './data';
+// The figures as numbers: those that vary most, and folded the others, also those that no plot shows.
+import { FAILED, leads, type Figure, type StudyFile, type Summary } from './data';
 import { namesText, variantName, type Key } from './keys';
 import { Table, type Heading } from './table';
-import { figureTitle, numberText } from './words';
+import { counted, figureTitle, numberText } from './words';
 
 /** With more variants than this, they are the rows. */
 const MOST_VARIANT_COLUMNS = 12;
@@ -18,10 +18,19 @@ const STATISTICS: { text: string; field: keyof Summary }[] = [
 export function FigureTable({ file, keys }: { file: StudyFile; keys: Key[] }) {
   const figures = file.figures.filter(({ name }) => file.variants.some((variant) => variant.figures[name]));
   const single = file.variants.length === 1;
+  const rest = figures.filter((figure) => !leads(file, figure));
+  const tableOf = (some: Figure[]) =>
+    single ? <Spread file={file} figures={some} /> : <Means file={file} figures={some} keys={keys} />;
   return (
     <section class="figures">
       <h3>{single ? 'Figures over the seeds' : 'Means by variant'}</h3>
-      {single ? <Spread file={file} figures={figures} /> : <Means file={file} figures={figures} keys={keys} />}
+      {tableOf(figures.filter((figure) => leads(file, figure)))}
+      {rest.length > 0 && (
+        <details>
+          <summary>{counted(rest.length, 'more figure')}</summary>
+          {tableOf(rest)}
+        </details>
+      )}
     </section>
   );
 }

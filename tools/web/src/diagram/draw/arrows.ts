@@ -31,8 +31,8 @@ type LookName = keyof typeof LOOKS;
 /** Above this number of arrows, the thinnest lines are used. */
 const CROWD = 500;
 const HEAD = 6;
-/** The length of the arrow of a message that is lost at once, as a share of the way. */
-export const LOST_AT = 0.4;
+/** Pixels by which the arrow of a message that does not arrive ends short of its receiver's band. */
+export const SHORT_BY = 6;
 
 /** Everything with the same appearance: lines, arrow heads, and crosses of lost messages. */
 interface Bundle {
@@ -106,12 +106,9 @@ function addArrow(scene: Scene, to: Bundle, sent: number, got: number): void {
   const x1 = scene.x(sent);
   const y1 = scene.y(middle(layout, from)) + (down > 0 ? below : -above);
   let y2 = scene.y(middle(layout, target)) + (down > 0 ? -above : below);
-  let x2 = got === NOWHERE ? x1 + 14 : scene.x(got);
+  const x2 = got === NOWHERE ? x1 + 14 : scene.x(got);
   const arrives = got !== NOWHERE && trace.kind[got] !== KIND.drop;
-  if (got === NOWHERE || (!arrives && trace.at[got] === trace.at[sent])) {
-    y2 = y1 + (y2 - y1) * LOST_AT;
-    if (got !== NOWHERE) x2 = x1 + Math.min(10, (x2 - x1) * LOST_AT);
-  }
+  if (!arrives) y2 -= down * SHORT_BY;
   const line = clip(x1, y1, x2, y2, layout.left - 40, layout.right + 40);
   if (line === null || Math.max(y1, y2) < layout.top || Math.min(y1, y2) > layout.height) return;
   to.lines.push(...line);

@@ -1,4 +1,4 @@
-// The band of each node: its role and epoch, the leader that it follows, and when it was down or paused.
+// The band of each node: its role and epoch, the leader that it follows, and when it was down, paused or hanging.
 import { bandHalf, middle } from '../layout';
 import type { RoleSpan, Span } from '../timelines';
 import type { Hue } from '../colours';
@@ -37,8 +37,9 @@ export function drawBands(pen: Pen, scene: Scene): void {
     const at = extent(scene, span);
     if (at === null) continue;
     const { colours } = scene.input;
-    if (span.sort === 'down') pen.rect(at.x, at.y - half, at.width, 2 * half, colours.of.ground);
-    pen.hatch(at.x, at.y - half, at.width, 2 * half, colours.of.outage, span.sort === 'down' ? 'lines' : 'dots');
+    const ink = span.sort === 'hanging' ? colours.of.bad : colours.of.outage;
+    if (span.sort !== 'paused') pen.rect(at.x, at.y - half, at.width, 2 * half, colours.of.ground);
+    pen.hatch(at.x, at.y - half, at.width, 2 * half, ink, span.sort === 'down' ? 'lines' : 'dots');
     scene.boxes.push({ ...at, y: at.y - half, height: 2 * half, place: span.from });
     scene.count(span.sort);
   }
@@ -83,6 +84,7 @@ export function drawBandTexts(labels: Labels, scene: Scene): void {
   const { layout, colours, model } = scene.input;
   if ((layout.lanes[0]?.height ?? 0) < 34) return;
   const half = bandHalf(layout);
+  drawHangTexts(labels, scene, half);
   for (const span of model.courses.roles) {
     const at = extent(scene, span);
     if (at === null) continue;
@@ -98,6 +100,16 @@ export function drawBandTexts(labels: Labels, scene: Scene): void {
       scene.count('epochs');
       break;
     }
+  }
+}
+
+function drawHangTexts(labels: Labels, scene: Scene, half: number): void {
+  const { layout, colours, model } = scene.input;
+  const look = { colour: colours.of.bad, size: 10, halo: colours.of.ground, bold: true };
+  for (const span of model.courses.outages) {
+    const at = span.sort === 'hanging' ? extent(scene, span) : null;
+    if (at !== null && at.width >= SHORTEST_TEXT)
+      labels.write(Math.max(at.x, layout.left) + 1, at.y - half - 7, 'its disk hangs', look);
   }
 }
 

@@ -1,11 +1,10 @@
 // Faults as shaded regions with their names at the top, and violations.
 import type { Fault } from '../faults';
-import { HEAD_ROW } from '../layout';
+import { FIRST_ROW, HEAD_ROW } from '../layout';
 import type { Pen } from '../pen';
 import type { Scene } from '../scene';
 import { cut } from './lines';
 
-const FIRST_ROW = 26; // below the ticks
 const MANY = 70; // more lines than this would hide the picture
 const LEGIBLE = 6; // letters that a shortened name keeps at least
 
@@ -72,7 +71,7 @@ export function drawViolations(pen: Pen, scene: Scene): void {
 /** A flag at the top of each violation; violations close to each other share a flag with their count. */
 export function drawFlags(pen: Pen, scene: Scene): void {
   const { layout, colours, model, scale, view } = scene.input;
-  const y = FIRST_ROW + layout.faultRows * HEAD_ROW + 8;
+  const y = FIRST_ROW + layout.flagRow * HEAD_ROW + 8;
   const seen = model.violations.filter(({ place }) => scale.of(place) >= view.from && scale.of(place) <= view.to);
   for (let i = 0; i < seen.length; ) {
     const x = scene.x(seen[i]!.place);

@@ -12,6 +12,7 @@ import { drawHolds, drawHoldTexts } from './holds';
 import { drawLamps } from './lamps';
 import { drawLegend } from './legend';
 import { drawMarks, drawNumbers } from './marks';
+import { drawStalls } from './stalls';
 import { drawWords } from './words';
 
 export function drawFrame(pen: Pen, scene: Scene): void {
@@ -22,6 +23,7 @@ export function drawFrame(pen: Pen, scene: Scene): void {
   pen.within(left - 6, 0, width - left + 6, top, () => {
     drawTicks(pen, scene);
     drawFaultBars(pen, scene);
+    drawStalls(pen, scene);
     drawFlags(pen, scene);
   });
   drawGutter(pen, scene);

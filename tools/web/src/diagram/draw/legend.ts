@@ -21,11 +21,11 @@ const band = (hue: Hue, text: string, height = 8, alpha = 1): Entry => ({
   draw: (pen, { of }, x, y) => pen.rect(x, y - height / 2, SIGN, height, of[hue], alpha),
 });
 
-const hatch = (sort: 'lines' | 'dots', text: string, ground: Hue = 'ground'): Entry => ({
+const hatch = (sort: 'lines' | 'dots', text: string, ground: Hue = 'ground', ink: Hue = 'outage'): Entry => ({
   text,
   draw: (pen, { of }, x, y) => {
     pen.rect(x, y - 4, SIGN, 8, of[ground]);
-    pen.hatch(x, y - 4, SIGN, 8, of.outage, sort);
+    pen.hatch(x, y - 4, SIGN, 8, of[ink], sort);
   },
 });
 
@@ -45,7 +45,8 @@ const mark = (kind: KindName): Entry => ({
 });
 
 /** `single`: records are drawn one by one. `cones`: one of them is selected. */
-function entriesOf({ kinds, sent, faults, trace }: Model, signs: Signs, single: boolean, cones: boolean): Entry[] {
+function entriesOf(model: Model, signs: Signs, single: boolean, cones: boolean): Entry[] {
+  const { kinds, sent, faults, trace, courses } = model;
   const given = (kind: KindName, ...entries: Entry[]) => (kinds.has(KIND[kind]) ? entries : []);
   const dense = [band('traffic', 'messages'), band('text', 'other messages'), band('good', 'what a node did')];
   const arrows = TOPICS.filter((_, i) => signs.sent.has(i)).map(arrow);
@@ -59,6 +60,7 @@ function entriesOf({ kinds, sent, faults, trace }: Model, signs: Signs, single: 
     ...given('leader', band('leader', 'knows a leader', 3, 0.5)),
     ...given('crash', hatch('lines', 'down')),
     ...given('pause', hatch('dots', 'paused', 'follower')),
+    ...(courses.outages.some(({ sort }) => sort === 'hanging') ? [hatch('dots', 'disk hangs', 'ground', 'bad')] : []),
     ...given('hold', band('held', 'held back')),
     ...(faults.length > 0 ? [band('fault', 'fault', 8, 0.35)] : []),
     ...given('violation', band('bad', 'violation')),

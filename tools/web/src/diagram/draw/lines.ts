@@ -45,7 +45,8 @@ export function drawGutter(pen: Pen, scene: Scene): void {
   const anchor = ticks(scene).anchor || AXIS_NAME[scale.sort];
   pen.text(layout.left - 14, 13, anchor, { colour: colours.of.quiet, align: 'right' });
   if (layout.faultRows > 0) headTitle(pen, scene, 'faults', 0);
-  if (layout.flags) headTitle(pen, scene, 'violations', layout.faultRows);
+  if (layout.stallRow >= 0) headTitle(pen, scene, 'unserved', layout.stallRow);
+  if (layout.flagRow >= 0) headTitle(pen, scene, 'violations', layout.flagRow);
   const [x, y] = [layout.left - 6.5, layout.top - 1.5];
   pen.within(0, layout.top, layout.left - 6, layout.height - layout.top, () => {
     for (const row of layout.rows) if (scene.inSight(row.y, row.height)) drawTitle(pen, scene, row);

@@ -5,7 +5,7 @@ import { NOBODY, NOWHERE } from '../../trace/trace';
 import { bandHalf, middle } from '../layout';
 import type { Pen } from '../pen';
 import type { Scene } from '../scene';
-import { head, LOST_AT } from './arrows';
+import { head, SHORT_BY } from './arrows';
 
 export function drawOver(pen: Pen, scene: Scene): void {
   const { layout, selected, hovered, colours } = scene.input;
@@ -59,7 +59,7 @@ function drawHop(pen: Pen, scene: Scene, from: number, to: number, colour: strin
   const [x1, x2] = [scene.near(from), scene.near(to)];
   const [y1, y2] = [scene.y(middle(layout, a)), scene.y(middle(layout, b))];
   if (model.trace.kind[to] === KIND.drop) {
-    const end = [x1 + (x2 - x1) * LOST_AT, y1 + (y2 - y1) * LOST_AT];
+    const end = [x2, y2 - Math.sign(y2 - y1) * (bandHalf(layout) + SHORT_BY)];
     pen.lines([x1, y1, ...end], { colour, width, dash: [4, 4] });
     return pen.shapes('cross', end, 6, colour, colours.of.ground);
   }

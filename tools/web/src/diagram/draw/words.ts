@@ -1,6 +1,6 @@
 // The types of messages as labels on their arrows.
 import { KIND } from '../../trace/kinds';
-import { NOWHERE } from '../../trace/trace';
+import { NOWHERE, type Trace } from '../../trace/trace';
 import type { Hue } from '../colours';
 import type { Labels } from '../labels';
 import { middle } from '../layout';
@@ -29,8 +29,14 @@ export function drawWords(labels: Labels, scene: Scene): void {
       const x = y1 === y2 ? x1 : x1 + ((x2 - x1) * (y - y1)) / (y2 - y1);
       const { hue, alpha } = wordLook(scene, place, LOOKS[topic].hue);
       const look = { colour: colours.of[hue], size: 9, align: 'center', halo: colours.of.ground, alpha } as const;
-      if (labels.write(x, y, model.trace.labelOf(place), look)) scene.count('words');
+      if (labels.write(x, y, textOf(model.trace, place), look)) scene.count('words');
     }
+}
+
+/** A lost message names whom it was for. */
+function textOf(trace: Trace, place: number): string {
+  const type = trace.labelOf(place);
+  return trace.kind[place] === KIND.drop ? `${type} to ${trace.nodes[trace.node[place]!]}` : type;
 }
 
 /** As its arrow, whose place is that of its end if it has one. */
