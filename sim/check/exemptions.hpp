@@ -82,7 +82,7 @@ constexpr std::string_view name_of(Exemption exemption) {
 struct Excuse {
   core::Member node = core::kNobody;
   Exemption exemption{};
-  std::string_view why{};  // where the exemption has several causes
+  std::string_view why{};  // its cause, in words
 };
 
 // A rule that has judged less than this share of its time or its cases is "barely tested".

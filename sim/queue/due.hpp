@@ -36,8 +36,8 @@ class Due {
 
   Due() = default;
   // REQUIRES: node, peer < kMembersMax.
-  Due(core::Instant when, Kind kind, core::Member node, core::Member peer = 0, std::uint32_t arg_ = 0)
-      : at{when}, arg{arg_}, what_{static_cast<std::uint32_t>(kind) << 28 | std::uint32_t{node} << 14 | peer} {
+  Due(core::Instant when, Kind kind, core::Member node, core::Member peer = 0, std::uint32_t value = 0)
+      : at{when}, arg{value}, what_{static_cast<std::uint32_t>(kind) << 28 | std::uint32_t{node} << 14 | peer} {
     core::check(node < kMembersMax && peer < kMembersMax, "members fit into 14 bits");
   }
 

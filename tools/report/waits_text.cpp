@@ -57,7 +57,7 @@ std::vector<Alike> by_reason(const Result& result) {
 std::string text_of(const Alike& alike, const core::Config& group) {
   const std::string text = std::to_string(alike.count) + " at " + members_text(alike.nodes, group);
   if (alike.state == State::crashed) return text + ", which crashed";
-  const std::string wait = text + ", waiting for up to " + sim::in_seconds(alike.longest);
+  std::string wait = text + ", waiting for up to " + sim::in_seconds(alike.longest);
   if (alike.state == State::behind_disk) return wait + " for a disk that is slow or hangs";
   if (alike.excuse == nullptr) return wait;
   const auto [exemption, why] = alike.why();
