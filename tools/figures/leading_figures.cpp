@@ -1,7 +1,6 @@
 #include "tools/figures/leading_figures.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <set>
 
 namespace tools {
@@ -36,7 +35,9 @@ std::vector<std::string> leading_figures(Variants variants) {
   std::vector<std::pair<double, std::string>> ranked;
   for (const std::string& name : names_in(variants))
     if (!figure_kind(name).is_by_type()) ranked.emplace_back(variation_of(name, variants), name);
-  std::ranges::stable_sort(ranked, std::greater{}, [](const auto& one) { return one.first; });
+  std::ranges::sort(ranked, [](const auto& a, const auto& b) {
+    return a.first != b.first ? a.first > b.first : is_shown_before(a.second, b.second);
+  });
   std::vector<std::string> names;
   std::set<std::string_view> subjects;
   for (const auto& [variation, name] : ranked) {
