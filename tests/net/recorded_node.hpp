@@ -30,7 +30,7 @@ class RecordedNode {
     recording_.on_input(now, recorded);
     ++inputs;
     core::Effects out;
-    net::apply(node_, now, input, out);
+    net::apply(node_, now, net::Input{input}, out);
     recording_.begin_outputs();
     std::vector<core::Message> own;
     for (const core::Effect& effect : out.list()) {
