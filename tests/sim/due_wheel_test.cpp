@@ -61,8 +61,10 @@ std::int64_t drawn_scale(core::Rng& rng) {
 std::int64_t drawn_instant(core::Rng& rng, std::int64_t now) {
   const std::int64_t slice_begins = now / kSlice * kSlice;
   switch (rng.below(6)) {
-    case 0:  // around the end of the wheel
-      return slice_begins + kSpan + (drawn_below(rng, 3) - 1) * kSlice - drawn_below(rng, 2);
+    case 0: {  // around the end of the wheel
+      const std::int64_t slice_ends = slice_begins + kSpan + (drawn_below(rng, 3) - 1) * kSlice;
+      return slice_ends - drawn_below(rng, 2);
+    }
     case 1:  // around the end of the present slice
       return slice_begins + kSlice - drawn_below(rng, 2);
     default:
@@ -93,9 +95,13 @@ TEST_CASE("the queue agrees with a priority queue on times across and beyond the
       const std::int64_t first = drawn_instant(rng, now);
       const std::int64_t spread = drawn_scale(rng);
       const std::uint64_t pushes = 1 + rng.below(rng.below(8) == 0 ? 300 : 4);
-      for (std::uint64_t i = 0; i < pushes; ++i) queues.push(first + drawn_below(rng, spread), drawn_kind(rng));
+      for (std::uint64_t i = 0; i < pushes; ++i) {
+        const Due::Kind kind = drawn_kind(rng);
+        queues.push(first + drawn_below(rng, spread), kind);
+      }
       if (rng.below(4) == 0) queues.compare_tops();
-      now = queues.pop(1 + rng.below(60), drawn_instant(rng, now) + kSlice);
+      const std::int64_t end = drawn_instant(rng, now) + kSlice;
+      now = queues.pop(1 + rng.below(60), end);
     }
     CHECK(now > 2 * kSpan);
     queues.pop(UINT64_MAX, core::Instant::never().ns);
