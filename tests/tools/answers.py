@@ -41,7 +41,7 @@ class Stories(unittest.TestCase):
     def test_the_first_answer_is_short_and_details_have_the_rest(self):
         file = str(ROOT / "scenarios/leader-crash.yaml")
         short = bellwether("run", file).stdout
-        self.assertLessEqual(len(short.splitlines()), 30)
+        self.assertLessEqual(len(short.splitlines()), 29)
         self.assertNotRegex(short, "judged|exempt|death")
         self.assertRegex(
             bellwether("run", file, "--details").stdout, r"progress judged +\d+% of the run; exempt: election"
