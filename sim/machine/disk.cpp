@@ -13,8 +13,13 @@ bool Disk::set(const Condition& condition) {
 
 void Disk::write(const core::WriteAheadRecord& record) {
   core::check(!condition_.full, "nothing is written to a full disk");
-  cache_.push_back(record);
+  cache_.emplace_back(record);
   ++written_;
+}
+
+std::uint64_t Disk::write_in_background() {
+  cache_.emplace_back();
+  return ++written_;
 }
 
 void Disk::write_through(const core::WriteAheadRecord& record) {
@@ -35,7 +40,8 @@ bool Disk::sync() {
 
 void Disk::apply_writes() {
   const auto end = cache_.begin() + static_cast<std::ptrdiff_t>(syncing_);
-  for (auto record = cache_.begin(); record != end; ++record) synced_.apply(*record);
+  for (auto record = cache_.begin(); record != end; ++record)
+    if (record->has_value()) synced_.apply(**record);
   cache_.erase(cache_.begin(), end);
   syncing_ = 0;
 }
@@ -45,8 +51,12 @@ Disk::OnCrash Disk::crash(bool power_off) {
   const OnCrash rule = power_off && condition_.on_crash == OnCrash::kill ? OnCrash::lose_unsynced : condition_.on_crash;
   overdue_ = false;
   if (cache_.empty()) return rule;
-  if (rule == OnCrash::lose_unsynced) cache_.clear();
-  if (rule == OnCrash::torn_write) cache_.resize(rng_.below(cache_.size() + 1));
+  const std::uint64_t before = safe();
+  if (rule == OnCrash::lose_unsynced)
+    cache_.clear();
+  else if (rule == OnCrash::torn_write || !cache_.front().has_value())
+    cache_.resize(rng_.below(cache_.size() + 1));
+  written_ = before + cache_.size();
   syncing_ = cache_.size();
   apply_writes();
   return rule;

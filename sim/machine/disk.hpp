@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,9 @@ class Disk {
 
   // Writes into the cache. REQUIRES: not full.
   void write(const core::WriteAheadRecord& record);
+  // A write whose contents the caller keeps: it has reached the disk once safe() is at least the result. It may still
+  // be in its process, so even a kill keeps only the first few of these. REQUIRES: the disk gets no other kind.
+  std::uint64_t write_in_background();
   // Writes and syncs in no time. REQUIRES: not full, and nothing is unsynced.
   void write_through(const core::WriteAheadRecord& record);
   // A sync begins. Returns when it is due, unless the disk hangs then. REQUIRES: none is in progress.
@@ -83,7 +87,7 @@ class Disk {
   // REQUIRES: a process that starts has called read() before.
   [[nodiscard]] const core::PersistentState& synced() const { return synced_; }
   [[nodiscard]] std::size_t unsynced() const { return cache_.size(); }
-  // How many records were written in all, and how many of these are synced.
+  // How many records were written in all and not lost, and how many of these are synced.
   [[nodiscard]] std::uint64_t written() const { return written_; }
   [[nodiscard]] std::uint64_t safe() const { return written_ - cache_.size(); }
 
@@ -96,7 +100,7 @@ class Disk {
   core::Rng rng_;
   Condition condition_;
   core::PersistentState synced_;
-  std::vector<core::WriteAheadRecord> cache_;  // written and not synced, oldest first
+  std::vector<std::optional<core::WriteAheadRecord>> cache_;  // written and not synced, oldest first
   std::size_t syncing_ = 0;                    // so many of them, from the front, are covered by the sync in progress
   std::uint64_t written_ = 0;
   bool damaged_ = false;

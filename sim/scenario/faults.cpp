@@ -80,6 +80,12 @@ bool any_fault(const Scenario& scenario, FaultEffects any) {
   return std::ranges::any_of(scenario.faults, [&](const Fault& fault) { return has_effect(fault.action, any); });
 }
 
+bool lacks_files_for(const FaultType& type, const Scenario& scenario) {
+  if (!scenario.test || !scenario.test->in_process) return false;
+  if (scenario.test->saves_later && type.has(effect::kDelaySyncs | effect::kLoseWrites)) return false;
+  return type.has(effect::kDisk | effect::kDamage) && type.search != FaultKind::corrupt;
+}
+
 std::vector<Target*> targets_of(Action& action) {
   std::vector<Target*> targets;
   const auto collect = [&](auto& one) {

@@ -130,6 +130,8 @@ inline bool has_effect(const Action& action, FaultEffects any) {
   return type_of(action).has(any);
 }
 bool any_fault(const Scenario& scenario, FaultEffects any);
+// It does nothing to a shared object, which has no files, and whose saves are durable at once but for save_later().
+bool lacks_files_for(const FaultType& type, const Scenario& scenario);
 
 // Its nodes; or both ends of its links; or the groups of a partition.
 std::vector<Target*> targets_of(Action& action);

@@ -26,7 +26,8 @@ inline constexpr std::array<std::string_view, 7> kDiskCalls{"create", "write",  
 // Short for `kind: call` with a `type`.
 inline constexpr auto call_keys = [](auto&& type, auto&& key) {
   key("call", type, OneOf{kDiskCalls},
-      {"In place of `kind`: right after such a call of a program or server on its disk, before it can make another."});
+      {"In place of `kind`: right after such a call of a program or server on its disk, before it can make another. "
+       "A shared object has a `write` where a `save_later` begins, and a `sync` where it ends."});
 };
 
 // The record that a fault waits for.

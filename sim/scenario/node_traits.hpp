@@ -68,6 +68,11 @@ inline NodeTraits node_traits(const Scenario& scenario) {
   return traits;
 }
 
+// Programs and servers that can wait for a sync, and can lose what it has not covered.
+inline bool may_sync(const Scenario& scenario) {
+  return node_traits(scenario).make_calls || (scenario.test && scenario.test->saves_later);
+}
+
 inline bool observes_leaders(const Scenario& scenario) {
   return !scenario.observe.leader.empty();
 }

@@ -106,6 +106,7 @@ bool simulates_files(const Scenario& scenario) {
     const auto* when = std::get_if<When>(&fault.trigger);
     return when != nullptr && when->kind == core::Kind::call;
   };
+  if (scenario.test && scenario.test->saves_later) return true;
   return scenario.servers || any_fault(scenario, effect::kLoseWrites | effect::kDisk | effect::kOneFile) ||
          std::ranges::any_of(scenario.faults, waits_for_call);
 }

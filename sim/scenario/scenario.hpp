@@ -304,6 +304,7 @@ struct TestLoad {
   bool until_answered = false;      // clients go on after `stop` if no operation has succeeded
   std::optional<Duration> stop_writes{};  // from then on, they only read
   bool bounds_drift = false;              // the file gives `timing.clock_drift_max`, so searches keep to it
+  bool saves_later = false;               // they call save_later(); set with `launcher`
 };
 
 // The node that a request is for, whichever that is in a run: see sim/record/role_tracker.hpp.

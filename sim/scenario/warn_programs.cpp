@@ -24,7 +24,7 @@ void warn_of_settings(const DecodedFile& file, Problems& warnings) {
     for (const yaml::Node& given : file.root.keys)
       if (given.text == "timing")
         warnings.add(given, "timing: but for `clock_drift_max`, this has no effect on programs; leave it out");
-  if (!simulates_files(file.scenario)) warn(file.root, "disk");
+  if (!simulates_files(file.scenario) && !file.scenario.disk_latency) warn(file.root, "disk");  // see save_later()
   if (const yaml::Node& group = value_in(file.root, "group"); &group != &file.root)
     for (const std::string_view key : {"quorum", "takeover", "snapshot_every"}) warn(group, key);
   if (!file.scenario.own_settings.empty())

@@ -27,7 +27,7 @@ class Hardware {
   // start.
   virtual void keep_old_copy(Member /*member*/) {}
   virtual bool damage_file(Member /*member*/, const DiskFault& /*fault*/) { return false; }  // see Machines
-  // Due::Kind::kernel. It may bring the node's next timer forward.
+  // Due::Kind::kernel. It may bring the node's next timer forward. A sync of its writes in the background follows.
   virtual void on_due(const Due& /*due*/) {}
   virtual Pacer* pacer() { return nullptr; }  // null: virtual time
 };

@@ -44,6 +44,8 @@ class StepRunner {
   void discard_backlog(SimulatedHost& host);
   // Puts the node's next timer into the timeline, unless an earlier wake-up is there already.
   void schedule_wakeup(Member member);
+  // Unless one is in progress, or the disk has nothing to sync.
+  void begin_sync(Member member);
 
   // Carries out the step in progress, or begins the next one that a host with a backlog owes.
   enum class Progress : std::uint8_t {
@@ -79,7 +81,6 @@ class StepRunner {
   bool resume_waiting_step(SimulatedHost& host);
   Progress run_effects();
   void suspend_step(SimulatedHost& host);
-  void begin_sync(Member member);
   void end_step();
 
   std::vector<SimulatedHost>& hosts_;

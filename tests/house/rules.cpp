@@ -150,7 +150,8 @@ Complaints include_direction(const SourceFile& file) {
     if (folder == "core" && name.starts_with("core/json/")) allowed = file.in("core/json");
     if (file.in(folder + "/include") && target != "bellwether") allowed = !ours && is_standard_header(name);
     if (file.path == "net/include/bellwether/node.hpp")  // it links nothing, so it makes its own system calls
-      allowed = is_standard_header(name) || name == "fcntl.h" || name == "poll.h" || name == "unistd.h";
+      allowed = is_standard_header(name) || name == "aio.h" || name == "fcntl.h" || name == "poll.h" ||
+                name == "unistd.h";
     if (file.path == "net/include/bellwether/monitor.hpp")
       allowed = is_standard_header(name) || name == "bellwether/node.hpp";
     if (!allowed) found.push_back(at(file, i, folder + " may not include " + name + "; move one of the two"));

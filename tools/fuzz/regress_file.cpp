@@ -68,6 +68,7 @@ sim::Scenario read_again(const std::string& text, const std::string& path, const
   scenario.test->has_monitor = shrunk.test->has_monitor;
   scenario.test->monitor_judges_end = shrunk.test->monitor_judges_end;
   scenario.test->judges_agreement = shrunk.test->judges_agreement;
+  scenario.test->saves_later = shrunk.test->saves_later;
   scenario.observe = shrunk.observe;
   scenario.servers = shrunk.servers;
   for (std::size_t i = 0; i < scenario.faults.size(); ++i)

@@ -19,6 +19,7 @@ std::vector<std::string> command_of(const sim::TestLoad& test, core::Member node
 }
 
 std::string text_of(const bellwether::abi::Item& input) {
+  if (input.kind == bellwether::abi::Kind::durable) return "the end of a save of " + as_utf8(input.name.copy());
   return input.kind == bellwether::abi::Kind::timer ? "a timer" : cut(input.text.copy(), 300);
 }
 
@@ -45,6 +46,7 @@ HostedActor::HostedActor(HostedRun& shared, const sim::NodeStart& start)
       command_{command_of(*run_.scenario.test, self_)},
       node_{*load_node(command_.front()).node, seed_of(run_, start), shared.guard} {
   own_.object = &node_;
+  own_.saves.on_start(start);
 }
 
 HostedActor::~HostedActor() {
@@ -61,7 +63,7 @@ void HostedActor::set_wall_clock(core::Duration ahead) {
 void HostedActor::start(core::Instant now, core::Effects& out) {
   shared_.monitor.on_start(self_);
   for (const std::string& argument : std::span{command_}.subspan(1)) step(now, {Kind::argument, argument}, out);
-  for (const auto& [key, value] : own_.saved) step(now, {Kind::saved, value, key}, out);
+  for (const auto& [key, value] : own_.saves.durable()) step(now, {Kind::saved, value, key}, out);
 }
 
 void HostedActor::on_message(core::Instant now, const core::Message& message, core::Effects& out) {
@@ -73,7 +75,16 @@ void HostedActor::on_device(core::Instant now, std::string_view line, core::Effe
   step(now, {Kind::line, line}, out);
 }
 
+core::Instant HostedActor::next_timer() const {
+  return own_.saves.has_ended_one() && !ended_ ? core::Instant{} : std::min(next_timer_, own_due_);
+}
+
 void HostedActor::on_timers(core::Instant now, core::Effects& out) {
+  while (own_.saves.has_ended_one() && !ended_) {
+    const std::string key = own_.saves.take_ended();
+    record_call("sync", key, out);
+    step(now, {Kind::durable, {}, key}, out);
+  }
   if (next_timer_ <= now) step(now, {Kind::timer}, out);
   if (own_due_ > now) return;
   own_due_ = core::Instant::never();
@@ -89,8 +100,9 @@ void HostedActor::step(core::Instant now, const Item& input, core::Effects& out)
   const std::optional<std::string> end = call_handler(now, input);
   for (Output& output : node_.outputs())
     if (!end || output.kind == Kind::log || output.kind == Kind::fact) carry_out(now, std::move(output), out);
-  own_.has_timer = next_timer() != core::Instant::never();
-  if (input.kind == Kind::timer || input.kind == Kind::message) shared_.last_active = run_.parts.timeline.now();
+  own_.has_timer = next_timer() != core::Instant::never() || own_.saves.has_pending();
+  if (input.kind == Kind::timer || input.kind == Kind::message || input.kind == Kind::durable)
+    shared_.last_active = run_.parts.timeline.now();
   ended_ = end || all.is_storm(now);
   if (end) return report_end(*end, input, out);
   if (ended_) stop_node(self_, "message-storm", name_of(self_) + " " + stop_storm(now, text_of(input), all), out);
@@ -111,14 +123,9 @@ std::optional<std::string> HostedActor::call_handler(core::Instant now, const It
 }
 
 void HostedActor::carry_out(core::Instant now, Output output, core::Effects& out) {
-  if (output.kind == Kind::saved) {
-    own_.saved[output.name] = std::move(output.text);
-    return;
-  }
-  if (output.kind == Kind::erased) {
-    own_.saved.erase(output.name);
-    return;
-  }
+  if (output.kind == Kind::saved) return own_.saves.save(output.name, std::move(output.text));
+  if (output.kind == Kind::erased) return own_.saves.erase(output.name);
+  if (output.kind == Kind::saving) return begin_save(std::move(output), out);
   if (output.kind == Kind::fact) return shared_.monitor.on_fact(self_, output.name, output.text);
   if (output.kind == Kind::log) {
     std::istringstream lines{output.text};
@@ -133,6 +140,18 @@ void HostedActor::carry_out(core::Instant now, Output output, core::Effects& out
                     out.make(self_, core::ProgramMessage{std::move(output.name), std::move(output.text)}, now));
   own_messages_.push_back(std::move(output));
   own_due_ = std::min(own_due_, now + kToItself);
+}
+
+// The sync begins a little later, or a node that saves again in on_saved() could stop the time.
+void HostedActor::begin_save(Output save, core::Effects& out) {
+  sim::Timeline& timeline = run_.parts.timeline;
+  if (!own_.saves.awaits_sync()) timeline.push({timeline.now() + kToItself, sim::Due::Kind::kernel, self_});
+  record_call("write", save.name, out);
+  own_.saves.begin(std::move(save.name), std::move(save.text), timeline.now());
+}
+
+void HostedActor::record_call(const char* type, const std::string& key, core::Effects& out) const {
+  out.fact({.kind = core::Kind::call, .node = self_}, {.detail = type, .file = is_utf8(key) ? key : as_utf8(key)});
 }
 
 void HostedActor::report_end(const std::string& why, const Item& input, core::Effects& out) {

@@ -3,6 +3,7 @@
 
 #include "sim/process/computer/computers.hpp"
 #include "tools/hosted/hosted_object.hpp"
+#include "tools/hosted/node_saves.hpp"
 #include "tools/hosted/run_monitor.hpp"
 
 namespace tools {
@@ -14,14 +15,14 @@ struct HostedRun {
   RunMonitor& monitor;
 
   struct Node {
-    std::map<std::string, std::string> saved;
-    bool has_timer = false;                          // after its last step
+    NodeSaves saves;
+    bool has_timer = false;                          // or a save to wait for, after its last step
     HostedObject* object = nullptr;                  // while it runs
     std::optional<std::string> failed_destructor{};  // why, until that is reported
   };
   std::vector<Node> nodes;
   std::map<std::string, core::Member> first_to_end{};  // by the reason
-  std::optional<core::Instant> last_active{};          // when a node last handled a timer or a message
+  std::optional<core::Instant> last_active{};  // when a node last handled a timer, a message or the end of a save
 
   // As report_of_end(), but each reason is told once.
   core::Details report_end(core::Member node, const std::string& why, const std::string& occasion);
@@ -39,7 +40,7 @@ class HostedActor final : public sim::Actor {
   void on_message(core::Instant now, const core::Message& message, core::Effects& out) override;
   void on_device(core::Instant now, std::string_view line, core::Effects& out) override;
   void on_timers(core::Instant now, core::Effects& out) override;
-  [[nodiscard]] core::Instant next_timer() const override { return std::min(next_timer_, own_due_); }
+  [[nodiscard]] core::Instant next_timer() const override;
   void set_wall_clock(core::Duration ahead) override;
 
  private:
@@ -50,6 +51,8 @@ class HostedActor final : public sim::Actor {
   void step(core::Instant now, const Item& input, core::Effects& out);
   std::optional<std::string> call_handler(core::Instant now, const Item& input);  // returns why the node ends
   void carry_out(core::Instant now, Output output, core::Effects& out);
+  void begin_save(Output save, core::Effects& out);
+  void record_call(const char* type, const std::string& key, core::Effects& out) const;
   void report_end(const std::string& why, const Item& input, core::Effects& out);
   [[nodiscard]] const std::string& name_of(core::Member node) const { return run_.scenario.group.members[node].name; }
 

@@ -5,9 +5,11 @@
 #include "sim/check/names.hpp"
 #include "sim/history/wire.hpp"
 #include "sim/process/computer/program_computers.hpp"
+#include "sim/process/disk/file_pattern.hpp"
 #include "sim/record/recorder.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/hosted/hosted_actor.hpp"
@@ -27,15 +29,11 @@ FatalReport fatal_report_of(const ComputerRun& run, const std::string& folder) {
               ".\nTo shrink and explain this, build the node as a program, without -shared.\n"};
 }
 
-// A save is durable at once, so a power loss has nothing to lose or tear.
 std::vector<std::string> without_effect(const sim::Scenario& scenario) {
-  using namespace sim::effect;
   std::set<std::string> names;
-  for (const sim::Fault& fault : scenario.faults) {
-    const sim::FaultType& type = type_of(fault.action);
-    if (type.has(kDisk | kDamage) && type.search != sim::FaultKind::corrupt) names.emplace(type.name());
-  }
-  if (scenario.disk_latency) names.emplace("disk.latency");
+  for (const sim::Fault& fault : scenario.faults)
+    if (const sim::FaultType& type = type_of(fault.action); lacks_files_for(type, scenario)) names.emplace(type.name());
+  if (scenario.disk_latency && !may_sync(scenario)) names.emplace("disk.latency");
   if (scenario.test->threads != sim::ThreadSwitches{}) names.emplace("threads");
   return {names.begin(), names.end()};
 }
@@ -82,14 +80,17 @@ class HostedNodes final : public ProgramComputers {
         run_{std::move(run)},
         guard_{fatal_report_of(run_, failures)},
         monitor_{run_, guard_},
-        nodes_{run_, guard_, monitor_, std::vector<HostedRun::Node>(run_.scenario.group.size())} {}
+        nodes_{run_, guard_, monitor_, std::vector<HostedRun::Node>(run_.scenario.group.size())} {
+    run_.parts.recorder.match_files_by(program::file_matches);
+  }
 
   std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override {
-    if (start.forgot) nodes_.nodes[start.member].saved.clear();
     return std::make_unique<HostedActor>(nodes_, start);
   }
 
   void on_crash(core::Member member, sim::Disk::OnCrash writes, bool power_off) override {
+    if (const std::optional<core::Details> loss = nodes_.nodes[member].saves.on_crash())
+      run_.parts.recorder.on({.kind = core::Kind::loss, .node = member, .more = &*loss});
     ProgramComputers::on_crash(member, writes, power_off);
     monitor_.on_crash(member);
     report_destructor(member, std::exchange(nodes_.nodes[member].failed_destructor, std::nullopt));

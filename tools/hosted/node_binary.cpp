@@ -46,6 +46,7 @@ std::string leader_pattern_of(const std::string& path, const std::string& bytes)
 
 void read_notes(const std::string& bytes, sim::TestLoad& test) {
   if (has_note(bytes, "Monitor is defined")) test.has_monitor = true;
+  if (has_note(bytes, "Node::save_later")) test.saves_later = true;
   if (has_note(bytes, "Node::deliver") && !judges_order(test)) test.judges_agreement = true;
 }
 
@@ -84,6 +85,8 @@ std::vector<std::string> inspect_programs(sim::Scenario& scenario) {
     throw BadInput(
         "a fault, request or expectation is about the leader, but which program leads is not known; add "
         "`observe: {leader: PATTERN}`, or call lead() in a node from <bellwether/node.hpp>");
+  if (scenario.disk_latency && !scenario.test->in_process && !simulates_files(scenario))
+    warnings.emplace_back("disk: this has no effect on programs, unless a fault concerns their files; leave it out");
   const sim::Observer checks_patterns{scenario};
   return warnings;
 }

@@ -13,9 +13,14 @@
 namespace tools {
 namespace {
 
-constexpr sim::FaultEffects kTroubles = sim::effect::kPause | sim::effect::kCloseLinks | sim::effect::kDegradeLinks;
 constexpr std::size_t kLongestRule = 50;  // characters
 constexpr std::size_t kLongestDetail = 300;
+
+// A slow disk holds up only the saves of save_later().
+sim::FaultEffects troubles_of(const sim::Scenario& scenario) {
+  using namespace sim::effect;
+  return kPause | kCloseLinks | kDegradeLinks | (scenario.test->saves_later ? kDelaySyncs : 0);
+}
 
 // It also names files, and stands in scenarios.
 std::string rule_called(const std::string& given, bool at_end) {
@@ -29,7 +34,9 @@ std::string rule_called(const std::string& given, bool at_end) {
 
 // Nodes may have different programs. The first that has a monitor supplies it, with its arguments.
 RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
-    : run_{run}, troubled_{run.scenario, kTroubles}, up_since_(run.scenario.group.size(), core::Instant::never()) {
+    : run_{run},
+      troubled_{run.scenario, troubles_of(run.scenario)},
+      up_since_(run.scenario.group.size(), core::Instant::never()) {
   if (!run.scenario.test->has_monitor) return;
   for (const std::string& program : run.scenario.test->program) {
     const std::vector<std::string> words = sim::parse_command(program).value.value();

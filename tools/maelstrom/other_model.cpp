@@ -1,13 +1,15 @@
 #include "tools/maelstrom/other_model.hpp"
 
 #include "sim/hunt/failure.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 #include "tools/report/findings.hpp"
 
 namespace tools {
 
 std::optional<std::string> advice_on_model(const sim::Scenario& scenario, std::uint64_t seed) {
-  if (!scenario.test || scenario.disk_model != sim::DiskModel::posix || !can_lose_writes(scenario)) return std::nullopt;
+  if (!node_traits(scenario).make_calls || scenario.disk_model != sim::DiskModel::posix || !can_lose_writes(scenario))
+    return std::nullopt;
   sim::Scenario other = without_options(scenario);
   other.disk_model = sim::DiskModel::ext4;
   if (sim::try_out(other, seed)) return std::nullopt;
