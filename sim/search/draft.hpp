@@ -75,6 +75,7 @@ void draw_stops_at_messages(Draft& draft);
 void draw_stops_at_answers(Draft& draft);
 void draw_faults_at_lines(Draft& draft);
 void draw_stops_at_calls(Draft& draft);
+void draw_faults_in_saves(Draft& draft);
 void draw_disk_errors(Draft& draft);
 void draw_damage(Draft& draft);
 void draw_race(Draft& draft);
@@ -85,6 +86,8 @@ void draw_short_run(Draft& draft);
 
 // Requests cost most of a server's run, so there are fewer while no fault begins or ends.
 void thin_load(Draft& draft);
+// For nodes that call save_later(): in some runs, disks are slow from the start to the calm.
+void slow_down_saves(Draft& draft);
 Target one_or_all(Draft& draft);                           // the struck node, or all
 When some_occurrence(Draft& draft, const Moment& moment);  // one of its records after `begin`
 // Stops, isolates or pauses the node of that record.

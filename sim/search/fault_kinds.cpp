@@ -29,11 +29,6 @@ std::vector<FaultKind> kinds_with(const FaultKinds& kinds, FaultEffects any) {
   return found;
 }
 
-bool needs_files(FaultKind kind) {
-  return kind != FaultKind::power_off && kind != FaultKind::corrupt &&
-         type_of(kind).has(effect::kDisk | effect::kDamage);
-}
-
 FaultKinds troubles_of(const LinkPatch& patch) {
   FaultKinds kinds;
   if (patch.loss_ppm > 0U) kinds.insert(FaultKind::loss);
@@ -56,7 +51,7 @@ FaultKinds with_link_troubles(FaultKinds kinds, const Scenario& scenario) {
 FaultKinds kinds_allowed_by(const Scenario& scenario) {
   using enum FaultKind;
   FaultKinds kinds{partition, link, pause, clock};
-  if (node_traits(scenario).make_calls) kinds.insert({slow, hang});
+  if (may_sync(scenario)) kinds.insert({slow, hang});
   for (const Fault& fault : scenario.faults)
     if (const auto kind = type_of(fault.action).search) kinds.insert(*kind);
   if (can_lose_writes(scenario)) kinds.insert({crash, power_off});
@@ -69,7 +64,7 @@ std::string kinds_left_out(const Scenario& scenario, const FaultKinds& kinds) {
     const auto kind = static_cast<FaultKind>(i);
     const PlayedBy nodes = type_of(kind).played_by;
     const bool possible = nodes == PlayedBy::all_nodes || (nodes == PlayedBy::servers && scenario.servers);
-    const bool matters = node_traits(scenario).make_calls || !needs_files(kind);
+    const bool matters = !lacks_files_for(type_of(kind), scenario);
     if (possible && matters && !kinds.contains(kind))
       names.append(names.empty() ? "" : ", ").append(kFaultKindNames[i]);
   }

@@ -11,8 +11,6 @@ using FaultKinds = std::set<FaultKind>;
 
 std::optional<FaultKind> fault_kind_named(std::string_view name);
 std::vector<FaultKind> kinds_with(const FaultKinds& kinds, FaultEffects any);
-// It does nothing to a shared object, whose saves are durable at once.
-bool needs_files(FaultKind kind);
 
 // Which of loss, delay, reordering and duplicates it has.
 FaultKinds troubles_of(const LinkPatch& patch);

@@ -15,6 +15,7 @@
 #include "sim/search/draft.hpp"
 #include "sim/search/last_writes.hpp"
 #include "sim/search/link_troubles.hpp"
+#include "sim/search/troubles.hpp"
 
 namespace sim {
 namespace {
@@ -23,7 +24,8 @@ namespace {
 using Need = unsigned;
 constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kFirstStart = 32, kRandomLoad = 64,
                kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096,
-               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768, kLeaders = 65536, kCheapRuns = 131072;
+               kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768, kLeaders = 65536, kCheapRuns = 131072,
+               kLaterSaves = 262144;
 
 struct Style {
   const char* name;
@@ -53,6 +55,7 @@ constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 6, 3},
                              Style{"absence", draw_absence, kAbsences, 1, 1, true},
                              Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true},
                              Style{"succession", draw_succession, kCuts | kMessages | kLeaders | kRandomLoad, 10, 1},
+                             Style{"saves", draw_faults_in_saves, kLaterSaves, 24, 0},
                              Style{"short", draw_short_run, kBadLinks | kMessages | kCheapRuns, 60, 0}};
 
 unsigned needs_met(const ProgramSearch& search) {
@@ -75,6 +78,7 @@ unsigned needs_met(const ProgramSearch& search) {
       {kTimedFaults, has_timed_faults},
       {kMessages, talk},
       {kCheapRuns, !node_traits(given).make_calls},
+      {kLaterSaves, given.test->saves_later && allows(effect::kDelaySyncs)},
       {kLeaders, observes_leaders(given)},
       {kFirstStart, may_disturb_first_start(search) && (has_timed_faults || may_fail_start)},
       {kRandomLoad, has_clients(given) && given.events.empty()},
@@ -152,13 +156,12 @@ void begin_draft(Draft& draft, const Style& style) {
   }
   if (!out.servers)  // some wait in vain, and the load must go on
     out.test->concurrency = std::max(out.test->concurrency, static_cast<std::uint32_t>(draft.nodes()) * 4);
-  if (draft.allows(FaultKind::power_off) && !out.disk_latency && !random.one_in(4) &&
-      out.group.storage == core::Storage::durable && node_traits(out).make_calls)
+  if ((draft.allows(FaultKind::power_off) || out.test->saves_later) && !out.disk_latency && !random.one_in(4) &&
+      out.group.storage == core::Storage::durable && may_sync(out))
     out.disk_latency = {Latency::Shape::uniform, Duration::ms(1), random.ms(2, 10)};
   if (draft.allows(FaultKind::torn_write) && random.one_in(2))
     draft.add(At{}, DiskFault{DiskFault::What::torn_write, everybody()});
-  else if (draft.allows(FaultKind::power_off) && draft.allows(FaultKind::crash) && node_traits(out).make_calls &&
-           random.one_in(8))
+  else if (draft.allows(FaultKind::power_off) && draft.allows(FaultKind::crash) && may_sync(out) && random.one_in(8))
     draft.add(At{}, DiskFault{DiskFault::What::lose_unsynced, everybody()});
 }
 
@@ -212,8 +215,8 @@ std::vector<core::MemberInfo> numbered_from_zero(std::size_t count) {
 }
 
 bool can_have_effect(FaultKind kind, const ProgramSearch& search) {
-  if (!node_traits(search.given).make_calls && needs_files(kind)) return false;
-  if (type_of(kind).has(effect::kDelaySyncs)) return search.probe.saw_syncs();
+  if (lacks_files_for(type_of(kind), search.given)) return false;
+  if (type_of(kind).has(effect::kDelaySyncs)) return search.given.test->saves_later || search.probe.saw_syncs();
   return search.given.group.size() > 1 || !type_of(kind).has(effect::kCloseLinks | effect::kDegradeLinks);
 }
 
@@ -250,6 +253,8 @@ Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   style.draw(draft);
   if (draft.until > Duration{}) {  // else it has the times of the file
     add_duplicates(draft);
+    slow_down_saves(draft);
+    hold_clocks_at_bounds(draft);
     end_draft(draft);
   }
   keep_allowed_link_troubles(draft);

@@ -11,7 +11,8 @@ struct ProgramSearch {
   Scenario given;  // from a file, or else with only a program and its test
   FaultKinds kinds = kinds_allowed_by(given);
   Probe probe{};
-  bool any_size = false;  // each run draws its nodes
+  bool any_size = false;    // each run draws its nodes
+  bool is_variant = false;  // one of several, so its limits may be too tiny to keep up with the load on slow links
 };
 
 // The same search and seed always give the same scenario. Its description names its style.

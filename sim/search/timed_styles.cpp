@@ -79,7 +79,8 @@ void draw_slow_network(Draft& draft) {
   slow.latency = latency;
   slow.reorder_ppm = 1'000'000;
   // No timeout can promise a leader at a given moment on such links. As a fault, they end with the others.
-  if (draft.out.expect.final_leader) return draft.add(At{}, LinkFault{everybody(), everybody(), slow});
+  if (draft.out.expect.final_leader || draft.search.is_variant)
+    return draft.add(At{}, LinkFault{everybody(), everybody(), slow});
   allowed_part(draft, slow).apply_to(network);
 }
 

@@ -45,10 +45,13 @@ Action draw_link_fault(Draft& draft, Trouble trouble, Target from) {
   return LinkFault{from, to, draw_patch(draft), both};
 }
 
+std::int32_t most_drift(const Scenario& given) {
+  constexpr std::int32_t kUsualBound = 50'000;  // ppm
+  return given.test->bounds_drift ? static_cast<std::int32_t>(given.group.timing.clock_drift_max_ppm) : kUsualBound;
+}
+
 std::int32_t draw_drift(Draft& draft) {
-  constexpr std::int64_t kUsualBound = 50'000;  // ppm
-  const Scenario& given = draft.search.given;
-  const std::int64_t most = given.test->bounds_drift ? given.group.timing.clock_drift_max_ppm : kUsualBound;
+  const std::int32_t most = most_drift(draft.search.given);
   return static_cast<std::int32_t>(draft.random.between(-most, most));
 }
 
@@ -121,6 +124,23 @@ void add_trouble(Draft& draft, Trouble trouble, const Target& who, const Trigger
     lasts = std::min(lasts, step);
   }
   draft.add(trigger, std::move(action), lasts);
+}
+
+// A stream of its own keeps the rest of the run as it is drawn without this.
+void hold_clocks_at_bounds(Draft& draft) {
+  constexpr std::uint64_t kClocks = 27;  // the stream's key
+  constexpr std::uint64_t kOneIn = 8;
+  Random random{core::Rng::stream(draft.out.seed, core::Purpose::fault, {kClocks})};
+  const std::int32_t most = most_drift(draft.search.given);
+  if (!draft.allows(FaultKind::clock) || most == 0 || !random.one_in(kOneIn)) return;
+  std::array<std::vector<Member>, 2> ends;  // the fast nodes, and the slow ones
+  const bool must_differ = draft.nodes() > 1;
+  do {
+    ends = {};
+    for (Member node = 0; node < draft.nodes(); ++node) ends.at(random.below(2)).push_back(node);
+  } while (must_differ && (ends[0].empty() || ends[1].empty()));
+  if (!ends[0].empty()) draft.add(At{}, ClockFault{named(ends[0]), most, {}});
+  if (!ends[1].empty()) draft.add(At{}, ClockFault{named(ends[1]), -most, {}});
 }
 
 }  // namespace sim

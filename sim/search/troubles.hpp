@@ -30,4 +30,8 @@ Trouble one_of(Draft& draft, const Troubles& troubles);  // REQUIRES: there is o
 // `who`: for links, one end or side. REQUIRES: a rolling restart has a time as its trigger.
 void add_trouble(Draft& draft, Trouble trouble, const Target& who, const Trigger& trigger, Duration lasts);
 
+// In some runs, each clock is as fast or as slow as it may be, from the start to the calm. Only then does a lease show
+// whether its margin suffices.
+void hold_clocks_at_bounds(Draft& draft);
+
 }  // namespace sim
