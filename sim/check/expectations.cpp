@@ -297,11 +297,16 @@ Expectation order(const RunFacts& run) {
 
 }  // namespace
 
-void demand_judged(const Expect& expect, Judgement& judgement) {
-  if (expect.judged.empty()) return;
+std::vector<std::string> rules_without_case(const Expect& expect, const Judgement& judgement) {
   std::vector<std::string> untested = expect.judged;
   for (const RuleAccount& rule : judgement.rules)
     if (rule.status() != RuleAccount::Status::untested) std::erase(untested, rule.name);
+  return untested;
+}
+
+void demand_judged(const Expect& expect, Judgement& judgement) {
+  if (expect.judged.empty()) return;
+  const std::vector<std::string> untested = rules_without_case(expect, judgement);
   Expectation answer{"judged", untested.empty(), "the run has tested " + joined(expect.judged, ", ")};
   if (!answer.held) {
     answer.reason = joined(untested, ", ");

@@ -62,7 +62,6 @@ class ProgramNodes final : public Nodes {
     std::vector<RuleAccount>& rules = outcome.judgement.rules;  // it has those that were violated
     for (const RuleAccount& rule : outcome.programs.rules)
       if (std::ranges::find(rules, rule.name, &RuleAccount::name) == rules.end()) rules.push_back(rule);
-    demand_judged(scenario_.expect, outcome.judgement);
   }
 
  private:

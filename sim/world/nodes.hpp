@@ -28,7 +28,8 @@ struct RunParts {
   Timeline& timeline;
   Network& network;
   Recorder& recorder;
-  bool shared_starts = false;  // see Shortcuts
+  bool shared_starts = false;   // see Shortcuts
+  bool stores_nothing = false;  // likewise
 };
 
 class Nodes {

@@ -21,6 +21,7 @@ struct Shortcuts {
   // With a `program_seed`, programs start as copies (sim/process/zygotes.hpp), and the result of a `setup` is used
   // again. A failure has to be confirmed without.
   bool shared_starts = false;
+  bool stores_nothing = false;  // of programs, even if the command has --store
 };
 
 // The same scenario and seed give the same records and the same digest. Each record also goes to each of `sinks`, in

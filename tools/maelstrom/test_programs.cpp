@@ -143,7 +143,7 @@ class TestPrograms final : public sim::Programs {
     };
     output_.calls_of = options.calls_of;
     output_.print_call = [](const std::string& line) { std::cout << inert_text(program::plain_text(line)) << '\n'; };
-    if (!options.store.empty()) {
+    if (!options.store.empty() && !parts.stores_nothing) {
       store_ = std::make_unique<StoredRun>(options.store, scenario, seed);
       output_.on_log = [this, &timeline = parts.timeline](const ProgramOutput::LogLine& line) {
         store_->add_line(line.node, timeline.now(), line.text);
