@@ -2,6 +2,7 @@
 
 #include <cstring>
 #include <map>
+#include <vector>
 
 #include "core/base/bad_input.hpp"
 #include "tools/base/output_file.hpp"
@@ -17,7 +18,7 @@ asm(".pushsection .rodata\n"
     EXAMPLE("Makefile")
     EXAMPLE("bully.cpp") EXAMPLE("bully.yaml")
     EXAMPLE("sequencer.cpp") EXAMPLE("sequencer.yaml")
-    EXAMPLE("raft.cpp") EXAMPLE("raft.yaml")
+    EXAMPLE("raft.cpp") EXAMPLE("raft.yaml") EXAMPLE("raft-batches.yaml")
     ".byte 0\n"
     ".popsection\n");
 // clang-format on
@@ -35,8 +36,9 @@ void write_node_project(const std::filesystem::path& directory, const std::strin
   if (!texts.contains(example + ".cpp"))
     throw BadInput("--example: expected bully, sequencer or raft, not '" + example + "'");
 
-  const std::string names[] = {example + ".cpp", example + ".yaml", "Makefile", "bellwether/node.hpp",
-                               "bellwether/monitor.hpp"};
+  std::vector<std::string> names{"Makefile", "bellwether/node.hpp", "bellwether/monitor.hpp"};
+  for (const auto& [name, text] : texts)
+    if (name.starts_with(example)) names.push_back(name);
   for (const std::string& name : names)
     if (std::error_code unreadable; std::filesystem::exists(directory / name, unreadable))
       throw BadInput("--node: " + (directory / name).native() + " exists; name a new directory");

@@ -16,20 +16,23 @@ Json json_of(const FailureGroup& failures) {
   for (const auto& [seed, run] : failures.first) {
     Json item{{"seed", seed}, {"at", run.at.ns}, {"detail", run.detail}};
     if (!run.cause.empty()) item["cause"] = run.cause;
+    if (!run.values.empty()) item["set"] = run.values;
     if (run.saved) item["file"] = run.saved->file, item["size"] = run.saved->size;
     first.push_back(std::move(item));
   }
-  return {{"runs", failures.count}, {"first", std::move(first)}};
+  return {{"runs", failures.count}, {"first", std::move(first)}, {"values", failures.values}};
 }
 
 FailureGroup failures_of(const Json& json) {
   FailureGroup out;
   json.at("runs").get_to(out.count);
+  json.value("values", Json::object()).get_to(out.values);
   for (const Json& item : json.at("first")) {
     FailureGroup::Run run{.at = {item.at("at").get<std::int64_t>()},
                           .detail = item.at("detail"),
                           .saved = {},
                           .cause = item.value("cause", "")};
+    item.value("set", Json::array()).get_to(run.values);
     if (item.contains("file")) run.saved = SavedFailure{item.at("file"), item.at("size")};
     out.first.emplace(item.at("seed").get<std::uint64_t>(), std::move(run));
   }
@@ -55,17 +58,20 @@ void CampaignStats::add(const FuzzRun& run) {
   add_counts(tested, run.tested);
   add_counts(notes, run.notes);
   add_counts(reached, run.reached);
+  for (const std::string& value : run.values) ++values[value];
   for (const FirstHit& hit : run.first_hits) features.insert(hit.feature);
   warnings.insert(run.warnings.begin(), run.warnings.end());
   if (!run.failure) return;
   FailureGroup& same = failures[run.failure->signature];
   ++same.count;
+  for (const std::string& value : run.values) ++same.values[value];
   same.first.emplace(run.seed, FailureGroup::Run{run.failure->at,
                                                  run.failure->detail,
                                                  {},
                                                  run.scenario,
                                                  run.failure->signature == "server-ended" ? run.failure->reason : "",
-                                                 run.failure});
+                                                 run.failure,
+                                                 run.values});
   trim(same);
 }
 
@@ -79,11 +85,13 @@ void CampaignStats::add(const CampaignStats& other) {
   add_counts(tested, other.tested);
   add_counts(notes, other.notes);
   add_counts(reached, other.reached);
+  add_counts(values, other.values);
   features.add(other.features);
   warnings.insert(other.warnings.begin(), other.warnings.end());
   for (const auto& [signature, more] : other.failures) {
     FailureGroup& same = failures[signature];
     same.count += more.count;
+    add_counts(same.values, more.values);
     same.first.insert(more.first.begin(), more.first.end());
     trim(same);
   }
@@ -114,7 +122,7 @@ Json CampaignStats::json() const {
   return {{"runs", runs},         {"done_twice", repeated},        {"settled", settled},         {"halted", halted},
           {"events", events},     {"simulated_ns", simulated.ns},  {"faults", faults},           {"records", records},
           {"warnings", warnings}, {"failures", std::move(failed)}, {"features", features.hex()}, {"tested", tested},
-          {"notes", notes},       {"ended_early", ended_early},    {"reached", reached}};
+          {"notes", notes},       {"ended_early", ended_early},    {"reached", reached},         {"values", values}};
 }
 
 CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
@@ -131,6 +139,7 @@ CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
   json.value("tested", Json::object()).get_to(out.tested);                  // nor in all of version 2
   json.value("notes", Json::object()).get_to(out.notes);
   json.value("reached", Json::object()).get_to(out.reached);
+  json.value("values", Json::object()).get_to(out.values);
   out.ended_early = json.value("ended_early", std::uint64_t{0});
   for (const auto& [signature, same] : json.at("failures").items()) out.failures.emplace(signature, failures_of(same));
   out.features = Features::from_hex(json.at("features").get<std::string>());

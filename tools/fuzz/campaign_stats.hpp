@@ -22,9 +22,11 @@ struct FailureGroup {
     std::shared_ptr<const sim::Scenario> scenario{};  // null: the run was read from the file of a shard
     std::string cause{};                              // of `server-ended`: it tells different crashes apart
     std::optional<sim::Failure> failure{};            // not in the files of shards
+    std::vector<std::string> values{};                // see FuzzRun
   };
   std::uint64_t count = 0;
   std::map<std::uint64_t, Run> first;  // by seed: those with the lowest seeds
+  Counts values{};                     // runs, by the values of the matrix
 };
 
 class CampaignStats {
@@ -40,6 +42,7 @@ class CampaignStats {
   Counts faults, records;
   Counts tested, notes;  // runs, by rule and by topic
   Counts reached;        // runs; see reach.hpp
+  Counts values;         // runs, by the values of the matrix
   Features features;
   std::set<std::string> warnings;                // see FuzzRun
   std::map<std::string, FailureGroup> failures;  // by signature

@@ -12,11 +12,11 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/test_scenario.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/group_text.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/base/memory_need.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/status_line.hpp"
@@ -138,8 +138,8 @@ class SearchTime {
 };
 
 // Adds up the results; after Ctrl-C those of the first runs, without a gap.
-void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const sim::ProgramSearch* base,
-             SearchTime& time, CampaignStats& stats) {
+void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const Variants* base, SearchTime& time,
+             CampaignStats& stats) {
   StatusLine line(std::chrono::seconds(10));
   const auto tell = [&] {
     if (line.due()) line.show(progress_text(stats, line.seconds()));
@@ -156,18 +156,19 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   std::optional<Learner> learner;
   if (plan.learn) learner.emplace(base);
   std::uint64_t done = 0;  // in earlier rounds
-  const auto draw = [&](std::uint64_t seed) {
-    return plan.shuffle ? draw_shuffled(base->given, seed) : draw_plain(base, seed);
+  const auto draw = [&](const sim::ProgramSearch* search, std::uint64_t seed) {
+    return plan.shuffle ? draw_shuffled(search->given, seed) : draw_plain(search, seed);
   };
-  TestRuns tests{[&](std::uint64_t seed) { return draw(seed).scenario; }};
+  TestRuns tests{
+      [&](const sim::Scenario& of, std::uint64_t seed) { return draw(&base->source_of(of), seed).scenario; }};
   Work<FuzzRun> work;
   work.meanwhile = tell;
   work.job = [&](std::size_t run) -> std::optional<FuzzRun> {
     if (enough || interrupted() || !time.allows_run()) return std::nullopt;
     const std::uint64_t place = place_of(shard, done + run), seed = plan.seed_of(place);
     std::optional<SeedOnCrash> note;
-    if (base == nullptr || node_traits(base->given).have_roles) note.emplace(seed);
-    Drawn drawn = learner ? learner->draw(seed) : draw(seed);
+    if (!plan.test) note.emplace(seed);
+    Drawn drawn = learner ? learner->draw(seed) : draw(base == nullptr ? nullptr : &base->for_seed(seed), seed);
     drawn.shared_starts = !options.fresh_starts;
     if (!plan.test) return run_drawn(std::move(drawn), seed);
     const bool twice = place + 1 == std::min(kRepeatedRun, plan.runs.value_or(kNoEnd));
@@ -175,6 +176,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   };
   work.use = [&](FuzzRun run) {
     if (run.excused && is_excused_too_often(run, stats)) run.failure = run.excused;
+    if (base != nullptr) run.values = base->values_of(*run.scenario);
     stats.add(run);
     // A wrong program fails again and again, and each run takes long.
     enough = (plan.test || options.first) && stats.failed() >= plan.keep;
@@ -223,11 +225,35 @@ void refuse_kinds(const FuzzOptions& options) {
   if (!flag.empty()) throw BadInput(flag + ": this is for programs and servers, without --shuffle; leave it out");
 }
 
-void check_shuffle(const FuzzOptions& options, const sim::Scenario* base) {
+void check_shuffle(const FuzzOptions& options, const std::vector<sim::Scenario>& variants) {
   if (options.file.empty()) throw BadInput("--shuffle: takes its faults from a scenario; name one");
   if (options.learn) throw BadInput("--shuffle: --learn would strike where its operations need calm; leave one out");
-  if (const std::string problem = sim::shuffle_problem(*base); !problem.empty())
-    throw BadInput("--shuffle: " + options.file + " " + problem);
+  for (const sim::Scenario& variant : variants)
+    if (const std::string problem = sim::shuffle_problem(variant); !problem.empty())
+      throw BadInput("--shuffle: " + options.file + " " + problem);
+}
+
+std::vector<sim::Scenario> variants_of_file(const FuzzOptions& options) {
+  std::vector<sim::Scenario> variants = load_scenarios({options.file}, options.overrides);
+  need_memory(variants);
+  const sim::Scenario& first = variants.front();
+  for (const sim::Scenario& variant : variants) {
+    if (!variant.steps.empty())
+      throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
+    if (variant.test.has_value() != first.test.has_value())
+      throw BadInput(options.file + ": only some variants of its matrix have programs; choose some with --set");
+    if (!options.tested.empty() && variant.test && variant.test->program != first.test->program)
+      throw BadInput("--program: would replace what the matrix of " + options.file + " varies; use --set program=…");
+  }
+  return variants;
+}
+
+// So that the report can say what no run has had.
+void add_aims(const Variants& variants, const Plan& plan, CampaignStats& stats) {
+  for (const sim::ProgramSearch& search : variants.all()) {
+    if (plan.test && !plan.shuffle) stats.reached.merge(aims_of(search));
+    for (const std::string& value : variants.values_of(search.given)) stats.values.emplace(value, 0);
+  }
 }
 
 }  // namespace
@@ -235,29 +261,24 @@ void check_shuffle(const FuzzOptions& options, const sim::Scenario* base) {
 ExitCode fuzz(const FuzzOptions& options) {
   if (!options.merge.empty()) return merge(options);
   std::vector<sim::Scenario> files = test_of(options);
-  if (!options.file.empty()) files = {load_scenario(options.file, options.overrides)};
+  if (!options.file.empty()) files = variants_of_file(options);
   if (options.file.empty() && !options.overrides.empty()) throw BadInput("--set: changes a scenario; name one");
-  const sim::Scenario* base = files.empty() ? nullptr : &files.front();
-  if (base != nullptr && !base->steps.empty())
-    throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
-  if (options.shuffle) check_shuffle(options, base);
-  if (base == nullptr || !node_traits(*base).serve_requests || options.shuffle) refuse_kinds(options);
+  if (options.shuffle) check_shuffle(options, files);
+  if (files.empty() || !node_traits(files.front()).serve_requests || options.shuffle) refuse_kinds(options);
   ShardChoice choice = choose_shard(options.shard, [](const char* name) { return std::getenv(name); });
   if (options.time && choice.may_be_ignored) choice = {};
-  const Plan plan = plan_of(options, base);
+  const Plan plan = plan_of(options, files);
   attach_programs(files, options.tested, {.failures = options.out});
   const Shard shard = checked_shard(choice, options);
   const ResultFolder folder(options.out);
-  if (base != nullptr && base->servers) folder.exclude_from_copies(*base->servers);
+  for (const sim::Scenario& variant : files)
+    if (variant.servers) folder.exclude_from_copies(*variant.servers);
   catch_interrupts();
   keep_freed_memory();
   CampaignStats stats(plan.keep);
-  if (base != nullptr && !options.shuffle)
-    if (const std::vector<std::string> dropped = sim::expectations_not_varied(*base); !dropped.empty())
-      stats.warnings.insert(sim::untested(list_text(dropped) + " of `expect`, since variations have other faults"));
-  std::optional<sim::ProgramSearch> search;
-  if (base != nullptr) search = plan_search(*base, options, stats.warnings);
-  if (search && plan.test && !plan.shuffle) stats.reached = aims_of(*search);
+  std::optional<Variants> search;
+  if (!files.empty()) search = plan_searches(files, options, stats.warnings);
+  if (search) add_aims(*search, plan, stats);
   SearchTime time{options.time};
   run_all(plan, shard, options, search ? &*search : nullptr, time, stats);
   shrink_saved(plan, {options.out, options.program, options.threads, time.deadline()}, stats);

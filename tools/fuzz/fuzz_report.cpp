@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "sim/check/names.hpp"
+#include "sim/text/group_text.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/fuzz/reach.hpp"
@@ -70,15 +71,46 @@ std::string overview(const CampaignStats& stats) {
          sim::counted(faults, "fault") + "\n" + untested;
 }
 
+// A value at which all runs have failed, or none, points at the cause.
+std::string failed_values(const CampaignStats& stats, const FailureGroup& failures) {
+  std::string out;
+  for (const auto& [value, runs] : stats.values) {
+    const std::uint64_t failed = failures.values.contains(value) ? failures.values.at(value) : 0;
+    const std::string share = std::to_string(failed) + " of " + sim::counted(runs, "run");
+    if (runs > 0) out += "    with " + inert_text(value) + ": " + share + "\n";
+  }
+  return out;
+}
+
+std::string values_not_drawn(const CampaignStats& stats) {
+  constexpr std::size_t kMost = 8;
+  std::vector<std::string> values;
+  for (const auto& [value, runs] : stats.values)
+    if (runs == 0) values.push_back(inert_text(value));
+  if (const std::size_t all = values.size(); all > kMost) {
+    values.resize(kMost - 1);
+    values.push_back(sim::counted(all - values.size(), "more value"));
+  }
+  return values.empty() ? "" : "drawn in no run: " + list_text(values);
+}
+
+std::string variant_text(const FailureGroup::Run& run) {
+  std::string flags;
+  for (const std::string& value : run.values) flags += " --set " + shell_word(value);
+  return flags.empty() ? "" : "      variant:" + inert_text(flags) + "\n";
+}
+
 std::string failure_text(const Campaign& campaign, const std::string& signature, const FailureGroup& failures,
                          const Style& style) {
   std::string out = style.mark(false) + " " + style.bold(signature) + ": " + sim::counted(failures.count, "run") + "\n";
+  if (failures.count > 1) out += failed_values(campaign.stats, failures);
   std::map<std::string, std::string> causes;  // with their seeds
   for (const auto& [seed, run] : failures.first) causes[run.cause] += " " + std::to_string(seed);
   if (causes.size() > 1)
     for (const auto& [cause, seeds] : causes) out += "    cause: " + inert_text(cause) + "; seeds" + seeds + "\n";
   for (const auto& [seed, run] : failures.first) {
     out += "    seed " + std::to_string(seed) + " at " + sim::in_seconds(run.at) + ": " + run.detail + "\n";
+    out += variant_text(run);
     if (run.saved) out += "      file: " + path_of(campaign, *run.saved) + " (" + run.saved->size + ")\n";
     out += "      repeat: " + repeat_run(campaign, seed, run) + "\n";
     if (!run.saved || !run.scenario || !can_be_confirmed_live(*run.scenario)) continue;
@@ -94,11 +126,14 @@ Json failure_json(const Campaign& campaign, const std::string& signature, const 
   for (const auto& [seed, run] : failures.first) {
     Json item{{"seed", seed}, {"at", run.at.ns}, {"detail", run.detail}};
     if (!run.cause.empty()) item["cause"] = run.cause;
+    if (!run.values.empty()) item["set"] = run.values;
     if (run.saved) item["file"] = path_of(campaign, *run.saved), item["size"] = run.saved->size;
     item["repeat"] = repeat_run(campaign, seed, run);
     first.push_back(std::move(item));
   }
-  return {{"signature", signature}, {"runs", failures.count}, {"first", std::move(first)}};
+  Json json{{"signature", signature}, {"runs", failures.count}, {"first", std::move(first)}};
+  if (!failures.values.empty()) json["values"] = failures.values;
+  return json;
 }
 
 }  // namespace
@@ -119,6 +154,8 @@ std::string fuzz_text(const Campaign& campaign, const Style& style, bool details
     if (!stats.notes.contains(warning) && topics.insert(sim::topic_of(warning)).second)
       out += style.yellow(inert_text(warning)) + "\n";
   if (const std::string missing = not_reached(stats.reached); !missing.empty() && stats.failures.empty())
+    out += style.yellow(missing) + "\n";
+  if (const std::string missing = values_not_drawn(stats); !missing.empty() && stats.failures.empty())
     out += style.yellow(missing) + "\n";
   for (const auto& [note, runs] : stats.notes) out += style.yellow(note) + " (" + sim::counted(runs, "run") + ")\n";
   if (!campaign.complete) out += "interrupted; what was done until then is above\n";
@@ -149,6 +186,7 @@ Json fuzz_json(const Campaign& campaign) {
             {"tested", stats.tested},
             {"notes", stats.notes}};
   if (campaign.plan.test) json["reached"] = stats.reached;
+  if (!stats.values.empty()) json["values"] = stats.values;
   if (stats.has_judged_nothing()) json["nothing_tested"] = true;
   if (!campaign.complete) json["interrupted"] = true;
   return json;

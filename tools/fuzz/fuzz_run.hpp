@@ -43,6 +43,7 @@ struct FuzzRun {
   Counts tested;           // by rule: 1 if it has judged anything, else 0
   Counts notes;            // of what was not tested: 1 for each topic
   Counts reached;          // see reach.hpp
+  std::vector<std::string> values;  // see Variants::values_of()
   std::vector<FirstHit> first_hits;
   std::set<std::string> warnings;  // what could not be repeated or simulated of programs, each a sentence
 };

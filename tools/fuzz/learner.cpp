@@ -12,7 +12,7 @@ Drawn Learner::draw(std::uint64_t seed) const {
   sim::Random random{core::Rng::stream(seed, core::Purpose::fault, {kLearner})};
   const Way* way = ways_.empty() || random.one_in(2) ? nullptr : &draw_way(random);
   if (way != nullptr && node_traits(*way->scenario).serve_requests)
-    return {strike_at(*base_, *way->scenario, way->place, seed)};
+    return {strike_at(base_->source_of(*way->scenario), *way->scenario, way->place, seed)};
   Drawn drawn{way != nullptr ? sim::strike_at(*way->scenario, way->place, seed) : draw_new(random)};
   if (first_round_ || !random.one_in(kWholeOneIn)) drawn.ends_at_rest_from = earliest_end(drawn.scenario);
   return drawn;
@@ -23,7 +23,7 @@ sim::Scenario Learner::draw_new(sim::Random& random) const {
   constexpr std::uint64_t kSeeds = 1'000'000'000'000, kLargeOneIn = 10;
   const std::uint64_t seed = 1 + random.below(kSeeds);
   const bool small = base_ == nullptr && (first_round_ || !random.one_in(kLargeOneIn));
-  return small ? sim::small_swarm(seed) : scenario_of(base_, seed);
+  return small ? sim::small_swarm(seed) : scenario_of(base_ == nullptr ? nullptr : &base_->for_seed(seed), seed);
 }
 
 // Of a few, the one on which the least time has been spent.

@@ -14,6 +14,7 @@
 #include "sim/hunt/random.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/fuzz/fuzz_run.hpp"
+#include "tools/fuzz/variants.hpp"
 
 namespace tools {
 
@@ -21,12 +22,12 @@ class Learner {
  public:
   static constexpr std::size_t kRound = 200;  // runs
 
-  // See scenario_of(). REQUIRES: `base` outlives the learner.
-  explicit Learner(const sim::ProgramSearch* base) : base_{base} {}
+  // Null: the campaign has no scenario. REQUIRES: `base` outlives the learner.
+  explicit Learner(const Variants* base) : base_{base} {}
 
   // Runs of programs take long, so it learns sooner.
   [[nodiscard]] std::size_t round() const {
-    return base_ != nullptr && node_traits(base_->given).are_processes ? kRound / 10 : kRound;
+    return base_ != nullptr && node_traits(base_->all().front().given).are_processes ? kRound / 10 : kRound;
   }
 
   // It is to be run with its own seed. Several threads may draw at once, also during note().
@@ -52,7 +53,7 @@ class Learner {
   [[nodiscard]] const Way& draw_way(sim::Random& random) const;
   void learn(const FuzzRun& run);
 
-  const sim::ProgramSearch* base_;
+  const Variants* base_;
   bool first_round_ = true;                              // it has only the cheapest runs, which find most errors
   std::unordered_map<std::uint32_t, Feature> features_;  // only looked up: its order decides nothing
   std::vector<Way> ways_;

@@ -43,10 +43,10 @@ Plan Plan::from_json(const Json& json) {
   return plan;
 }
 
-Plan plan_of(const FuzzOptions& options, const sim::Scenario* base) {
+Plan plan_of(const FuzzOptions& options, const std::vector<sim::Scenario>& variants) {
   Plan plan{.file = options.file,
             .content = {},
-            .test = base != nullptr && node_traits(*base).serve_requests,
+            .test = !variants.empty() && node_traits(variants.front()).serve_requests,
             .program = program_flags(options),
             .seed = options.seed,
             .runs = options.runs,
@@ -59,9 +59,9 @@ Plan plan_of(const FuzzOptions& options, const sim::Scenario* base) {
   if (!options.faults.empty())
     plan.program += (plan.program.empty() ? "--faults " : " --faults ") + shell_word(options.faults);
   if (!plan.runs && !options.time) plan.runs = plan.test ? kProgramRuns : kRuns;
-  if (base == nullptr) return plan;
+  if (variants.empty()) return plan;
   core::Hasher hasher;
-  hasher.text(scenario_json(*base).dump());
+  for (const sim::Scenario& variant : variants) hasher.text(scenario_json(variant).dump());
   plan.content = hasher.digest().hex();
   return plan;
 }

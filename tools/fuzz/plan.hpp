@@ -28,7 +28,7 @@ struct Plan {
   static Plan from_json(const Json& json);  // throws Json::Error
 };
 
-// `base`: the scenario in the file, or nullptr.
-Plan plan_of(const FuzzOptions& options, const sim::Scenario* base);
+// `variants`: of the scenario, if there is one.
+Plan plan_of(const FuzzOptions& options, const std::vector<sim::Scenario>& variants);
 
 }  // namespace tools

@@ -1,12 +1,16 @@
 // From a scenario and the flags of `fuzz` to a search.
 #pragma once
 
-#include "sim/search/search.hpp"
+#include <set>
+
 #include "tools/fuzz/fuzz_options.hpp"
+#include "tools/fuzz/variants.hpp"
 
 namespace tools {
 
-// Runs the probe, if the scenario has programs. `warnings` gets what the search leaves out. Throws BadInput.
-sim::ProgramSearch plan_search(const sim::Scenario& given, const FuzzOptions& options, std::set<std::string>& warnings);
+// Runs the probe, if the scenario has programs; variants share it where they can. `warnings` gets what the search
+// leaves out. Throws BadInput. REQUIRES: there is a variant.
+Variants plan_searches(const std::vector<sim::Scenario>& variants, const FuzzOptions& options,
+                       std::set<std::string>& warnings);
 
 }  // namespace tools

@@ -87,12 +87,15 @@ std::optional<Drawn> without_idle_end(Drawn drawn, std::uint64_t seed) {
 std::uint64_t TestRuns::limit_for(const Drawn& drawn, Siblings siblings) {
   constexpr double kTimesUsual = 30;
   const std::scoped_lock lock{mutex_};
-  if (!usual_rate_ && siblings == Siblings::measure) {
-    const auto rate_of = [&](std::uint64_t seed) { return message_rate_of(sibling_(seed), drawn.shared_starts); };
+  std::optional<double>& usual_rate = usual_rates_[drawn.scenario.overrides];
+  if (!usual_rate && siblings == Siblings::measure) {
+    const auto rate_of = [&](std::uint64_t seed) {
+      return message_rate_of(sibling_(drawn.scenario, seed), drawn.shared_starts);
+    };
     const double a = rate_of(1), b = rate_of(2);
-    usual_rate_ = a == b ? a : std::clamp(rate_of(3), std::min(a, b), std::max(a, b));  // the median
+    usual_rate = a == b ? a : std::clamp(rate_of(3), std::min(a, b), std::max(a, b));  // the median
   }
-  const double most = kTimesUsual * usual_rate_.value_or(0) * pair_seconds(drawn.scenario, busy_time(drawn.scenario));
+  const double most = kTimesUsual * usual_rate.value_or(0) * pair_seconds(drawn.scenario, busy_time(drawn.scenario));
   const auto minutes = static_cast<std::uint64_t>(busy_time(drawn.scenario).ns / core::Duration::s(60).ns);
   return std::max(sim::kLeastSendLimit * std::max<std::uint64_t>(1, minutes), static_cast<std::uint64_t>(most));
 }
@@ -165,16 +168,19 @@ std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool twice
   return std::nullopt;
 }
 
-std::optional<FuzzRun> TestRuns::run_first(Drawn drawn, std::uint64_t seed, const sim::ProgramSearch& search) {
+std::optional<FuzzRun> TestRuns::run_first(Drawn drawn, std::uint64_t seed, const Variants& variants) {
   std::optional<FuzzRun> first = run(std::move(drawn), seed, false);
-  if (!first || first->failure || !search.probe.finding) return first;
-  auto [failure, scenario] = *search.probe.finding;
-  scenario.test->ready_by = search.probe.ready_by;
-  std::optional<FuzzRun> again = run({scenario}, seed, false);
-  if (!again || (again->failure && again->failure->signature == failure.signature)) return again;
-  if (search.kinds.contains(sim::FaultKind::partition) && failure.at.ns < scenario.test->stop.ns)
-    first->warnings.insert("the calibration run failed by " + failure.signature +
-                           ", but not again with time to recover: " + failure.detail);
+  if (!first || first->failure) return first;
+  for (const sim::ProgramSearch& search : variants.all()) {
+    if (!search.probe.finding) continue;
+    auto [failure, scenario] = *search.probe.finding;
+    scenario.test->ready_by = search.probe.ready_by;
+    std::optional<FuzzRun> again = run({scenario}, seed, false);
+    if (!again || (again->failure && again->failure->signature == failure.signature)) return again;
+    if (search.kinds.contains(sim::FaultKind::partition) && failure.at.ns < scenario.test->stop.ns)
+      first->warnings.insert("the calibration run failed by " + failure.signature +
+                             ", but not again with time to recover: " + failure.detail);
+  }
   return first;
 }
 

@@ -6,20 +6,22 @@
 #include <mutex>
 
 #include "tools/fuzz/fuzz_run.hpp"
+#include "tools/fuzz/variants.hpp"
 
 namespace tools {
 
 // Several threads may use it. No result depends on their order, or on which other seeds have run.
 class TestRuns {
  public:
-  // `sibling`: draws a scenario of the search for a seed.
-  explicit TestRuns(std::function<sim::Scenario(std::uint64_t)> sibling) : sibling_{std::move(sibling)} {}
+  // Draws a scenario of the same variant as the given one, for a seed.
+  using Sibling = std::function<sim::Scenario(const sim::Scenario&, std::uint64_t)>;
+  explicit TestRuns(Sibling sibling) : sibling_{std::move(sibling)} {}
 
   // As run_drawn(). A run fails only if it does so with fresh starts.
   std::optional<FuzzRun> run(Drawn drawn, std::uint64_t seed, bool twice);
 
-  // The first run of a search. If it passes and the probe has failed, the repetition of that failure takes its place.
-  std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, const sim::ProgramSearch& search);
+  // The first run of a search. If it passes and a probe has failed, the repetition of that failure takes its place.
+  std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, const Variants& variants);
 
   // By seed: the runs that Ctrl-C has ended. REQUIRES: no run is in progress.
   [[nodiscard]] const std::map<std::uint64_t, sim::Scenario>& unfinished() const { return unfinished_; }
@@ -32,9 +34,10 @@ class TestRuns {
   std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice);
   std::uint64_t limit_for(const Drawn& drawn, Siblings siblings);
 
-  std::function<sim::Scenario(std::uint64_t)> sibling_;
+  Sibling sibling_;
   std::mutex mutex_;
-  std::optional<double> usual_rate_;  // messages for each second and pair of nodes
+  // Messages for each second and pair of nodes, by the values of the variant.
+  std::map<std::vector<std::string>, std::optional<double>> usual_rates_;
   std::map<std::uint64_t, sim::Scenario> unfinished_;
 };
 

@@ -1,5 +1,6 @@
 // Raft (Ongaro and Ousterhout, 2014) as a key-value store, with its term, vote and log on disk. Reads go through the
 // log. It has no snapshots, no changes of membership, and no sessions: a duplicated request is applied twice.
+// With the argument batch=N, a message has at most so many entries.
 #include <bellwether/monitor.hpp>
 #include <bellwether/node.hpp>
 #include <set>
@@ -49,6 +50,8 @@ struct Applies {  // all entries up to this one
 class Raft : public Node {
  public:
   void on_start() override {
+    for (const std::string& argument : arguments())
+      if (argument.starts_with("batch=")) batch_ = std::stoi(argument.substr(argument.find('=') + 1));
     load("term", term_);
     load("vote", voted_for_);
     int length = 0;
@@ -118,6 +121,7 @@ class Raft : public Node {
       follower.matched = std::max(follower.matched, m.index);
     else
       follower.sent = std::min(follower.sent, m.index);
+    if (m.success && m.index == follower.sent && last_index() - follower.sent > batch_) send_entries(from);
     advance_commit();
   }
 
@@ -174,11 +178,16 @@ class Raft : public Node {
   }
 
   void replicate() {
-    for (auto& [peer, follower] : followers_) {
-      const int previous = std::exchange(follower.sent, last_index());
-      send(peer, Append{term_, previous, term_at(previous), commit_, {entries_.begin() + previous, entries_.end()}});
-    }
+    for (const auto& [peer, follower] : followers_) send_entries(peer);
     set_timer(heartbeat, 100ms);
+  }
+
+  void send_entries(NodeId peer) {
+    const int previous = followers_[peer].sent;
+    const int count = std::min(batch_, last_index() - previous);
+    const auto first = entries_.begin() + previous;
+    send(peer, Append{term_, previous, term_at(previous), commit_, {first, first + count}});
+    followers_[peer].sent = previous + count;
   }
 
   // A majority for an entry of an earlier term proves nothing: see figure 8 of the paper.
@@ -212,6 +221,7 @@ class Raft : public Node {
   NodeId voted_for_ = kNoNode;
   std::vector<Entry> entries_;
 
+  int batch_ = 1'000'000;
   NodeId leader_ = kNoNode;
   std::set<NodeId> votes_;  // empty: it is no candidate
   std::map<NodeId, Follower> followers_;
