@@ -44,8 +44,8 @@ suite(planted programs 100 ${with_ptrace} ${tests}/planted/run ${program} --quic
 suite(shrunk_sample programs 15 ${with_ptrace} ${tests}/planted/run ${program} --shrink raft-votes-twice)
 suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
 suite(own programs 50 PORTS ${with_ptrace} ${tests}/own/run ${program} Commands Leaders Shrunk Nodes Monitors Ordinary Released
-  ReleasedMonitor SharedState)
-suite(own_examples rest 120 ${with_ptrace} ${tests}/own/run ${program} Examples)
+  ReleasedMonitor SharedState Variants LaterSaves Sanitizers)
+suite(own_examples rest 200 ${with_ptrace} ${tests}/own/run ${program} Examples LaterRaft)
 suite(servers rest 400 ${tests}/servers/run ${program} -k "[a-k]*")
 suite(servers_2 rest 400 ${tests}/servers/run ${program} -k "[!a-k]*")
 suite(kernel programs 30 ${with_ptrace} ${python} -B ${tests}/kernel/run ${program})

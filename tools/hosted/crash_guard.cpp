@@ -66,7 +66,7 @@ void show_sanitizer_output() {
     write_or_give_up(STDERR_FILENO, {text.data(), static_cast<std::size_t>(size)});
 }
 
-[[noreturn]] void end_process(std::string_view cause, std::string_view more_advice = "") {
+[[noreturn]] void end_process(std::string_view cause) {
   static std::atomic<pid_t> reporter = 0;
   is_in_call = 0;
   if (pid_t first = 0; !reporter.compare_exchange_strong(first, gettid())) {
@@ -79,7 +79,6 @@ void show_sanitizer_output() {
   write_or_give_up(STDERR_FILENO, "\nbellwether: program-ended: a node ");
   write_or_give_up(STDERR_FILENO, cause);
   write_or_give_up(STDERR_FILENO, report.advice);
-  write_or_give_up(STDERR_FILENO, more_advice);
   _exit(1);
 }
 
@@ -121,8 +120,7 @@ void on_crash_signal(int signal) {
   guarded.signal = signal;
   if (was_in_call) guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
   if (was_in_call && signal == SIGABRT && std::ranges::any_of(guarded.frames(), is_of_sanitizer))
-    end_process("has caused the sanitizer's report above",
-                "Or, if it is of undefined behaviour, add -fsanitize-undefined-trap-on-error.\n");
+    end_process("has caused the sanitizer's report above");
   if (!was_in_call || std::ranges::any_of(guarded.frames(), is_of_allocator))
     end_process("has probably damaged memory, and the simulator has crashed");
   siglongjmp(guarded.escape, 1);

@@ -137,6 +137,18 @@ std::string trial_load(const std::string& path) {
   return std::string{"crashes ("} + strsignal(WTERMSIG(status)) + ")";
 }
 
+constexpr std::string_view kClangFlags =
+    "-shared-libsan -Wl,-rpath,$(dirname $(clang++ -print-file-name=libclang_rt.asan-x86_64.so))";
+
+std::string advice_on_load(const std::string& error) {
+  const auto names = [&](const char* part) { return error.find(part) != std::string::npos; };
+  if (names("__tsan_") || names("__msan_") || names("tsan.so") || names("libclang_rt.tsan"))
+    return "a shared object cannot have this sanitizer; build it as a program, without -shared";
+  if (names("__ubsan_") || names("libclang_rt."))
+    return "link with -fsanitize=undefined, and with clang also with " + std::string{kClangFlags};
+  return "build it with c++ -std=c++20 -shared -fPIC";
+}
+
 LoadedNode load_anew(const std::string& path) {
   std::string image = bytes_of_file(path);
   require_same_libraries(path, image);
@@ -150,8 +162,10 @@ LoadedNode load_anew(const std::string& path) {
                    " while it is loaded; check the constructors of its global variables, or build it as a program, "
                    "without -shared, to see its output");
   void* const object = dlopen(file.c_str(), RTLD_NOW);
-  if (object == nullptr)
-    throw BadInput(sim::replaced(dlerror(), file, path) + "; build it with c++ -std=c++20 -shared -fPIC");
+  if (object == nullptr) {
+    const std::string error = sim::replaced(dlerror(), file, path);
+    throw BadInput(error + "; " + advice_on_load(error));
+  }
   void* const entry = dlsym(object, "bellwether_node_1");
   if (entry == nullptr) throw BadInput(path + " has no node; end its source with BELLWETHER_NODE(YourClass, ...)");
   watch_as_node(object, path);
@@ -180,7 +194,8 @@ std::string sanitizer_runtime_of(const std::string& path) {
   if (!is_sanitized) return "";
   throw BadInput(path +
                  " is built with AddressSanitizer, but its library is not found; link with -fsanitize=address, and "
-                 "with clang also with -shared-libasan -Wl,-rpath,$(clang++ -print-runtime-dir)");
+                 "with clang also with " +
+                 std::string{kClangFlags});
 }
 
 }  // namespace tools

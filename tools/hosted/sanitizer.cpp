@@ -108,7 +108,7 @@ extern "C" {
          "alloc_dealloc_mismatch=0:handle_segv=0:handle_sigbus=0:handle_sigfpe=0:use_sigaltstack=0:color=never:"
          "malloc_context_size=8";
 }
-[[gnu::used]] const char* __ubsan_default_options() { return "halt_on_error=1:abort_on_error=1"; }
+[[gnu::used]] const char* __ubsan_default_options() { return "halt_on_error=0:abort_on_error=1"; }
 
 [[gnu::used]] void __asan_report_load1(void* at) { tools::on_bad_access(at, tools::kRead, 1); }
 [[gnu::used]] void __asan_report_load2(void* at) { tools::on_bad_access(at, tools::kRead, 2); }

@@ -1,5 +1,5 @@
 // Nodes that are built with AddressSanitizer. Its report ends only the call that has caused it, so that the failure can
-// be shrunk like any other. A report of UndefinedBehaviorSanitizer ends the process, since that makes each only once.
+// be shrunk like any other. undefined_behaviour.cpp does the same for that sanitizer.
 #pragma once
 
 #include <string>

@@ -18,36 +18,24 @@ bool has_part(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
 
-// "READ of size 4 at 0x6020 thread T1" becomes "READ of size 4", and "freed by thread T0 here:" "freed here:".
-std::string without_addresses(const std::string& line) {
-  std::istringstream words{line};
-  std::vector<std::string> kept;
-  for (std::string word; words >> word;) {
-    const bool is_address = word.starts_with("0x") || word.starts_with("[0x") || word.starts_with("(0x");
-    const bool is_thread = word == "thread";
-    if (is_thread) words >> word;
-    if (!is_address && !is_thread)
-      kept.push_back(word);
-    else if (kept.empty())
-      kept.emplace_back("Address");
-    else if (kept.back() == "at" || kept.back() == "by" || kept.back() == "of")
-      kept.pop_back();
-  }
-  std::string text;
-  for (const std::string& word : kept) text.append(text.empty() ? "" : " ").append(word);
-  return text;
-}
-
 // "    #0 0x7f12 in Raft::apply() raft.cpp:12" becomes "in Raft::apply() raft.cpp:12". Empty: it is no such line.
 std::string_view frame_in(std::string_view line) {
+  line = line.substr(0, line.rfind(" (BuildId: "));
   const std::size_t number = line.find_first_not_of(' ');
   if (number == std::string_view::npos || line[number] != '#') return {};
   const std::size_t end_of_address = line.find(' ', line.find("0x"));
   return line.substr(std::min(line.size(), line.find_first_not_of(' ', end_of_address)));
 }
 
+// Without a symbolizer, a frame is "(/directory/node.so+0x2a1f)". It becomes "in node.so+0x2a1f".
+std::string bare_frame(const std::string& frame) {
+  const std::size_t name = frame.find_last_of("(/") + 1;
+  return "in " + frame.substr(name, frame.size() - 1 - name);
+}
+
 // The types of the parameters can be longer than a screen.
 std::string without_parameters(const std::string& frame) {
+  if (frame.starts_with('(') && frame.ends_with(')')) return bare_frame(frame);
   const std::size_t place = frame.rfind(' ');
   const std::size_t end = frame.rfind(')', place);
   if (place == std::string::npos || end == std::string::npos) return frame;
@@ -80,6 +68,25 @@ std::string kind_of_error(const std::string& report) {
 }
 
 }  // namespace
+
+std::string without_addresses(const std::string& line) {
+  std::istringstream words{line};
+  std::vector<std::string> kept;
+  for (std::string word; words >> word;) {
+    const bool is_address = word.starts_with("0x") || word.starts_with("[0x") || word.starts_with("(0x");
+    const bool is_thread = word == "thread";
+    if (is_thread) words >> word;
+    if (!is_address && !is_thread)
+      kept.push_back(word);
+    else if (kept.empty())
+      kept.emplace_back("Address");
+    else if (kept.back() == "at" || kept.back() == "by" || kept.back() == "of")
+      kept.pop_back();
+  }
+  std::string text;
+  for (const std::string& word : kept) text.append(text.empty() ? "" : " ").append(word);
+  return text;
+}
 
 std::string summary_of_report(const std::string& report) {
   std::istringstream lines{report};

@@ -9,4 +9,7 @@ namespace tools {
 // threads and the frames of the simulator, so each run with the same error gives the same text.
 std::string summary_of_report(const std::string& report);
 
+// "READ of size 4 at 0x6020 thread T1" becomes "READ of size 4", and "freed by thread T0 here:" "freed here:".
+std::string without_addresses(const std::string& line);
+
 }  // namespace tools
