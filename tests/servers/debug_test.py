@@ -1,8 +1,10 @@
 """`debug` shows the source line of a planted hang and crash in each language, to an ordinary user."""
 import os
 import pathlib
+import re
 import shutil
 import subprocess
+import tempfile
 
 from lab import BELLWETHER, Lab
 
@@ -96,6 +98,29 @@ class Debug(Lab):
     def test_go(self):
         self.plant("node.go", GO, ["go", "build", "-o", "node"], "./node")
         self.check_lines(r"panic: assignment to entry in nil map \(node.go:6\)")
+
+    def test_go_that_was_built_elsewhere(self):
+        for flags in [], ["-trimpath"]:
+            self.plant("node.go", GO, [], "./node")
+            (self.directory / "proc.go").write_text("// not that of the runtime\n" * 999)
+            with tempfile.TemporaryDirectory() as elsewhere:
+                shutil.copy(self.directory / "node.go", elsewhere)
+                subprocess.run(["go", "build", *flags, "-o", self.directory / "node", "node.go"], cwd=elsewhere,
+                               check=True, env=os.environ | {"GOCACHE": str(self.directory / "cache")})
+            told = self.debug("--set", "observe.never=late", "--all")
+            self.assertRegex(told, r"\d \| .* print\n")
+            self.assertNotRegex(told, "No source of yours|not that of the runtime")
+
+    def test_a_lost_message_has_a_record_to_stop_at(self):
+        sender = ("import socket, time\ntime.sleep(1)\n"
+                  "socket.socket(type=socket.SOCK_DGRAM).sendto(b'news', ('n2', 7))  # send\n"
+                  "time.sleep(1), print('late', flush=True), time.sleep(99)\n")
+        self.plant("node.py", sender, [], "python3 node.py")
+        self.write(server="python3 node.py", nodes=2, duration="5s", observe={"never": "late"},
+                   network={"loss": "100%"})
+        story = " ".join(self.call("explain", "test.yaml", code=1).split())
+        record = re.search(r"n2 does not receive [^\[]*news[^\[]*?\[(\d+)\]", story)[1]
+        self.assertRegex(self.debug("--record", record), r"\d \| .* send\n")
 
     def test_java(self):
         self.plant("Node.java", JAVA, ["javac"], "java -cp {here} Node")

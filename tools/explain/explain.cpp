@@ -12,6 +12,7 @@
 #include "sim/text/excerpt.hpp"
 #include "tools/explain/branches.hpp"
 #include "tools/explain/completion.hpp"
+#include "tools/explain/deciding_messages.hpp"
 #include "tools/explain/expectation_steps.hpp"
 #include "tools/explain/program_branches.hpp"
 #include "tools/explain/program_steps.hpp"
@@ -118,6 +119,14 @@ Branch losses_before(const CausalGraph& graph, RecordIndex violation) {
   return branch;
 }
 
+// No call of a program has sent a packet that only opens or closes a connection, or acknowledges.
+bool brings_contents(const CausalGraph& graph, RecordIndex message) {
+  const RecordIndex send = graph.sent(message);
+  if (send == kNoRecord || graph.at(send).more == nullptr) return false;
+  const core::Details& sent = *graph.at(send).more;
+  return packet_field(sent, "sockets").empty() || !packet_field(sent, "text").empty();
+}
+
 // For programs and servers. The only `send` records among their steps are those of deciding messages.
 void add_completion(Explanation& out, const CausalGraph& graph, RecordIndex violation, const sim::Scenario& scenario) {
   using Link = ExplanationStep::Link;
@@ -131,7 +140,8 @@ void add_completion(Explanation& out, const CausalGraph& graph, RecordIndex viol
     for (ExplanationStep& step : thread.steps) {
       if (step.record == kNoRecord) continue;
       const core::Kind kind = graph.at(step.record).kind;
-      if (kind == core::Kind::log || kind == core::Kind::request) step.link = Link::number;
+      const bool is_lost = kind == core::Kind::drop && brings_contents(graph, step.record);
+      if (kind == core::Kind::log || kind == core::Kind::request || is_lost) step.link = Link::number;
       if (kind == core::Kind::send) step.link = Link::command;
     }
 }

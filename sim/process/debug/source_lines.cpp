@@ -15,6 +15,29 @@ namespace tools::program {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+// Of Go's own library, wherever that was when the program was built. With -trimpath, the path begins with the package.
+bool is_of_go_itself(const std::string& file) {
+  constexpr std::string_view kPackages =
+      " archive bufio bytes compress container context crypto database debug encoding errors expvar flag fmt go hash "
+      "html image index internal io iter log maps math mime net os path plugin reflect regexp runtime slices sort "
+      "strconv strings sync syscall testing text time unicode vendor ";
+  constexpr std::string_view kSources = "/src/";
+  const std::size_t sources = file.rfind(kSources);
+  if (file.starts_with('/') && sources == std::string::npos) return false;
+  const std::size_t begin = file.starts_with('/') ? sources + kSources.size() : 0;
+  return kPackages.find(" " + file.substr(begin, file.find('/', begin) - begin) + " ") != std::string_view::npos;
+}
+
+std::size_t parts_in_common_at_end(const fs::path& one, const fs::path& other) {
+  const auto differ = std::mismatch(std::reverse_iterator{one.end()}, std::reverse_iterator{one.begin()},
+                                    std::reverse_iterator{other.end()}, std::reverse_iterator{other.begin()});
+  return static_cast<std::size_t>(std::distance(differ.first.base(), one.end()));
+}
+
+}  // namespace
+
 SourceLines::SourceLines(fs::path here, fs::path node)
     : here_{std::move(here)},
       node_{std::move(node)},
@@ -39,6 +62,18 @@ fs::path SourceLines::find_by_name(const std::string& name, const std::string& f
   return {};
 }
 
+// A program that was built elsewhere names its files as they were there. Empty unless one fits best.
+fs::path SourceLines::find_by_end(const fs::path& built) const {
+  std::multimap<std::pair<std::size_t, bool>, fs::path> by_fit;
+  for (auto [one, end] = by_name_.equal_range(built.filename()); one != end; ++one) {
+    const fs::path near = one->second.lexically_relative(here_);
+    const bool fits_whole = built.native().ends_with("/" + near.native());
+    by_fit.emplace(std::pair{parts_in_common_at_end(built, near), fits_whole}, one->second);
+  }
+  if (by_fit.empty() || by_fit.count(by_fit.rbegin()->first) > 1) return {};
+  return by_fit.rbegin()->second;
+}
+
 fs::path SourceLines::find(const std::string& file, const std::string& frame) const {
   const auto has = [&](const char* part) { return file.find(part) != std::string::npos; };
   if (std::ranges::any_of(std::array{"/lib/python3", "/site-packages/", "/node_modules/", "/pkg/mod/", "/.cargo/"},
@@ -48,6 +83,9 @@ fs::path SourceLines::find(const std::string& file, const std::string& frame) co
   if (!has("/")) return find_by_name(file, frame);
   const fs::path path = here_ / HereAlias{here_}.real(file);
   std::error_code error;
+  const bool is_go_module = has("@v");
+  if (file.ends_with(".go") && !fs::exists(path, error))
+    return is_go_module || is_of_go_itself(file) ? fs::path{} : find_by_end(file);
   const bool of_go = fs::exists(file.substr(0, file.rfind("/src/")) + "/src/runtime/proc.go", error);
   return of_go || (file.starts_with("/usr/") && !file.starts_with(here_.native() + "/")) ? fs::path{} : path;
 }

@@ -22,6 +22,7 @@ class SourceLines {
   std::filesystem::path own_file(const std::string& text);
   [[nodiscard]] std::filesystem::path find(const std::string& file, const std::string& frame) const;
   [[nodiscard]] std::filesystem::path find_by_name(const std::string& name, const std::string& frame) const;
+  [[nodiscard]] std::filesystem::path find_by_end(const std::filesystem::path& built) const;
 
   std::filesystem::path here_, node_;
   std::multimap<std::string, std::filesystem::path> by_name_;  // below `here`
