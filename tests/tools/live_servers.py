@@ -124,6 +124,16 @@ class Quick(LiveCase):
         self.assertIn("written", log)
         self.assertFalse((self.here / "new").exists())
 
+    def test_a_node_writes_below_usr_to_a_private_copy(self):
+        self.share_with_nobody()
+        storage = pathlib.Path("/usr/src", self.here.name)
+        script = f"mkdir {storage} && echo 1 >{storage}/term && echo written; echo done; exec sleep 1000"
+        for user in {}, NOBODY:
+            self.live({"server": "sh s.sh", "files": {"s.sh": script},
+                       "observe": {"ready": "written", "never": "mkdir"}}, **user)
+            self.assertFalse(storage.exists())
+            (self.here / "test.yaml").unlink()
+
     def test_a_timed_fault_during_the_start_is_not_tested(self):
         slow = {"server": "sh -c 'echo begun; sleep 0.3; echo up; sleep 99'", "observe": {"ready": "up"}}
         timed = self.live({**slow, "faults": [{"at": "100ms", "crash": "n1"}]})

@@ -54,7 +54,7 @@ bool is_needed(const fs::path& real, const RootPlan& plan) {
 void overlay(const fs::path& real, const RootPlan& plan) {
   const fs::path place = real.relative_path();
   const OverlayLayers layers{real, plan.hidden / "root" / place, plan.hidden / "work" / place};
-  const int error = mount_overlay(place, layers, !is_within(real, "/usr"));
+  const int error = mount_overlay(place, layers);
   if (error == 0) return;
   if (is_needed(real, plan))
     throw BadInput("live: the nodes cannot be confined, since no overlay can be mounted on " + real.native() + " (" +
@@ -82,6 +82,9 @@ void make_writable_directories(const RootPlan& plan) {
   const fs::path upper = plan.hidden / "root";
   for (const char* usual : {"var/tmp", "var/log", "var/lib", "var/cache", "var/spool"})
     fs::create_directories(upper / usual);
+  for (const fs::path usual : {"/opt", "/srv", "/usr/src", "/usr/share", "/usr/local/etc", "/usr/local/share",
+                               "/usr/local/src", "/usr/local/lib"})
+    if (fs::is_directory(fs::symlink_status(usual))) fs::create_directories(upper / usual.relative_path());
   if (!plan.here.empty()) fs::create_directories(upper / fs::canonical(plan.here).relative_path());
 }
 

@@ -21,20 +21,19 @@ std::string as_mount_option(const std::filesystem::path& path) {
 
 }  // namespace
 
-int mount_overlay(const std::filesystem::path& place, const OverlayLayers& layers, bool writable) {
+int mount_overlay(const std::filesystem::path& place, const OverlayLayers& layers) {
   for (const std::filesystem::path& directory : {place, layers.upper, layers.work})
     std::filesystem::create_directories(directory);
   const std::string options = "userxattr,lowerdir=" + as_mount_option(layers.lower) +
                               ",upperdir=" + as_mount_option(layers.upper) + ",workdir=" + as_mount_option(layers.work);
-  const unsigned long flags = writable ? MS_NODEV : MS_NODEV | MS_RDONLY;
-  return mount("overlay", place.c_str(), "overlay", flags, options.c_str()) == 0 ? 0 : errno;
+  return mount("overlay", place.c_str(), "overlay", MS_NODEV, options.c_str()) == 0 ? 0 : errno;
 }
 
 // Where Linux cannot use the work directory, it mounts the overlay read-only.
 bool can_hold_upper_layer(const std::filesystem::path& directory) {
   const std::filesystem::path trial = directory / "trial";
   const std::filesystem::path place = trial / "lower";
-  const bool mounted = mount_overlay(place, {place, trial / "upper", trial / "work"}, true) == 0;
+  const bool mounted = mount_overlay(place, {place, trial / "upper", trial / "work"}) == 0;
   const bool writable = mounted && access(place.c_str(), W_OK) == 0;
   if (mounted) umount2(place.c_str(), MNT_DETACH);
   std::filesystem::remove_all(trial);

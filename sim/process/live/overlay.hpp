@@ -11,7 +11,7 @@ struct OverlayLayers {
 };
 
 // Creates the directories that are missing. Returns errno; 0: it is mounted.
-int mount_overlay(const std::filesystem::path& place, const OverlayLayers& layers, bool writable);
+int mount_overlay(const std::filesystem::path& place, const OverlayLayers& layers);
 
 // False if its file system is itself an overlay, as in Docker, or NFS. REQUIRES: the directory is empty.
 bool can_hold_upper_layer(const std::filesystem::path& directory);
