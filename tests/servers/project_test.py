@@ -48,6 +48,19 @@ class Project(Lab):
             file.truncate(300 << 20)
         self.assertNotIn("\ncopy: .", self.call("init", "--", "java Node"))
 
+    def test_init_links_node_modules(self):
+        (self.directory / "node_modules/one").mkdir(parents=True)
+        (self.directory / "node_modules/one/index.js").write_text("module")
+        with open(self.directory / "node_modules/large", "w") as file:
+            file.truncate(300 << 20)
+        (self.directory / "true: a").write_text("data")
+        (self.directory / "start.sh").write_text("echo $(cat node_modules/one/index.js true*); exec sleep 99")
+        (self.directory / "new.yaml").touch()
+        scenario = self.call("init", "--", "sh start.sh")
+        self.assertNotIn("new.yaml", scenario)
+        (self.directory / "new.yaml").write_text(scenario)
+        self.assertIn("moduledata", self.call("run", "new.yaml", "--trace", "-"))
+
     def test_findings_are_not_copied(self):
         file = self.write(server="ls", copy=".")
         self.call("fuzz", file, "--out", "found", "--no-shrink", code=1)

@@ -1,4 +1,5 @@
 // `init`: a scenario to begin with.
+#include <filesystem>
 #include <iostream>
 
 #include "sim/scenario/command_words.hpp"
@@ -37,7 +38,6 @@ nodes: 3                        # the hosts n1, n2 and n3, each with its own dir
 server: )";
 
 constexpr const char* kServerStarterTail = R"(
-# setup: ./prepare              # runs once, before the first start
 # localhost: shared             # if the nodes call each other at 127.0.0.1
 # network: {loss: 0%}           # else 1% of the packets are lost
 
@@ -66,14 +66,24 @@ std::string server_line(const std::vector<std::string>& words) {
   return line;
 }
 
-std::string copy_line(const std::string& command) {
-  const std::string comment =
-      "                       # files that it expects in its directory; also as [peers.txt, conf]";
-  if (!uses_current_directory(command)) return "# copy: ." + comment;
-  if (current_directory_fits_copy()) return "copy: .  " + comment;
+std::string lines_for_node_modules() {
+  std::string lines = "copy:                           # files that it expects in its directory\n";
+  for (const std::string& entry : entries_to_copy()) lines += "  - " + sentence_yaml(entry) + "\n";
+  return lines +
+         "setup:                          # runs once, before the first start\n"
+         "  - ln -s {here}/node_modules . # a copy would make each start slow";
+}
+
+std::string copy_and_setup_lines(const std::string& command) {
+  const std::string rest =
+      "                       # files that it expects in its directory; also as [peers.txt, conf]\n"
+      "# setup: ./prepare              # runs once, before the first start";
+  if (!uses_current_directory(command)) return "# copy: ." + rest;
+  if (current_directory_fits_copy())
+    return std::filesystem::is_directory(kNodeModules) ? lines_for_node_modules() : "copy: .  " + rest;
   std::cerr << "bellwether: this directory is too large to copy, or not all readable; list what the server needs under "
                "`copy`\n";
-  return "# copy: ." + comment;
+  return "# copy: ." + rest;
 }
 
 }  // namespace
@@ -108,7 +118,7 @@ void add_init(CLI::App& command, Invocation& /*invocation*/) {
     }
     const std::string line = server_line(*words);
     if (const auto parsed = sim::parse_command(line); !parsed.value) wrong_usage("init: " + parsed.problem);
-    std::cout << kServerStarterHead << sentence_yaml(line) << '\n' << copy_line(line) << kServerStarterTail;
+    std::cout << kServerStarterHead << sentence_yaml(line) << '\n' << copy_and_setup_lines(line) << kServerStarterTail;
   });
 }
 

@@ -30,7 +30,8 @@ bool current_directory_fits_copy() try {
   std::uintmax_t files = 1, bytes = 0;
   using Walk = std::filesystem::recursive_directory_iterator;
   for (Walk entry{".", std::filesystem::directory_options::follow_directory_symlink}; entry != Walk{}; ++entry) {
-    if (entry->path().filename() == ".git") entry.disable_recursion_pending();
+    if (entry->path().filename() == ".git" || (entry.depth() == 0 && entry->path().filename() == kNodeModules))
+      entry.disable_recursion_pending();
     if (entry->is_regular_file()) bytes += entry->file_size();
     ++files;
     if (files > program::kMostCopiedFiles || bytes > program::kMostCopiedBytes) return false;
@@ -38,6 +39,18 @@ bool current_directory_fits_copy() try {
   return true;
 } catch (const std::filesystem::filesystem_error&) {
   return false;
+}
+
+std::vector<std::string> entries_to_copy() {
+  std::set<std::string> names;
+  std::error_code unreadable;
+  for (const auto& entry : std::filesystem::directory_iterator{".", unreadable}) {
+    const bool may_be_output = entry.path().extension() == ".yaml" && entry.file_size(unreadable) == 0;
+    if (entry.exists(unreadable) && !may_be_output && !program::is_left_out_of_copies(entry.path()))
+      names.insert(entry.path().filename());
+  }
+  names.erase(kNodeModules);
+  return {names.begin(), names.end()};
 }
 
 }  // namespace tools

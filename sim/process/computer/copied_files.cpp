@@ -20,8 +20,7 @@ class CopyList {
           "in {here}");
     if (!fs::is_directory(source) || !parents_.insert(fs::canonical(source)).second) return;
     for (const fs::path& entry : std::set<fs::path>{fs::directory_iterator{source}, {}})
-      if (entry.filename() != ".git" && entry.filename() != "fuzz-out" && !fs::exists(entry / kResultsMarker))
-        add(entry, name / entry.filename());
+      if (!is_left_out_of_copies(entry)) add(entry, name / entry.filename());
     parents_.erase(fs::canonical(source));
   }
 
@@ -33,6 +32,10 @@ class CopyList {
 };
 
 }  // namespace
+
+bool is_left_out_of_copies(const fs::path& entry) {
+  return entry.filename() == ".git" || entry.filename() == "fuzz-out" || fs::exists(entry / kResultsMarker);
+}
 
 sim::NamedTexts copied_files(const fs::path& here, const std::vector<std::string>& given) try {
   CopyList list;

@@ -19,6 +19,9 @@ inline std::filesystem::path name_of_copy(const std::string& given) {
   return path.is_absolute() || *path.begin() == ".." ? path.filename() : path;
 }
 
+// Out of a copy of its parent.
+bool is_left_out_of_copies(const std::filesystem::path& entry);
+
 // See FirstFiles::copied. Throws BadInput.
 sim::NamedTexts copied_files(const std::filesystem::path& here, const std::vector<std::string>& given);
 
