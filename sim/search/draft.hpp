@@ -76,6 +76,8 @@ void draw_stops_at_answers(Draft& draft);
 void draw_faults_at_lines(Draft& draft);
 void draw_stops_at_calls(Draft& draft);
 void draw_faults_in_saves(Draft& draft);
+void draw_shifts(Draft& draft);
+void draw_stale_saves(Draft& draft);
 void draw_disk_errors(Draft& draft);
 void draw_damage(Draft& draft);
 void draw_race(Draft& draft);

@@ -25,7 +25,7 @@ using Need = unsigned;
 constexpr Need kFile = 1, kCuts = 2, kBadLinks = 4, kStops = 8, kMessages = 16, kFirstStart = 32, kRandomLoad = 64,
                kAnswers = 128, kLines = 256, kCalls = 512, kDiskErrors = 1024, kDamage = 2048, kOperator = 4096,
                kStalls = 8192, kTimedFaults = 16384, kAbsences = 32768, kLeaders = 65536, kCheapRuns = 131072,
-               kLaterSaves = 262144;
+               kLaterSaves = 262144, kMinorities = 524288, kHangs = 1048576;
 
 struct Style {
   const char* name;
@@ -35,28 +35,31 @@ struct Style {
   bool three_nodes = false;       // if their number is free
 };
 
-constexpr std::array kStyles{Style{"chain", draw_chain, kTimedFaults, 6, 3},
-                             Style{"answers", draw_stops_at_answers, kStops | kAnswers, 2, 2},
-                             Style{"calls", draw_stops_at_calls, kStops | kCalls, 2, 4},
-                             Style{"variation", draw_variation, kFile, 4, 1},
-                             Style{"rotation", draw_rotation, kCuts | kBadLinks | kMessages, 4, 1, true},
-                             Style{"bridge", draw_bridge, kCuts | kBadLinks | kMessages, 8, 1, true},
-                             Style{"race", draw_race, kBadLinks | kMessages, 6, 1, true},
-                             Style{"chase", draw_chase, kCuts | kMessages, 4, 1},
-                             Style{"pursuit", draw_pursuit, kCuts | kBadLinks | kMessages, 2, 1, true},
-                             Style{"messages", draw_stops_at_messages, kStops | kMessages, 4, 1},
-                             Style{"lines", draw_faults_at_lines, kLines | kTimedFaults, 2, 2},
-                             Style{"pauses", draw_pauses, kStalls, 2, 2},
-                             Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 8, 8},
-                             Style{"damage", draw_damage, kDamage, 8, 16},
-                             Style{"operations", draw_operations, kOperator, 0, 8},
-                             Style{"start", draw_first_start, kFirstStart, 4, 3},
-                             Style{"overlaps", draw_overlaps, kTimedFaults, 3, 3},
-                             Style{"absence", draw_absence, kAbsences, 1, 1, true},
-                             Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true},
-                             Style{"succession", draw_succession, kCuts | kMessages | kLeaders | kRandomLoad, 10, 1},
-                             Style{"saves", draw_faults_in_saves, kLaterSaves, 24, 0},
-                             Style{"short", draw_short_run, kBadLinks | kMessages | kCheapRuns, 60, 0}};
+constexpr std::array kStyles{
+    Style{"chain", draw_chain, kTimedFaults, 6, 3},
+    Style{"answers", draw_stops_at_answers, kStops | kAnswers, 2, 2},
+    Style{"calls", draw_stops_at_calls, kStops | kCalls, 2, 4},
+    Style{"variation", draw_variation, kFile, 4, 1},
+    Style{"rotation", draw_rotation, kCuts | kBadLinks | kMessages, 4, 1, true},
+    Style{"bridge", draw_bridge, kCuts | kBadLinks | kMessages, 8, 1, true},
+    Style{"race", draw_race, kBadLinks | kMessages, 6, 1, true},
+    Style{"chase", draw_chase, kCuts | kMessages, 4, 1},
+    Style{"pursuit", draw_pursuit, kCuts | kBadLinks | kMessages, 2, 1, true},
+    Style{"messages", draw_stops_at_messages, kStops | kMessages, 4, 1},
+    Style{"lines", draw_faults_at_lines, kLines | kTimedFaults, 2, 2},
+    Style{"pauses", draw_pauses, kStalls, 2, 2},
+    Style{"disk errors", draw_disk_errors, kDiskErrors | kCalls, 8, 8},
+    Style{"damage", draw_damage, kDamage, 8, 16},
+    Style{"operations", draw_operations, kOperator, 0, 8},
+    Style{"start", draw_first_start, kFirstStart, 4, 3},
+    Style{"overlaps", draw_overlaps, kTimedFaults, 3, 3},
+    Style{"absence", draw_absence, kAbsences, 1, 1, true},
+    Style{"flood", draw_flood, kAbsences | kMessages | kRandomLoad, 1, 1, true},
+    Style{"succession", draw_succession, kCuts | kMessages | kLeaders | kRandomLoad, 10, 1},
+    Style{"saves", draw_faults_in_saves, kLaterSaves, 16, 0},
+    Style{"shifts", draw_shifts, kLaterSaves | kHangs | kMinorities, 12, 0, true},
+    Style{"stale saves", draw_stale_saves, kLaterSaves | kHangs | kMinorities | kLeaders, 24, 0, true},
+    Style{"short", draw_short_run, kBadLinks | kMessages | kCheapRuns, 60, 0}};
 
 unsigned needs_met(const ProgramSearch& search) {
   const Scenario& given = search.given;
@@ -79,6 +82,8 @@ unsigned needs_met(const ProgramSearch& search) {
       {kMessages, talk},
       {kCheapRuns, !node_traits(given).make_calls},
       {kLaterSaves, given.test->saves_later && allows(effect::kDelaySyncs)},
+      {kMinorities, search.kinds.contains(FaultKind::partition) && given.group.size() > 2},
+      {kHangs, search.kinds.contains(FaultKind::hang)},
       {kLeaders, observes_leaders(given)},
       {kFirstStart, may_disturb_first_start(search) && (has_timed_faults || may_fail_start)},
       {kRandomLoad, has_clients(given) && given.events.empty()},
