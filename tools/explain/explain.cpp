@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
+#include <map>
 #include <set>
 
 #include "core/base/check.hpp"
@@ -119,6 +121,25 @@ Branch losses_before(const CausalGraph& graph, RecordIndex violation) {
   return branch;
 }
 
+// Of a shared object: the oldest few of each node. A save that ends in the instant of the violation may have caused it.
+Branch open_saves(const CausalGraph& graph, RecordIndex violation) {
+  constexpr std::size_t kMostOfNode = 3;
+  std::map<core::Member, std::deque<RecordIndex>> open;
+  for (RecordIndex index = 0; index < violation; ++index) {
+    const core::Record& record = graph.at(index);
+    if (record.kind == core::Kind::crash) open.erase(record.node);
+    if (record.kind != core::Kind::call) continue;
+    if (record.more->detail == "write")
+      open[record.node].push_back(index);
+    else if (record.at < graph.at(violation).at && !open[record.node].empty())
+      open[record.node].pop_front();
+  }
+  Branch branch{"The oldest saves that had not ended until then", kNoRecord, {}};
+  for (const auto& [node, saves] : open)
+    for (std::size_t i = 0; i < std::min(saves.size(), kMostOfNode); ++i) branch.records.insert(saves[i]);
+  return branch;
+}
+
 // No call of a program has sent a packet that only opens or closes a connection, or acknowledges.
 bool brings_contents(const CausalGraph& graph, RecordIndex message) {
   const RecordIndex send = graph.sent(message);
@@ -164,6 +185,9 @@ Explanation explained(const CausalGraph& graph, RecordIndex violation, const sim
     out.threads.push_back(thread_for(branch, graph, text, node_traits(scenario).serve_requests));
   if (const Branch losses = losses_before(graph, violation); !losses.records.empty())
     out.threads.push_back({losses.title, all_steps(losses, graph, text)});
+  if (scenario.test && scenario.test->in_process)
+    if (const Branch saves = open_saves(graph, violation); !saves.records.empty())
+      out.threads.push_back({saves.title, all_steps(saves, graph, text)});
   if (node_traits(scenario).serve_requests) add_completion(out, graph, violation, scenario);
   return out;
 }

@@ -16,6 +16,9 @@ using core::Role;
 
 std::string StepText::of(RecordIndex index) const {
   const Record record = with_forgot(index);
+  if (record.kind == Kind::call && scenario_.test && scenario_.test->in_process)
+    return record_text_.name(record.node) + (record.more->detail == "write" ? " begins" : " ends") + " a save of `" +
+           cut(record.more->file, kMostQuoted) + "`";
   Json fields = record_text_.fields(record);
   if (record.kind == Kind::role) add_to_role(fields, index);
   const RecordIndex sent = graph_.sent(index);
