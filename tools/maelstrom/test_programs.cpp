@@ -19,6 +19,7 @@
 #include "sim/record/recorder.hpp"
 #include "sim/record/timeline.hpp"
 #include "sim/record/troubled_nodes.hpp"
+#include "sim/scenario/command_words.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/request_commands.hpp"
@@ -273,11 +274,23 @@ class TestLauncher final : public sim::ProgramLauncher {
   mutable SharedSetups setups_;
 };
 
+// They may be the limits without which the bug does not show. The arguments of an interpreter name its script.
+void warn_if_arguments_are_dropped(const sim::Scenario& scenario, const std::string& program) {
+  if (!scenario.is_saved_failure || !scenario.test || scenario.servers || scenario.test->program.empty()) return;
+  const auto own = sim::parse_command(scenario.test->program.front()).value;
+  const auto given = sim::parse_command(program).value;
+  if (!own || !given || own->size() < 2 || given->size() != 1 || own->front().find('/') == std::string::npos) return;
+  const std::string text = scenario.file + " is a saved failure, and --program drops its arguments `" +
+                           command_line({own->begin() + 1, own->end()}) + "`; repeat those that it needs to fail";
+  warn_once(text, text);
+}
+
 void attach(sim::Scenario& scenario, const std::string& program, TestOptions options) {
   const std::string no_test = "has no test for the program; add one to its workload, as in {test: broadcast}";
   if (!scenario.test && !program.empty()) throw BadInput(no_test);
   if (const std::string problem = has_clients(scenario) ? plan_of(scenario).problem() : ""; !problem.empty())
     throw BadInput(problem);
+  warn_if_arguments_are_dropped(scenario, program);
   complete_commands(scenario, program);
   if (!scenario.expect.command.empty()) attach_command(scenario, options.mode);
   if (!scenario.test) return;
