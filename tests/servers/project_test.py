@@ -49,17 +49,20 @@ class Project(Lab):
         self.assertNotIn("\ncopy: .", self.call("init", "--", "java Node"))
 
     def test_init_links_node_modules(self):
-        (self.directory / "node_modules/one").mkdir(parents=True)
-        (self.directory / "node_modules/one/index.js").write_text("module")
-        with open(self.directory / "node_modules/large", "w") as file:
-            file.truncate(300 << 20)
-        (self.directory / "true: a").write_text("data")
-        (self.directory / "start.sh").write_text("echo $(cat node_modules/one/index.js true*); exec sleep 99")
+        files = {"node_modules/one": "top", "my lib/node_modules/two": "nested", "my lib/true: a": "data",
+                 "stored/.bellwether-results": "",
+                 "start.sh": "echo $(cat node_modules/one my*/node_modules/two my*/true*); exec sleep 99"}
+        for name, text in files.items():
+            (self.directory / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.directory / name).write_text(text)
+        for name in "node_modules", "my lib/node_modules", "stored":
+            with open(self.directory / name / "large", "w") as file:
+                file.truncate(300 << 20)
         (self.directory / "new.yaml").touch()
         scenario = self.call("init", "--", "sh start.sh")
         self.assertNotIn("new.yaml", scenario)
         (self.directory / "new.yaml").write_text(scenario)
-        self.assertIn("moduledata", self.call("run", "new.yaml", "--trace", "-"))
+        self.assertIn("topnesteddata", self.call("run", "new.yaml", "--trace", "-"))
 
     def test_findings_are_not_copied(self):
         file = self.write(server="ls", copy=".")

@@ -66,12 +66,13 @@ std::string server_line(const std::vector<std::string>& words) {
   return line;
 }
 
-std::string lines_for_node_modules() {
+std::string lines_for_parts(const DirectoryParts& parts) {
   std::string lines = "copy:                           # files that it expects in its directory\n";
-  for (const std::string& entry : entries_to_copy()) lines += "  - " + sentence_yaml(entry) + "\n";
-  return lines +
-         "setup:                          # runs once, before the first start\n"
-         "  - ln -s {here}/node_modules . # a copy would make each start slow";
+  for (const std::filesystem::path& entry : parts.copied) lines += "  - " + sentence_yaml(entry) + "\n";
+  lines += "setup:                          # runs once, before the first start; copies of these would make that slow";
+  for (const std::filesystem::path& entry : parts.node_modules)
+    lines += "\n  - " + sentence_yaml(server_line({"ln", "-s", "{here}" / entry, "." / entry}));
+  return lines;
 }
 
 std::string copy_and_setup_lines(const std::string& command) {
@@ -79,8 +80,10 @@ std::string copy_and_setup_lines(const std::string& command) {
       "                       # files that it expects in its directory; also as [peers.txt, conf]\n"
       "# setup: ./prepare              # runs once, before the first start";
   if (!uses_current_directory(command)) return "# copy: ." + rest;
-  if (current_directory_fits_copy())
-    return std::filesystem::is_directory(kNodeModules) ? lines_for_node_modules() : "copy: .  " + rest;
+  if (current_directory_fits_copy()) {
+    const DirectoryParts parts = parts_of_current_directory();
+    return parts.node_modules.empty() ? "copy: .  " + rest : lines_for_parts(parts);
+  }
   std::cerr << "bellwether: this directory is too large to copy, or not all readable; list what the server needs under "
                "`copy`\n";
   return "# copy: ." + rest;
