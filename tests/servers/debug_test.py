@@ -108,7 +108,7 @@ class Debug(Lab):
                 subprocess.run(["go", "build", *flags, "-o", self.directory / "node", "node.go"], cwd=elsewhere,
                                check=True, env=os.environ | {"GOCACHE": str(self.directory / "cache")})
             told = self.debug("--set", "observe.never=late", "--all")
-            self.assertRegex(told, r"\d \| .* print\n")
+            self.assertRegex(told, (" 5" if flags else " node.go:5") + r" \| .* print\n")
             self.assertNotRegex(told, "No source of yours|not that of the runtime")
 
     def test_a_lost_message_has_a_record_to_stop_at(self):

@@ -112,7 +112,10 @@ std::string SourceLines::with_source(const std::string& text, const std::string&
   for (int i = 0; i < number; ++i)
     if (!std::getline(file, line)) return out;
   line.erase(0, line.find_first_not_of(" \t"));
-  return out + indent + "    " + std::to_string(number) + " | " + cut(plain_text(line), 200) + "\n";
+  const std::string named = place_.group("file").value_or("");
+  const bool is_guess = named.ends_with(".go") && !fs::exists(here_ / HereAlias{here_}.real(named));
+  const std::string guess = is_guess ? shown(path) + ":" : "";
+  return out + indent + "    " + guess + std::to_string(number) + " | " + cut(plain_text(line), 200) + "\n";
 }
 
 }  // namespace tools::program
