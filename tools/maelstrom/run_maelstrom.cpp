@@ -10,6 +10,7 @@
 #include "tools/base/output_place.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/maelstrom/nemesis.hpp"
+#include "tools/maelstrom/second_run.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 #include "tools/maelstrom/test_result.hpp"
 #include "tools/runner/run_scenarios.hpp"

@@ -1,8 +1,10 @@
 #include "tools/maelstrom/second_run.hpp"
 
+#include <algorithm>
 #include <map>
 #include <mutex>
 
+#include "sim/check/names.hpp"
 #include "sim/hunt/failure.hpp"
 #include "sim/text/excerpt.hpp"
 #include "tools/base/interrupt.hpp"
@@ -10,7 +12,6 @@
 #include "tools/base/run_folder.hpp"
 #include "tools/maelstrom/other_model.hpp"
 #include "tools/maelstrom/test_programs.hpp"
-#include "tools/maelstrom/test_result.hpp"
 #include "tools/trace/jsonl_trace.hpp"
 #include "tools/trace/trace_diff.hpp"
 
@@ -72,6 +73,27 @@ void confirm(const Job& job, Result& first) {
 }
 
 }  // namespace
+
+core::Digest digest_of(const sim::Outcome& outcome) {
+  core::Hasher all;
+  all.word(outcome.digest.high), all.word(outcome.digest.low);
+  for (const sim::PrintedLine& line : outcome.programs.printed)
+    all.word(line.node), all.word(static_cast<std::uint64_t>(line.at.ns)), all.word(line.text.high);
+  return all.digest();
+}
+
+void compare(Result& result, const sim::Outcome& again) {
+  const core::Config& group = result.job.scenario->group;
+  sim::ProgramReport& report = result.outcome.programs;
+  result.repeatable = digest_of(again) == digest_of(result.outcome);
+  for (const std::string& warning : again.programs.warnings)
+    if (std::ranges::find(report.warnings, warning) == report.warnings.end()) report.warnings.push_back(warning);
+  const auto [first, second] = std::ranges::mismatch(report.printed, again.programs.printed);
+  if (first == report.printed.end() && second == again.programs.printed.end()) return;
+  const sim::PrintedLine& line = first != report.printed.end() ? *first : *second;
+  report.warnings.push_back("the two runs differ from " + sim::in_seconds(line.at) + " on, when " +
+                            group.members[line.node].name + " printed something else or at another time");
+}
 
 std::optional<Result> run_twice(const Job& job, std::span<core::RecordSink* const> sinks) {
   const RunFolder folder{"twice"};

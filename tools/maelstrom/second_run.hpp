@@ -5,6 +5,11 @@
 
 namespace tools {
 
+// Of the run's records, and of all that the programs have printed: what they ask services is in no record.
+[[nodiscard]] core::Digest digest_of(const sim::Outcome& outcome);
+// Says whether a second run with the same seed was the same, and adds a warning that tells where the two part.
+void compare(Result& result, const sim::Outcome& again);
+
 // `run --twice`: a difference violates `not-repeatable`.
 std::optional<Result> run_twice(const Job& job, std::span<core::RecordSink* const> sinks);
 

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/check/names.hpp"
+#include "tools/maelstrom/second_run.hpp"
 #include "tools/report/program_stats.hpp"
 #include "tools/report/rule_accounts.hpp"
 
@@ -33,27 +34,6 @@ std::string problems_text(const Result& result, const Style& style) {
 }
 
 }  // namespace
-
-core::Digest digest_of(const sim::Outcome& outcome) {
-  core::Hasher all;
-  all.word(outcome.digest.high), all.word(outcome.digest.low);
-  for (const sim::PrintedLine& line : outcome.programs.printed)
-    all.word(line.node), all.word(static_cast<std::uint64_t>(line.at.ns)), all.word(line.text.high);
-  return all.digest();
-}
-
-void compare(Result& result, const sim::Outcome& again) {
-  const core::Config& group = result.job.scenario->group;
-  sim::ProgramReport& report = result.outcome.programs;
-  result.repeatable = digest_of(again) == digest_of(result.outcome);
-  for (const std::string& warning : again.programs.warnings)
-    if (std::ranges::find(report.warnings, warning) == report.warnings.end()) report.warnings.push_back(warning);
-  const auto [first, second] = std::ranges::mismatch(report.printed, again.programs.printed);
-  if (first == report.printed.end() && second == again.programs.printed.end()) return;
-  const sim::PrintedLine& line = first != report.printed.end() ? *first : *second;
-  report.warnings.push_back("the two runs differ from " + sim::in_seconds(line.at) + " on, when " +
-                            group.members[line.node].name + " printed something else or at another time");
-}
 
 Json json_of(const Result& result) {
   Json problems = Json::array();
