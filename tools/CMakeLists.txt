@@ -1,9 +1,9 @@
 # The commands. A directory uses only those before it.
-folder(heap HOT LINKS ${CMAKE_DL_LIBS})
+folder(base/heap HOT LINKS ${CMAKE_DL_LIBS})
 if(CMAKE_CXX_FLAGS MATCHES sanitize)
-  target_compile_definitions(bellwether_tools_heap PRIVATE WITH_SANITIZER)
+  target_compile_definitions(bellwether_tools_base_heap PRIVATE WITH_SANITIZER)
 endif()
-folder(base LINKS Threads::Threads USES sim/scenario tools/heap)
+folder(base LINKS Threads::Threads USES sim/scenario tools/base/heap)
 target_compile_definitions(bellwether_tools_base PUBLIC
   BELLWETHER_VERSION="${PROJECT_VERSION}" BELLWETHER_COMPILER="${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
 folder(jobs NO_DECODER USES sim/world tools/base)

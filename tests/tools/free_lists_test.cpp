@@ -1,4 +1,4 @@
-#include "tools/heap/free_lists.hpp"
+#include "tools/base/heap/free_lists.hpp"
 
 #include <catch2/catch.hpp>
 #include <cstdlib>

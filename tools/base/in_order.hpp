@@ -13,7 +13,7 @@
 #include <thread>
 #include <vector>
 
-#include "tools/heap/free_lists.hpp"
+#include "tools/base/heap/free_lists.hpp"
 
 namespace tools {
 

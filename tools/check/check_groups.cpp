@@ -9,6 +9,7 @@
 #include "core/base/check.hpp"
 #include "sim/explore/shrink_path.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/heap/heap.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/base/scenario_files.hpp"
@@ -19,7 +20,6 @@
 #include "tools/check/check_shards.hpp"
 #include "tools/check/worker_threads.hpp"
 #include "tools/fuzz/regress_file.hpp"
-#include "tools/heap/heap.hpp"
 
 namespace tools {
 namespace {

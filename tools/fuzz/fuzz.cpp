@@ -13,6 +13,7 @@
 #include "sim/scenario/test_scenario.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/heap/heap.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
@@ -30,7 +31,6 @@
 #include "tools/fuzz/seed_on_crash.hpp"
 #include "tools/fuzz/shard_files.hpp"
 #include "tools/fuzz/test_runs.hpp"
-#include "tools/heap/heap.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 
 namespace tools {

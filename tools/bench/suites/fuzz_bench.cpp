@@ -3,7 +3,7 @@
 #include "sim/hunt/swarm.hpp"
 #include "tools/bench/suites/measure.hpp"
 #include "tools/fuzz/fuzz_run.hpp"
-#include "tools/heap/heap.hpp"
+#include "tools/base/heap/heap.hpp"
 
 namespace bench {
 namespace {

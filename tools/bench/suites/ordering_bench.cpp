@@ -4,7 +4,7 @@
 #include "tools/bench/suites/child.hpp"
 #include "tools/bench/suites/measure.hpp"
 #include "tools/bench/suites/scenarios.hpp"
-#include "tools/heap/heap.hpp"
+#include "tools/base/heap/heap.hpp"
 
 namespace bench {
 namespace {

@@ -10,11 +10,11 @@
 #include <iostream>
 
 #include "core/base/check.hpp"
+#include "tools/base/heap/free_lists.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/out_of_memory.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/cli/base/command_line.hpp"
-#include "tools/heap/free_lists.hpp"
 
 namespace tools {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/heap/heap.hpp"
+#include "tools/base/heap/heap.hpp"
 
 #include <malloc.h>
 #include <sys/mman.h>
