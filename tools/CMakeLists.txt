@@ -6,22 +6,22 @@ endif()
 folder(base LINKS Threads::Threads USES sim/scenario tools/base/heap)
 target_compile_definitions(bellwether_tools_base PUBLIC
   BELLWETHER_VERSION="${PROJECT_VERSION}" BELLWETHER_COMPILER="${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
-folder(jobs NO_DECODER USES sim/world tools/base)
-folder(trace HOT USES sim/scenario/json sim/world tools/base)
-folder(figures HOT NO_DECODER USES tools/jobs)
-folder(report NO_DECODER USES tools/figures tools/trace)
-folder(explain USES tools/report)
-folder(page LINKS ZLIB::ZLIB USES tools/explain)
-folder(statistics USES tools/page)
-folder(runner NO_DECODER USES tools/statistics)
-folder(cli/base LINKS CLI11::CLI11 USES tools/runner)
+folder(runs/jobs NO_DECODER USES sim/world tools/base)
+folder(runs/trace HOT USES sim/scenario/json sim/world tools/base)
+folder(runs/figures HOT NO_DECODER USES tools/runs/jobs)
+folder(runs/report NO_DECODER USES tools/runs/figures tools/runs/trace)
+folder(runs/explain USES tools/runs/report)
+folder(runs/page LINKS ZLIB::ZLIB USES tools/runs/explain)
+folder(runs/statistics USES tools/runs/page)
+folder(runs/runner NO_DECODER USES tools/runs/statistics)
+folder(cli/base LINKS CLI11::CLI11 USES tools/runs/runner)
 
 if(ALL_COMMANDS)
-  folder(statistics/compare USES tools/statistics)
-  folder(trace/read USES tools/trace)
-  folder(schema USES sim/scenario/write tools/trace)
-  folder(export USES tools/trace/read tools/report)
-  folder(view USES tools/trace/read tools/page)
+  folder(runs/statistics/compare USES tools/runs/statistics)
+  folder(runs/trace/read USES tools/runs/trace)
+  folder(runs/schema USES sim/scenario/write tools/runs/trace)
+  folder(runs/export USES tools/runs/trace/read tools/runs/report)
+  folder(runs/view USES tools/runs/trace/read tools/runs/page)
   folder(history USES sim/workload tools/base)
   folder(hosted HOT LINKS ${CMAKE_DL_LIBS} USES sim/scenario/write sim/process/computer tools/base)
   if(CMAKE_CXX_FLAGS MATCHES sanitize)
@@ -31,7 +31,7 @@ if(ALL_COMMANDS)
       LINKER:--export-dynamic-symbol=__asan_*,--export-dynamic-symbol=__ubsan_*)
   endif()
   target_include_directories(bellwether_tools_hosted PRIVATE ${PROJECT_SOURCE_DIR}/net/include)
-  folder(maelstrom USES sim/search sim/process/debug sim/process/live tools/hosted tools/history tools/runner)
+  folder(maelstrom USES sim/search sim/process/debug sim/process/live tools/hosted tools/history tools/runs/runner)
   folder(coverage HOT NO_DECODER USES sim/hunt)
   folder(fuzz USES sim/scenario/write tools/coverage tools/maelstrom)
   folder(check USES tools/fuzz)
@@ -39,27 +39,27 @@ if(ALL_COMMANDS)
   folder(remote HOT USES sim/text net/member tools/base)
   folder(backup USES tools/remote)
   folder(node/stdio USES sim/workload net/member tools/base)
-  folder(node USES sim/process net/city net/library net/status tools/page tools/node/stdio)
+  folder(node USES sim/process net/city net/library net/status tools/runs/page tools/node/stdio)
   folder(client USES net/city/client tools/remote)
-  folder(live USES sim/scenario/write tools/jobs tools/trace tools/client)
+  folder(live USES sim/scenario/write tools/runs/jobs tools/runs/trace tools/client)
   folder(replay USES net/record tools/maelstrom)
   folder(city USES tools/live tools/node)
   folder(bench LINKS benchmark::benchmark USES tools/base)
-  folder(bench/suites HOT LINKS benchmark::benchmark USES tools/live tools/remote tools/bench tools/fuzz tools/grade tools/trace/read)
+  folder(bench/suites HOT LINKS benchmark::benchmark USES tools/live tools/remote tools/bench tools/fuzz tools/grade tools/runs/trace/read)
   set_target_properties(bellwether_tools_bench_suites PROPERTIES UNITY_BUILD_BATCH_SIZE 9)  # suites use the same names
-  folder(cli USES tools/cli/base tools/bench tools/schema tools/export tools/statistics/compare tools/view tools/replay
+  folder(cli USES tools/cli/base tools/bench tools/runs/schema tools/runs/export tools/runs/statistics/compare tools/runs/view tools/replay
     tools/grade tools/check tools/city tools/node tools/backup)
 endif()
 
 # The pages are built from web/src by npm and committed, so building the program needs no npm.
 set(pages ${CMAKE_CURRENT_SOURCE_DIR}/web/dist)
-set_source_files_properties(page/pages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+set_source_files_properties(runs/page/pages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS PAGES="${pages}"
   OBJECT_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/playground.html;${pages}/live.html;${pages}/study.html;${pages}/../src/style.css")
 
 # The table of record kinds, which the pages read too.
-set(records ${CMAKE_CURRENT_SOURCE_DIR}/trace/records.json)
-set_source_files_properties(trace/records_json.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+set(records ${CMAKE_CURRENT_SOURCE_DIR}/runs/trace/records.json)
+set_source_files_properties(runs/trace/records_json.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS RECORDS="${records}" OBJECT_DEPENDS "${records}")
 
 # The files of `init --node`.

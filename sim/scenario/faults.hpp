@@ -90,7 +90,7 @@ struct FaultType {
   const char* examples = "";
 
   // How stories tell it, with {nodes}, {is}, {links} (all that are closed), {ends} (its own links) and {values}: see
-  // tools/trace/fault_text.cpp.
+  // tools/runs/trace/fault_text.cpp.
   // "": the records of its nodes say enough.
   std::string_view begins{};
   std::string_view begins_on_files{};  // for programs and servers, if that differs

@@ -15,8 +15,8 @@
 #include "tests/core/logs.hpp"
 #include "tests/fuzzers/targets.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/trace/read/record_reader.hpp"
-#include "tools/trace/record_text.hpp"
+#include "tools/runs/trace/read/record_reader.hpp"
+#include "tools/runs/trace/record_text.hpp"
 
 namespace fuzzers {
 

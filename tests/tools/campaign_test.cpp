@@ -1,5 +1,5 @@
 // One run of a campaign that does not come to its end.
-#include "tools/jobs/campaign.hpp"
+#include "tools/runs/jobs/campaign.hpp"
 
 #include <array>
 #include <catch2/catch.hpp>

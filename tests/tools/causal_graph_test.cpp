@@ -1,5 +1,5 @@
 // What could have caused what: along a node's records and over messages, by the shortest way.
-#include "tools/explain/causal_graph.hpp"
+#include "tools/runs/explain/causal_graph.hpp"
 
 #include <catch2/catch.hpp>
 

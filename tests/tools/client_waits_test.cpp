@@ -8,10 +8,10 @@
 #include "sim/check/names.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/figures/client_waits.hpp"
-#include "tools/figures/run_times.hpp"
-#include "tools/report/story.hpp"
-#include "tools/report/verdict_json.hpp"
+#include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/figures/run_times.hpp"
+#include "tools/runs/report/story.hpp"
+#include "tools/runs/report/verdict_json.hpp"
 
 using tests::has;
 

@@ -9,7 +9,7 @@
 #include "sim/scenario/decode.hpp"
 #include "sim/world/replay.hpp"
 #include "tests/pinned.hpp"
-#include "tools/report/detector.hpp"
+#include "tools/runs/report/detector.hpp"
 
 namespace {
 

@@ -11,8 +11,8 @@
 
 #include "tests/tools/text.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/report/diff_report.hpp"
-#include "tools/report/difference_text.hpp"
+#include "tools/runs/report/diff_report.hpp"
+#include "tools/runs/report/difference_text.hpp"
 
 using tests::has;
 

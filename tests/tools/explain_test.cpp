@@ -1,5 +1,5 @@
 // Violations explained: the right witnesses, a story that hangs together, short enough to read.
-#include "tools/explain/explain.hpp"
+#include "tools/runs/explain/explain.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,9 +9,9 @@
 #include "tests/sim/records.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/explain/branches.hpp"
-#include "tools/explain/explain_report.hpp"
-#include "tools/explain/rules.hpp"
+#include "tools/runs/explain/branches.hpp"
+#include "tools/runs/explain/explain_report.hpp"
+#include "tools/runs/explain/rules.hpp"
 
 namespace {
 

@@ -7,7 +7,7 @@
 #include "tests/tools/exports.hpp"
 #include "tests/tools/records.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/export/mermaid.hpp"
+#include "tools/runs/export/mermaid.hpp"
 
 namespace {
 

@@ -9,7 +9,7 @@
 
 #include "core/json/json.hpp"
 #include "tests/tools/exports.hpp"
-#include "tools/export/perfetto.hpp"
+#include "tools/runs/export/perfetto.hpp"
 
 namespace {
 

@@ -6,7 +6,7 @@
 
 #include "core/json/json.hpp"
 #include "tests/tools/exports.hpp"
-#include "tools/export/shiviz.hpp"
+#include "tools/runs/export/shiviz.hpp"
 
 namespace {
 

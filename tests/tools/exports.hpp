@@ -7,9 +7,9 @@
 
 #include "sim/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/explain/causal_graph.hpp"
-#include "tools/export/export.hpp"
-#include "tools/trace/read/selection.hpp"
+#include "tools/runs/explain/causal_graph.hpp"
+#include "tools/runs/export/export.hpp"
+#include "tools/runs/trace/read/selection.hpp"
 
 namespace tests {
 

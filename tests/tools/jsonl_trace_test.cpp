@@ -1,4 +1,4 @@
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 #include "core/apps/city/facts.hpp"
 #include "core/json/json.hpp"
 #include "tools/base/output_file.hpp"

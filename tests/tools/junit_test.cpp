@@ -1,11 +1,11 @@
 // Results for CI: JUnit XML, and the text in it.
-#include "tools/report/junit.hpp"
+#include "tools/runs/report/junit.hpp"
 
 #include <catch2/catch.hpp>
 
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/report/markup_text.hpp"
+#include "tools/runs/report/markup_text.hpp"
 
 using tests::has;
 

@@ -11,7 +11,7 @@
 #include "tests/net/until.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/trace/trace_reader.hpp"
+#include "tools/runs/trace/trace_reader.hpp"
 
 namespace {
 

@@ -7,7 +7,7 @@
 #include "tests/tools/folder.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/export/text_log.hpp"
+#include "tools/runs/export/text_log.hpp"
 
 using tests::has;
 

@@ -1,5 +1,5 @@
 // The table of record kinds describes what traces really have.
-#include "tools/trace/record_kinds.hpp"
+#include "tools/runs/trace/record_kinds.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

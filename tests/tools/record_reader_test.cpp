@@ -1,5 +1,5 @@
 // A trace that is read and written again is the same trace; what is no record is said with its line.
-#include "tools/trace/read/record_reader.hpp"
+#include "tools/runs/trace/read/record_reader.hpp"
 
 #include <catch2/catch.hpp>
 #include <sstream>
@@ -7,7 +7,7 @@
 #include "tests/tools/folder.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/output_file.hpp"
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // Sentences for records: conditions, optional parts, and several nodes at once.
-#include "tools/trace/record_text.hpp"
+#include "tools/runs/trace/record_text.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -4,8 +4,8 @@
 #include "sim/text/group_text.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/report/story.hpp"
-#include "tools/report/summary.hpp"
+#include "tools/runs/report/story.hpp"
+#include "tools/runs/report/summary.hpp"
 
 using tests::has;
 

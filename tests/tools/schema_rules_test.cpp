@@ -15,7 +15,7 @@
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/scenario/yaml_tree.hpp"
-#include "tools/schema/schema.hpp"
+#include "tools/runs/schema/schema.hpp"
 
 namespace {
 

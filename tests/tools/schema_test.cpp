@@ -1,5 +1,5 @@
 // The schema that editors use and the decoder take the same keys, and the schema's examples are right.
-#include "tools/schema/schema.hpp"
+#include "tools/runs/schema/schema.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

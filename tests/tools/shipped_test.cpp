@@ -8,9 +8,9 @@
 
 #include "sim/scenario/decode.hpp"
 #include "tests/pinned.hpp"
-#include "tools/schema/fault_reference.hpp"
-#include "tools/schema/reference.hpp"
-#include "tools/schema/schema.hpp"
+#include "tools/runs/schema/fault_reference.hpp"
+#include "tools/runs/schema/reference.hpp"
+#include "tools/runs/schema/schema.hpp"
 
 namespace {
 
@@ -34,7 +34,7 @@ TEST_CASE("scenarios/schema.json is what `bellwether schema` prints", "[pinned]"
 }
 
 TEST_CASE("the pages have the reference data on faults", "[pinned]") {
-  tests::check_pinned(kScenarios / "../tools/trace/faults.json", tools::faults_for_pages());
+  tests::check_pinned(kScenarios / "../tools/runs/trace/faults.json", tools::faults_for_pages());
 }
 
 TEST_CASE("the reference in tools/docs/scenario-reference.md is what `bellwether schema --reference` prints",

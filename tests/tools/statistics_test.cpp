@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 #include <cmath>
 
-#include "tools/figures/distribution.hpp"
-#include "tools/statistics/compare/difference.hpp"
+#include "tools/runs/figures/distribution.hpp"
+#include "tools/runs/statistics/compare/difference.hpp"
 
 namespace {
 

@@ -4,8 +4,8 @@
 
 #include "tests/tools/records.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/report/strip.hpp"
-#include "tools/report/timeline.hpp"
+#include "tools/runs/report/strip.hpp"
+#include "tools/runs/report/timeline.hpp"
 
 namespace {
 

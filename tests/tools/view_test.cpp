@@ -5,8 +5,8 @@
 
 #include "core/json/json.hpp"
 #include "tests/tools/folder.hpp"
-#include "tools/page/packed_text.hpp"
-#include "tools/page/pages.hpp"
+#include "tools/runs/page/packed_text.hpp"
+#include "tools/runs/page/pages.hpp"
 
 namespace {
 

@@ -4,7 +4,7 @@
 
 #include "sim/text/json.hpp"
 #include "tools/fuzz/regress_file.hpp"
-#include "tools/jobs/repeat_command.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 
 namespace tools {
 namespace {

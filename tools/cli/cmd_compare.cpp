@@ -3,7 +3,7 @@
 
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/statistics/compare/compare_files.hpp"
+#include "tools/runs/statistics/compare/compare_files.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 
 #include "tools/cli/later_commands.hpp"
 #include "tools/cli/trace_flags.hpp"
-#include "tools/export/export_trace.hpp"
+#include "tools/runs/export/export_trace.hpp"
 
 namespace tools {
 namespace {

@@ -4,9 +4,9 @@
 #include "tools/cli/base/help_list.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/cli/trace_flags.hpp"
-#include "tools/export/print_log.hpp"
-#include "tools/export/text_log.hpp"
-#include "tools/trace/record_kinds.hpp"
+#include "tools/runs/export/print_log.hpp"
+#include "tools/runs/export/text_log.hpp"
+#include "tools/runs/trace/record_kinds.hpp"
 
 namespace tools {
 namespace {

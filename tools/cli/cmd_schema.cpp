@@ -4,8 +4,8 @@
 
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/schema/reference.hpp"
-#include "tools/schema/schema.hpp"
+#include "tools/runs/schema/reference.hpp"
+#include "tools/runs/schema/schema.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/view/make_page.hpp"
+#include "tools/runs/view/make_page.hpp"
 
 namespace tools {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "tools/cli/base/flags.hpp"
-#include "tools/trace/read/selection.hpp"
+#include "tools/runs/trace/read/selection.hpp"
 
 namespace tools {
 

@@ -7,9 +7,9 @@
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/fuzz/reach.hpp"
-#include "tools/jobs/repeat_command.hpp"
-#include "tools/report/rule_accounts.hpp"
-#include "tools/report/sometimes.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
+#include "tools/runs/report/rule_accounts.hpp"
+#include "tools/runs/report/sometimes.hpp"
 
 namespace tools {
 namespace {

@@ -12,11 +12,11 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/style.hpp"
-#include "tools/explain/explain.hpp"
+#include "tools/runs/explain/explain.hpp"
 #include "tools/fuzz/fair_shrinking.hpp"
 #include "tools/fuzz/program_paths.hpp"
 #include "tools/fuzz/server_versions.hpp"
-#include "tools/jobs/repeat_command.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 
 namespace tools {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
-#include "tools/statistics/csv_cells.hpp"
+#include "tools/runs/statistics/csv_cells.hpp"
 
 namespace tools {
 namespace {

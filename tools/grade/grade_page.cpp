@@ -1,8 +1,8 @@
 #include "tools/grade/grade_page.hpp"
 
 #include "sim/check/names.hpp"
-#include "tools/page/static_page.hpp"
-#include "tools/report/markup_text.hpp"
+#include "tools/runs/page/static_page.hpp"
+#include "tools/runs/report/markup_text.hpp"
 
 namespace tools {
 namespace {

@@ -13,11 +13,11 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/base/run_folder.hpp"
 #include "tools/grade/prepare.hpp"
-#include "tools/jobs/repeat_command.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/maelstrom/test_programs.hpp"
-#include "tools/page/run_page.hpp"
-#include "tools/report/findings.hpp"
-#include "tools/report/progress.hpp"
+#include "tools/runs/page/run_page.hpp"
+#include "tools/runs/report/findings.hpp"
+#include "tools/runs/report/progress.hpp"
 
 namespace tools {
 namespace {

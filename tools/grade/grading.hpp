@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/explain/seed_results.hpp"
+#include "tools/runs/explain/seed_results.hpp"
 #include "tools/grade/rubric.hpp"
 #include "tools/grade/submissions.hpp"
 

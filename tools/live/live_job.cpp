@@ -14,7 +14,7 @@
 #include "tools/base/run_folder.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/live/live_run.hpp"
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 
 namespace tools {
 namespace {

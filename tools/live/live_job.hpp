@@ -2,7 +2,7 @@
 // fails.
 #pragma once
 
-#include "tools/jobs/campaign.hpp"
+#include "tools/runs/jobs/campaign.hpp"
 
 namespace tools {
 

@@ -9,7 +9,7 @@
 #include "sim/process/computer/terminal_text.hpp"
 #include "sim/socket/packet_text.hpp"
 #include "sim/workload/agreed_values.hpp"
-#include "tools/explain/deciding_messages.hpp"
+#include "tools/runs/explain/deciding_messages.hpp"
 
 namespace tools {
 namespace {

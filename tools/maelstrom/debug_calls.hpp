@@ -3,7 +3,7 @@
 #pragma once
 
 #include "sim/process/debug/breakpoint.hpp"
-#include "tools/explain/causal_graph.hpp"
+#include "tools/runs/explain/causal_graph.hpp"
 
 namespace tools {
 

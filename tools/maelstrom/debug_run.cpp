@@ -12,7 +12,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/maelstrom/debug_target.hpp"
 #include "tools/maelstrom/test_programs.hpp"
-#include "tools/report/progress.hpp"
+#include "tools/runs/report/progress.hpp"
 
 namespace tools {
 namespace {

@@ -7,10 +7,10 @@
 #include "sim/scenario/invariants.hpp"
 #include "sim/text/excerpt.hpp"
 #include "tools/base/flag_values.hpp"
-#include "tools/explain/completion.hpp"
-#include "tools/explain/explain.hpp"
-#include "tools/explain/step_text.hpp"
-#include "tools/report/progress.hpp"
+#include "tools/runs/explain/completion.hpp"
+#include "tools/runs/explain/explain.hpp"
+#include "tools/runs/explain/step_text.hpp"
+#include "tools/runs/report/progress.hpp"
 
 namespace tools {
 namespace {

@@ -13,7 +13,7 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/run_folder.hpp"
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 
 namespace tools {
 namespace {

@@ -3,7 +3,7 @@
 #include "sim/hunt/failure.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/maelstrom/test_programs.hpp"
-#include "tools/report/findings.hpp"
+#include "tools/runs/report/findings.hpp"
 
 namespace tools {
 

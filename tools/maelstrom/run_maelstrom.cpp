@@ -13,9 +13,9 @@
 #include "tools/maelstrom/second_run.hpp"
 #include "tools/maelstrom/test_programs.hpp"
 #include "tools/maelstrom/test_result.hpp"
-#include "tools/runner/run_scenarios.hpp"
-#include "tools/trace/jsonl_trace.hpp"
-#include "tools/trace/record_text.hpp"
+#include "tools/runs/runner/run_scenarios.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/record_text.hpp"
 
 namespace tools {
 namespace {

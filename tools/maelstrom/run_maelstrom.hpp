@@ -6,8 +6,8 @@
 #include <string>
 
 #include "tools/base/exit_code.hpp"
-#include "tools/jobs/run_options.hpp"
 #include "tools/maelstrom/maelstrom_test.hpp"
+#include "tools/runs/jobs/run_options.hpp"
 
 namespace tools {
 

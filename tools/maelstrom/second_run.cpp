@@ -12,8 +12,8 @@
 #include "tools/base/run_folder.hpp"
 #include "tools/maelstrom/other_model.hpp"
 #include "tools/maelstrom/test_programs.hpp"
-#include "tools/trace/jsonl_trace.hpp"
-#include "tools/trace/trace_diff.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/trace_diff.hpp"
 
 namespace tools {
 namespace {

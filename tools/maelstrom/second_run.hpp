@@ -1,7 +1,7 @@
 // Runs that are repeated, to see whether they are the same again.
 #pragma once
 
-#include "tools/jobs/campaign.hpp"
+#include "tools/runs/jobs/campaign.hpp"
 
 namespace tools {
 

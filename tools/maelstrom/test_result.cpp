@@ -5,8 +5,8 @@
 
 #include "sim/check/names.hpp"
 #include "tools/maelstrom/second_run.hpp"
-#include "tools/report/program_stats.hpp"
-#include "tools/report/rule_accounts.hpp"
+#include "tools/runs/report/program_stats.hpp"
+#include "tools/runs/report/rule_accounts.hpp"
 
 namespace tools {
 namespace {

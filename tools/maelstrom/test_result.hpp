@@ -9,7 +9,7 @@
 #include "sim/text/json.hpp"
 #include "sim/world/replay.hpp"
 #include "tools/base/style.hpp"
-#include "tools/jobs/campaign.hpp"
+#include "tools/runs/jobs/campaign.hpp"
 
 namespace tools {
 

@@ -10,7 +10,7 @@
 #include "tools/base/inert_text.hpp"
 #include "tools/node/city_actions.hpp"
 #include "tools/node/line_printer.hpp"
-#include "tools/page/pages.hpp"
+#include "tools/runs/page/pages.hpp"
 
 namespace tools {
 namespace {

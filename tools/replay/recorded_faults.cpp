@@ -7,7 +7,7 @@
 #include "sim/scenario/faults.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/replay/by_time.hpp"
-#include "tools/trace/trace_reader.hpp"
+#include "tools/runs/trace/trace_reader.hpp"
 
 namespace tools {
 namespace {

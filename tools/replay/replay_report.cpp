@@ -6,9 +6,9 @@
 #include "core/group/names.hpp"
 #include "net/record/describe.hpp"
 #include "sim/text/json.hpp"
-#include "tools/jobs/repeat_command.hpp"
-#include "tools/report/findings.hpp"
-#include "tools/report/verdict_json.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
+#include "tools/runs/report/findings.hpp"
+#include "tools/runs/report/verdict_json.hpp"
 
 namespace tools {
 namespace {

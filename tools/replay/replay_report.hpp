@@ -7,7 +7,7 @@
 
 #include "core/json/json.hpp"
 #include "tools/base/style.hpp"
-#include "tools/jobs/campaign.hpp"
+#include "tools/runs/jobs/campaign.hpp"
 #include "tools/replay/rebuild_scenario.hpp"
 #include "tools/replay/recorded_run.hpp"
 #include "tools/replay/similarity.hpp"

@@ -10,8 +10,8 @@
 #include "tools/bench/suites/scenarios.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
 #include "tools/grade/grading.hpp"
-#include "tools/trace/jsonl_trace.hpp"
-#include "tools/trace/read/record_reader.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/read/record_reader.hpp"
 
 namespace bench {
 namespace {

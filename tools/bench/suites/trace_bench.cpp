@@ -9,7 +9,7 @@
 #include "tools/base/output_file.hpp"
 #include "tools/bench/suites/measure.hpp"
 #include "tools/bench/suites/scenarios.hpp"
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 
 namespace bench {
 namespace {

@@ -7,7 +7,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/cli/base/commands.hpp"
 #include "tools/cli/base/flags.hpp"
-#include "tools/report/diff_report.hpp"
+#include "tools/runs/report/diff_report.hpp"
 
 namespace tools {
 namespace {

@@ -14,8 +14,8 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/base/help_list.hpp"
 #include "tools/cli/base/parts.hpp"
-#include "tools/explain/explain_report.hpp"
-#include "tools/report/diff_report.hpp"
+#include "tools/runs/explain/explain_report.hpp"
+#include "tools/runs/report/diff_report.hpp"
 
 namespace tools {
 

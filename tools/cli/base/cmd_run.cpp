@@ -8,7 +8,7 @@
 #include "tools/cli/base/commands.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/base/parts.hpp"
-#include "tools/runner/run_scenarios.hpp"
+#include "tools/runs/runner/run_scenarios.hpp"
 
 namespace tools {
 namespace {

@@ -1,7 +1,7 @@
 // The flags that `run`, `live` and `maelstrom test` have in common.
 #pragma once
 
-#include "tools/runner/run_scenarios.hpp"
+#include "tools/runs/runner/run_scenarios.hpp"
 
 namespace CLI {
 class App;

@@ -11,7 +11,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/cli/base/command_tree.hpp"
 #include "tools/cli/base/commands.hpp"
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 
 namespace tools {
 namespace {

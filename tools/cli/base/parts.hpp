@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "tools/cli/base/commands.hpp"
-#include "tools/jobs/campaign.hpp"
+#include "tools/runs/jobs/campaign.hpp"
 
 namespace tools {
 

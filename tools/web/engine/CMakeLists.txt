@@ -30,22 +30,22 @@ endfunction()
 foreach(folder core/base core/json core/group core/detect core/order core/message core/store core/app
     core/step core/replicate core/elect core/placement core/node core/apps/city
     core/apps/key_value sim/text sim/scenario sim/scenario/json sim/scenario/write sim/network sim/machine sim/tcp
-    sim/queue sim/check sim/audit sim/record sim/explore sim/world sim/hunt tools/figures tools/report tools/explain)
+    sim/queue sim/check sim/audit sim/record sim/explore sim/world sim/hunt tools/runs/figures tools/runs/report tools/runs/explain)
   string(REPLACE / _ name ${folder})
   unit(${name} ${folder}/*)
 endforeach()
-unit(trace tools/trace/json* tools/trace/record_* tools/trace/*_text tools/trace/map_json tools/page/account)
-unit(jobs tools/base/inert_text tools/base/style tools/base/status_line tools/jobs/*)
+unit(trace tools/runs/trace/json* tools/runs/trace/record_* tools/runs/trace/*_text tools/runs/trace/map_json tools/runs/page/account)
+unit(jobs tools/base/inert_text tools/base/style tools/base/status_line tools/runs/jobs/*)
 unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file tools/fuzz/fair_shrinking
   tools/fuzz/excuses)
 unit(probe sim/search/probe sim/search/failover_reader sim/search/draft)
 unit(yaml ${yaml}/src/d* ${yaml}/src/ex* ${yaml}/src/null ${yaml}/src/parser ${yaml}/src/r* ${yaml}/src/s* ${yaml}/src/tag)
 
 # The program has this table from the assembler, whose directives differ here.
-file(READ ${root}tools/trace/records.json records)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${root}tools/trace/records.json)
+file(READ ${root}tools/runs/trace/records.json records)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${root}tools/runs/trace/records.json)
 file(CONFIGURE OUTPUT records_json.cpp @ONLY CONTENT [[
-#include "tools/trace/records_json.hpp"
+#include "tools/runs/trace/records_json.hpp"
 std::string_view tools::records_json() { return R"json(@records@)json"; }
 ]])
 target_sources(engine.wasm PRIVATE ${PROJECT_BINARY_DIR}/records_json.cpp)

@@ -9,13 +9,13 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/terminal.hpp"
-#include "tools/figures/client_waits.hpp"
-#include "tools/figures/run_times.hpp"
+#include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/figures/run_times.hpp"
 #include "tools/fuzz/regress_file.hpp"
-#include "tools/page/account.hpp"
-#include "tools/report/recurrence.hpp"
-#include "tools/report/verdict_json.hpp"
-#include "tools/trace/jsonl_trace.hpp"
+#include "tools/runs/page/account.hpp"
+#include "tools/runs/report/recurrence.hpp"
+#include "tools/runs/report/verdict_json.hpp"
+#include "tools/runs/trace/jsonl_trace.hpp"
 
 extern "C" {
 [[clang::import_module("page"), clang::import_name("input_size")]] std::size_t page_input_size();

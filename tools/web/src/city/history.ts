@@ -19,7 +19,7 @@ export interface Crash {
   corridors: number[];
 }
 
-/** The field `map` of a record: see tools/trace/map_json.hpp. */
+/** The field `map` of a record: see tools/runs/trace/map_json.hpp. */
 interface MapField {
   ambulance?: string;
   hospital?: string;

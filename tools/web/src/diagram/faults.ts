@@ -1,5 +1,5 @@
 // The faults of a run and the fates of its messages, lasting or momentary, and its violations.
-import table from '../../../trace/faults.json';
+import table from '../../../runs/trace/faults.json';
 import { KIND } from '../trace/kinds';
 import type { Fields, Trace } from '../trace/trace';
 

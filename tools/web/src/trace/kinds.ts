@@ -1,5 +1,5 @@
 // The kinds of records, in the order of the program; columns hold their numbers.
-import table from '../../../trace/records.json';
+import table from '../../../runs/trace/records.json';
 
 export type KindName = Exclude<keyof typeof table.kinds, 'header' | 'end'>;
 

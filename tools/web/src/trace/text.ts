@@ -1,6 +1,6 @@
 // Records as English sentences: "n3 delivers n1:7 as #12". The program fills in the same templates in the same way;
-// tools/trace/record_text.hpp describes them.
-import table from '../../../trace/records.json';
+// tools/runs/trace/record_text.hpp describes them.
+import table from '../../../runs/trace/records.json';
 
 type Fields = Record<string, unknown>;
 

@@ -1,0 +1,50 @@
+#include "tools/runs/explain/seed_results.hpp"
+
+#include "sim/check/names.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/runs/explain/rules.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
+#include "tools/runs/report/findings.hpp"
+#include "tools/runs/report/rule_accounts.hpp"
+
+namespace tools {
+
+void SeedResults::add(const Result& result, const std::string& program) {
+  ++runs;
+  add_accounts(rules, result.outcome.judgement.rules);
+  for (const std::string& note : result.outcome.judgement.notes)
+    if (note.starts_with(sim::kUntested)) notes.try_emplace(sim::topic_of(note), note);
+  wall_s += result.wall_s;
+  if (result.outcome.judgement.passed) {
+    ++passed;
+  } else if (!first_failed) {
+    Finding finding = first_finding(result);
+    for (const std::string& note : result.outcome.judgement.notes)
+      if (note.starts_with(kOnlyUnderPosix)) finding.detail += "\n" + note;
+    first_failed = {result.job.seed, finding.name, rule_of(finding.name), std::move(finding.detail),
+                    repeat_command(program, result.job)};
+  }
+}
+
+std::string text_of(const FailedRun& failed, const std::string& indent) {
+  std::string detail;
+  for (const char c : inert_text(failed.detail)) detail += c == '\n' ? "\n" + indent : std::string(1, c);
+  return indent + "Rule: " + failed.rule + "\n" + indent + "What happened: " + detail + "\n" + indent +
+         "repeat: " + failed.repeat + "\n";
+}
+
+JunitCase junit_case(const std::string& group, const sim::Scenario& scenario, const SeedResults& results) {
+  JunitCase one{.group = group, .name = with_variant(scenario.name, scenario), .seconds = results.wall_s};
+  for (const sim::RuleAccount& rule : results.rules) one.output += rule.name + ": " + account_text(rule) + "\n";
+  for (const auto& [topic, note] : results.notes) one.output += note + "\n";
+  if (!results.first_failed) return one;
+  const FailedRun& failed = *results.first_failed;
+  one.failure = {.type = failed.violated,
+                 .message = failed.violated + " with seed " + std::to_string(failed.seed) + ": " +
+                            failed.detail.substr(0, failed.detail.find('\n')),
+                 .text = std::to_string(results.passed) + " of " + sim::counted(results.runs, "run") + " passed\n" +
+                         text_of(failed, "")};
+  return one;
+}
+
+}  // namespace tools

@@ -1,0 +1,158 @@
+#include "tools/runs/figures/run_times.hpp"
+
+#include <map>
+#include <set>
+#include <utility>
+
+#include "sim/check/bit_set.hpp"
+
+namespace tools {
+namespace {
+
+using core::Kind;
+using core::Record;
+
+class DeliveryTimes {
+ public:
+  explicit DeliveryTimes(Distribution& times) : times_{times} {}
+
+  void on(const Record& record) {
+    switch (record.kind) {
+      case Kind::start:
+      case Kind::restart:
+        return running_.insert(record.node);
+      case Kind::crash:
+        running_.erase(record.node);
+        return on_crash(record.node);
+      case Kind::submit:
+        open_.try_emplace(record.id, Open{record.at, running_});
+        return;
+      case Kind::deliver:
+        return on_deliver(record);
+      case Kind::reject:
+        open_.erase(record.id);
+        return;
+      case Kind::snapshot:
+        return on_snapshot(record);
+      case Kind::role:
+        if (record.role != core::Role::leader || std::exchange(had_leader_, true)) return;
+        for (auto& [id, event] : open_) event.submitted = record.at;
+        return;
+      default:
+        return;
+    }
+  }
+
+  [[nodiscard]] std::size_t open() const { return open_.size(); }
+
+ private:
+  struct Open {
+    core::Instant submitted;
+    sim::BitSet awaited;
+    core::Seq seq = 0;     // 0: no node has delivered it
+    core::Instant last{};  // when an awaited node last got it
+  };
+  using Events = std::map<core::EventId, Open>;
+
+  void on_deliver(const Record& record) {
+    const auto event = open_.find(record.id);
+    if (event == open_.end()) return;
+    event->second.seq = record.seq;
+    arrive(event, record);
+  }
+
+  void on_snapshot(const Record& record) {
+    for (auto next = open_.begin(); next != open_.end();) {
+      const auto event = next++;
+      if (event->second.seq != 0 && event->second.seq <= record.seq) arrive(event, record);
+    }
+  }
+
+  void on_crash(core::Member node) {
+    for (auto next = open_.begin(); next != open_.end();) stop_waiting(next++, node);
+  }
+
+  void arrive(Events::iterator event, const Record& record) {
+    if (!event->second.awaited.has(record.node)) return;
+    event->second.last = record.at;
+    stop_waiting(event, record.node);
+  }
+
+  void stop_waiting(Events::iterator event, core::Member node) {
+    Open& open = event->second;
+    open.awaited.erase(node);
+    if (open.awaited.count() > 0) return;
+    if (open.last != core::Instant{}) times_.add(open.last - open.submitted);
+    open_.erase(event);
+  }
+
+  Distribution& times_;
+  sim::BitSet running_;
+  Events open_;
+  bool had_leader_ = false;
+};
+
+// Sums up the uptime of the nodes, and counts the suspicions that are taken back.
+class NodeWatch {
+ public:
+  explicit NodeWatch(RunTimes& times) : times_{times} {}
+
+  void on(const Record& record) {
+    if (record.kind == Kind::suspect) suspected_.insert({record.peer, record.node});
+    if (record.kind == Kind::trust) times_.taken_back += suspected_.erase({record.peer, record.node});
+    if (record.kind == Kind::crash) stop(record.node, record.at);
+    if (record.kind != Kind::start && record.kind != Kind::restart) return;
+    up_since_[record.node] = record.at;
+    std::erase_if(suspected_, [&](core::Link link) { return link.from == record.node || link.to == record.node; });
+  }
+
+  void end(core::Instant at) {
+    while (!up_since_.empty()) stop(up_since_.begin()->first, at);
+  }
+
+ private:
+  void stop(core::Member node, core::Instant at) {
+    if (const auto since = up_since_.extract(node)) times_.uptime = times_.uptime + (at - since.mapped());
+  }
+
+  RunTimes& times_;
+  std::map<core::Member, core::Instant> up_since_;
+  std::set<core::Link> suspected_;
+};
+
+class TimesSink : public core::RecordSink {
+ public:
+  [[nodiscard]] bool needs_messages() const override { return false; }
+
+  void on(const Record& record) override {
+    deliveries_.on(record);
+    nodes_.on(record);
+    if (record.kind == Kind::release) times_.held.add(core::Duration{static_cast<std::int64_t>(record.number)});
+  }
+
+  RunTimes end(core::Instant at) {
+    nodes_.end(at);
+    times_.undelivered = deliveries_.open();
+    return std::move(times_);
+  }
+
+ private:
+  RunTimes times_;
+  NodeWatch nodes_{times_};
+  DeliveryTimes deliveries_{times_.delivery};
+};
+
+}  // namespace
+
+Runner with_times(Runner runner) {
+  return [runner = std::move(runner)](const Job& job, std::span<core::RecordSink* const> sinks) {
+    TimesSink times;
+    std::vector<core::RecordSink*> all(sinks.begin(), sinks.end());
+    all.push_back(&times);
+    std::optional<Result> result = runner(job, all);
+    if (result) result->times = std::make_shared<const RunTimes>(times.end(result->outcome.end));
+    return result;
+  };
+}
+
+}  // namespace tools

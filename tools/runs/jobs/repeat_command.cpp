@@ -1,0 +1,40 @@
+#include "tools/runs/jobs/repeat_command.hpp"
+
+#include "sim/scenario/servers.hpp"
+#include "tools/base/style.hpp"
+
+namespace tools {
+namespace {
+
+std::string command(const std::string& program, const std::string& name, const Job& job,
+                    const std::string& seeds = "") {
+  return shell_word(program) + " " + name + " " + shell_word(job.scenario->file) + set_flags(*job.scenario) +
+         (seeds.empty() ? " --seed " + std::to_string(job.seed) : " --seeds " + seeds) +
+         (job.tested.empty() ? "" : " --program " + shell_word(job.tested));
+}
+
+}  // namespace
+
+std::string repeat_command(const std::string& program, const Job& job) {
+  if (!job.front.empty())
+    return shell_word(program) + " maelstrom test --seed " + std::to_string(job.seed) + " " + job.front;
+  return command(program, job.mode == Mode::sim ? "run" : "live", job);
+}
+
+std::string explain_command(const std::string& program, const Job& job) {
+  return command(program, "explain", job);
+}
+
+std::string debug_command(const std::string& program, const Job& job) {
+  return command(program, "debug", job);
+}
+
+bool can_be_confirmed_live(const sim::Scenario& scenario) {
+  return static_cast<bool>(scenario.servers);
+}
+
+std::string confirm_command(const std::string& program, const Job& job) {
+  return command(program, "live", job, "1..5");
+}
+
+}  // namespace tools

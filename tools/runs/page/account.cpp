@@ -1,0 +1,43 @@
+#include "tools/runs/page/account.hpp"
+
+#include "core/json/json.hpp"
+#include "tools/runs/explain/explain_report.hpp"
+#include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/report/rule_accounts.hpp"
+#include "tools/runs/report/story.hpp"
+
+namespace tools {
+
+void Account::listen(std::vector<core::RecordSink*>& sinks, bool explained) {
+  sinks.push_back(&story_);
+  sinks.push_back(&disks_);
+  if (explained) sinks.push_back(&graph_);
+}
+
+Json Account::end(const Result* result, const std::string& program) {
+  const sim::Outcome* const outcome = result != nullptr ? &result->outcome : nullptr;
+  const sim::Scenario& scenario = *job_.scenario;
+  const auto explanations = outcome != nullptr ? explain(graph_, scenario, *outcome) : explain(graph_, scenario);
+  Json account = explanations_json(explanations, job_, program);
+  account["name"] = scenario.name;
+  const Result& measured = result != nullptr ? *result : measured_;
+  for (const StoryLines::Line& line : story_.in_hindsight(measured)) {
+    const Json node = line.node == core::kNobody ? Json() : Json(scenario.group.members[line.node].name);
+    account["story"].push_back({{"at", line.at.ns}, {"kind", name_of(line.kind)}, {"node", node}, {"text", line.text}});
+  }
+  for (const HangingDisks::Hang& hang : disks_.all())
+    account["hangs"].push_back({{"node", scenario.group.members[hang.node].name},
+                                {"from", hang.from.ns},
+                                {"to", hang.to == core::Instant::never() ? Json() : Json(hang.to.ns)}});
+  if (measured.waits)
+    for (const Stall& stall : measured.waits->stalls)
+      account["stalls"].push_back({{"from", stall.from.ns}, {"to", stall.to.ns}});
+  if (outcome == nullptr) return account;
+  account["notes"] = outcome->judgement.notes;
+  account["rules"] = accounts_json(outcome->judgement.rules);
+  for (const Figure& figure : figures_of(*result))
+    account["figures"].push_back({{"name", figure.name}, {"text", figure.text}, {"detail", figure.is_detail}});
+  return account;
+}
+
+}  // namespace tools

@@ -1,0 +1,46 @@
+#include "tools/runs/report/recurrence.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include "sim/check/names.hpp"
+
+namespace tools {
+namespace {
+
+// Such a file begins with "# Fails by RULE: ...".
+std::string finding_in(const std::string& file) {
+  constexpr std::string_view kBegin = "# Fails by ";
+  std::string line;
+  if (std::error_code unreadable; std::filesystem::is_regular_file(file, unreadable))
+    std::getline(std::ifstream{file}, line);
+  return line.starts_with(kBegin) ? line.substr(0, line.find(':')).substr(kBegin.size()) : "";
+}
+
+}  // namespace
+
+void Recurrence::add(const Result& result) {
+  if (result.job.mode != Mode::live) return;
+  if (runs_ == 0) finding_ = finding_in(result.job.scenario->file);
+  if (!finding_.empty()) failures_.try_emplace(finding_);
+  of_programs_ = result.job.scenario->test.has_value();
+  ++runs_;
+  std::set<std::string> rules;
+  for (const sim::Violation& violation : result.outcome.judgement.violations) rules.insert(violation.invariant);
+  for (const sim::Expectation& expectation : result.outcome.judgement.expectations)
+    if (!expectation.held) rules.insert("expect " + expectation.name);
+  for (const std::string& rule : rules) ++failures_[rule];
+}
+
+std::string Recurrence::text(const std::string& indent) const {
+  if (finding_.empty() && (runs_ < 2 || !of_programs_)) return "";
+  std::string lines;
+  for (const auto& [rule, count] : failures_)
+    lines += indent + rule + (rule == finding_ ? " recurred in " : " occurred in ") + std::to_string(count) + " of " +
+             sim::counted(runs_, "run") + "\n";
+  return lines + indent +
+         "a live pass refutes nothing: real timing need not meet the moment that the simulator found\n";
+}
+
+}  // namespace tools

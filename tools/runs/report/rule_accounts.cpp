@@ -1,0 +1,138 @@
+#include "tools/runs/report/rule_accounts.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/check/names.hpp"
+#include "sim/scenario/invariants.hpp"
+#include "tools/runs/report/judged_time.hpp"
+
+namespace tools {
+namespace {
+
+std::string skipped_text(const sim::Skipped& skipped) {
+  std::string text;
+  for (std::size_t i = 0; i < sim::kExemptions; ++i) {
+    if (skipped.counts[i] == 0) continue;
+    text += text.empty() ? "; skipped: " : ", ";
+    text.append(sim::kExemptionRules[i].name).append(" ").append(std::to_string(skipped.counts[i]));
+  }
+  return text;
+}
+
+using Status = sim::RuleAccount::Status;
+
+// Of the rules for which `fits` holds, with commas.
+std::string names_of(const std::vector<sim::RuleAccount>& rules, const auto& fits) {
+  std::string names;
+  for (const sim::RuleAccount& rule : rules)
+    if (fits(rule))
+      names += (names.empty() ? "" : ", ") + rule.name.substr(rule.is_expectation() ? rule.name.find(' ') + 1 : 0);
+  return names;
+}
+
+bool is_held_invariant(const sim::RuleAccount& rule) {
+  return rule.status() == Status::held && !rule.is_expectation();
+}
+
+}  // namespace
+
+std::string account_text(const sim::RuleAccount& rule) {
+  return std::string{name_of(rule.status())} + "; judged " + std::to_string(rule.judged) + skipped_text(rule.skipped);
+}
+
+std::string held_text(const std::vector<sim::RuleAccount>& rules, const Style& style) {
+  const std::string held = names_of(rules, is_held_invariant);
+  return held.empty() ? "" : "  " + style.mark(true) + " held: " + held + "\n";
+}
+
+std::string held_summary(const std::vector<sim::RuleAccount>& rules, const Style& style) {
+  const auto is_counted = [](const auto& rule) { return is_held_invariant(rule) && rule.name != sim::kCommandRule; };
+  const auto invariants = static_cast<std::size_t>(std::ranges::count_if(rules, is_counted));
+  const std::string met = names_of(rules, [](const sim::RuleAccount& rule) {
+    return rule.status() == Status::held && (rule.is_expectation() || rule.name == sim::kCommandRule) &&
+           rule.name != "expect faults";
+  });
+  if (invariants == 0) return met.empty() ? "" : "  " + style.mark(true) + " as expected: " + met + "\n";
+  return "  " + style.mark(true) + " " + sim::counted(invariants, "invariant") + " held" +
+         (met.empty() ? "" : "; as expected: " + met) + "\n";
+}
+
+std::string skipped_text(const std::vector<sim::RuleAccount>& rules, const Style& style) {
+  std::string lines;
+  for (const sim::RuleAccount& rule : rules)
+    if (!skipped_text(rule.skipped).empty())
+      lines += "  " + style.faint("· " + rule.name + ": " + account_text(rule)) + "\n";
+  return lines;
+}
+
+std::string what_would_test(std::string_view invariant) {
+  const auto is_one_of = [&](std::initializer_list<std::string_view> names) {
+    return std::ranges::count(names, invariant) > 0;
+  };
+  if (invariant == "causal")
+    return "needs events that depend on others: add `chain: 3` to a load, or `after` to an event";
+  if (is_one_of({"fifo", "durability"})) return "needs events that are acknowledged, as of a load `submit: 10/s`";
+  if (invariant == "progress") return "needs events, and a quorum whose links carry four times their load";
+  if (invariant == "stability")
+    return "needs a time in which no fault and no item of `messages` acts, on links that carry four times the load";
+  if (is_one_of({"bully", "liveness"})) return "needs a longer time without faults, in which a majority is connected";
+  if (is_one_of({"epoch_leader", "monotone"})) return "needs a leader: let a majority run for longer";
+  if (is_one_of({"prefix_agreement", "no_gap", "integrity"})) return "needs events that are delivered";
+  if (invariant == "monitor") return "needs a shared object whose monitor calls require(), in correct runs too";
+  if (invariant == "membership") return "needs a node that joins, leaves or is removed";
+  if (invariant == "linearizable") return "needs operations of the key-value store: add `kv` to the workload";
+  if (is_one_of({"no_double_dispatch", "beds", "workflow_order"}))
+    return "needs car crashes that are dispatched: let `dispatch` run for longer";
+  if (is_one_of({"yellow_time", "no_conflicting_green", "no_starvation"}))
+    return "needs `lights` that run without faults for longer";
+  return "nothing to judge";
+}
+
+// An expectation that was not tested has a note of its own.
+std::string untested_text(const sim::Judgement& judgement, const Style& style) {
+  const auto why = [&](const sim::RuleAccount& rule) -> std::string {
+    if (rule.status() == Status::untested) return rule.is_expectation() ? "" : what_would_test(rule.name);
+    if (rule.status() != Status::barely_tested) return "";
+    const auto time = std::ranges::find(judgement.judged, rule.name, &sim::JudgedTime::invariant);
+    return time == judgement.judged.end() ? "exempt for over 90% of the run"
+                                          : barely_judged_text(*time) + "; see --details";
+  };
+  std::string lines;
+  std::set<std::string> told{""};
+  for (const sim::RuleAccount& rule : judgement.rules) {
+    const std::string reason = why(rule);
+    if (!told.insert(reason).second) continue;
+    const std::string names = names_of(judgement.rules, [&](const auto& other) { return why(other) == reason; });
+    std::string line = "· ";
+    line.append(name_of(rule.status())).append(": ").append(names).append(" (").append(reason).append(")");
+    lines += "  " + style.faint(line) + "\n";
+  }
+  return lines;
+}
+
+Json accounts_json(const std::vector<sim::RuleAccount>& rules) {
+  Json list = Json::array();
+  for (const sim::RuleAccount& rule : rules) {
+    Json skipped = Json::object();
+    for (std::size_t i = 0; i < sim::kExemptions; ++i)
+      if (rule.skipped.counts[i] > 0) skipped[std::string{sim::kExemptionRules[i].name}] = rule.skipped.counts[i];
+    list.push_back(
+        {{"name", rule.name}, {"status", name_of(rule.status())}, {"judged", rule.judged}, {"skipped", skipped}});
+    if (rule.status() == Status::untested && !rule.is_expectation()) list.back()["why"] = what_would_test(rule.name);
+  }
+  return list;
+}
+
+void add_accounts(std::vector<sim::RuleAccount>& sum, const std::vector<sim::RuleAccount>& more) {
+  for (const sim::RuleAccount& rule : more) {
+    auto same = std::ranges::find(sum, rule.name, &sim::RuleAccount::name);
+    if (same == sum.end()) same = sum.insert(same, sim::RuleAccount{rule.name});
+    if (rule.judged > 0) same->barely = rule.barely && (same->barely || same->judged == 0);
+    same->judged += rule.judged;
+    same->failed = same->failed || rule.failed;
+    for (std::size_t i = 0; i < sim::kExemptions; ++i) same->skipped.counts[i] += rule.skipped.counts[i];
+  }
+}
+
+}  // namespace tools

@@ -1,0 +1,255 @@
+#include "tools/runs/report/story_lines.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/group/voters.hpp"
+#include "core/json/json.hpp"
+#include "sim/check/names.hpp"
+#include "sim/scenario/node_traits.hpp"
+#include "sim/text/group_text.hpp"
+#include "tools/runs/figures/client_waits.hpp"
+
+namespace tools {
+namespace {
+
+using core::Kind;
+using core::Record;
+
+}  // namespace
+
+StoryLines::StoryLines(const sim::Scenario& scenario)
+    : scenario_(scenario),
+      record_text_(scenario),
+      suspicions_(scenario),
+      leads_(scenario.group.size(), 0),
+      voters_(core::founders_of(scenario.group)) {}
+
+void StoryLines::on(const Record& record) {
+  suspicions_.on(record);
+  causes_.on(record);
+  stalls_.on(record);
+  switch (record.kind) {
+    case Kind::start:
+    case Kind::restart:
+    case Kind::crash:
+    case Kind::pause:
+    case Kind::resume:
+    case Kind::leave:
+      return on_node(record);
+    case Kind::submit:
+    case Kind::hold:
+    case Kind::release:
+    case Kind::reject:
+      return on_event(record);
+    case Kind::fate:
+      return on_fate(record);
+    case Kind::deliver:
+      on_event(record);
+      return on_deliver(record);
+    case Kind::snapshot:
+      return add_line(record, record_text_.sentence(record));
+    case Kind::lie:
+    case Kind::refused:
+      return on_refusal(record);
+    case Kind::loss:
+      return on_loss(record);
+    case Kind::log:
+      if (node_traits(scenario_).have_roles) add_line(record, record_text_.name(record.node) + " " + record.more->text);
+      return;
+    case Kind::role:
+      return on_role(record);
+    case Kind::fault:
+    case Kind::heal:
+      return on_fault(record);
+    case Kind::violation:
+      if (violated_.insert(record.more->text).second)
+        add_line(record, record.more->text + " is violated for the first time");
+      return;
+    default:
+      return;
+  }
+}
+
+void StoryLines::on_node(const Record& record) {
+  const Record& first = group_.first;
+  const bool same = first.kind == record.kind && first.forgot == record.forgot && first.left == record.left;
+  if (group_.members.empty() || !same || first.at != record.at) {
+    flush_group();
+    group_ = {record, {}};
+  }
+  group_.members.push_back(record.node);
+  if (record.kind == Kind::crash || record.kind == Kind::pause)
+    on_leader_lost(record, leads_[record.node], record.kind == Kind::crash ? "crashed" : "was paused");
+  const bool leader_is_back =
+      record.kind == Kind::resume && loss_ && loss_->kind == Kind::pause && loss_->node == record.node;
+  if (leader_is_back) loss_.reset();
+  if (record.kind != Kind::crash) return;
+  leads_[record.node] = 0;
+  recovering_.erase(record.node);
+}
+
+void StoryLines::on_role(const Record& record) {
+  const core::Epoch led = std::exchange(leads_[record.node], record.role == core::Role::leader ? record.epoch : 0);
+  if (record.role != core::Role::recovering) recovering_.erase(record.node);
+  if (record.role == core::Role::recovering && recovering_.insert(record.node).second)
+    add_line(record, record_text_.sentence(record));
+  if (record.role == core::Role::claiming && record.epoch > newest_) rivals_[record.epoch] = record.node;
+  if (record.role == core::Role::leader) {
+    rivals_[record.epoch] = record.node;
+    std::string text = record_text_.sentence(record);
+    if (loss_ && record.epoch > newest_)
+      text += ", " + sim::in_seconds(record.at - loss_->at) + " after " + loss_->text;
+    else if (record.reason == core::Reason::stalling_leader && record.epoch > newest_)
+      text.append(": ").append(core::clause_of(record.reason));
+    const std::string lag =
+        record.lag_ms == 0 ? "" : "; the old leader's lag was " + sim::in_seconds(core::Duration::ms(record.lag_ms));
+    text += lag;
+    terms_[{record.at, record.node}] = {record_text_.sentence(record), lag};
+    if (record.epoch > newest_) loss_.reset();
+    newest_ = std::max(newest_, record.epoch);
+    add_line(record, text);
+  } else if (led != 0) {
+    Json fields = record_text_.fields(record);
+    fields["led"] = led;
+    add_line(record,
+             record_text(fields) + (record.reason != core::Reason::none ? ": " + why_it_steps_down(record) : ""));
+    if (record.reason != core::Reason::no_quorum) on_leader_lost(record, led, "stepped down");  // it was lost before
+  }
+}
+
+// The reason is the node's own. The other records tell who takes over.
+std::string StoryLines::why_it_steps_down(const Record& record) const {
+  using core::Reason;
+  const std::string epoch = "epoch " + std::to_string(record.epoch);
+  const auto rival = rivals_.find(record.epoch);
+  const std::string name = rival == rivals_.end() ? "another node" : record_text_.name(rival->second);
+  switch (record.reason) {
+    case Reason::rank:
+      return name + " is higher and takes over";
+    case Reason::slow_leader:
+      return "it is slow, so " + name + " takes over";
+    case Reason::stalling_leader:
+      return "it stalls, so " + name + " takes over";
+    case Reason::retiring:
+      return "it leaves the group";
+    case Reason::no_quorum:
+      return hears_quorum(record.node) ? "no quorum hears it" : "it hears no quorum";
+    case Reason::later_epoch:
+      if (record.role == core::Role::claiming) return "a member has promised a later one, so it claims " + epoch;
+      if (const auto leader = std::ranges::find(leads_, record.epoch); leader != leads_.end())
+        return "it learns that " + record_text_.name(static_cast<core::Member>(leader - leads_.begin())) + " leads " +
+               epoch;
+      return "it learns of " + epoch;
+    default:
+      return std::string{core::clause_of(record.reason)};
+  }
+}
+
+bool StoryLines::hears_quorum(core::Member node) const {
+  std::size_t heard = 0;
+  for (core::Member peer = 0; peer < scenario_.group.size(); ++peer)
+    if (voters_.has(peer) && !recovering_.contains(peer) && !suspicions_.suspects(node, peer)) ++heard;
+  return heard >= scenario_.group.quorum_of(voters_.count());
+}
+
+void StoryLines::on_leader_lost(const Record& record, core::Epoch led, const std::string& how) {
+  if (led != 0 && led == newest_ && !loss_)
+    loss_ = {record.at, record.kind, record.node, record_text_.name(record.node) + " " + how};
+}
+
+void StoryLines::on_fault(const Record& record) {
+  const std::string text = faults_.on(record);
+  if (!text.empty()) add_line(record, text);
+}
+
+void StoryLines::on_event(const Record& record) {
+  if (std::optional<Line> line = events_.on(record)) add_line(record, std::move(line->text), line->minor);
+}
+
+void StoryLines::on_fate(const Record& record) {
+  constexpr std::size_t kMostItems = 8;  // with more, a long story leaves out those for single messages
+  events_.on_fate(record);
+  const bool is_single = scenario_.messages.at(record.number).nth != sim::MessageFate::kAll;
+  add_line(record, record_text_.sentence(record), is_single && scenario_.messages.size() > kMostItems);
+}
+
+// One line for each change of the voters, when the first node delivers it.
+void StoryLines::on_deliver(const Record& record) {
+  if (record.event == nullptr || !core::changes_voters(*record.event)) return;
+  if (!voter_changes_.insert(record.id).second) return;
+  const core::MemberSet before = std::exchange(voters_, core::voters_in(record.event->payload, leads_.size()));
+  std::vector<core::Member> voters, added, removed;
+  for (core::Member member = 0; member < leads_.size(); ++member) {
+    if (voters_.has(member)) voters.push_back(member);
+    if (voters_.has(member) && !before.has(member)) added.push_back(member);
+    if (!voters_.has(member) && before.has(member)) removed.push_back(member);
+  }
+  std::string text = "the voters are now " + members_text(voters, scenario_.group);
+  if (!added.empty()) text += ", with " + members_text(added, scenario_.group);
+  if (!removed.empty()) text += ", without " + members_text(removed, scenario_.group);
+  add_line(record, text);
+}
+
+void StoryLines::on_refusal(const Record& record) {
+  if (refusals_.insert({record.node, record.peer}).second) add_line(record, record_text_.sentence(record));
+}
+
+// They follow the line for all nodes that crash together.
+void StoryLines::on_loss(const Record& record) {
+  constexpr std::ptrdiff_t kMost = 3;  // of a node at a time
+  if (!losses_.empty() && losses_.back().at != record.at) flush_group();
+  const std::ptrdiff_t told = std::ranges::count(losses_, record.node, &Line::node);
+  if (told > kMost) return;
+  losses_.push_back({record.at, record.kind, record.node,
+                     told < kMost
+                         ? record_text_.sentence(record)
+                         : record_text_.name(record.node) + " loses more, which the trace and `explain` list"});
+}
+
+void StoryLines::flush_group() {
+  if (!group_.members.empty())
+    lines_.push_back(
+        {group_.first.at, group_.first.kind, group_.first.node, record_text_.sentence(group_.first, group_.members)});
+  group_.members.clear();
+  lines_.insert(lines_.end(), losses_.begin(), losses_.end());
+  losses_.clear();
+}
+
+void StoryLines::add_line(const Record& record, std::string text, bool minor) {
+  flush_group();
+  const core::Instant at = happened_at(record);
+  const auto place = at < record.at ? std::ranges::upper_bound(lines_, at, {}, &Line::at) : lines_.end();
+  lines_.insert(place, {at, record.kind, record.node, std::move(text), minor});
+}
+
+const std::vector<StoryLines::Line>& StoryLines::end() {
+  flush_group();
+  // A suspicion stands before the change of roles that it causes at the same instant.
+  for (Line& line : suspicions_.take_lines()) {
+    auto place = std::ranges::lower_bound(lines_, line.at, {}, &Line::at);
+    const auto told = lines_.begin() + static_cast<std::ptrdiff_t>(told_);
+    while (place != lines_.end() && (place < told || (place->at == line.at && place->kind != Kind::role))) ++place;
+    lines_.insert(place, std::move(line));
+  }
+  told_ = lines_.size();
+  return lines_;
+}
+
+std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
+  std::vector<Line> lines = end();
+  for (const sim::Span& failover : result.outcome.judgement.failovers) {
+    for (Line& line : std::ranges::equal_range(lines, failover.to, {}, &Line::at)) {
+      const auto term = terms_.find({line.at, line.node});
+      if (line.kind != Kind::role || term == terms_.end() || !line.text.starts_with(term->second.begin)) continue;
+      line.text = term->second.begin + ", " + sim::in_seconds(failover.length()) + " after " +
+                  causes_.at(failover.from) + term->second.end;
+    }
+  }
+  if (!result.waits) return lines;
+  for (const Stall& stall : result.waits->stalls)
+    lines.insert(std::ranges::upper_bound(lines, stall.to, {}, &Line::at), stalls_.line_of(stall));
+  return lines;
+}
+
+}  // namespace tools

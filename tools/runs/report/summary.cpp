@@ -1,0 +1,155 @@
+#include "tools/runs/report/summary.hpp"
+
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+#include "sim/check/names.hpp"
+#include "sim/scenario/servers.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/base/terminal.hpp"
+#include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
+#include "tools/runs/report/findings.hpp"
+#include "tools/runs/report/judged_time.hpp"
+#include "tools/runs/report/sometimes.hpp"
+
+namespace tools {
+namespace {
+
+constexpr std::size_t kFailuresInFull = 3, kSeedsNamed = 12;
+
+std::string label_of(const Job& job) {
+  return with_variant(job.scenario->file, *job.scenario);
+}
+
+// By topic.
+std::map<std::string, std::string> remarks_of(const sim::Outcome& outcome) {
+  std::map<std::string, std::string> remarks;
+  for (const std::string& note : outcome.judgement.notes)
+    if (note.starts_with(sim::kUntested)) remarks.emplace(sim::topic_of(note), note);
+  for (const std::string& warning : outcome.programs.warnings) remarks.emplace(sim::topic_of(warning), warning);
+  for (const sim::RuleAccount& rule : outcome.judgement.rules)
+    if (rule.status() == sim::RuleAccount::Status::barely_tested)
+      remarks.emplace(rule.name, "barely tested: " + rule.name);
+  return remarks;
+}
+
+}  // namespace
+
+bool are_variants(const sim::Scenario& a, const sim::Scenario& b) {
+  return a.file == b.file && a.overrides != b.overrides;
+}
+
+Summary::Summary(const Jobs& jobs, std::ostream& out, Style style, std::string program, bool details)
+    : jobs_(jobs), out_(out), style_(style), program_(std::move(program)), details_(details) {
+  for (std::size_t i = 0; i < jobs.size(); i += jobs.per_scenario()) {
+    width_ = std::max(width_, label_of(jobs.at(i)).size());
+    has_matrix_ = has_matrix_ || (i > 0 && are_variants(*jobs.at(i - 1).scenario, *jobs.at(i).scenario));
+  }
+}
+
+void Summary::add(const Result& result) {
+  const sim::Judgement& judgement = result.outcome.judgement;
+  add_figures(result);
+  file_.failover.add(judgement.longest_failover, result.job.seed);
+  if (result.waits) add_waits(*result.waits, result.job.seed);
+  file_.leaderless.add(judgement.first_election ? judgement.longest_later : judgement.longest_leaderless,
+                       result.job.seed);
+  file_.programs = !sim::knows_leaders(*result.job.scenario);
+  file_.recurrence.add(result);
+  const bool is_in_table = has_matrix_ && !result.job.scenario->overrides.empty();
+  if (!is_in_table) file_.detector.add(judgement.detector);
+  for (const sim::JudgedTime& time : judgement.judged)
+    if (time.invariant == "progress" && result.outcome.count(core::Kind::submit) > 0 &&
+        (!file_.least_judged || time.judged() < file_.least_judged->judged()))
+      file_.least_judged = time;
+  for (const auto& [topic, text] : remarks_of(result.outcome))
+    ++file_.remarks.try_emplace(topic, Remark{text}).first->second.runs;
+  for (const sim::RuleAccount& rule : result.outcome.programs.rules) file_.tested[rule.name] += rule.judged > 0 ? 1 : 0;
+  ++(judgement.passed ? file_.passed : file_.failed);
+  ++(judgement.passed ? passed_ : failed_);
+  if (!judgement.passed && file_.failures.size() < kFailuresInFull)
+    file_.failures.push_back("    seed " + std::to_string(result.job.seed) + "\n" + findings(result, style_, "      ") +
+                             "      repeat: " + repeat_command(program_, result.job) + "\n");
+  else if (!judgement.passed && file_.more.size() < kSeedsNamed)
+    file_.more.push_back(result.job.seed);
+  current_ = label_of(result.job);
+  if (file_.passed + file_.failed == jobs_.per_scenario()) print_file(current_);
+}
+
+void Summary::Longest::add(core::Duration one, std::uint64_t its_seed) {
+  if (one > time) *this = {one, its_seed};
+}
+
+void Summary::add_waits(const ClientWaits& waits, std::uint64_t seed) {
+  if (waits.longest && waits.longest->length > waits.long_from) file_.wait.add(waits.longest->length, seed);
+  if (!waits.stalls.empty()) file_.stall.add(waits.longest_stall, seed);
+}
+
+std::string Summary::text_of(const std::string& what, const Longest& longest) const {
+  return "; " + what + " at most " + sim::in_seconds(longest.time) +
+         (jobs_.per_scenario() > 1 ? " (seed " + std::to_string(longest.seed) + ")" : "");
+}
+
+std::string Summary::leaders_text() const {
+  return (file_.failover.time > core::Duration{} ? text_of("failover", file_.failover) : "") +
+         (file_.leaderless.time > file_.failover.time ? text_of("without a leader for", file_.leaderless) : "");
+}
+
+std::string Summary::clients_text() const {
+  if (file_.stall.time > file_.wait.time) return text_of("nobody served for", file_.stall);
+  return file_.wait.time > core::Duration{} ? text_of("clients waited", file_.wait) : "";
+}
+
+void Summary::add_figures(const Result& result) {
+  const sim::Scenario* const scenario = result.job.scenario;
+  const bool is_next = variants_.empty() || variants_.back().scenario != scenario;
+  if (is_next && !variants_.empty() && !are_variants(*variants_.back().scenario, *scenario)) print_figures();
+  if (!result.times) return;
+  if (is_next) variants_.push_back({scenario});
+  variants_.back().samples.add(result);
+}
+
+void Summary::print_figures() {
+  const std::vector<VariantFigures> variants = std::exchange(variants_, {});
+  if (details_ && variants.size() == 1) print_text(out_, spread_table(variants.front().samples));
+  if (variants.size() < 2) return;
+  const std::string table = variants_table(variants, details_);
+  const std::string title =
+      jobs_.per_scenario() > 1 ? "Figures that differ, as means over the seeds" : "Figures that differ";
+  if (!table.empty()) print_text(out_, "\n  " + style_.bold(title) + "\n" + table + "\n");
+}
+
+void Summary::print_file(const std::string& name) {
+  std::ostringstream text;
+  text << style_.mark(file_.failed == 0) << ' ' << padded(name, width_ + 2) << file_.passed << " passed";
+  if (file_.failed != 0) text << ", " << style_.red(std::to_string(file_.failed) + " failed");
+  if (!file_.programs) text << leaders_text();
+  text << clients_text();
+  if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;
+  if (file_.least_judged && details_) text << "; progress judged at least " << judged_share_text(*file_.least_judged);
+  text << '\n' << sometimes_text(file_.tested, file_.passed + file_.failed, "    ", style_);
+  for (const auto& [topic, remark] : file_.remarks)
+    text << "    " << style_.yellow("! " + inert_text(remark.first)) << " (" << sim::counted(remark.runs, "run")
+         << ")\n";
+  for (const std::string& failure : file_.failures) text << failure;
+  if (file_.failed > file_.failures.size()) {
+    text << "    … " << file_.failed - file_.failures.size() << " more: seeds";
+    for (const std::uint64_t seed : file_.more) text << ' ' << seed;
+    text << (file_.failed > file_.failures.size() + file_.more.size() ? " …\n" : "\n");
+  }
+  print_text(out_, text.str() + file_.recurrence.text("    "));
+  out_.flush();
+  file_ = {};
+}
+
+void Summary::end(bool complete) {
+  if (file_.passed + file_.failed != 0) print_file(current_);
+  print_figures();
+  out_ << style_.bold(sim::counted(passed_ + failed_, "run")) << ": " << passed_ << " passed, " << failed_ << " failed";
+  if (!complete) out_ << "; interrupted, " << jobs_.size() - passed_ - failed_ << " not run";
+  out_ << '\n';
+}
+
+}  // namespace tools

@@ -1,0 +1,51 @@
+// Who suspects whom, and lines of a story about that. Nodes that suspect the same peers at about the same time share
+// one.
+#pragma once
+
+#include <vector>
+
+#include "sim/check/bit_set.hpp"
+#include "sim/scenario/scenario.hpp"
+#include "tools/runs/report/story_line.hpp"
+
+namespace tools {
+
+class Suspicions {
+ public:
+  // REQUIRES: the scenario outlives it.
+  explicit Suspicions(const sim::Scenario& scenario) : scenario_{scenario}, nodes_(scenario.group.size()) {}
+
+  void on(const core::Record& record);
+  // The lines since the last call. Later records join none of them.
+  std::vector<StoryLine> take_lines();
+  [[nodiscard]] bool suspects(core::Member node, core::Member peer) const { return nodes_[node].suspects.has(peer); }
+
+ private:
+  enum class Change : std::uint8_t { silence, broken_connection, trust };
+  struct Node {
+    bool present = false;  // it has started, and has not left
+    bool powered = true;
+    bool leads = false;
+    sim::BitSet suspects;
+    sim::BitSet silent_to;  // those that suspect its present process
+    sim::BitSet reset;      // those that have not yet noticed its crash
+  };
+  struct Pending {
+    Change change;
+    core::Record record;
+  };
+
+  void on_node(const core::Record& record);
+  void on_suspect(const core::Record& record);
+  void add(Change change, const core::Record& record);
+  void flush();
+  [[nodiscard]] StoryLine line_of(Change change, const std::vector<core::Record>& records) const;
+
+  const sim::Scenario& scenario_;
+  std::vector<Node> nodes_;
+  std::vector<Pending> pending_;
+  sim::BitSet leaders_;  // among the peers in these
+  std::vector<StoryLine> lines_;
+};
+
+}  // namespace tools

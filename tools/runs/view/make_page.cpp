@@ -1,0 +1,98 @@
+#include "tools/runs/view/make_page.hpp"
+
+#include <filesystem>
+#include <iostream>
+
+#include "sim/check/names.hpp"
+#include "sim/check/verdict.hpp"
+#include "tools/base/flag_values.hpp"
+#include "tools/base/input_place.hpp"
+#include "tools/base/output_place.hpp"
+#include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/page/account.hpp"
+#include "tools/runs/page/report_file.hpp"
+#include "tools/runs/trace/read/record_reader.hpp"
+
+namespace tools {
+namespace {
+
+struct Copied {
+  std::uint64_t records = 0;
+  bool violated = false;
+};
+
+// Copies the trace into the page; an incomplete trace up to its last complete record. Every line is parsed here, so
+// that the page can read all of them.
+Copied copy(const std::string& path, ReportFile& report) {
+  RecordReader reader(path);
+  ByteSink& out = report.next_trace(reader.scenario());
+  Copied copied;
+  out.write(reader.text() + "\n");
+  for (; reader.next(); ++copied.records) {
+    out.write(reader.text() + "\n");
+    copied.violated = copied.violated || reader.record().kind == core::Kind::violation;
+  }
+  if (reader.end()) out.write(reader.text() + "\n");
+  out.commit();
+  return copied;
+}
+
+// The trace does not name the file of its scenario; the page offers to save the scenario under this name.
+sim::Scenario scenario_to_save(const RecordReader& reader) {
+  sim::Scenario scenario = reader.scenario();
+  scenario.file = scenario.name + ".yaml";
+  return scenario;
+}
+
+Json account_of(const std::string& path, bool violated, const std::string& program) {
+  RecordReader reader(path);
+  const sim::Scenario scenario = scenario_to_save(reader);
+  const Job job{&scenario, reader.seed(), reader.header().value("mode", Json()) == "live" ? Mode::live : Mode::sim};
+  Account listener(job);
+  std::vector<core::RecordSink*> sinks;
+  listener.listen(sinks, violated);
+  WaitMeter waits{scenario};
+  sinks.push_back(&waits);
+  sim::Judge judge{scenario};  // for its failovers; the trace has the violations already
+  std::vector<sim::Violation> violations;
+  core::Instant end;
+  while (reader.next()) {
+    for (core::RecordSink* sink : sinks) sink->on(reader.record());
+    judge.on(reader.record(), violations);
+    end = reader.record().at;
+  }
+  if (reader.end() && reader.end()->value("at", Json()).is_number_unsigned())
+    end = {(*reader.end())["at"].get<std::int64_t>()};
+  judge.end(end, violations);
+  Result measured{job, {}};
+  measured.outcome.judgement = judge.judgement({}, std::vector<core::EventId>(scenario.events.size()));
+  measured.waits = std::make_shared<const ClientWaits>(waits.end(end));
+  listener.on_measured(std::move(measured));
+  return listener.end(nullptr, program);
+}
+
+}  // namespace
+
+ExitCode make_page(const ViewOptions& options) {
+  if (options.trace.empty() == options.compare.empty())
+    wrong_usage("view: name a trace, or two as `--compare A B`; not both");
+  const std::vector<std::string> traces = options.trace.empty() ? options.compare : std::vector{options.trace};
+  const std::string beside = is_stream(traces.front()) ? "-" : traces.front() + ".html";
+  const std::string out = options.out.empty() ? beside : options.out;
+  prepare_outputs({{"-o", out}}, {"the trace", traces});
+  ReportFile report(out);
+  Json accounts = Json::array();
+  std::uint64_t records = 0;
+  for (const std::string& path : traces) {
+    const RereadableInput input{path};
+    const Copied copied = copy(input.path(), report);
+    records += copied.records;
+    accounts.push_back(account_of(input.path(), copied.violated, options.program));
+    accounts.back()["name"] = std::filesystem::path(input_path(path)).filename().string();
+  }
+  report.end(std::move(accounts));
+  if (out != "-") std::cout << out << ": " << sim::counted(records, "record") << "; open it in a browser\n";
+  return ExitCode::held;
+}
+
+}  // namespace tools
