@@ -116,7 +116,7 @@ add_dependencies(tools_sample_tests bellwether)
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)
 add_executable(fuzzers ${sources} core/cluster.cpp)
-target_link_libraries(fuzzers PRIVATE ${net_folders} bellwether_tools_runs_export bellwether_tools_history
+target_link_libraries(fuzzers PRIVATE ${net_folders} bellwether_tools_runs_export bellwether_tools_programs_history
   bellwether_sim_scenario_write)
 tune(fuzzers REST)
 if(LIBFUZZER)

@@ -1,9 +1,9 @@
 // bellwether, the whole program.
 #include "tools/cli/base/run_program.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/maelstrom/other_model.hpp"
-#include "tools/maelstrom/second_run.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/other_model.hpp"
+#include "tools/programs/launch/second_run.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace {
 

@@ -273,7 +273,7 @@ struct RateChange {
   friend bool operator==(const RateChange&, const RateChange&) = default;
 };
 
-// The nodes are programs of others, and clients test them by Maelstrom's protocol (tools/maelstrom). Names are
+// The nodes are programs of others, and clients test them by Maelstrom's protocol (tools/programs/launch). Names are
 // Maelstrom's, too.
 struct TestLoad {
   std::vector<std::string> program;                 // their command lines: one for all, or one for each node

@@ -10,8 +10,8 @@
 #include "sim/scenario/placeholders.hpp"
 #include "tests/core/cluster.hpp"
 #include "tests/fuzzers/targets.hpp"
-#include "tools/history/edn.hpp"
-#include "tools/history/history_file.hpp"
+#include "tools/programs/history/edn.hpp"
+#include "tools/programs/history/history_file.hpp"
 
 namespace fuzzers {
 

@@ -8,9 +8,9 @@
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/grade/prepare.hpp"
-#include "tools/grade/rubric.hpp"
-#include "tools/grade/submissions.hpp"
+#include "tools/programs/grade/prepare.hpp"
+#include "tools/programs/grade/rubric.hpp"
+#include "tools/programs/grade/submissions.hpp"
 
 using tests::has;
 

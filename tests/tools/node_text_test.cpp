@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "sim/history/wire.hpp"
-#include "tools/hosted/hosted_object.hpp"
+#include "tools/programs/hosted/hosted_object.hpp"
 
 namespace {
 

@@ -13,7 +13,7 @@
 #include "tests/tools/text.hpp"
 #include "tools/fuzz/fuzz_run.hpp"
 #include "tools/fuzz/program_paths.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 using tests::has;
 

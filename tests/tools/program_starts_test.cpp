@@ -10,7 +10,7 @@
 #include "tests/tools/programs.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace {
 

@@ -1,4 +1,4 @@
-// The scenario format knows the tests of tools/maelstrom by their names.
+// The scenario format knows the tests of tools/programs/launch by their names.
 #include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
@@ -24,7 +24,8 @@ Names names_in(const auto& list) {
 Names names_in_sources() {
   const std::regex name{"\"([a-z]+(-[a-z]+)+)\""};
   Names found;
-  for (const std::string folder : {"/sim/history", "/sim/workload", "/tools/maelstrom"})
+  for (const std::string folder : {"/sim/history", "/sim/workload", "/tools/programs/launch",
+                                   "/tools/programs/maelstrom"})
     for (const auto& entry : std::filesystem::recursive_directory_iterator{SOURCE_DIR + folder}) {
       if (entry.path().extension() != ".cpp") continue;
       std::ostringstream text;

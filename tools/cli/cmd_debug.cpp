@@ -2,7 +2,7 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/maelstrom/debug_run.hpp"
+#include "tools/programs/debug/debug_run.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/grade/grade.hpp"
+#include "tools/programs/grade/grade.hpp"
 
 namespace tools {
 namespace {

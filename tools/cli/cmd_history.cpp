@@ -6,7 +6,7 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/cli/maelstrom_flags.hpp"
-#include "tools/history/judge_history.hpp"
+#include "tools/programs/history/judge_history.hpp"
 
 namespace tools {
 namespace {

@@ -5,7 +5,7 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/live/live_job.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {
 

@@ -5,8 +5,8 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/cli/maelstrom_flags.hpp"
-#include "tools/maelstrom/run_maelstrom.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/maelstrom/run_maelstrom.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/scenario/workloads.hpp"
 #include "tools/base/text_file.hpp"
 #include "tools/cli/base/flags.hpp"
-#include "tools/maelstrom/nemesis.hpp"
+#include "tools/programs/maelstrom/nemesis.hpp"
 
 namespace tools {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "tools/maelstrom/maelstrom_test.hpp"
+#include "tools/programs/maelstrom/maelstrom_test.hpp"
 
 namespace tools {
 

@@ -31,7 +31,7 @@
 #include "tools/fuzz/seed_on_crash.hpp"
 #include "tools/fuzz/shard_files.hpp"
 #include "tools/fuzz/test_runs.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {
 namespace {

@@ -17,7 +17,7 @@
 #include "tools/fuzz/excuses.hpp"
 #include "tools/fuzz/program_coverage.hpp"
 #include "tools/fuzz/reach.hpp"
-#include "tools/maelstrom/other_model.hpp"
+#include "tools/programs/launch/other_model.hpp"
 
 namespace tools {
 namespace {

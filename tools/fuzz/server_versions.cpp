@@ -9,7 +9,7 @@
 #include "sim/scenario/servers.hpp"
 #include "sim/text/excerpt.hpp"
 #include "sim/world/replay.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {
 namespace {

@@ -16,7 +16,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/fuzz/regress_file.hpp"
 #include "tools/fuzz/shrink_failure.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 
 namespace tools {

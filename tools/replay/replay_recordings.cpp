@@ -13,7 +13,7 @@
 #include "tools/base/scenario_files.hpp"
 #include "tools/base/status_line.hpp"
 #include "tools/base/terminal.hpp"
-#include "tools/maelstrom/judging_command.hpp"
+#include "tools/programs/launch/judging_command.hpp"
 #include "tools/replay/replay_report.hpp"
 
 namespace tools {

@@ -7,8 +7,8 @@
 #include "tools/bench/run_benchmarks.hpp"
 #include "tools/bench/suites/programs_floor.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
-#include "tools/maelstrom/maelstrom_test.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
+#include "tools/programs/maelstrom/maelstrom_test.hpp"
 
 namespace bench {
 namespace {

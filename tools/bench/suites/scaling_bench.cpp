@@ -9,7 +9,7 @@
 #include "tools/base/run_folder.hpp"
 #include "tools/bench/suites/scenarios.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
-#include "tools/grade/grading.hpp"
+#include "tools/programs/grade/grading.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"
 #include "tools/runs/trace/read/record_reader.hpp"
 

@@ -8,7 +8,7 @@
 #include "tools/base/scenario_files.hpp"
 #include "tools/bench/run_benchmarks.hpp"
 #include "tools/bench/suites/shipped_files.hpp"
-#include "tools/maelstrom/test_programs.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 
 namespace bench {
 namespace {

@@ -18,7 +18,7 @@ struct LaterCommand {
   AddCommand* add;
 };
 
-// The functions are explained in tools/maelstrom.
+// The functions are explained in tools/programs/launch.
 struct Parts {
   std::span<const LaterCommand> commands;
   void (*attach_programs)(std::vector<sim::Scenario>& scenarios, const RunOptions& options);

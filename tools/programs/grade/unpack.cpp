@@ -1,0 +1,158 @@
+#include "tools/programs/grade/unpack.hpp"
+
+#include <archive.h>
+#include <archive_entry.h>
+
+#include <algorithm>
+#include <array>
+#include <clocale>
+#include <fstream>
+#include <memory>
+
+#include "sim/scenario/suggest.hpp"
+#include "tools/programs/grade/not_started.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+class CopyBudget {
+ public:
+  void add(std::uintmax_t files, std::uintmax_t bytes) {
+    files_ += files;
+    bytes_ += bytes;
+    if (files_ > 20'000) throw NotStarted("it has more than 20000 files; hand in only the program");
+    if (bytes_ > 256 << 20) throw NotStarted("it has more than 256 MiB; hand in only the program");
+  }
+
+ private:
+  std::uintmax_t files_ = 0, bytes_ = 0;
+};
+
+// In the locale "C", libarchive gives no names beyond ASCII.
+class Utf8Names {
+ public:
+  Utf8Names() : utf8_{newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr)}, before_{uselocale(utf8_)} {}
+  ~Utf8Names() {
+    uselocale(before_);
+    if (utf8_ != nullptr) freelocale(utf8_);
+  }
+  Utf8Names(const Utf8Names&) = delete;
+  Utf8Names& operator=(const Utf8Names&) = delete;
+
+ private:
+  locale_t utf8_, before_;
+};
+
+[[noreturn]] void unreadable(archive* reader) {
+  const char* why = archive_error_string(reader);
+  throw NotStarted(std::string{"the archive cannot be read ("} + (why != nullptr ? why : "damaged") +
+                   "); pack it again");
+}
+
+fs::path path_inside(archive_entry* entry) {
+  constexpr std::ptrdiff_t kDeepest = 64;
+  const char* given = archive_entry_pathname(entry);
+  std::string name = given != nullptr ? given : "";
+  std::ranges::replace(name, '\\', '/');
+  fs::path path = fs::path{name == "/" ? "./" : name}.lexically_normal();
+  if (path.is_absolute() || std::count(path.begin(), path.end(), "..") > 0)
+    throw NotStarted("the archive has " + sim::quoted(name) + ", which lies outside its folder; pack it again");
+  if (std::distance(path.begin(), path.end()) > kDeepest) throw NotStarted("the archive has more than 64 levels");
+  return path;
+}
+
+void write_entry(archive* reader, const fs::path& file, CopyBudget& budget) {
+  fs::create_directories(file.parent_path());
+  std::ofstream out{file, std::ios::binary};
+  std::array<char, 1 << 16> piece{};
+  for (la_ssize_t size = 0; (size = archive_read_data(reader, piece.data(), piece.size())) != 0;) {
+    if (size < 0) unreadable(reader);
+    budget.add(0, static_cast<std::uintmax_t>(size));
+    out.write(piece.data(), size);
+  }
+  if (!out.flush()) throw NotStarted(sim::quoted(file.filename().string()) + " of the archive cannot be written");
+}
+
+using ArchiveReader = std::unique_ptr<archive, int (*)(archive*)>;
+
+ArchiveReader new_reader() {
+  ArchiveReader reader{archive_read_new(), archive_read_free};
+  for (const auto support :
+       {archive_read_support_format_zip, archive_read_support_format_tar, archive_read_support_format_7zip,
+        archive_read_support_filter_gzip, archive_read_support_filter_bzip2, archive_read_support_filter_xz})
+    support(reader.get());
+  return reader;
+}
+
+// Programs in Java and Python, and office documents, are zip files too.
+bool has_packed_files(const fs::path& file) {
+  constexpr std::array<std::string_view, 5> kOfOtherKinds{"META-INF/MANIFEST.MF", "META-INF/manifest.xml", "mimetype",
+                                                          "[Content_Types].xml", "__main__.py"};
+  constexpr int kMostEntries = 20'000;
+  if (const int first = std::ifstream{file}.get(); first == '#' || first == 0x7F) return false;  // it can be executed
+  const ArchiveReader reader = new_reader();
+  if (archive_read_open_filename(reader.get(), file.c_str(), 1 << 16) != ARCHIVE_OK) return false;
+  archive_entry* entry = nullptr;
+  int entries = 0;
+  for (; entries < kMostEntries; ++entries) {
+    const int code = archive_read_next_header(reader.get(), &entry);
+    if (code != ARCHIVE_OK && code != ARCHIVE_WARN) break;
+    if (archive_format(reader.get()) != ARCHIVE_FORMAT_ZIP) return true;
+    const char* const name = archive_entry_pathname(entry);
+    if (name != nullptr && std::ranges::count(kOfOtherKinds, name) > 0) return false;
+  }
+  return entries > 0;
+}
+
+void unpack(const fs::path& file, const fs::path& folder) {
+  if (fs::is_empty(file)) throw NotStarted("the archive is empty");
+  const Utf8Names names;
+  const ArchiveReader reader = new_reader();
+  if (archive_read_open_filename(reader.get(), file.c_str(), 1 << 16) != ARCHIVE_OK) unreadable(reader.get());
+  CopyBudget budget;
+  archive_entry* entry = nullptr;
+  for (int code = 0; (code = archive_read_next_header(reader.get(), &entry)) != ARCHIVE_EOF;) {
+    if (code < ARCHIVE_WARN) unreadable(reader.get());
+    const fs::path path = path_inside(entry);
+    const bool wanted =
+        archive_entry_filetype(entry) == AE_IFREG && path.has_filename() && archive_entry_hardlink(entry) == nullptr;
+    budget.add(1, wanted ? 0 : static_cast<std::uintmax_t>(std::max<la_int64_t>(0, archive_entry_size(entry))));
+    if (!wanted) continue;
+    write_entry(reader.get(), folder / path, budget);
+    if ((archive_entry_perm(entry) & 0100U) != 0)
+      fs::permissions(folder / path, fs::perms::owner_exec, fs::perm_options::add);
+  }
+  if (fs::is_empty(folder)) throw NotStarted("the archive is empty");
+}
+
+void copy_one(const fs::path& from, const fs::path& to, CopyBudget& budget) {
+  budget.add(1, fs::file_size(from));
+  fs::create_directories(to.parent_path());
+  fs::copy_file(from, to);
+  fs::permissions(to, fs::perms::owner_write, fs::perm_options::add);
+}
+
+}  // namespace
+
+bool is_archive(const fs::path& file) {
+  const std::string name = sim::lower(file.filename().string());
+  if (!fs::is_regular_file(file) || name.ends_with(".jar")) return false;
+  return std::ranges::any_of(std::array{".zip", ".tar", ".tgz", ".tar.gz", ".tar.bz2", ".tar.xz", ".7z"},
+                             [&](const char* end) { return name.ends_with(end); }) ||
+         has_packed_files(file);
+}
+
+void copy_submission(const fs::path& from, const fs::path& folder) {
+  fs::create_directories(folder);
+  if (is_archive(from)) return unpack(from, folder);
+  CopyBudget budget;
+  if (!fs::is_directory(from)) return copy_one(from, folder / from.filename(), budget);
+  for (fs::recursive_directory_iterator entry{from}, end; entry != end; ++entry) {
+    if (entry->path().filename() == ".git") entry.disable_recursion_pending();
+    if (entry->is_regular_file()) copy_one(entry->path(), folder / entry->path().lexically_relative(from), budget);
+  }
+}
+
+}  // namespace tools

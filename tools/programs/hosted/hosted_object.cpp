@@ -1,0 +1,71 @@
+#include "tools/programs/hosted/hosted_object.hpp"
+
+#include <cstring>
+
+#include "sim/history/wire.hpp"
+#include "sim/text/excerpt.hpp"
+
+namespace tools {
+namespace {
+
+void add_output(void* outputs, const HostedObject::Item* item) {
+  static_cast<std::vector<HostedObject::Output>*>(outputs)->push_back(
+      {item->kind, item->text.copy(), item->name.copy(), static_cast<core::Member>(item->peer)});
+}
+
+std::optional<std::string> failure_in(const std::vector<HostedObject::Output>& outputs) {
+  for (const HostedObject::Output& output : outputs)
+    if (output.kind == HostedObject::Kind::failure) return "has failed: " + as_utf8(output.text);
+  return std::nullopt;
+}
+
+// Eight bytes at a time, since each message is looked at.
+bool is_ascii(std::string_view text) {
+  constexpr std::uint64_t kTopBits = 0x8080'8080'8080'8080;
+  std::uint64_t bits = 0;
+  for (std::uint64_t word = 0; text.size() >= sizeof word; text.remove_prefix(sizeof word)) {
+    std::memcpy(&word, text.data(), sizeof word);
+    bits |= word;
+  }
+  for (const char byte : text) bits |= static_cast<unsigned char>(byte);
+  return (bits & kTopBits) == 0;
+}
+
+}  // namespace
+
+HostedObject::HostedObject(const bellwether::abi::Entry& entry, std::uint64_t seed, CrashGuard& guard)
+    : entry_{entry}, guard_{guard}, environment_{core::mix64(seed)}, object_{entry.make(seed, add_output, &outputs_)} {}
+
+std::optional<std::string> HostedObject::step(core::Instant now, const Item& input) {
+  outputs_.clear();
+  environment_.now = now;
+  const InEnvironment inside{environment_};
+  if (const auto crash = guard_.call(&entry_, [&] { next_timer_.ns = entry_.step(object_, now.ns, &input); })) {
+    object_ = nullptr;
+    if (crash->is_endless) outputs_.clear();  // their number depends on the machine
+    return as_utf8(crash->what);
+  }
+  return failure_in(outputs_);
+}
+
+std::optional<std::string> HostedObject::destroy() {
+  outputs_.clear();
+  if (object_ == nullptr) return std::nullopt;
+  const InEnvironment inside{environment_};
+  const auto crash = guard_.call(&entry_, [this] { entry_.destroy(std::exchange(object_, nullptr)); });
+  return crash ? std::optional{as_utf8(crash->what)} : failure_in(outputs_);
+}
+
+bool is_utf8(const std::string& text) {
+  return is_ascii(text) || as_utf8(text) == text;
+}
+
+core::Details report_of_end(const std::string& who, const std::string& why, const std::string& occasion) {
+  core::Details details{.text = "program-ended",
+                        .detail = who + " " + why + "\n  It was handling " + occasion,
+                        .fact = why.substr(0, why.find('\n'))};
+  std::erase_if(details.fact, [](char one) { return one >= '0' && one <= '9'; });  // `shrink` keeps to the rest
+  return details;
+}
+
+}  // namespace tools

@@ -1,0 +1,132 @@
+#include "tools/programs/hosted/run_monitor.hpp"
+
+#include <bellwether/monitor.hpp>
+
+#include "sim/check/verdict.hpp"
+#include "sim/history/wire.hpp"
+#include "sim/record/recorder.hpp"
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/monitor_rules.hpp"
+#include "sim/text/excerpt.hpp"
+#include "tools/programs/hosted/node_loader.hpp"
+
+namespace tools {
+namespace {
+
+constexpr std::size_t kLongestRule = 50;  // characters
+constexpr std::size_t kLongestDetail = 300;
+
+// A slow disk holds up only the saves of save_later().
+sim::FaultEffects troubles_of(const sim::Scenario& scenario) {
+  using namespace sim::effect;
+  return kPause | kCloseLinks | kDegradeLinks | (scenario.test->saves_later ? kDelaySyncs : 0);
+}
+
+// It also names files, and stands in scenarios.
+std::string rule_called(const std::string& given, bool at_end) {
+  std::string name = given.empty() ? "-" : cut(as_utf8(given), kLongestRule);
+  for (char& sign : name)
+    if (!sim::is_sign_of_monitor_rule(sign)) sign = '-';
+  return std::string{at_end ? sim::kMonitorRuleAtEnd : sim::kMonitorRule} + name;
+}
+
+}  // namespace
+
+// Nodes may have different programs. The first that has a monitor supplies it, with its arguments.
+RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
+    : run_{run},
+      troubled_{run.scenario, troubles_of(run.scenario)},
+      up_since_(run.scenario.group.size(), core::Instant::never()) {
+  if (!run.scenario.test->has_monitor) return;
+  for (const std::string& program : run.scenario.test->program) {
+    const std::vector<std::string> words = sim::parse_command(program).value.value();
+    const bellwether::abi::MonitorEntry* const entry = load_node(words.front()).monitor;
+    if (entry == nullptr) continue;
+    monitor_.emplace(entry->entry, run.seed, guard);
+    for (const std::string& argument : std::span{words}.subspan(1)) step({HostedObject::Kind::argument, argument});
+    for (const core::MemberInfo& member : run.scenario.group.members) step({HostedObject::Kind::node, member.name});
+    run.parts.recorder.add_sink(troubled_);
+    return;
+  }
+}
+
+RunMonitor::~RunMonitor() {
+  if (monitor_) monitor_->destroy();  // of a run that was cut short
+}
+
+void RunMonitor::on_start(core::Member node) {
+  up_since_[node] = run_.parts.timeline.now();
+  step({.kind = HostedObject::Kind::start, .peer = node});
+}
+
+void RunMonitor::on_crash(core::Member node) {
+  up_since_[node] = core::Instant::never();
+  step({.kind = HostedObject::Kind::crash, .peer = node});
+}
+
+void RunMonitor::on_fact(core::Member node, const std::string& type, const std::string& body) {
+  core::Details line;
+  line.text.reserve(sim::kReports.size() + type.size() + 1 + body.size());
+  line.text.append(sim::kReports).append(type).append(" ").append(body);
+  if (!is_utf8(body)) line.text = as_utf8(line.text);
+  record(core::Kind::log, node, line);
+  step({HostedObject::Kind::fact, body, type, node});
+}
+
+void RunMonitor::end(std::vector<std::string>& notes) {
+  if (!monitor_ || ended_) return;
+  step({HostedObject::Kind::end, std::to_string(calm().ns)});
+  ended_ = true;
+  if (const std::optional<std::string> why = monitor_->destroy())
+    record(core::Kind::violation, 0, report_of_end("the monitor", *why, "its destruction"));
+  for (const HostedObject::Output& output : monitor_->outputs())
+    if (output.kind == HostedObject::Kind::breach) on_breach({HostedObject::Kind::end}, output);
+  const auto is_of_end = [](const sim::RuleAccount& rule) { return rule.name.starts_with(sim::kMonitorRuleAtEnd); };
+  if (accounts_.empty())
+    notes.push_back(sim::untested("the monitor, which has required nothing; do the nodes call report()?"));
+  else if (run_.scenario.test->monitor_judges_end && std::ranges::none_of(accounts_, is_of_end))
+    notes.push_back(sim::untested("the monitor's on_end(), which has required nothing"));
+}
+
+void RunMonitor::step(const HostedObject::Item& input) {
+  if (!monitor_ || ended_) return;
+  const std::optional<std::string> why = monitor_->step(run_.parts.timeline.now(), input);
+  for (const HostedObject::Output& output : monitor_->outputs()) {
+    if (output.kind == HostedObject::Kind::breach) on_breach(input, output);
+    if (output.kind == HostedObject::Kind::rule)
+      accounts_.push_back({rule_called(output.name, output.peer != 0), std::stoull(output.text)});
+  }
+  if (!why) return;
+  ended_ = true;
+  record(core::Kind::violation, static_cast<core::Member>(input.peer),
+         report_of_end("the monitor", *why, occasion_of(input)));
+}
+
+void RunMonitor::on_breach(const HostedObject::Item& input, const HostedObject::Output& breach) {
+  const std::string rule = rule_called(breach.name, input.kind == HostedObject::Kind::end);
+  if (!broken_.insert(rule).second) return;
+  const std::string detail =
+      breach.text.empty() ? "it does not hold at " + occasion_of(input) : cut(as_utf8(breach.text), kLongestDetail);
+  record(core::Kind::violation, static_cast<core::Member>(input.peer), {.text = rule, .detail = detail});
+}
+
+void RunMonitor::record(core::Kind kind, core::Member node, const core::Details& details) {
+  run_.parts.recorder.on({.kind = kind, .node = node, .more = &details});
+}
+
+std::string RunMonitor::occasion_of(const HostedObject::Item& input) const {
+  if (input.kind == HostedObject::Kind::end) return "the end of the run";
+  const std::string& name = run_.scenario.group.members[static_cast<core::Member>(input.peer)].name;
+  if (input.kind == HostedObject::Kind::start) return "the start of " + name;
+  if (input.kind == HostedObject::Kind::crash) return "the crash of " + name;
+  return "the fact " + input.name.copy() + " " + cut(as_utf8(input.text.copy()), kLongestDetail) + " of " + name;
+}
+
+core::Duration RunMonitor::calm() const {
+  core::Instant since = std::ranges::max(up_since_);
+  for (const sim::TroubledNodes::Period& period : troubled_.periods()) since = std::max(since, period.until);
+  const core::Instant now = run_.parts.timeline.now();
+  return now - std::min(since, now);
+}
+
+}  // namespace tools

@@ -1,0 +1,130 @@
+#include "tools/programs/hosted/sanitizer.hpp"
+
+#include <dlfcn.h>
+#include <unistd.h>
+
+#include <bit>
+#include <cstdlib>
+#include <cstring>
+#include <fstream>
+#include <iostream>
+#include <vector>
+
+#include "core/base/bad_input.hpp"
+#include "tools/programs/hosted/crash_guard.hpp"
+#include "tools/programs/hosted/sanitizer_report.hpp"
+
+namespace tools {
+namespace {
+
+constexpr const char* kPreload = "LD_PRELOAD";
+constexpr const char* kUsersPreload = "BELLWETHER_USERS_PRELOAD";  // set only across the restart
+
+// Commands that this process starts must not get the runtime.
+bool restore_preload() {
+  const char* const users = std::getenv(kUsersPreload);
+  if (users == nullptr) return false;
+  *users == '\0' ? unsetenv(kPreload) : setenv(kPreload, users, 1);
+  unsetenv(kUsersPreload);
+  return true;
+}
+
+const bool kHasRestarted = restore_preload();
+
+template <class Function>
+Function* of_runtime(const char* name) {
+  return reinterpret_cast<Function*>(dlsym(RTLD_DEFAULT, name));
+}
+
+[[maybe_unused]] void on_report(const char* report) {
+  complain(summary_of_report(report));
+  [[maybe_unused]] const int failed = ftruncate(sanitizer_output(), 0);
+}
+
+}  // namespace
+
+bool has_sanitizer_runtime() {
+  return of_runtime<void()>("__asan_init") != nullptr;
+}
+
+void restart_with_sanitizer(const std::string& runtime) {
+  if (kHasRestarted) throw BadInput(runtime + " cannot be preloaded; build the node as a program, without -shared");
+  std::vector<std::string> words;
+  std::ifstream command{"/proc/self/cmdline"};
+  for (std::string word; std::getline(command, word, '\0');) words.push_back(word);
+  std::vector<char*> arguments;
+  arguments.reserve(words.size() + 1);
+  for (std::string& word : words) arguments.push_back(word.data());
+  arguments.push_back(nullptr);
+
+  const char* const given = std::getenv(kPreload);
+  const std::string users = given != nullptr ? given : "";
+  setenv(kUsersPreload, users.c_str(), 1);
+  setenv(kPreload, (runtime + ":" + users).c_str(), 1);
+  std::cout.flush();
+  execv("/proc/self/exe", arguments.data());
+  const std::string error = std::strerror(errno);
+  restore_preload();
+  throw BadInput("the command cannot start itself anew (" + error + "); run it with LD_PRELOAD=" + runtime);
+}
+
+void catch_sanitizer_reports() {
+#ifndef WITH_SANITIZER  // then a report may be about this program
+  of_runtime<void(void*)>("__sanitizer_set_report_fd")(std::bit_cast<void*>(std::intptr_t{sanitizer_output()}));
+  of_runtime<void(void (*)(const char*))>("__asan_set_error_report_callback")(on_report);
+#endif
+}
+
+}  // namespace tools
+
+#ifndef WITH_SANITIZER  // which has these functions, and must stop at this program's own errors
+
+namespace tools {
+namespace {
+
+constexpr int kRead = 0;
+constexpr int kWrite = 1;
+
+// The compiler calls a function for each bad access, and does not expect it to return. The runtime's would end the
+// process; this other way into the runtime obeys `halt_on_error`.
+[[noreturn, gnu::always_inline]] inline void on_bad_access(void* address, int access, std::size_t size) {
+  using Report = void(void* code, void* frame, void* stack, void* address, int access, std::size_t size);
+  void* const frame = __builtin_frame_address(0);
+  of_runtime<Report>("__asan_report_error")(__builtin_return_address(0), frame, frame, address, access, size);
+  complain("has made an access that AddressSanitizer forbids");  // unless its report has said more
+  abandon_call(ShowPlace::no);
+}
+
+}  // namespace
+}  // namespace tools
+
+// NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming)
+// clang-format off
+extern "C" {
+
+// ASAN_OPTIONS and UBSAN_OPTIONS override these. Leaks are not looked for, since an abandoned node frees nothing.
+[[gnu::used]] const char* __asan_default_options() {
+  return "halt_on_error=0:suppress_equal_pcs=0:abort_on_error=1:detect_leaks=0:detect_odr_violation=0:"
+         "alloc_dealloc_mismatch=0:handle_segv=0:handle_sigbus=0:handle_sigfpe=0:use_sigaltstack=0:color=never:"
+         "malloc_context_size=8";
+}
+[[gnu::used]] const char* __ubsan_default_options() { return "halt_on_error=0:abort_on_error=1"; }
+
+[[gnu::used]] void __asan_report_load1(void* at) { tools::on_bad_access(at, tools::kRead, 1); }
+[[gnu::used]] void __asan_report_load2(void* at) { tools::on_bad_access(at, tools::kRead, 2); }
+[[gnu::used]] void __asan_report_load4(void* at) { tools::on_bad_access(at, tools::kRead, 4); }
+[[gnu::used]] void __asan_report_load8(void* at) { tools::on_bad_access(at, tools::kRead, 8); }
+[[gnu::used]] void __asan_report_load16(void* at) { tools::on_bad_access(at, tools::kRead, 16); }
+[[gnu::used]] void __asan_report_load_n(void* at, std::size_t size) { tools::on_bad_access(at, tools::kRead, size); }
+[[gnu::used]] void __asan_report_store1(void* at) { tools::on_bad_access(at, tools::kWrite, 1); }
+[[gnu::used]] void __asan_report_store2(void* at) { tools::on_bad_access(at, tools::kWrite, 2); }
+[[gnu::used]] void __asan_report_store4(void* at) { tools::on_bad_access(at, tools::kWrite, 4); }
+[[gnu::used]] void __asan_report_store8(void* at) { tools::on_bad_access(at, tools::kWrite, 8); }
+[[gnu::used]] void __asan_report_store16(void* at) { tools::on_bad_access(at, tools::kWrite, 16); }
+[[gnu::used]] void __asan_report_store_n(void* at, std::size_t size) { tools::on_bad_access(at, tools::kWrite, size); }
+
+}  // extern "C"
+// clang-format on
+// NOLINTEND(bugprone-reserved-identifier,readability-identifier-naming)
+
+#endif

@@ -1,0 +1,169 @@
+#include "tools/programs/launch/commands.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <filesystem>
+
+#include "core/base/bad_input.hpp"
+#include "sim/process/computer/copied_files.hpp"
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/servers.hpp"
+#include "tools/programs/launch/test_programs.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// A word that names a file becomes its whole path, since each node works in a folder of its own. A program without a
+// slash is found as a shell finds it.
+std::string whole_path(const std::string& word, bool program, const fs::path& folder) {
+  if (word.starts_with('/') || (program && word.find('/') == std::string::npos && !word.ends_with(".so"))) return word;
+  std::error_code error;  // it may be any text
+  if (const fs::path file = folder / word; fs::is_regular_file(file, error))
+    return fs::absolute(file).lexically_normal();
+  if (!program && !fs::is_regular_file(word, error)) return word;
+  throw BadInput("there is no file " + word + " in " + (folder.empty() ? "this folder" : folder.string()) +
+                 ", from which paths count");
+}
+
+// `change` gets each word, and whether it is the program.
+std::string with_words(const std::string& command, const auto& change) {
+  auto words = sim::parse_command(command);
+  if (!words.value) throw BadInput("--program: " + words.problem);
+  for (std::string& word : *words.value) word = change(word, &word == &words.value->front());
+  return command_line(*words.value);
+}
+
+std::string with_whole_paths(const std::string& command, const fs::path& folder) {
+  return with_words(command, [&](const std::string& word, bool program) { return whole_path(word, program, folder); });
+}
+
+// Files are named from {here}, which servers see under a fixed name (sim/process/system/here_alias.hpp).
+class ServerCommands {
+ public:
+  explicit ServerCommands(const sim::Scenario& scenario)
+      : scenario_{scenario},
+        beside_{fs::absolute(scenario.file.empty() ? "." : scenario.file).lexically_normal().parent_path()},
+        here_{(beside_ / scenario.servers->here / "").lexically_normal().parent_path()} {
+    if (std::error_code any_text; !fs::is_directory(here_, any_text))
+      throw BadInput("here: there is no directory " + here_.native() + "; name the one that has the servers' files");
+  }
+
+  [[nodiscard]] const fs::path& here() const { return here_; }
+
+  // A word names one of the node's `files` or copies, or else a file beside the scenario, or else it is any text.
+  [[nodiscard]] std::string command(const std::string& given, core::Member member) const {
+    const auto meaning = [&](const std::string& word) {
+      return fs::path{sim::expand_placeholders(word, scenario_.group, member)}.lexically_normal();
+    };
+    return with_words(given, [&](const std::string& word, bool program) {
+      const auto is_it = [&](const auto& file) { return meaning(file.first) == meaning(word); };
+      const sim::ServerSetup& node = scenario_.servers->nodes[member];
+      const auto has_it = [&](const std::string& copy) {
+        const fs::path inner = meaning(word).lexically_relative(program::name_of_copy(meaning(copy)));
+        std::error_code any_text;
+        return !inner.empty() && *inner.begin() != ".." &&
+               (inner == "." || fs::exists(here_ / meaning(copy) / inner, any_text));
+      };
+      if (word.starts_with('/') || word.starts_with(sim::kHerePlaceholder) ||
+          (program && word.find('/') == std::string::npos) || std::ranges::any_of(node.files, is_it) ||
+          std::ranges::any_of(node.copy, has_it))
+        return word;
+      std::error_code any_text;
+      const bool must_be_beside = program && node.setup.empty();
+      return must_be_beside || fs::is_regular_file(beside_ / meaning(word), any_text) ? from_here(beside_ / word)
+                                                                                      : word;
+    });
+  }
+
+  // The value of --program.
+  [[nodiscard]] std::string of_caller(const std::string& given) const {
+    return with_words(given, [&](const std::string& word, bool program) {
+      const std::string whole = whole_path(word, program, {});
+      return whole == word ? word : from_here(whole);
+    });
+  }
+
+  // For a command that runs outside the simulation.
+  [[nodiscard]] std::string with_real_paths(const std::string& given) const {
+    return with_words(command(given, 0), [&](const std::string& word, bool /*program*/) {
+      const fs::path real = sim::replaced(word, sim::kHerePlaceholder, here_.native());
+      return word.starts_with(sim::kHerePlaceholder) ? real.lexically_normal().native() : real.native();
+    });
+  }
+
+ private:
+  [[nodiscard]] std::string from_here(const fs::path& file) const {
+    const fs::path whole = file.lexically_normal(), near = whole.lexically_relative(here_);
+    return near.native().starts_with("../../../../..") ? whole : sim::kHerePlaceholder / near;
+  }
+
+  const sim::Scenario& scenario_;
+  fs::path beside_, here_;
+};
+
+// False: no command has the placeholder.
+bool put_in(sim::Scenario& scenario, sim::Servers& servers, std::string_view placeholder, const std::string& value) {
+  bool found = false;
+  each_command(scenario, servers, [&](std::string& command, core::Member /*member*/) {
+    found = found || command.find(placeholder) != std::string::npos;
+    command = sim::replaced(command, placeholder, value);
+  });
+  return found;
+}
+
+void put_in_program(sim::Scenario& scenario, sim::Servers& servers, const std::string& program) {
+  bool has_place = put_in(scenario, servers, sim::kProgramPlaceholder, program);
+  if (has_place && program.empty())
+    throw BadInput("has {program} in a server's command; say what that is, with --program");
+  const bool is_own = has_place || program.empty();
+  has_place |= put_in(scenario, servers, sim::kOwnPlaceholder,
+                      is_own ? command_line({fs::read_symlink("/proc/self/exe")}) : program);
+  servers.tested = has_place ? program : "";
+  for (sim::ServerSetup& node : servers.nodes)
+    if (!has_place && !program.empty() && !node.commands.empty()) node.commands.front() = program;
+}
+
+void complete_servers(sim::Scenario& scenario, const std::string& program) {
+  if (const std::string problem = sim::placeholder_problem(program); !problem.empty())
+    throw BadInput("--program: " + problem);
+  sim::Servers servers = *scenario.servers;
+  const ServerCommands complete{scenario};
+  servers.here = complete.here();
+  std::deque<std::string> written;
+  each_command(scenario, servers,
+               [&](const std::string& command, core::Member /*member*/) { written.push_back(command); });
+  if (!servers.tested.empty()) servers.tested = complete.command(servers.tested, 0);
+  put_in_program(scenario, servers, program.empty() ? std::string{servers.tested} : complete.of_caller(program));
+  each_command(scenario, servers, [&](std::string& command, core::Member member) {
+    command = complete.command(command, member);
+    for (const std::string_view placeholder : {sim::kProgramPlaceholder, sim::kOwnPlaceholder})
+      if (written.front().find(placeholder) != std::string::npos)
+        servers.templates[command] = complete.command(written.front(), member);
+    written.pop_front();
+  });
+  if (!scenario.expect.command.empty()) scenario.expect.command = complete.with_real_paths(scenario.expect.command);
+  scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
+}
+
+}  // namespace
+
+void complete_commands(sim::Scenario& scenario, const std::string& program) {
+  if (scenario.servers) return complete_servers(scenario, program);
+  const fs::path beside = fs::path(scenario.file).parent_path();
+  if (std::string& command = scenario.expect.command; !command.empty())
+    command = with_words(command, [&](const std::string& word, bool is_program) {
+      const fs::path here = fs::absolute(beside / ".").lexically_normal().parent_path();
+      return whole_path(sim::replaced(word, sim::kHerePlaceholder, here.native()), is_program, beside);
+    });
+  if (!scenario.test) return;
+  std::vector<std::string>& commands = scenario.test->program;
+  if (!program.empty()) commands = {program};
+  if (commands.empty())
+    throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
+  for (std::string& command : commands) command = with_whole_paths(command, program.empty() ? beside : fs::path());
+}
+
+}  // namespace tools

@@ -1,0 +1,370 @@
+#include "tools/programs/launch/test_programs.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <iostream>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "sim/history/check.hpp"
+#include "sim/history/wire.hpp"
+#include "sim/process/computer/terminal_text.hpp"
+#include "sim/process/debug/breakpoint.hpp"
+#include "sim/process/live/live_computers.hpp"
+#include "sim/process/virtual_process.hpp"
+#include "sim/record/recorder.hpp"
+#include "sim/record/timeline.hpp"
+#include "sim/record/troubled_nodes.hpp"
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/faults.hpp"
+#include "sim/scenario/mean_latency.hpp"
+#include "sim/scenario/request_commands.hpp"
+#include "sim/scenario/servers.hpp"
+#include "sim/scenario/workloads.hpp"
+#include "sim/workload/history_problems.hpp"
+#include "sim/workload/maelstrom_clients.hpp"
+#include "sim/world/programs.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/base/run_folder.hpp"
+#include "tools/base/style.hpp"
+#include "tools/base/terminal.hpp"
+#include "tools/programs/hosted/hosted_nodes.hpp"
+#include "tools/programs/hosted/node_binary.hpp"
+#include "tools/programs/launch/commands.hpp"
+#include "tools/programs/launch/judging_command.hpp"
+#include "tools/programs/launch/live_limits.hpp"
+#include "tools/programs/launch/no_clients.hpp"
+#include "tools/programs/launch/shared_setups.hpp"
+#include "tools/programs/launch/slow_run.hpp"
+#include "tools/programs/launch/store_folder.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// One contradiction for all operations that had no success, if fewer than the `wanted` part have succeeded.
+void check_availability(const History& history, double wanted, std::vector<Contradiction>& found) {
+  std::vector<std::size_t> without;
+  for (std::size_t i = 0; i < history.size(); ++i)
+    if (history[i].result != Operation::Result::ok) without.push_back(i);
+  const auto all = static_cast<double>(history.size());
+  if (all - static_cast<double>(without.size()) >= wanted * all) return;
+  const Operation& first = history[without.front()];
+  std::string detail = std::to_string(without.size()) + " of " + std::to_string(history.size()) +
+                       " operations did not succeed" +
+                       (wanted < 1 ? ", which is more than --availability allows" : "") + "; the first one is " +
+                       body_text(first.request);
+  without.resize(std::min<std::size_t>(without.size(), 5));
+  found.push_back({"not-available", std::move(detail), std::move(without)});
+}
+
+// Clients reach a node also if others do not. So nothing keeps it from answering.
+bool nodes_always_answer(const sim::Scenario& scenario) {
+  const auto only_cuts = [](const sim::Fault& fault) { return has_effect(fault.action, sim::effect::kCloseLinks); };
+  return scenario.membership.empty() && std::ranges::all_of(scenario.faults, only_cuts) &&
+         scenario.test->stop + plan_of(scenario).request_timeout() <= scenario.duration;
+}
+
+HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes, double availability,
+                           std::set<std::string>* notes) {
+  const sim::TestLoad& test = *scenario.test;
+  HistoryRules rules{.nodes = nodes};
+  rules.set_models(test.consistency_model);
+  // In Maelstrom, an echo without an answer is a wrong one.
+  const bool total =
+      test.total_availability || (sim::workload_named(test.test).always_available && nodes_always_answer(scenario));
+  return [rules, total, availability, notes](const std::string& workload, const History& history) {
+    std::vector<Contradiction> found = check_history(workload, history, rules, notes);
+    if (total) check_availability(history, 1, found);
+    if (availability < 1) check_availability(history, availability, found);
+    return found;
+  };
+}
+
+std::vector<sim::ClientRequest> requests_in(const History& history) {
+  std::vector<sim::ClientRequest> requests;
+  for (const Operation& operation : history)
+    requests.push_back({.node = operation.node,
+                        .begin = operation.begin,
+                        .end = operation.end,
+                        .body = body_text(operation.request),
+                        .last = operation.last});
+  return requests;
+}
+
+std::map<std::string, std::vector<std::size_t>> by_rule(const std::vector<Contradiction>& contradictions) {
+  std::map<std::string, std::vector<std::size_t>> first;
+  for (const Contradiction& contradiction : contradictions)
+    first.try_emplace(contradiction.rule, contradiction.operations);
+  return first;
+}
+
+// For all runs of a command.
+void warn_once(const std::string& topic, const std::string& text) {
+  static std::mutex mutex;
+  static std::set<std::string> told;
+  const std::scoped_lock lock{mutex};
+  if (told.insert(topic).second) print_text(std::cerr, "warning: " + program::plain_text(text) + "\n");
+}
+
+// Such a run may take very long, so the report would come too late.
+void warn_at_once(const program::Warning& warning) {
+  warn_once(sim::topic_of(warning.what), warning.text());
+}
+
+std::unique_ptr<Computers> computers_for(const ComputerRun& run, const TestOptions& options) {
+  if (options.mode == Mode::live) return live::make_live_computers(run, options.abilities);
+  return run.scenario.test->in_process ? make_hosted_nodes(run, options.failures) : make_computers(run);
+}
+
+class TestPrograms final : public sim::Programs {
+ public:
+  TestPrograms(const sim::Scenario& scenario, const TestPlan& plan, std::uint64_t seed, const TestOptions& options,
+               const sim::RunParts& parts, program::Zygotes* zygotes, SetupResults setups)
+      : plan_{plan},
+        has_workload_{has_clients(scenario)},
+        expects_deliveries_{scenario.test->judges_agreement},
+        ends_with_reads_{options.ends_with_reads},
+        check_{checker_for(scenario, plan.node_names, options.availability, &checker_notes_)},
+        stalled_{scenario,
+                 sim::effect::kPause | sim::effect::kDelaySyncs | (scenario.servers ? sim::effect::kCloseLinks : 0)} {
+    output_.on_step = [] {
+      if (interrupted()) throw CutShort{};
+    };
+    output_.of_machines->on_grave = warn_at_once;
+    output_.sample_call = [this, &timeline = parts.timeline](const std::string& thread, std::string_view call) {
+      slow_run_.on_sample(timeline.now(), thread, call);
+    };
+    output_.calls_of = options.calls_of;
+    output_.print_call = [](const std::string& line) { std::cout << inert_text(program::plain_text(line)) << '\n'; };
+    if (!options.store.empty() && !parts.stores_nothing) {
+      store_ = std::make_unique<StoredRun>(options.store, scenario, seed);
+      output_.on_log = [this, &timeline = parts.timeline](const ProgramOutput::LogLine& line) {
+        store_->add_line(line.node, timeline.now(), line.text);
+      };
+    }
+    const ComputerRun run{scenario, seed, parts, fs::canonical(folder_.path()), output_, zygotes, std::move(setups)};
+    computers_ = computers_for(run, options);
+    notes_ = options.notes;
+    if (scenario.test->has_monitor && !scenario.test->in_process)
+      notes_.push_back(sim::untested("the monitor, since only a shared object can have one; build with -shared -fPIC"));
+    if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
+    if (!has_clients(scenario) && scenario.servers) return;
+    clients_.emplace(plan, seed, [this](const std::string& workload, const History& history) {
+      if (has_workload_) contradictions_ = check_(workload, history);
+      return contradictions_;
+    });
+    clients_->wait_for([this] { return computers_->ready_at() != core::Instant::never(); });
+    parts.recorder.add_sink(stalled_);
+    if (!plan.requests.empty()) parts.recorder.add_sink(clients_->roles());
+    clients_->allow_for([this](core::Member node) { return stalled_.periods()[node].until; });
+    output_.on_end = [this](core::Member node) { clients_->on_end(node); };
+  }
+
+  // A run that is cut short is kept, too.
+  ~TestPrograms() override {
+    try {
+      end_store();
+    } catch (const std::exception& error) {
+      std::cerr << inert_text(error.what()) << '\n';
+    }
+  }
+  TestPrograms(const TestPrograms&) = delete;
+  TestPrograms& operator=(const TestPrograms&) = delete;
+
+  std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) override { return computers_->start(start); }
+  sim::Outside& outside() override { return clients_ ? static_cast<sim::Outside&>(*clients_) : no_clients_; }
+  sim::Hardware& hardware() override { return *computers_; }
+
+  [[nodiscard]] bool done() const override { return ends_with_reads_ && clients_->has_read_all(); }
+  [[nodiscard]] std::string directory() const override { return folder_.path(); }
+
+  void end() override {
+    if (stop_for_debugger_) stop_for_debugger_();
+    std::ranges::copy(computers_->end(), std::back_inserter(notes_));
+    rules_ = computers_->accounts();
+    if (has_workload_ && !plan_.judges_order()) rules_.push_back(workload_account());
+    if (clients_ && (expects_deliveries_ || clients_->agreement().judged() > 0))
+      rules_.push_back({kAgreement, clients_->agreement().judged()});
+  }
+
+  sim::ProgramReport report() override {
+    const History none, &history = clients_ ? clients_->history() : none;
+    end_store();
+    for (std::string& note : unanswered_types(history, plan_).notes) notes_.push_back(std::move(note));
+    notes_.insert(notes_.end(), checker_notes_.begin(), checker_notes_.end());
+    return {.operations = stats_of(history),
+            .service_messages = clients_ ? clients_->service_messages() : 0,
+            .requests = requests_in(history),
+            .contradictions = by_rule(contradictions_),
+            .warnings = warnings(),
+            .notes = std::move(notes_),
+            .rules = std::move(rules_),
+            .printed = std::move(output_.printed),
+            .ready_at = computers_->ready_at(),
+            .started_at = computers_->started_at()};
+  }
+
+ private:
+  void end_store() {
+    const std::unique_ptr<StoredRun> store = std::move(store_);
+    if (!store) return;
+    const History none;
+    store->write_history(clients_ ? clients_->history() : none);
+    store->copy_files(*computers_);
+  }
+
+  [[nodiscard]] std::vector<std::string> warnings() const {
+    std::vector<std::string> all = output_.of_machines->texts();
+    for (std::string& one : all) one = program::plain_text(one);
+    all.insert(all.end(), output_.warnings.begin(), output_.warnings.end());
+    return all;
+  }
+
+  [[nodiscard]] sim::RuleAccount workload_account() const {
+    const auto answered = std::ranges::count(clients_->history(), Operation::Result::ok, &Operation::result);
+    return {plan_.workload, static_cast<std::uint64_t>(answered), !contradictions_.empty()};
+  }
+
+  TestPlan plan_;
+  std::unique_ptr<StoredRun> store_;
+  bool has_workload_;
+  bool expects_deliveries_;
+  bool ends_with_reads_;
+  std::set<std::string> checker_notes_;
+  HistoryChecker check_;
+  sim::TroubledNodes stalled_;                 // an adapter may wait for a server that waits for its peers
+  std::vector<Contradiction> contradictions_;  // that it has found
+  std::optional<MaelstromClients> clients_;
+  NoClients no_clients_;
+  RunFolder folder_{"programs"};  // has one for each node
+  SlowRunReport slow_run_;
+  ProgramOutput output_;
+  std::unique_ptr<Computers> computers_;
+  std::function<void()> stop_for_debugger_;
+  std::vector<std::string> notes_;
+  std::vector<sim::RuleAccount> rules_;
+};
+
+// All that a run needs is in its scenario, which may have changed since the programs were attached.
+class TestLauncher final : public sim::ProgramLauncher {
+ public:
+  explicit TestLauncher(TestOptions options) : options_{std::move(options)} {}
+  [[nodiscard]] std::unique_ptr<sim::Programs> begin(const sim::Scenario& scenario, std::uint64_t seed,
+                                                     const sim::RunParts& run) const override {
+    TestPlan plan = plan_of(scenario);
+    plan.each_type_succeeds = options_.each_type_succeeds;
+    plan.fresh_clients = options_.fresh_clients;
+    plan.keeps_answers = !options_.store.empty();
+    return std::make_unique<TestPrograms>(
+        scenario, plan, seed, options_, run, run.shared_starts ? &zygotes_ : nullptr,
+        run.shared_starts ? setups_.results_for(scenario) : SharedSetups{}.results_for(scenario));
+  }
+
+ private:
+  TestOptions options_;
+  mutable program::Zygotes zygotes_;
+  mutable SharedSetups setups_;
+};
+
+// They may be the limits without which the bug does not show. The arguments of an interpreter name its script.
+void warn_if_arguments_are_dropped(const sim::Scenario& scenario, const std::string& program) {
+  if (!scenario.is_saved_failure || !scenario.test || scenario.servers || scenario.test->program.empty()) return;
+  const auto own = sim::parse_command(scenario.test->program.front()).value;
+  const auto given = sim::parse_command(program).value;
+  if (!own || !given || own->size() < 2 || given->size() != 1 || own->front().find('/') == std::string::npos) return;
+  const std::string text = scenario.file + " is a saved failure, and --program drops its arguments `" +
+                           command_line({own->begin() + 1, own->end()}) + "`; repeat those that it needs to fail";
+  warn_once(text, text);
+}
+
+void attach(sim::Scenario& scenario, const std::string& program, TestOptions options) {
+  const std::string no_test = "has no test for the program; add one to its workload, as in {test: broadcast}";
+  if (!scenario.test && !program.empty()) throw BadInput(no_test);
+  if (const std::string problem = has_clients(scenario) ? plan_of(scenario).problem() : ""; !problem.empty())
+    throw BadInput(problem);
+  warn_if_arguments_are_dropped(scenario, program);
+  complete_commands(scenario, program);
+  if (!scenario.expect.command.empty()) attach_command(scenario, options.mode);
+  if (!scenario.test) return;
+  if (scenario.servers)
+    check_servers(scenario);
+  else
+    for (const std::string& warning : inspect_programs(scenario)) warn_once(warning, warning);
+  if (!has_clients(scenario) && !node_traits(scenario).are_observed)
+    throw BadInput(no_test + ", or rules under `observe`, `expect.command`, or a monitor");
+  if (options.mode == Mode::live) options.notes = fit_to_live(scenario, options.abilities);
+  for (const std::string& note : options.notes) print_text(std::cerr, scenario.file + ": " + note + "\n");
+  scenario.test->launcher = std::make_shared<TestLauncher>(options);
+}
+
+}  // namespace
+
+TestPlan plan_of(const sim::Scenario& scenario) {
+  const sim::TestLoad& test = *scenario.test;
+  TestPlan plan{.workload = test.test,
+                .interval = test.interval,
+                .start = test.start,
+                .time_limit = test.stop,
+                .recovery = sim::recovery_time(test, scenario.duration),
+                .concurrency = test.concurrency,
+                .latency = mean_of(scenario.network.latency),
+                .topology = test.topology,
+                .node_names = {},
+                .key_count = test.key_count,
+                .max_txn_length = test.max_txn_length,
+                .max_writes_per_key = test.max_writes_per_key,
+                .burst = test.burst};
+  for (const core::MemberInfo& member : scenario.group.members) plan.node_names.push_back(member.name);
+  for (const sim::PlannedEvent& event : scenario.events) {
+    PlannedRequest request{event.from, core::Instant{} + event.at, event.request, event.role};
+    plan.requests.insert(std::ranges::upper_bound(plan.requests, request.at, {}, &PlannedRequest::at), request);
+  }
+  plan.rate_at = test.rate_at;
+  plan.until_answered = test.until_answered;
+  plan.stop_writes = test.stop_writes.value_or(plan.stop_writes);
+  plan.lacks_cas = sim::lacks_cas(scenario);
+  if (!has_clients(scenario) && !scenario.servers) {  // programs get `init` all the same
+    plan.workload = "echo";
+    plan.interval = core::Duration::forever();
+  }
+  if (plan.concurrency == 0) plan.concurrency = static_cast<std::uint32_t>(plan.node_names.size());
+  return plan;
+}
+
+std::string command_line(const std::vector<std::string>& words) {
+  std::string line;
+  for (const std::string& word : words) line += (line.empty() ? "" : " ") + shell_word(word);
+  return line;
+}
+
+void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& program, TestOptions options) {
+  const auto any = [&](bool sim::NodeTraits::*trait) {
+    return std::ranges::any_of(scenarios, trait, sim::node_traits);
+  };
+  if (options.mode == Mode::live && any(&sim::NodeTraits::are_processes)) options.abilities = live::leave_host();
+  for (sim::Scenario& scenario : scenarios) {
+    try {
+      attach(scenario, program, options);
+    } catch (const BadInput& problem) {
+      throw BadInput((scenario.file.empty() ? "bellwether" : scenario.file) + ": " + problem.what());
+    }
+  }
+  if (any(&sim::NodeTraits::are_processes) && !options.store.empty()) make_store(options.store);
+  if (!any(&sim::NodeTraits::make_calls) || options.mode == Mode::live) return;
+  if (const std::string problem = virtual_time_problem(); !problem.empty()) throw BadInput("bellwether: " + problem);
+}
+
+sim::Scenario without_options(sim::Scenario scenario) {
+  if (scenario.test) scenario.test->launcher = std::make_shared<TestLauncher>(TestOptions{});
+  return scenario;
+}
+
+}  // namespace tools
