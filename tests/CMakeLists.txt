@@ -91,8 +91,8 @@ foreach(top core net)
 endforeach()
 folder_tests(core ${core_folders})
 folder_tests(sim bellwether_sim_library bellwether_sim_socket)
-target_sources(sim_tests PRIVATE ../tools/check/worker_threads.cpp)  # one source, not all of tools/
-set_source_files_properties(../tools/check/worker_threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+target_sources(sim_tests PRIVATE ../tools/search/check/worker_threads.cpp)  # one source, not all of tools/
+set_source_files_properties(../tools/search/check/worker_threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 folder_tests(net ${net_folders} OpenSSL::SSL)
 folder_tests(tools bellwether_tools_cli)
 folder_tests(house)

@@ -1,4 +1,4 @@
-// Runs jobs that do not depend on each other. This one does them one after the other; tools/check/worker_threads.hpp
+// Runs jobs that do not depend on each other. This one does them one after the other; tools/search/check/worker_threads.hpp
 // uses several cores.
 #pragma once
 

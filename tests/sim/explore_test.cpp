@@ -5,7 +5,7 @@
 #include <map>
 
 #include "sim/explore/search.hpp"
-#include "tools/check/worker_threads.hpp"
+#include "tools/search/check/worker_threads.hpp"
 
 namespace {
 

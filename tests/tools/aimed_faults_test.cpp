@@ -10,7 +10,7 @@
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/fuzz/program_coverage.hpp"
+#include "tools/search/fuzz/program_coverage.hpp"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // Results added up: in any order, in parts, and through a file.
-#include "tools/fuzz/campaign_stats.hpp"
+#include "tools/search/fuzz/campaign_stats.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -11,8 +11,8 @@
 #include "core/json/json.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/check/check_plan.hpp"
-#include "tools/check/check_report.hpp"
+#include "tools/search/check/check_plan.hpp"
+#include "tools/search/check/check_report.hpp"
 
 using tests::has;
 

@@ -1,5 +1,5 @@
 // What a campaign learns from its runs, and which scenarios it draws then.
-#include "tools/fuzz/learner.hpp"
+#include "tools/search/fuzz/learner.hpp"
 
 #include <catch2/catch.hpp>
 

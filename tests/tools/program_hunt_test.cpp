@@ -11,8 +11,8 @@
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/fuzz/fuzz_run.hpp"
-#include "tools/fuzz/program_paths.hpp"
+#include "tools/search/fuzz/fuzz_run.hpp"
+#include "tools/search/fuzz/program_paths.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
 using tests::has;

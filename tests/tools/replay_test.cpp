@@ -13,7 +13,7 @@
 #include "tests/net/recorded_group.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/fuzz/shrink_failure.hpp"
+#include "tools/search/fuzz/shrink_failure.hpp"
 #include "tools/replay/rebuild_scenario.hpp"
 #include "tools/replay/similarity.hpp"
 

@@ -1,4 +1,4 @@
-#include "tools/fuzz/seed_on_crash.hpp"
+#include "tools/search/fuzz/seed_on_crash.hpp"
 
 #include <sys/resource.h>
 #include <sys/wait.h>

@@ -13,8 +13,8 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/fuzz/regress_file.hpp"
-#include "tools/fuzz/shrink_failure.hpp"
+#include "tools/search/fuzz/regress_file.hpp"
+#include "tools/search/fuzz/shrink_failure.hpp"
 
 using tests::has;
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "tools/check/check_groups.hpp"
+#include "tools/search/check/check_groups.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 

@@ -6,7 +6,7 @@
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/cli/maelstrom_flags.hpp"
-#include "tools/fuzz/fuzz.hpp"
+#include "tools/search/fuzz/fuzz.hpp"
 
 namespace tools {
 

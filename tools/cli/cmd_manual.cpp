@@ -7,7 +7,7 @@
 #include "tools/base/output_file.hpp"
 #include "tools/cli/base/command_tree.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/fuzz/saved_failures.hpp"
+#include "tools/search/fuzz/saved_failures.hpp"
 
 namespace tools {
 namespace {

@@ -5,7 +5,7 @@
 #include "tools/base/interrupt.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/fuzz/shrink_file.hpp"
+#include "tools/search/fuzz/shrink_file.hpp"
 
 namespace tools {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "tools/base/output_file.hpp"
-#include "tools/fuzz/saved_failures.hpp"
+#include "tools/search/fuzz/saved_failures.hpp"
 
 // The assembler reads the files. Each has its name and its text, with a zero after both; a last zero ends the list.
 #define EMBEDDED(directory, name) ".asciz \"" name "\"\n.incbin \"" ROOT directory name "\"\n.byte 0\n"

@@ -2,7 +2,7 @@
 // virtual time, so that the figure does not depend on what else the seeds draw.
 #include "sim/hunt/swarm.hpp"
 #include "tools/bench/suites/measure.hpp"
-#include "tools/fuzz/fuzz_run.hpp"
+#include "tools/search/fuzz/fuzz_run.hpp"
 #include "tools/base/heap/heap.hpp"
 
 namespace bench {

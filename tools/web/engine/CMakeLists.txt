@@ -36,8 +36,8 @@ foreach(folder core/base core/json core/group core/detect core/order core/messag
 endforeach()
 unit(trace tools/runs/trace/json* tools/runs/trace/record_* tools/runs/trace/*_text tools/runs/trace/map_json tools/runs/page/account)
 unit(jobs tools/base/inert_text tools/base/style tools/base/status_line tools/runs/jobs/*)
-unit(shrink tools/fuzz/shrink_failure tools/fuzz/replay_oracle tools/fuzz/regress_file tools/fuzz/fair_shrinking
-  tools/fuzz/excuses)
+unit(shrink tools/search/fuzz/shrink_failure tools/search/fuzz/replay_oracle tools/search/fuzz/regress_file tools/search/fuzz/fair_shrinking
+  tools/search/fuzz/excuses)
 unit(probe sim/search/probe sim/search/failover_reader sim/search/draft)
 unit(yaml ${yaml}/src/d* ${yaml}/src/ex* ${yaml}/src/null ${yaml}/src/parser ${yaml}/src/r* ${yaml}/src/s* ${yaml}/src/tag)
 

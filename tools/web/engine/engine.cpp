@@ -11,7 +11,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/figures/run_times.hpp"
-#include "tools/fuzz/regress_file.hpp"
+#include "tools/search/fuzz/regress_file.hpp"
 #include "tools/runs/page/account.hpp"
 #include "tools/runs/report/recurrence.hpp"
 #include "tools/runs/report/verdict_json.hpp"

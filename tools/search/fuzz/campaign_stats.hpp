@@ -1,0 +1,64 @@
+// The results of many runs, added up. Partial sums can be added in any order, so the shards of a campaign give the same
+// report as the whole campaign in one process, unless it learns.
+#pragma once
+
+#include "core/json/json.hpp"
+#include "tools/search/fuzz/fuzz_run.hpp"
+
+namespace tools {
+
+// The scenario file of a failing run.
+struct SavedFailure {
+  std::string file;
+  std::string size;  // in words, after shrinking: "3 nodes, 2 faults, 1 send; 1-minimal ..."
+};
+
+// Runs that failed in the same way.
+struct FailureGroup {
+  struct Run {
+    core::Instant at;
+    std::string detail;
+    std::optional<SavedFailure> saved;
+    std::shared_ptr<const sim::Scenario> scenario{};  // null: the run was read from the file of a shard
+    std::string cause{};                              // of `server-ended`: it tells different crashes apart
+    std::optional<sim::Failure> failure{};            // not in the files of shards
+    std::vector<std::string> values{};                // see FuzzRun
+  };
+  std::uint64_t count = 0;
+  std::map<std::uint64_t, Run> first;  // by seed: those with the lowest seeds
+  Counts values{};                     // runs, by the values of the matrix
+};
+
+class CampaignStats {
+ public:
+  // `keep`: the number of failing runs to remember for each signature; at least 1.
+  explicit CampaignStats(std::uint64_t keep) : keep_(keep) {}
+
+  void add(const FuzzRun& run);
+  void add(const CampaignStats& other);
+
+  std::uint64_t runs = 0, repeated = 0, settled = 0, halted = 0, ended_early = 0, events = 0;
+  core::Duration simulated;
+  Counts faults, records;
+  Counts tested, notes;  // runs, by rule and by topic
+  Counts reached;        // runs; see reach.hpp
+  Counts values;         // runs, by the values of the matrix
+  Features features;
+  std::set<std::string> warnings;                // see FuzzRun
+  std::map<std::string, FailureGroup> failures;  // by signature
+
+  [[nodiscard]] std::uint64_t failed() const;
+  // No run has failed, but only because none has put any rule to the test.
+  [[nodiscard]] bool has_judged_nothing() const;
+
+  [[nodiscard]] Json json() const;  // complete: from_json() restores the object
+  static CampaignStats from_json(const Json& json,
+                                 std::uint64_t keep);  // throws Json::Error
+
+ private:
+  void trim(FailureGroup& same) const;
+
+  std::uint64_t keep_;
+};
+
+}  // namespace tools

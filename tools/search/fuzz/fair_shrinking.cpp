@@ -1,0 +1,214 @@
+#include "tools/search/fuzz/fair_shrinking.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/hunt/generalise.hpp"
+#include "sim/scenario/faults.hpp"
+#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/json/key_writer.hpp"
+#include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/monitor_rules.hpp"
+#include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/servers.hpp"
+#include "sim/text/json.hpp"
+#include "tools/search/fuzz/excuses.hpp"
+
+namespace tools {
+namespace {
+
+bool has_same_fault(const sim::Scenario& scenario, const sim::Fault& fault) {
+  const Json wanted = fault_json(fault, {scenario});
+  return std::ranges::any_of(scenario.faults,
+                             [&](const sim::Fault& one) { return fault_json(one, {scenario}) == wanted; });
+}
+
+bool is_before(const sim::Fault& first, const sim::Fault& second) {
+  const auto *one = std::get_if<sim::At>(&first.trigger), *other = std::get_if<sim::At>(&second.trigger);
+  return one != nullptr && other != nullptr && one->at + core::Duration::s(1) <= other->at;
+}
+
+// The same fault, with times that differ by less than a tenth of a second.
+bool is_rounded(const sim::Fault& old, sim::Fault fault, const sim::Scenario& scenario) {
+  const auto is_near = [](core::Duration a, core::Duration b) {
+    return std::max(a, b) - std::min(a, b) < core::Duration::ms(100);
+  };
+  const auto* before = std::get_if<sim::At>(&old.trigger);
+  if (auto* at = std::get_if<sim::At>(&fault.trigger);
+      at != nullptr && before != nullptr && is_near(at->at, before->at))
+    *at = *before;
+  if (old.lasts && fault.lasts && is_near(*old.lasts, *fault.lasts)) fault.lasts = old.lasts;
+  return fault_json(old, {scenario}) == fault_json(fault, {scenario});
+}
+
+// Nobody knows which requests the nodes need to show progress.
+bool has_same_load(const sim::Scenario& given, const sim::Scenario& smaller) {
+  const auto time_of = [](const sim::PlannedEvent& request) { return request.at; };
+  return !has_clients(given) || (given.test->interval == smaller.test->interval &&
+                                 std::ranges::equal(given.events, smaller.events, {}, time_of, time_of));
+}
+
+bool has_same_time(const sim::Scenario& given, const sim::Scenario& smaller) {
+  return smaller.duration >= given.duration && (!has_clients(given) || smaller.test->stop >= given.test->stop);
+}
+
+// These nodes for a while, without faults, and with requests only until one succeeds.
+std::set<std::string> violated_when_calm(const sim::Scenario& given, const sim::Scenario& nodes) {
+  sim::Scenario calm = sim::without_trouble(nodes);
+  calm.events.clear();
+  calm.duration = std::min(given.duration, given.expect.settle);
+  calm.test->rate_at.clear();
+  calm.test->stop_writes.reset();
+  calm.test->start = {};
+  calm.test->stop = core::Duration{1};
+  calm.test->until_answered = has_clients(calm);
+  sim::Outcome outcome;
+  sim::try_out(calm, calm.seed, &outcome);
+  std::set<std::string> rules;
+  for (const sim::Violation& violation : outcome.judgement.violations) {
+    const bool of_pattern = violation.invariant == sim::kPatternUnmatched;
+    rules.insert(of_pattern ? sim::rule_of_pattern(violation.condition) : violation.invariant);
+  }
+  rules.erase(sim::kFollowerUnmatched);
+  for (const std::string& rule : given.expect.tolerated) rules.erase(rule);
+  return rules;
+}
+
+core::Duration next_second(core::Duration time) {
+  constexpr core::Duration kSecond = core::Duration::s(1);
+  return kSecond * ((time + kSecond - core::Duration{1}).ns / kSecond.ns);
+}
+
+bool loses_messages(const sim::Scenario& scenario) {
+  const auto patch_loses = [](const sim::LinkOverride& link) { return link.patch.loss_ppm > 0U; };
+  const auto fault_loses = [](const sim::Fault& fault) {
+    const sim::LinkPatch* const patch = patch_of(fault.action);
+    return has_effect(fault.action, sim::effect::kCloseLinks) || (patch != nullptr && patch->loss_ppm > 0U);
+  };
+  return scenario.network.loss_ppm > 0 || std::ranges::any_of(scenario.links, patch_loses) ||
+         std::ranges::any_of(scenario.faults, fault_loses) ||
+         std::ranges::count(scenario.messages, sim::MessageFate::What::drop, &sim::MessageFate::what) > 0;
+}
+
+// A cut is simpler than a delay, but a protocol may rely on its messages. Servers have TCP or must expect loss.
+bool adds_loss(const sim::Scenario& given, const sim::Scenario& smaller) {
+  const sim::NodeTraits nodes = node_traits(given);
+  return nodes.are_processes && !nodes.use_sockets && !loses_messages(given) && loses_messages(smaller);
+}
+
+// Links that keep their order are simpler, but then each very late message holds up all that follow.
+bool adds_queues(const sim::Scenario& given, const sim::Scenario& smaller) {
+  return node_traits(given).are_processes && smaller.network.latency.shape == sim::Latency::Shape::lognormal &&
+         smaller.network.reorder_ppm < given.network.reorder_ppm;
+}
+
+void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
+  if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.reason)) return;
+  if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
+}
+
+}  // namespace
+
+bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
+  if (adds_loss(given, smaller) || adds_queues(given, smaller)) return false;
+  const auto has_time_to_start = [](const sim::Scenario& one) {
+    return one.events.empty() && missing_time_to_start(one) <= core::Duration{};
+  };
+  if (sim::failure_is(signature, sim::failure::kMayBeUntested) && has_time_to_start(given) &&
+      !has_time_to_start(smaller))
+    return false;
+  const auto is = [&](unsigned trait) { return sim::failure_is(signature, trait); };
+  if (!node_traits(given).are_processes || !is(sim::failure::kOmission | sim::failure::kNeedsLoad)) return true;
+  if (smaller.group.size() < given.group.size()) return false;
+  if (is(sim::failure::kMayBeUntested) && smaller.seed != given.seed) return false;
+  if (is(sim::failure::kNeedsLoad) && !has_same_load(given, smaller)) return false;
+  if (is(sim::failure::kNeedsWholeRun) && !has_same_time(given, smaller)) return false;
+  return std::ranges::all_of(given.faults, [&](const sim::Fault& use) {
+    const auto leaves_it_alone = [&](const sim::Fault& fault) {
+      return is_before(use, fault) ||
+             std::ranges::any_of(given.faults, [&](const sim::Fault& old) { return is_rounded(old, fault, given); });
+    };
+    return !is_use(use.action) ||
+           (has_same_fault(smaller, use) && std::ranges::all_of(smaller.faults, leaves_it_alone));
+  });
+}
+
+bool has_enough_nodes(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
+  const std::set<std::string> by_few = violated_when_calm(given, smaller);
+  if (by_few.empty()) return true;
+  const std::set<std::string> by_all = violated_when_calm(given, given);
+  if (!by_all.contains(signature)) return std::ranges::includes(by_all, by_few);
+  // The bug needs no fault. If it also silences the nodes, nobody knows whether so few would work without it.
+  return std::ranges::none_of(by_few, [](const std::string& rule) {
+    return rule.starts_with(sim::kPatternUnmatched) || sim::failure_is(rule, sim::failure::kOmission);
+  });
+}
+
+sim::Scenario with_time_to_serve(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario shrunk) {
+  if (sim::failure_is(failure.signature, sim::failure::kNeedsLoad)) return shrunk;
+  sim::TestLoad& test = *shrunk.test;
+  if (sim::reads_at_end(test.test)) {
+    test.until_answered = shrunk.events.empty();
+    return shrunk;
+  }
+  test.until_answered = has_clients(shrunk);
+  const core::Duration fails_at = failure.at - core::Instant{};
+  if (!shrunk.events.empty() && fails_at < shrunk.duration) test.stop = std::max(test.stop, next_second(fails_at));
+  const core::Duration calm = std::max(has_clients(shrunk) ? test.stop : core::Duration{}, last_disturbance(shrunk));
+  const core::Duration end = has_clients(shrunk) ? next_second(calm + std::min(given.expect.settle, given.duration))
+                                                 : std::min(next_second(calm + given.expect.settle), given.duration);
+  shrunk.duration = std::max(shrunk.duration, end);
+  return shrunk;
+}
+
+void tolerate_as_before(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario& shrunk) {
+  sim::Expect& expect = shrunk.expect;
+  const auto may_miss = [](const sim::Fault& fault) { return !is_use(fault.action) && depends_on_run(fault); };
+  if (std::ranges::any_of(shrunk.faults, may_miss)) tolerate_beside(failure, sim::kMissedFault, expect);
+  for (const std::string& rule : given.expect.tolerated) tolerate_beside(failure, rule, expect);
+  if (!given.observe.follower.empty() && !given.observe.implied_roles)
+    tolerate_beside(failure, sim::kFollowerUnmatched, expect);
+}
+
+void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim::Scenario& shrunk) {
+  sim::Expect& expect = shrunk.expect;
+  for (const sim::Violation& one : outcome.judgement.violations) {
+    if (std::ranges::count(expect.violations, one.invariant) > 0) continue;
+    if (one.invariant == sim::kPatternUnmatched) tolerate_beside(failure, sim::rule_of_pattern(one.condition), expect);
+    if (one.invariant.starts_with(sim::kMonitorRuleAtEnd) && !failure.signature.starts_with(sim::kMonitorRuleAtEnd))
+      tolerate_beside(failure, one.invariant, expect);
+    if (one.invariant == "nothing-answered" && !shrunk.test->until_answered && !sim::reads_at_end(shrunk.test->test) &&
+        !sim::failure_is(failure.signature, sim::failure::kNeedsLoad))
+      tolerate_beside(failure, one.invariant, expect);
+    if (one.invariant == "never-ready" && failure.at.ns < shrunk.test->ready_by.ns)
+      tolerate_beside(failure, one.invariant, expect);
+  }
+  for (const sim::Expectation& one : outcome.judgement.expectations) {
+    if (one.held || failure.signature == "expect " + one.name) continue;
+    if (one.name == "leader_within") expect.leader_within.reset();
+    if (one.name == "available_within") expect.available_within.reset();
+    if (one.name == "final_leader") expect.final_leader.reset();
+    if (one.name == "delivered") expect.delivered_all = false;
+  }
+}
+
+void demand_test_of(const sim::Failure& failure, sim::Scenario& saved) {
+  std::vector<std::string>& rules = saved.expect.judged;
+  if (!node_traits(saved).serve_requests || !sim::counts_cases(failure.signature)) return;
+  if (std::ranges::count(rules, failure.signature) == 0) rules.push_back(failure.signature);
+}
+
+void ServerActivity::demand_in(sim::Scenario& shrunk, const sim::Failure& failure) const {
+  const bool must_answer = has_clients(shrunk) && std::ranges::count(shrunk.expect.tolerated, "nothing-answered") == 0;
+  const bool must_match = (first_.contains(core::Kind::role) && !shrunk.observe.implied_roles) ||
+                          (first_.contains(core::Kind::deliver) && observes_deliveries(shrunk));
+  if (!shrunk.test || must_answer || must_match || !shrunk.expect.at_least.empty()) return;
+  for (const core::Kind kind : {core::Kind::send, core::Kind::log}) {
+    if (!first_.contains(kind) || first_.at(kind) >= failure.at) continue;
+    shrunk.expect.at_least = {{kind, 1}};
+    return;
+  }
+}
+
+}  // namespace tools

@@ -1,0 +1,80 @@
+#include "tools/search/fuzz/program_paths.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "sim/scenario/command_words.hpp"
+#include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/servers.hpp"
+#include "tools/base/style.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Programs of the system, such as /usr/bin/python3, are the same from everywhere: a path that leads through the root
+// stays as it is.
+std::string path_from(const fs::path& folder, const std::string& word, bool program) {
+  const fs::path near = fs::path(word).lexically_relative(folder);
+  fs::path up;
+  for (fs::path at = folder; at.has_relative_path(); at = at.parent_path()) up /= "..";
+  if (near.empty() || near.string().starts_with(up.string())) return word;
+  return program && !near.has_parent_path() ? "./" + near.string() : near.string();
+}
+
+// A placeholder needs no quotes, and {program} must have none, since it may be several words: unless it is a script.
+std::string written_word(const std::string& word, const std::string& before) {
+  std::string plain = word;
+  std::erase_if(plain, [](char one) { return one == '{' || one == '}'; });
+  return shell_word(plain) == plain && !before.ends_with(" -c") ? word : shell_word(word);
+}
+
+// `file_of`: the whole path that a word may name, or "".
+std::string words_from(const fs::path& file, const std::string& command, const auto& file_of) {
+  const fs::path folder = fs::absolute(file).lexically_normal().parent_path();
+  std::string line;
+  const std::vector<std::string> words = sim::parse_command(command).value.value();
+  for (const std::string& word : words) {
+    std::error_code any_text;
+    const std::string path = file_of(word);
+    const std::string near =
+        fs::is_regular_file(path, any_text) ? path_from(folder, path, &word == &words.front()) : path;
+    line += (line.empty() ? "" : " ") + written_word(near == path ? word : near, line);
+  }
+  return line;
+}
+
+// Whole paths stay, since a server would see a relative one under another name.
+std::string server_command_from(const fs::path& file, const std::string& command, const fs::path& here) {
+  return words_from(file, command, [&](const std::string& word) {
+    const fs::path path = fs::path{sim::replaced(word, sim::kHerePlaceholder, here.native())}.lexically_normal();
+    return word == (sim::kHerePlaceholder / path.lexically_relative(here)).native() ? path.native() : "";
+  });
+}
+
+}  // namespace
+
+std::string command_from(const fs::path& file, const std::string& command) {
+  return words_from(file, command, [](const std::string& word) { return word.starts_with('/') ? word : ""; });
+}
+
+void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
+  if (std::string& command = scenario.expect.command; !command.empty()) command = command_from(file, command);
+  if (!scenario.test) return;
+  if (!scenario.servers) {
+    for (std::string& command : scenario.test->program) command = command_from(file, command);
+    return;
+  }
+  sim::Servers servers = *scenario.servers;
+  each_command(scenario, servers, [&](std::string& command, core::Member /*member*/) {
+    if (servers.templates.contains(command)) command = servers.templates.at(command);
+    command = server_command_from(file, command, servers.here);
+  });
+  if (!servers.tested.empty()) servers.tested = server_command_from(file, servers.tested, servers.here);
+  servers.here = path_from(fs::absolute(file).lexically_normal().parent_path(), servers.here, false);
+  if (servers.here == ".") servers.here.clear();
+  scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
+}
+
+}  // namespace tools
