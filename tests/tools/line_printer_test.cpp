@@ -8,7 +8,7 @@
 
 #include "tests/tools/child.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/node/line_printer.hpp"
+#include "tools/live/node/line_printer.hpp"
 
 namespace {
 

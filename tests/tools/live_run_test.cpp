@@ -13,8 +13,8 @@
 #include "net/port/clock.hpp"
 #include "sim/scenario/decode.hpp"
 #include "tests/tools/folder.hpp"
-#include "tools/live/child_process.hpp"
-#include "tools/live/live_run.hpp"
+#include "tools/live/emulator/child_process.hpp"
+#include "tools/live/emulator/live_run.hpp"
 
 namespace {
 

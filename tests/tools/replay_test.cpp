@@ -14,8 +14,8 @@
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/search/fuzz/shrink_failure.hpp"
-#include "tools/replay/rebuild_scenario.hpp"
-#include "tools/replay/similarity.hpp"
+#include "tools/live/replay/rebuild_scenario.hpp"
+#include "tools/live/replay/similarity.hpp"
 
 using tests::has;
 

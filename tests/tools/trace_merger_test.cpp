@@ -1,5 +1,5 @@
 // In a live run, the record of a fault comes before its effects, however late the run writes it.
-#include "tools/live/trace_merger.hpp"
+#include "tools/live/emulator/trace_merger.hpp"
 
 #include <catch2/catch.hpp>
 

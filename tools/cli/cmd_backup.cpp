@@ -1,10 +1,10 @@
 // The flags of `backup`.
 #include <memory>
 
-#include "tools/backup/take_backup.hpp"
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/discovery_flags.hpp"
 #include "tools/cli/later_commands.hpp"
+#include "tools/live/backup/take_backup.hpp"
 
 namespace tools {
 

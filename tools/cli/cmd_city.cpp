@@ -1,7 +1,7 @@
 // The flags of `city`.
 #include <memory>
 
-#include "tools/city/run_city.hpp"
+#include "tools/live/city/run_city.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
 

@@ -8,8 +8,8 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/discovery_flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/client/clients.hpp"
-#include "tools/client/light.hpp"
+#include "tools/live/client/clients.hpp"
+#include "tools/live/client/light.hpp"
 
 namespace tools {
 namespace {

@@ -9,7 +9,7 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/discovery_flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/remote/key_value_client.hpp"
+#include "tools/live/remote/key_value_client.hpp"
 
 namespace tools {
 namespace {

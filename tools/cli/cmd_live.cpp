@@ -4,7 +4,7 @@
 #include "tools/cli/base/cmd_run.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/live/live_job.hpp"
+#include "tools/live/emulator/live_job.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {

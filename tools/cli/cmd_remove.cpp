@@ -4,7 +4,7 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/discovery_flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/remote/remove_member.hpp"
+#include "tools/live/remote/remove_member.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/replay/replay_recordings.hpp"
+#include "tools/live/replay/replay_recordings.hpp"
 
 namespace tools {
 

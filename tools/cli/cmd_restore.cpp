@@ -1,9 +1,9 @@
 // The flags of `restore`.
 #include <memory>
 
-#include "tools/backup/restore.hpp"
 #include "tools/cli/base/flags.hpp"
 #include "tools/cli/later_commands.hpp"
+#include "tools/live/backup/restore.hpp"
 
 namespace tools {
 

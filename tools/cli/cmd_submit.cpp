@@ -7,8 +7,8 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/discovery_flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/remote/find_nodes.hpp"
-#include "tools/remote/submitter.hpp"
+#include "tools/live/remote/find_nodes.hpp"
+#include "tools/live/remote/submitter.hpp"
 
 namespace tools {
 namespace {

@@ -4,8 +4,8 @@
 #include "tools/cli/address_flags.hpp"
 #include "tools/cli/discovery_flags.hpp"
 #include "tools/cli/later_commands.hpp"
-#include "tools/remote/consumer.hpp"
-#include "tools/remote/find_nodes.hpp"
+#include "tools/live/remote/consumer.hpp"
+#include "tools/live/remote/find_nodes.hpp"
 
 namespace tools {
 

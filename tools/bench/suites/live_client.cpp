@@ -13,9 +13,9 @@
 #include "net/mesh/endpoint_text.hpp"
 #include "tools/base/run_folder.hpp"
 #include "tools/base/scenario_files.hpp"
-#include "tools/live/own_command.hpp"
-#include "tools/live/ports.hpp"
-#include "tools/remote/line_socket.hpp"
+#include "tools/live/emulator/own_command.hpp"
+#include "tools/live/emulator/ports.hpp"
+#include "tools/live/remote/line_socket.hpp"
 
 namespace bench {
 namespace {

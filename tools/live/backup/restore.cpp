@@ -1,0 +1,96 @@
+#include "tools/live/backup/restore.hpp"
+
+#include <sys/stat.h>
+
+#include <ctime>
+#include <iomanip>
+#include <iostream>
+
+#include "net/backup/restored_group.hpp"
+#include "net/member/data_directory.hpp"
+#include "tools/base/exit_code.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/live/backup/surviving_folder.hpp"
+
+namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// An empty folder. What was made for it is removed again unless it has got a file.
+class RestoreTarget {
+ public:
+  explicit RestoreTarget(const fs::path& folder) : scratch_{folder / "restore.tmp"} {
+    for (fs::path next = fs::absolute(folder); !fs::exists(fs::symlink_status(next)); next = next.parent_path())
+      made_.push_back(next);
+    make_folders(folder);
+    const FolderLock unused{folder};
+    for (const fs::directory_entry& entry : fs::directory_iterator(folder))
+      if (entry.path().filename() != "lost+found")
+        throw BadInput("bellwether: " + folder.string() +
+                       ": is not empty; give a new folder with --data. Nothing was changed");
+  }
+  ~RestoreTarget() {
+    std::error_code ignored;
+    fs::remove_all(scratch_, ignored);
+    for (const fs::path& folder : made_) fs::remove(folder, ignored);
+  }
+  RestoreTarget(const RestoreTarget&) = delete;
+  RestoreTarget& operator=(const RestoreTarget&) = delete;
+
+  [[nodiscard]] const fs::path& scratch() const { return scratch_; }
+
+ private:
+  fs::path scratch_;
+  std::vector<fs::path> made_;  // the innermost first
+};
+
+void print_loss(const net::Backup& backup, bool from_folder) {
+  if (from_folder) {
+    std::cout << "May be lost: events that the others acknowledged without " << inert_text(backup.member)
+              << ", which was perhaps behind, cut off or down.\n"
+              << "Its last entries are kept, also those that were never acknowledged.\n";
+    return;
+  }
+  const auto time = static_cast<std::time_t>(backup.time);
+  std::tm utc{};
+  gmtime_r(&time, &utc);
+  std::cout << "May be lost: all events that were acknowledged after the backup began, at "
+            << std::put_time(&utc, "%F %T") << " UTC.\n";
+}
+
+void prepare_folder(const RestoreOptions& options) {
+  const bool from_folder = fs::is_directory(options.source);
+  const RestoreTarget target{options.data};
+  BackupCopy copy{fs::path(options.data) / net::kRestoreFile};
+  if (from_folder)
+    copy_surviving_folder(options.source, target.scratch(), copy);
+  else
+    net::read_in_pieces(options.source == "-" ? "/dev/stdin" : options.source,
+                        [&](std::string_view bytes) { copy.add(bytes); });
+  const net::Backup backup = copy.finish();
+  std::cout << inert_text(options.data + ": " + copy.describe(backup));
+  print_loss(backup, from_folder);
+  std::cout << "Start the first member with this --data, --group " << inert_text(backup.group)
+            << " and the group's settings. It founds a group with a\n"
+            << "new id, which refuses the old members. Further members join it with empty folders.\n";
+  std::cerr << copy.truncation_warning(backup);
+}
+
+}  // namespace
+
+void restore(const RestoreOptions& options) {
+  umask(077);
+  try {
+    prepare_folder(options);
+  } catch (const net::BadBackup& bad) {
+    throw BadInput("bellwether: " + options.source + ": " + bad.what() +
+                   ". Nothing was changed; use another backup or member");
+  } catch (const net::StoreError& error) {
+    throw BadInput(std::string("bellwether: ") + error.what());
+  } catch (const fs::filesystem_error& error) {
+    throw BadInput("bellwether: " + error.path1().string() + ": " + error.code().message() + ". Nothing was changed");
+  }
+}
+
+}  // namespace tools

@@ -1,0 +1,103 @@
+#include "tools/live/remote/remove_member.hpp"
+
+#include <boost/asio/io_context.hpp>
+#include <iostream>
+#include <thread>
+
+#include "net/client/line_call.hpp"
+#include "net/mesh/endpoint_text.hpp"
+#include "net/port/clock.hpp"
+#include "net/wire/json_value.hpp"
+#include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/live/remote/find_nodes.hpp"
+
+namespace tools {
+namespace {
+
+constexpr core::Duration kRemovalTimeout = core::Duration::s(15);
+constexpr std::chrono::milliseconds kRemovalInterval{200};
+
+class Removal {
+ public:
+  explicit Removal(const RemoveOptions& options) : options_{options} {}
+
+  ExitCode run() {
+    const core::Instant end = net::machine_time() + kRemovalTimeout;
+    while (!nodes_.empty() && net::machine_time() < end) {
+      if (const std::optional<ExitCode> outcome = ask_once()) return *outcome;
+      std::this_thread::sleep_for(kRemovalInterval);  // a node answers at once, and only tells how far it is
+    }
+    return give_up();
+  }
+
+ private:
+  // Empty if the node does not answer as one does.
+  Json call(const Json& request) {
+    boost::asio::io_context io;
+    Json answer;
+    const auto on_answer = [&](const net::LineCall::Answer& line) {
+      answer = net::parse_received(line.line);
+      if (!line.error.empty() && !requested_) problem_ = net::text_of(node_) + ": " + line.error;
+    };
+    net::LineCall::begin(io, node_, request.dump(), on_answer, credentials_.get());
+    io.run();
+    return answer.is_object() ? answer : Json::object();
+  }
+
+  std::optional<ExitCode> ask_once() {
+    const bool knew_member = std::exchange(knows_member_, false);
+    if (!knew_member) node_ = nodes_.next();
+    const Json status = call({{"type", "STATUS"}});
+    if (status.empty() || !nodes_.learn(status).empty()) return std::nullopt;
+    const Json answer =
+        call({{"type", "REMOVE"}, {"group", options_.contact.group}, {"node", id_.empty() ? options_.name : id_}});
+    const std::string type = net::text_or_empty(answer, "type"), reason = net::text_or_empty(answer, "reason");
+    const bool has_leader = status.value("leader", Json()).is_string();
+    if (type == "REMOVING") {
+      id_ = net::text_or_empty(answer, "id");
+      knows_member_ = true;
+      problem_ = has_leader ? "the voters that would be left cannot go on by themselves: too many of them are away, "
+                              "or still recovering their state"
+                            : "no leader is known, so no quorum of the voters can be reached";
+    }
+    requested_ |= type == "REMOVING" || type.empty();
+    if (type == "REMOVED" && !knew_member && !has_leader) {
+      problem_ = "no leader is known, which could tell whether it votes";
+    } else if (type == "REMOVED" && !requested_ && answer.value("running", Json()) == true) {
+      problem_ = "it is joining, and has no vote to lose yet; stop its process, or try again later";
+    } else if (type == "REMOVED" || (knew_member && reason.ends_with("no member named " + id_))) {
+      std::cout << options_.name << " has no vote any more\n";
+      return ExitCode::held;
+    }
+    if (type != "ERROR" || answer.contains("closed")) return std::nullopt;
+    problem_ = reason;
+    return give_up();
+  }
+
+  [[nodiscard]] ExitCode give_up() const {
+    if (requested_)
+      std::cerr << "it is uncertain whether " << options_.name << " will be removed: " << inert_text(problem_)
+                << ". The request may still take effect; `status` shows the voters\n";
+    else
+      std::cerr << options_.name << " is not removed: " << inert_text(problem_) << '\n';
+    return ExitCode::failed;
+  }
+
+  const RemoveOptions& options_;
+  NodeList nodes_{options_.contact};
+  const std::unique_ptr<net::Credentials> credentials_ = credentials_of(options_.contact);
+  NodeList::Endpoint node_;
+  std::string problem_ = "no node of group " + options_.contact.group + " answers";
+  std::string id_;             // once known: a newcomer may get the name and the place between two requests
+  bool knows_member_ = false;  // that node does
+  bool requested_ = false;     // some node may have taken the request
+};
+
+}  // namespace
+
+ExitCode remove_member(const RemoveOptions& options) {
+  return Removal{options}.run();
+}
+
+}  // namespace tools

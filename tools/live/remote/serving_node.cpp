@@ -1,0 +1,61 @@
+#include "tools/live/remote/serving_node.hpp"
+
+#include <thread>
+
+#include "net/mesh/endpoint_text.hpp"
+#include "net/port/clock.hpp"
+#include "net/wire/json_value.hpp"
+#include "tools/base/interrupt.hpp"
+
+namespace tools {
+
+std::string why_not_serving(const net::Json& status) {
+  if (status.contains("stalled")) return "is stalled";
+  if (!status.value("leader", net::Json()).is_string()) return "knows no leader";
+  const std::string not_ready = net::text_or_empty(status, "not_ready");
+  return not_ready == "has no vote" ? "" : not_ready;
+}
+
+ServingNode::ServingNode(const ContactOptions& contact, core::Duration timeout)
+    : nodes_{contact, timeout},
+      socket_{contact},
+      end_{net::machine_time() + timeout},
+      problem_{"no node of group " + contact.group + " was found"} {}
+
+core::Duration ServingNode::time_left() const {
+  return end_ - net::machine_time();
+}
+
+std::optional<net::Json> ServingNode::next() {
+  for (std::size_t refusals = 0; refusals < nodes_.size() && time_left().ns > 0 && !interrupted();) {
+    if (tried_++ >= nodes_.size()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    const NodeList::Endpoint node = nodes_.next();
+    address_ = net::text_of(node);
+    if (!socket_.connect(node) && socket_.denial().empty()) {
+      if (!reached_) problem_ = address_ + " cannot be reached";
+      continue;
+    }
+    reached_ = true;
+    nodes_.on_reached(node);
+    net::Json status = ask({{"type", "STATUS"}}, core::Duration::s(2));
+    if (!socket_.denial().empty() || status.contains("reason")) ++refusals;
+    if (net::text_or_empty(status, "type") != "STATUS") continue;
+    if (const std::string why = nodes_.learn(status); !why.empty()) {
+      problem_ = address_ + ' ' + why;
+      continue;
+    }
+    const std::string why = why_not_serving(status);
+    if (why.empty()) return status;
+    problem_ = address_ + ' ' + why;
+  }
+  return std::nullopt;
+}
+
+net::Json ServingNode::ask(const net::Json& request, core::Duration patience) {
+  net::Json answer = socket_.ask(request, patience);
+  if (answer.empty()) problem_ = address_ + ' ' + (socket_.denial().empty() ? "does not answer" : socket_.denial());
+  if (answer.contains("reason")) problem_ = address_ + ": " + net::text_or_empty(answer, "reason");
+  return answer;
+}
+
+}  // namespace tools

@@ -1,0 +1,205 @@
+#include "tools/live/remote/show_status.hpp"
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <iomanip>
+#include <iostream>
+#include <set>
+#include <sstream>
+
+#include "core/trace/reason.hpp"
+#include "net/client/line_call.hpp"
+#include "net/discovery/peer.hpp"
+#include "net/mesh/endpoint_text.hpp"
+#include "net/secure/token.hpp"
+#include "net/wire/json_value.hpp"
+#include "sim/text/json.hpp"
+#include "tools/base/inert_text.hpp"
+#include "tools/live/remote/find_nodes.hpp"
+
+namespace tools {
+namespace {
+
+using boost::asio::ip::tcp;
+
+struct Answers {
+  std::vector<Json> status;         // the answers
+  std::vector<std::string> silent;  // "127.0.0.1:7001: Connection refused"
+  std::set<tcp::endpoint> asked;
+};
+
+std::string problem_in(const net::LineCall::Answer& answer) {
+  if (answer.line == net::kTokenNeeded) return net::text_or_empty(net::parse_received(answer.line), "reason");
+  return answer.error.empty() ? "no answer of a node" : answer.error;
+}
+
+void ask(const ContactOptions& contact, NodeList& nodes, Answers& answers) {
+  const auto credentials = named_key_of(contact);
+  const std::string token = contact.key.token.empty() ? "" : net::token_line(contact.key.token) + '\n';
+  boost::asio::io_context io;
+  std::vector<std::pair<tcp::endpoint, std::string>> problems;
+  for (const tcp::endpoint& one : nodes.all()) {
+    if (!answers.asked.insert(one).second) continue;
+    const auto on_answer = [&, one](const net::LineCall::Answer& answer) {
+      if (answer.error.empty()) nodes.on_reached(one);
+      Json status = net::parse_received(answer.line);
+      if (status.is_object() && status.value("type", Json()) == "STATUS")
+        answers.status.push_back(std::move(status));
+      else
+        problems.emplace_back(one, problem_in(answer));
+    };
+    net::LineCall::begin(io, one, token + R"({"type":"STATUS"})", on_answer, credentials.get());
+  }
+  io.run();
+  for (const auto& [node, problem] : problems)
+    if (std::ranges::count(nodes.all(), node) > 0) answers.silent.push_back(net::text_of(node) + ": " + problem);
+}
+
+std::string cell_text(const Json& value) {
+  if (value.is_null()) return "-";
+  if (value.is_string()) return inert_text(value.get<std::string>(), Keep::nothing);
+  return inert_json(value.dump());
+}
+
+// The own name of the member in a place. Nodes of release c8f2b2e2 have it only in `peers`.
+std::string name_in(const Json& status, const Json& member) {
+  for (const Json& peer : status.value("peers", Json::array()))
+    if (peer.value("member", Json()) == member) return cell_text(peer.value("name", member));
+  return cell_text(member);
+}
+
+// The voters as the node knows them that has come furthest.
+std::vector<std::string> voters_in(const std::vector<Json>& status) {
+  const Json& newest =
+      *std::ranges::max_element(status, {}, [](const Json& one) { return one.value("commit", Json()); });
+  std::vector<std::string> names;
+  for (const Json& voter : newest.value("voters", Json::array())) names.push_back(name_in(newest, voter));
+  return names;
+}
+
+// The phi of each peer, as the node sees it: "n1 0.3".
+std::string phis(const Json& status) {
+  std::ostringstream text;
+  for (const Json& peer : status.value("peers", Json::array())) {
+    if (peer.value("id", "") == status["node"].value("id", "")) continue;
+    text << (text.tellp() > 0 ? "  " : "") << peer.value("name", "") << ' ';
+    if (peer.value("suspected", false))
+      text << "gone";
+    else
+      text << std::fixed << std::setprecision(1) << peer.value("phi", 0.0);
+  }
+  return text.str();
+}
+
+std::vector<std::string> row(const Json& status) {
+  Json node = status["node"];
+  const Json log = status.value("log", Json::object()), buffers = status.value("buffers", Json::object());
+  const std::string at = net::text_of(cell_text(node["host"]), node["tcp_port"].get<std::uint16_t>());
+  if (status.value("state", "") != "member")
+    return {cell_text(node["name"]),
+            at,
+            cell_text(status.value("state", Json())),
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            cell_text(status.value("progress", Json("-")))};
+  return {cell_text(node["name"]),
+          at,
+          cell_text(status["role"]),
+          cell_text(status["epoch"]),
+          name_in(status, status["leader"]),
+          cell_text(status["commit"]),
+          cell_text(log.value("first", Json())) + ".." + cell_text(log.value("last", Json())),
+          cell_text(buffers.value("outbox", Json())) + "/" + cell_text(buffers.value("hold_back", Json())),
+          std::to_string(status.value("uptime_ms", std::uint64_t{0}) / 1000) + " s",
+          status.value("lag_ms", Json()).is_null() ? "-" : cell_text(status["lag_ms"]) + " ms",
+          phis(status)};
+}
+
+// A later release may have other reasons.
+std::string reason_text(const std::string& name) {
+  const auto* const known = std::ranges::find(core::kReasonTexts, name, &core::ReasonText::name);
+  return known == core::kReasonTexts.end() ? cell_text(name) : std::string{known->clause};
+}
+
+void print_placement(const Json& status) {
+  const std::string name = cell_text(status["node"]["name"]);
+  const std::string reason = net::text_or_empty(status, "lead_reason");
+  if (!reason.empty() && status["role"] == "leader")
+    std::cout << name << ": leads because " << reason_text(reason) << '\n';
+  if (const std::string reserved = net::text_or_empty(status, "reserved"); !reserved.empty())
+    std::cout << name << ": is reserved because " << reason_text(reserved) << '\n';
+}
+
+void print_troubles(const Json& status) {
+  const std::string name = cell_text(status["node"]["name"]);
+  if (status.contains("trouble")) std::cout << name << ": " << cell_text(status["trouble"]) << '\n';
+  if (const Json gaps = status.value("history_gaps", Json::array());
+      !gaps.empty() && gaps.is_array() && gaps[0].is_object())
+    std::cout << name << ": its history lacks the events " << cell_text(gaps[0].value("first", Json())) << " to "
+              << cell_text(gaps[0].value("last", Json())) << (gaps.size() > 1 ? " and others" : "")
+              << (status.value("history_complete", Json()) == true ? ", and no voter has them\n" : " so far\n");
+  for (const Json& peer : status.value("peers", Json::array()))
+    if (peer.contains("other_settings"))
+      std::cout << name << ": ignores " << peer.value("name", "")
+                << ", whose settings differ: " << cell_text(peer["other_settings"]) << '\n';
+}
+
+void print_table(const std::vector<Json>& status) {
+  std::vector<std::vector<std::string>> rows{
+      {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "lag", "phi of the others"}};
+  for (const Json& one : status) rows.push_back(row(one));
+  const std::vector<std::string> voters = voters_in(status);
+  for (const std::string& name : voters)
+    if (std::ranges::none_of(status, [&](const Json& one) { return net::text_or_empty(one["node"], "name") == name; }))
+      rows.push_back({name, "-", "down"});
+  std::vector<std::size_t> widths(rows[0].size());
+  for (const auto& cells : rows)
+    for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
+  for (const auto& cells : rows) {
+    std::string line;
+    for (std::size_t i = 0; i < cells.size(); ++i) line += cells[i] + std::string(widths[i] + 2 - cells[i].size(), ' ');
+    std::cout << line.substr(0, line.find_last_not_of(' ') + 1) << '\n';
+  }
+  for (const Json& one : status) print_placement(one);
+  for (const Json& one : status) print_troubles(one);
+  if (voters.empty()) return;
+  std::cout << "voters:";
+  for (const std::string& voter : voters) std::cout << ' ' << voter;
+  std::cout << '\n';
+}
+
+void show(Answers& answers, bool as_json) {
+  std::sort(answers.status.begin(), answers.status.end(),
+            [](const Json& a, const Json& b) { return cell_text(a["node"]["name"]) < cell_text(b["node"]["name"]); });
+  if (as_json)
+    std::cout << inert_json(json_text({{"nodes", answers.status}, {"silent", answers.silent}}, 2)) << '\n';
+  else if (!answers.status.empty())
+    print_table(answers.status);
+}
+
+}  // namespace
+
+ExitCode show_status(const StatusOptions& options) {
+  NodeList nodes{options.contact};
+  Answers answers;
+  ask(options.contact, nodes, answers);
+  for (const Json& one : answers.status) nodes.learn(one);
+  ask(options.contact, nodes, answers);
+  try {
+    show(answers, options.json);
+  } catch (const Json::Error&) {
+    throw BadInput("bellwether: the answer is not that of a node of this version");
+  }
+  for (const std::string& one : answers.silent) std::cerr << one << '\n';
+  if (nodes.empty()) std::cerr << none_found(options.contact);
+  const bool split = std::ranges::any_of(answers.status, [&](const Json& one) { return nodes.is_of_other_group(one); });
+  if (split) std::cerr << "these nodes belong to different groups of the same name; --json shows each `group_id`\n";
+  return answers.status.empty() || split ? ExitCode::failed : ExitCode::held;
+}
+
+}  // namespace tools
