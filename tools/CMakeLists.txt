@@ -22,6 +22,7 @@ if(ALL_COMMANDS)
   folder(runs/schema USES sim/scenario/write tools/runs/trace)
   folder(runs/export USES tools/runs/trace/read tools/runs/report)
   folder(runs/view USES tools/runs/trace/read tools/runs/page)
+
   folder(programs/history USES sim/workload tools/base)
   folder(programs/hosted HOT LINKS ${CMAKE_DL_LIBS} USES sim/scenario/write sim/process/computer tools/base)
   if(CMAKE_CXX_FLAGS MATCHES sanitize)
@@ -35,10 +36,12 @@ if(ALL_COMMANDS)
     tools/programs/history tools/runs/runner)
   folder(programs/debug USES tools/programs/launch)
   folder(programs/maelstrom USES tools/programs/launch)
+  folder(programs/grade LINKS LibArchive::LibArchive USES tools/programs/launch)
+
   folder(search/coverage HOT NO_DECODER USES sim/hunt)
   folder(search/fuzz USES sim/scenario/write tools/search/coverage tools/programs/launch)
   folder(search/check USES tools/search/fuzz)
-  folder(programs/grade LINKS LibArchive::LibArchive USES tools/programs/launch)
+
   folder(live/remote HOT USES sim/text net/member tools/base)
   folder(live/backup USES tools/live/remote)
   folder(live/node/stdio USES sim/workload net/member tools/base)
@@ -47,11 +50,15 @@ if(ALL_COMMANDS)
   folder(live/emulator USES sim/scenario/write tools/runs/jobs tools/runs/trace tools/live/client)
   folder(live/replay USES net/record tools/programs/launch)
   folder(live/city USES tools/live/emulator tools/live/node)
+
   folder(bench LINKS benchmark::benchmark USES tools/base)
-  folder(bench/suites HOT LINKS benchmark::benchmark USES tools/live/emulator tools/live/remote tools/bench tools/programs/maelstrom tools/search/fuzz tools/programs/grade tools/runs/trace/read)
+  folder(bench/suites HOT LINKS benchmark::benchmark USES tools/live/emulator tools/live/remote tools/bench
+    tools/programs/maelstrom tools/search/fuzz tools/programs/grade tools/runs/trace/read)
   set_target_properties(bellwether_tools_bench_suites PROPERTIES UNITY_BUILD_BATCH_SIZE 9)  # suites use the same names
-  folder(cli USES tools/cli/base tools/bench tools/runs/schema tools/runs/export tools/runs/statistics/compare tools/runs/view tools/live/replay
-    tools/programs/debug tools/programs/maelstrom tools/programs/grade tools/search/check tools/live/city tools/live/node tools/live/backup)
+  folder(cli USES tools/cli/base tools/bench
+    tools/runs/schema tools/runs/export tools/runs/statistics/compare tools/runs/view
+    tools/programs/debug tools/programs/maelstrom tools/programs/grade tools/search/check
+    tools/live/replay tools/live/city tools/live/node tools/live/backup)
 endif()
 
 # The pages are built from web/src by npm and committed, so building the program needs no npm.

@@ -1,5 +1,5 @@
-// Runs jobs that do not depend on each other. This one does them one after the other; tools/search/check/worker_threads.hpp
-// uses several cores.
+// Runs jobs that do not depend on each other. This one does them one after the other;
+// tools/search/check/worker_threads.hpp uses several cores.
 #pragma once
 
 #include <cstddef>

@@ -1,7 +1,7 @@
 // The kinds of values in a scenario file. A table of the format (format_*.hpp) calls `key` for each key of one map:
 // with the member that holds it, the kind and range of its value, its meaning and examples. The decoder
-// (key_reader.hpp), the writer (json/key_writer.hpp), the schema (tools/runs/schema) and the shrinker walk through these
-// tables.
+// (key_reader.hpp), the writer (json/key_writer.hpp), the schema (tools/runs/schema) and the shrinker walk through
+// these tables.
 #pragma once
 
 #include <algorithm>

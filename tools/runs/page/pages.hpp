@@ -5,8 +5,8 @@
 
 namespace tools {
 
-// The playground. With a run in place of kPageData it is a report: see tools/runs/page/report_file.hpp. All that follows in
-// its body is the engine.
+// The playground. With a run in place of kPageData it is a report: see tools/runs/page/report_file.hpp. All that
+// follows in its body is the engine.
 std::string_view report_page();
 constexpr std::string_view kPageData = "<!--bellwether:data-->";
 
