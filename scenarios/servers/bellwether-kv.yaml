@@ -24,7 +24,7 @@ workload:
 
 faults:
   - {at: 6s, crash: leader, for: 2s}
-  - {at: 11s, isolate: leader, for: 6s}
+  - {at: 11s, isolate: n3, for: 6s}   # the highest node, which takes the lead back at about this time
   - {at: 19s, power_off: random, for: 2s}
   - {at: 23s, partition: {shape: halves}, for: 5s}
   - {at: 26s, crash: random, for: 1s}
