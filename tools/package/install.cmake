@@ -15,6 +15,9 @@ install(FILES LICENSE TYPE DOC RENAME copyright)
 install(FILES tools/package/program-licences.txt tools/web/dist/page-licences.txt tools/web/dist/engine-licences.txt
   DESTINATION ${CMAKE_INSTALL_DOCDIR}/licences)
 install(DIRECTORY tools/docs tools/examples DESTINATION ${CMAKE_INSTALL_DOCDIR}/tools)
+foreach(folder core/elect core/placement core/replicate net/wire sim/hunt sim/search tests/record)  # the manual links to these
+  install(FILES ${folder}/README.md DESTINATION ${CMAKE_INSTALL_DOCDIR}/${folder})
+endforeach()
 install(FILES tools/node/example.yaml tools/node/bellwether.service DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
 # The package installs what is built: it does not build the tests.
