@@ -1,4 +1,4 @@
-# The suites that CTest runs. tools/docs/testing.md says what each checks, and runner/jobs.cmake explains suite().
+# The suites that CTest runs. README.md says what each checks, and runner/jobs.cmake explains suite().
 # A NAME_sample repeats a part of others.
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
 set(python ${Python3_EXECUTABLE})

@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 
 const fs::path kScenarios = fs::path{SOURCE_DIR} / "scenarios";
 const fs::path kReference = fs::path{SOURCE_DIR} / "tools/docs/scenario-reference.md";
-const fs::path kShipped = fs::path{SOURCE_DIR} / "tools/docs/shipped-scenarios.md";
+const fs::path kShipped = kScenarios / "README.md";
 
 std::string text_of(const fs::path& path) {
   std::ifstream in{path, std::ios::binary};
@@ -82,7 +82,7 @@ TEST_CASE("every scenario names the schema for editors, explains itself and stan
     const std::string text = text_of(entry.path());
     CHECK(text.starts_with("# yaml-language-server: $schema=" + std::string{regress ? "../" : ""} +
                            "schema.json\n#\n# "));
-    CHECK((regress || table.find("(../../scenarios/" + entry.path().filename().string() + ")") != std::string::npos));
+    CHECK((regress || table.find("(" + entry.path().filename().string() + ")") != std::string::npos));
   }
   CHECK(seen > 20);
 }

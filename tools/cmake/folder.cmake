@@ -21,7 +21,7 @@ if(PROJECT_IS_TOP_LEVEL)
   set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
   target_compile_options(bellwether_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
     $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # g++ 12 is wrong about "a" + std::string (GCC bug 105651)
-  # g++ collects its garbage only beyond twice this many kB, which saves time: tools/docs/architecture.md#compile-time
+  # g++ collects its garbage only beyond twice this many kB, which saves time: see README.md
   target_compile_options(bellwether_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=500000>)
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 16)
     target_compile_options(bellwether_options INTERFACE -Wno-conversion)  # it warns of each Json that becomes an optional<Json>
