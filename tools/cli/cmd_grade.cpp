@@ -9,7 +9,7 @@ namespace tools {
 namespace {
 
 constexpr const char* kHelp =
-    "RUBRIC.yaml lists scenarios that test programs or servers (tools/docs/program-faults.md), with points.\n"
+    "RUBRIC.yaml lists scenarios that test programs or servers (tools/docs/programs.md), with points.\n"
     "Paths are relative to its directory:\n"
     "  - {scenario: quiet.yaml, seeds: 1..5, points: 4}\n"
     "  - {scenario: partition.yaml, seeds: 1..20, points: 6}\n"
