@@ -91,8 +91,7 @@ void on_failed_check(Check& check, MayReturn may_return, const void* caller, con
   std::array<Word, kMostWords> copy{};
   for (std::size_t i = 0; i < check.words; ++i) copy.at(i) = data[i];
   const bool has_place_apart = name.ends_with("_return_v1");
-  SourcePlace place =
-      *(has_place_apart ? std::bit_cast<const SourcePlace*>(values[0]) : std::bit_cast<const SourcePlace*>(data));
+  SourcePlace place = *std::bit_cast<const SourcePlace*>(has_place_apart ? values[0] : std::bit_cast<Word>(data));
   if (has_place_apart) values[0] = std::bit_cast<Word>(&place);
 
   if (check.of_runtime == nullptr) check.of_runtime = seen_from<CheckHandler>(caller, check.handler);
