@@ -31,8 +31,9 @@ bool passes_with_instant_disks(Scenario scenario, std::uint64_t seed) {
 
 }  // namespace
 
-// The fix for acting on a save too early is to wait for it. Then the very crash that has shown the bug leaves the rule
-// without a case. Such nodes do what the faulty ones did if saves take no time, while silent nodes stay silent.
+// A node that acted before its save had ended is fixed by waiting for the save. In the shrunk file of that bug, the
+// fixed node crashes while it waits, so it never tests the rule. A run with instant disks tells such a node, which then
+// tests the rule, from one that never reports anything.
 void demand_judged_rules(const Scenario& scenario, std::uint64_t seed, Judgement& judgement) {
   if (scenario.expect.judged.empty()) return;
   Expect demand = scenario.expect;

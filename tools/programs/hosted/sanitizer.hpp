@@ -1,5 +1,5 @@
 // Nodes that are built with AddressSanitizer. Its report ends only the call that has caused it, so that the failure can
-// be shrunk like any other. undefined_behaviour.cpp does the same for that sanitizer.
+// be shrunk like any other. For UndefinedBehaviorSanitizer, see undefined_behaviour.cpp.
 #pragma once
 
 #include <string>
