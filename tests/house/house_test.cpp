@@ -62,6 +62,14 @@ TEST_CASE("core and sim avoid banned names") {
 TEST_CASE("files are narrow and free of tabs") {
   require_clean(house::layout);
 }
+TEST_CASE("the pages that sources name exist") {
+  require_clean(house::dead_links);
+  const auto complaints = [](const std::string& line) {
+    return house::dead_links(SourceFile("tools/cli/x.cpp", line + "\n")).size();
+  };
+  CHECK(complaints("say(\"See tools/docs/nodes.md, and [this](verdicts.md#bully).\");") == 0);
+  CHECK(complaints("say(\"See tools/docs/nodes.md or tools/docs/gone.md.\");") == 1);
+}
 TEST_CASE("directories form no cycle") {
   for (const std::string& complaint : house::include_cycles(house::read_tree(SOURCE_DIR))) FAIL_CHECK(complaint);
 }

@@ -24,6 +24,9 @@ Complaints banned_names(const SourceFile& file);
 // Lines have at most 120 characters and no tabs; headers are included once.
 Complaints layout(const SourceFile& file);
 
+// Each page that a message or comment names exists: from the root, in the manual, or beside the file.
+Complaints dead_links(const SourceFile& file);
+
 // Few things lie at the root, and only the entry points at the top of tools/.
 Complaints top_level_names(const std::vector<std::string>& names);
 Complaints files_in_tools(const std::vector<std::string>& names);
