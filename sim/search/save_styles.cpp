@@ -1,6 +1,7 @@
 // For nodes that go on working while they save. Their bugs need a save that lasts while something else changes.
 #include "sim/hunt/swarm_parts.hpp"
 #include "sim/search/troubles.hpp"
+#include "sim/world/resolved_fault.hpp"
 
 namespace sim {
 namespace {

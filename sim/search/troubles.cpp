@@ -1,6 +1,7 @@
 #include "sim/search/troubles.hpp"
 
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/world/resolved_fault.hpp"
 
 namespace sim {
 namespace {
