@@ -43,8 +43,11 @@ suite(programs rest 150 ${with_ptrace} $<TARGET_FILE:tools_tests> [programs])
 suite(planted programs 100 ${with_ptrace} ${tests}/planted/run ${program} --quick)
 suite(shrunk_sample programs 15 ${with_ptrace} ${tests}/planted/run ${program} --shrink raft-votes-twice)
 suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
+if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # a node cannot bring a second sanitizer into the simulator's process
+  set(sanitized_nodes Sanitizers)
+endif()
 suite(own programs 50 PORTS ${with_ptrace} ${tests}/own/run ${program} Commands Leaders Shrunk Nodes Monitors Ordinary Released
-  ReleasedMonitor SharedState Variants LaterSaves Sanitizers)
+  ReleasedMonitor SharedState Variants LaterSaves ${sanitized_nodes})
 suite(own_examples rest 200 ${with_ptrace} ${tests}/own/run ${program} Examples LaterRaft)
 suite(servers rest 400 ${tests}/servers/run ${program} -k "[a-k]*")
 suite(servers_2 rest 400 ${tests}/servers/run ${program} -k "[!a-k]*")
