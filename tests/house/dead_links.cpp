@@ -16,7 +16,8 @@ Complaints dead_links(const SourceFile& file) {
   Complaints found;
   for (std::size_t i = 0; i < file.lines.size(); ++i) {
     const std::string& line = file.lines[i];
-    if (line.find(".md") == std::string::npos) continue;
+    const bool is_of_other_project = line.find("https://") != std::string::npos;
+    if (is_of_other_project || line.find(".md") == std::string::npos) continue;
     for (std::sregex_iterator match{line.begin(), line.end(), kPage}; match != std::sregex_iterator{}; ++match) {
       const std::string page = match->str();
       if (std::ranges::none_of(folders, [&](const auto& folder) { return exists(folder / page); }))
