@@ -81,9 +81,11 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
                     run.simulated < run.scenario->duration;
   for (std::size_t i = 0; i < outcome.counts.size(); ++i)
     if (outcome.counts[i] != 0) run.records[std::string(name_of(static_cast<core::Kind>(i)))] = outcome.counts[i];
+  const bool is_excused = run.notes.contains(kTooFewAnswers);
   for (const sim::RuleAccount& rule : outcome.judgement.rules) {
+    if (is_excused && rule.failed) continue;  // some rules have an account only when they are violated
     const bool is_unmet_demand = rule.is_expectation() && rule.failed && !run.failure;  // of `expect.invariants`
-    const bool has_judged = rule.judged > 0 && !is_unmet_demand && !run.notes.contains(kTooFewAnswers);
+    const bool has_judged = rule.judged > 0 && !is_unmet_demand && !is_excused;
     if (rule.name != "expect faults") run.tested[rule.name] = has_judged ? 1 : 0;
   }
   if (run.scenario->test && run.scenario->test->has_monitor) {
