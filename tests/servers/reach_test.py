@@ -101,6 +101,10 @@ class Reach(Lab):
         file = self.write(setup=[setup])
         report = self.call("fuzz", file, "--faults", "crash", "--runs", 5, "--no-shrink")
         self.assertIn("too few answers or lines", report)
+        file = self.write("open('lock', 'x')", setup=[setup])  # it cannot start a second time
+        report = self.call("fuzz", file, "--faults", "crash", "--runs", 5, "--keep", 5, "--no-shrink", code=1)
+        self.assertIn("too few answers or lines", report)
+        self.assertIn("✗ server-ended", report)
 
     def test_a_slow_disk(self):
         self.check_found("wrong-sum", self.adapter(SLOW_SYNC, {"test": "g-counter"}), "--no-shrink")
