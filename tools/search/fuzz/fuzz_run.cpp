@@ -83,7 +83,9 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
     if (outcome.counts[i] != 0) run.records[std::string(name_of(static_cast<core::Kind>(i)))] = outcome.counts[i];
   const bool is_excused = run.notes.contains(kTooFewAnswers);
   for (const sim::RuleAccount& rule : outcome.judgement.rules) {
-    if (is_excused && rule.failed) continue;  // some rules have an account only when they are violated
+    // A rule such as `setup-failed` is listed only by a run that violates it. If that run is excused, the search
+    // must not count the rule as one that it has failed to test.
+    if (is_excused && rule.failed) continue;
     const bool is_unmet_demand = rule.is_expectation() && rule.failed && !run.failure;  // of `expect.invariants`
     const bool has_judged = rule.judged > 0 && !is_unmet_demand && !is_excused;
     if (rule.name != "expect faults") run.tested[rule.name] = has_judged ? 1 : 0;
