@@ -2,6 +2,7 @@
 #include <sys/syscall.h>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/files/inotify_file.hpp"
 #include "sim/process/files/stream_file.hpp"
 
 namespace tools::program {
@@ -34,6 +35,8 @@ Outcome send_message(const Call& call) {
 
 // close(), close_range(), dup2() and dup3().
 Outcome close_between(const Call& call) {
+  if (std::ranges::any_of(call.machine.file_times->watchers().all(), &InotifyQueue::watches_removed))
+    after_call(call, [&machine = call.machine](long /*result*/) { tell_watchers_of_closing(machine); });
   const auto last = static_cast<unsigned>(call.number(call.which() == SYS_close ? 0 : 1));
   return close_files(call, call.which() == SYS_close_range ? static_cast<unsigned>(call.number(0)) : last, last);
 }

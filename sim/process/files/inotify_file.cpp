@@ -86,4 +86,8 @@ void tell_watchers_of_removal(Machine& machine, FileKey file) {
   }
 }
 
+void tell_watchers_of_closing(Machine& machine) {
+  for (const auto& queue : machine.file_times->watchers().all()) end_unused_watches(machine, *queue);
+}
+
 }  // namespace tools::program

@@ -25,6 +25,7 @@ class InotifyQueue {
   int watch(const std::string& path, std::uint32_t mask);  // as inotify_add_watch()
   // The file has lost its last name. The real kernel does not see its end while the host keeps a link or has it open.
   void on_removed(FileKey file);
+  [[nodiscard]] bool watches_removed() const { return any_removed_; }
   void end_watches_of_removed(const std::function<bool(FileKey)>& is_in_use);
 
   void collect(std::uint32_t hidden = 0);  // without these kinds of event

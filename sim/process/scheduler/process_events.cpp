@@ -8,6 +8,7 @@
 
 #include <cerrno>
 
+#include "sim/process/files/inotify_file.hpp"
 #include "sim/process/kernel/robust_futexes.hpp"
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
@@ -106,6 +107,7 @@ void Scheduler::on_exec(Thread& thread) {
   process.files.clear();
   process.leader_left = false;
   machine_.files_closed = true;
+  tell_watchers_of_closing(machine_);
   machine_.timers.remove_all(process, Timer::Kind::posix);
   thread.shown_id = process.shown_id;
   thread.end_word = 0;
@@ -149,6 +151,7 @@ void Scheduler::on_process_end(Process& process, int status) {
     process.program->excess = "took more than " + std::to_string(Watchdog::most_memory >> 20) + " MB of memory";
   for (const Timer::Kind kind : {Timer::Kind::posix, Timer::Kind::interval}) machine_.timers.remove_all(process, kind);
   machine_.files_closed = true;
+  tell_watchers_of_closing(machine_);
   machine_.signals_sent = true;  // SIGCHLD
   machine_.threads.wake_joining();
 
