@@ -43,7 +43,7 @@ Outcome close_between(const Call& call) {
 
 bool has_come(const Call& call, const FileWait& wait) {
   const SharedFile file = call.thread.file ? call.thread.file : file_at(call, call.number(0));
-  return file->poll(call, wait.events) != 0 || wakes_writer(*file, wait);
+  return file->poll(call, wait.events) != 0 || wakes_writer(call, *file, wait);
 }
 
 Outcome control_file(const Call& call) {

@@ -8,6 +8,7 @@
 #include <climits>
 
 #include "sim/process/files/descriptors.hpp"
+#include "sim/process/kernel/signals.hpp"
 
 namespace tools::program {
 namespace {
@@ -23,6 +24,12 @@ T socket_option(const Call& call, int name) {
 int unread_bytes(const OpenFile& open) {
   int count = 0;
   ioctl(open.file.get(), FIONREAD, &count);
+  return count;
+}
+
+int unsent_bytes(const OpenFile& open) {
+  int count = 0;
+  ioctl(open.file.get(), TIOCOUTQ, &count);
   return count;
 }
 
@@ -65,7 +72,7 @@ Outcome transfer_in_pieces(const Call& call, short events) {
       Wait wait = retry({"room at the receiver"});  // of a datagram: poll() does not know where it goes
       const bool writes_stream = events == POLLOUT && socket_option<int>(call, SO_TYPE) == SOCK_STREAM;
       if (file_of(call).poll(call, events) == 0)
-        wait.what = FileWait{events, writes_stream ? unread_bytes(file_of(call)) : -1};
+        wait.what = FileWait{events, writes_stream ? unread_bytes(file_of(call)) : -1, unsent_bytes(file_of(call))};
       return timed(call, std::move(wait), events);
     }
     if (result == -EPIPE && done > 0) socket_option<int>(call, SO_ERROR);  // the writer that waited has taken it
@@ -93,7 +100,8 @@ long attempt_without_waiting(const Call& call) {
   return result;
 }
 
-bool wakes_writer(const OpenFile& open, const FileWait& wait) {
+bool wakes_writer(const Call& call, const OpenFile& open, const FileWait& wait) {
+  if (wait.unsent > 0 && unsent_bytes(open) < wait.unsent && has_deliverable_signal(call.thread.id)) return true;
   return wait.unread >= 0 &&
          (unread_bytes(open) > wait.unread || send(open.file.get(), "", 0, MSG_DONTWAIT | MSG_NOSIGNAL) < 0);
 }

@@ -35,6 +35,7 @@ class RealSocket final : public File {
 long attempt_without_waiting(const Call& call);
 
 // Linux also wakes a writer when its socket gets input or is shut down, which poll() does not report as room.
-bool wakes_writer(const OpenFile& open, const FileWait& wait);
+// A writer that a signal wakes first fills the room that there is.
+bool wakes_writer(const Call& call, const OpenFile& open, const FileWait& wait);
 
 }  // namespace tools::program

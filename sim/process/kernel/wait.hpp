@@ -42,6 +42,7 @@ struct FutexWait {
 struct FileWait {  // for Thread::file
   short events = 0;
   int unread = -1;  // of a writer on a real stream socket: the bytes of its input when it began to wait
+  int unsent = 0;   // of a writer on a real socket: how full its send buffer was then
 };
 struct PollWait {  // also of select()
   std::vector<pollfd> files;
