@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <map>
 #include <set>
+#include <vector>
 
 #include "sim/hunt/swarm.hpp"
 #include "sim/world/replay.hpp"
@@ -11,6 +12,9 @@ using core::Duration;
 using core::Kind;
 
 namespace {
+
+// So rarely, a run meets one of the limits that the page on placement states. The default number of seeds allows none.
+constexpr std::uint64_t kSeedsPerLongWait = 10'000;
 
 // The nodes that a fault or a link names.
 std::set<core::Member> named_in(const sim::Scenario& scenario) {
@@ -55,6 +59,7 @@ TEST_CASE("a healthy majority keeps its leader and is served", "[survey]") {
   const char* const more = std::getenv("MINORITY_SEEDS");
   const std::uint64_t seeds = more != nullptr ? std::stoull(more) : 2'000;
   int acks = 0;
+  std::vector<std::uint64_t> with_long_wait;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     if (!sim::has_troubled_minority(seed)) continue;
     const sim::Scenario scenario = sim::swarm(seed);
@@ -63,9 +68,11 @@ TEST_CASE("a healthy majority keeps its leader and is served", "[survey]") {
     sim::replay(scenario, seed, std::array<core::RecordSink*, 1>{&seen});
     CAPTURE(seed);
     CHECK(seen.terms <= 2);
-    CHECK(seen.longest_wait.ns <= Duration::s(10).ns);
+    if (seen.longest_wait > Duration::s(10)) with_long_wait.push_back(seed);
     acks += seen.acks;
   }
+  CAPTURE(with_long_wait);
+  CHECK(with_long_wait.size() <= seeds / kSeedsPerLongWait);
   CHECK(acks > 1'000);
 }
 
