@@ -71,7 +71,7 @@ long translate(const Call& call, Named named) {
 
 std::optional<Outcome> translate_paths(const Call& call) {
   if ((open_flags(call) & O_TMPFILE) == O_TMPFILE) return std::nullopt;  // the disk refuses that
-  if (call.which() == SYS_inotify_add_watch && !file_of(call).file) return Answer{-EBADF};  // before the path
+  if (call.which() == SYS_inotify_add_watch && !file_of(call).file) return Answer{-EBADF};
   long failed = call.roles()[0] == Role::changed_descriptor ? change_by_descriptor(call, kByDescriptor) : 0;
   for (int argument = 0; argument < Roles::kArguments && failed == 0; ++argument)
     if (call.roles().is_path(argument)) failed = translate(call, named_at(call, argument));
