@@ -1,6 +1,7 @@
 // Each node begins three saves 1 s after its first start, and logs what becomes of them. Its argument adds a habit.
 #include <bellwether/monitor.hpp>
 #include <bellwether/node.hpp>
+#include <set>
 
 using namespace bellwether;
 
@@ -34,6 +35,7 @@ class Later : public Node {
   void on_saved(std::uint64_t ticket) override {
     log("ends ", ticket);
     if (has("chains") && ticket <= 3) save_later("a", 3);
+    if (has("gives-up") && now() > 2s) return;
     if (!has("silent")) report(*this, Ended{ticket});
   }
 
@@ -49,9 +51,18 @@ BELLWETHER_NODE(Later, Ping)
 
 class Rules : public Monitor {
  public:
-  void on_fact(NodeId /*from*/, const Ended& fact) { require(fact.ticket > 0, "tickets"); }
-  void on_end(Time calm) override {
-    if (std::ranges::count(arguments(), "tells-calm") > 0) require(false, "calm", "for ", calm / 1s, " s");
+  void on_fact(NodeId from, const Ended& fact) {
+    require(fact.ticket > 0, "tickets");
+    have_saved_.insert(from);
   }
+  void on_end(Time calm) override {
+    if (has("tells-calm")) require(false, "calm", "for ", calm / 1s, " s");
+    if (has("wants-all") && calm >= 10s) require(std::ssize(have_saved_) == size(), "all have saved");
+  }
+
+ private:
+  [[nodiscard]] bool has(const char* word) const { return std::ranges::count(arguments(), word) > 0; }
+
+  std::set<NodeId> have_saved_;
 };
 BELLWETHER_MONITOR(Rules, Ended)
