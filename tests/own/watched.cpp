@@ -50,7 +50,8 @@ class Watched : public Node {
   }
 
   void on_message(NodeId /*from*/, const Token& token) {
-    if (token.round <= round_) return;
+    if (token.round < round_ && has(*this, "stops-at-old-token")) stopped_ = true;
+    if (token.round <= round_ || stopped_) return;
     round_ = token.round;
     save("round", round_);
     if (!has(*this, "tells-nothing")) report(*this, Holds{round_});
@@ -76,6 +77,7 @@ class Watched : public Node {
 
   int round_ = 0;
   int sent_ = -1;
+  bool stopped_ = false;
 };
 BELLWETHER_NODE(Watched, Token)
 
