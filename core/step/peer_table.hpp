@@ -38,7 +38,7 @@ class PeerTable {
   PeerTable(const Config& config, Member self);
 
   void start(const Context& c);
-  // False: the message does not count. Its sender has other settings, or a later heartbeat of it came first.
+  // False: the message does not count. Its sender has other settings, or a later message of it came first.
   bool on_message(const Context& c, const Message& message);
   void on_heartbeat(const Context& c, Member from, const Heartbeat& m);
   // The peer has lost its memory: it hears no peer, knows no leader and cannot lead.
