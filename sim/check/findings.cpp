@@ -115,7 +115,7 @@ bool applies(Invariant invariant, const Scenario& scenario) {
     case Invariant::honesty:
       return has_liar(scenario);
     case Invariant::membership:
-      return !scenario.membership.empty();
+      return !scenario.membership.empty() || any_fault(scenario, effect::kRemove);
     case Invariant::linearizable:
       return apps.of<core::KeyValuePlan>().on;
     case Invariant::no_conflicting_green:
