@@ -62,6 +62,7 @@ class Sequencer {
   void send_commit(const Context& c, Member to, const ReplicatedLog& log) const;
   void send_commit_to_holders(const Context& c, const ReplicatedLog& log) const;
   [[nodiscard]] Seq matched(Member peer) const { return replication_.of(peer).matched; }
+  [[nodiscard]] Seq last_told(Member peer) const { return replication_.of(peer).last_told; }
   // The peer has all that is committed, or lacks only what is on its way. Under load, a distant one never has all.
   [[nodiscard]] bool keeps_up(const Context& c, Member peer, Seq commit) const;
 

@@ -25,13 +25,9 @@ bool PeerTable::on_message(const Context& c, const Message& message) {
   // No message is so late: the peer has named a wrong time, which would outdate all its heartbeats from then on.
   if (message.sent + Duration::s(600) < peer.message_sent) peer.heartbeat_sent = peer.message_sent = {};
   peer.message_sent = std::max(peer.message_sent, message.sent);
-  if (const auto* leave = std::get_if<Leave>(&message.body)) {
-    const bool overtaken = message.sent + c.config.timing.heartbeat_interval < peer.message_sent;
-    // A peer that abstains because it recovers would seem to confirm an old LEAVE. One that does leave asks again.
-    if (overtaken && peer.not_a_candidate) return false;
-    // The member may have joined again since this request for its removal. A peer that still wants it asks again.
-    if (overtaken && leave->removed != kNobody) return false;
-  }
+  // An overtaken LEAVE may be from before its member joined again. A node that still means it asks again.
+  if (message.type() == MessageType::leave)
+    return message.sent + c.config.timing.heartbeat_interval >= peer.message_sent;
   if (!heartbeat && message.type() != MessageType::recover) return true;
   if (message.sent < peer.heartbeat_sent) return false;  // it describes the peer as it was before
   peer.heartbeat_sent = message.sent;
