@@ -41,10 +41,11 @@ struct Group : Watched {
   }
   template <class Body>
   void ask(Member leader, Member from) {
-    cluster.receive(leader, {from, Body{cluster.node(leader).epoch()}});
+    cluster.receive(leader, {from, Body{cluster.node(leader).epoch()}, cluster.now()});
   }
   void ask_to_remove(Member leader, Member member) {
-    cluster.receive(leader, {member, core::Leave{.epoch = cluster.node(leader).epoch(), .removed = member}});
+    const core::Leave request{.epoch = cluster.node(leader).epoch(), .removed = member};
+    cluster.receive(leader, {member, request, cluster.now()});
   }
 };
 
