@@ -55,3 +55,11 @@ TEST_CASE("membership: a requested change completes, if the others can do withou
     CHECK_FALSE(is_late());
   }
 }
+
+TEST_CASE("membership: the verdict accounts for it if a fault removes a member") {
+  records::HandMadeRun run{3};
+  const bool removes = GENERATE(false, true);
+  if (removes) run.scenario.faults.push_back({sim::At{}, sim::Remove{{{.member = 0}}}, {}});
+  const sim::Judgement judgement = run.start_all().end_s(1);
+  CHECK(std::ranges::count(judgement.rules, "membership", &sim::RuleAccount::name) == (removes ? 1 : 0));
+}
