@@ -5,7 +5,7 @@
 namespace core {
 namespace {
 
-// In place of the list's length. Older releases refuse such a snapshot, rather than misread it.
+// Stored snapshots may have a plain list of ids instead. This stands in place of its length, unless there is no id.
 constexpr std::uint64_t kRangesFollow = UINT64_MAX;
 static_assert(RejectedIds::kMostRanges > Outbox::kMostEvents);
 
@@ -31,14 +31,8 @@ bool RejectedIds::contains(EventId id) const {
 }
 
 void RejectedIds::encode(Writer& out) const {
-  std::uint64_t count = 0;
-  for (const auto& [origin, ranges] : ranges_)
-    for (const auto& [first, last] : ranges) count += std::min(last - first, kMostListed) + 1;
-  out.put(count > kMostListed ? kRangesFollow : count);
-  if (count > kMostListed) return out.put(ranges_);
-  for (const auto& [origin, ranges] : ranges_)
-    for (const auto& [first, last] : ranges)
-      for (std::uint64_t i = 0; i <= last - first; ++i) out.put(EventId{origin, first + i});
+  if (!ranges_.empty()) out.put(kRangesFollow);
+  out.put(ranges_);
 }
 
 void RejectedIds::decode(Reader& in) {

@@ -13,8 +13,6 @@ class RejectedIds {
  public:
   // Of one origin. More than an outbox holds, so a node always learns the truth about its pending events.
   static constexpr std::size_t kMostRanges = 10'001;
-  // Up to so many ids are encoded as a plain list, the only form that release 54085717 reads.
-  static constexpr std::uint64_t kMostListed = 65'536;
 
   // An origin's events are decided in ascending order; any other id is ignored.
   void insert(EventId id) { append(id.origin, {id.number, id.number}); }

@@ -85,7 +85,6 @@ Json ClientApi::answer(const std::string& type, const Json& request,
                  " is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, KV_DELETE, TAIL, BACKUP, ADMIT, "
                  "REMOVE, SIGHTING");
   std::string why = node_.unavailable_because();
-  if (why.empty() && type.starts_with("KV_")) why = node_.store_problem();
   if (!why.empty()) {
     Json reply = error(why);
     reply["closed"] = true;
@@ -93,6 +92,8 @@ Json ClientApi::answer(const std::string& type, const Json& request,
     if (client.is_string() && number.is_number_unsigned()) on_refused(connection, client, number);
     return reply;
   }
+  if (type.starts_with("KV_") && !node_.has_store())
+    throw BadValue("is for the key-value store, which this group does not run");
   if (is_event_request(type)) {
     EventRequest read = read_event_request(request, node_.config(), connection->trusted());
     return submit(read, connection);

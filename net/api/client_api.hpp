@@ -42,8 +42,7 @@ class NodeApi {
   [[nodiscard]] virtual const core::Config& config() const = 0;
   [[nodiscard]] virtual Acceptance acceptance_of(const core::Submission& /*event*/) const { return {}; }
   virtual core::EventId submit(core::Submission event) = 0;
-  // Why the key-value store cannot be used yet; empty: it can. Throws BadValue if the group has none.
-  [[nodiscard]] virtual std::string store_problem() const = 0;
+  [[nodiscard]] virtual bool has_store() const = 0;  // of keys and values
   // The last sequence number that the node has delivered, and the client table as of then.
   [[nodiscard]] virtual core::Seq position() const = 0;
   [[nodiscard]] virtual const core::ClientTable& clients() const = 0;

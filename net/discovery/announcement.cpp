@@ -17,7 +17,7 @@ Announcement read(const Json& json) {
   announcement.expect = number_at(json, "expect", kMaxPlaces);
   announcement.founded = truth_at(json, "founded");
   announcement.age_ms = number_at(json, "age_ms");
-  if (json.contains("group_id")) announcement.group_id = group_id_at(json, "group_id");
+  announcement.group_id = group_id_at(json, "group_id");
   if (const Json& config = field_at(json, "charter"); !config.is_null())
     announcement.config = bootstrap_config_in(config);
   if (const Json& membership = field_at(json, "roster"); !membership.is_null())
@@ -39,8 +39,8 @@ std::string encode(const Announcement& announcement) {
             {"founded", announcement.founded},
             {"charter", announcement.config ? to_json(*announcement.config) : Json()},
             {"roster", announcement.membership ? announcement.membership->to_json() : Json()},
-            {"age_ms", announcement.age_ms}};
-  if (announcement.group_id) json["group_id"] = hex_of(*announcement.group_id);
+            {"age_ms", announcement.age_ms},
+            {"group_id", hex_of(announcement.group_id)}};
   return json.dump();
 }
 

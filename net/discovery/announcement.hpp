@@ -21,7 +21,7 @@ struct Announcement {
   bool founded = false;                     // all founders have signed
   std::optional<Membership> membership{};   // once founded, if it is complete
   std::uint64_t age_ms = 0;                 // its age, when another node forwards it
-  std::optional<GroupId> group_id{};        // 0: none yet; nothing: its release knows no such ids
+  GroupId group_id = 0;                     // 0: none yet
 };
 
 // As one line of JSON, without line end.

@@ -66,7 +66,6 @@ void Bootstrap::remember(core::Instant now, const Announcement& announcement) {
   if (is_new || now - heard.at > options_.timeout) last_new_node_ = now;
   heard.identity = announcement.node.identity;
   heard.expect = announcement.expect;
-  heard.knows_ids = announcement.group_id.has_value();
   heard.at = std::max(heard.at, at);
   if (announcement.config) heard.config = announcement.config;
 }
@@ -162,8 +161,7 @@ bool Bootstrap::propose(core::Instant now) {
     complain(now, "two nodes are called " + name + "; give one of them another --name");
     return false;
   }
-  const auto knows_ids = [&](const auto& one) { return one.second.knows_ids || !config.contains(one.first); };
-  if (std::ranges::all_of(heard_, knows_ids)) config.id = options_.id;
+  config.id = options_.id;
   state_.config = std::move(config);
   check_founded(now);
   return true;

@@ -53,7 +53,6 @@ class Bootstrap {
     std::size_t expect = 0;
     std::optional<BootstrapConfig> config;
     core::Instant at;
-    bool knows_ids = false;  // else it would sign a list without its id
   };
 
   void remember(core::Instant now, const Announcement& announcement);

@@ -4,7 +4,7 @@ namespace net {
 
 bool OtherFounding::on_announcement(core::Instant now, const Announcement& announcement) {
   if (!own_.membership || !announcement.founded) return false;
-  const GroupId id = announcement.group_id.value_or(0);
+  const GroupId id = announcement.group_id;
   const bool other =
       announcement.config != own_.bootstrap.config || (id != 0 && own_.group_id() != 0 && id != own_.group_id());
   const core::Id128 node = announcement.node.identity.id;

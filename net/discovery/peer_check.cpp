@@ -30,12 +30,12 @@ PeerCheck PeerCheck::from_json(const Json& json, std::size_t members) {
                   .group_id = group_id_at(json, "group_id"),
                   .from = static_cast<core::Member>(number_at(json, "from", members - 1)),
                   .to = static_cast<core::Member>(number_at(json, "to", members - 1)),
+                  .from_since = number_at(json, "from_since"),
+                  .to_since = number_at(json, "to_since"),
                   .start = number_at(json, "start"),
                   .last_event = number_at(json, "last_event"),
                   .datagrams = number_at(json, "datagrams")};
   if (json.contains("store_version")) check.store_version = number_at(json, "store_version");
-  if (json.contains("to_since"))
-    check.from_since = number_at(json, "from_since"), check.to_since = number_at(json, "to_since");
   SeenPeer::fields(check.disk, [&](const char* key, std::uint64_t& value) {
     value = number_at(field_at(json, "disk"), key, core::kCounterLimit / 2);
   });

@@ -38,7 +38,7 @@ std::string Admissions::admit(const net::Peer& newcomer) {
 
 std::string Admissions::reuse(const net::Peer& newcomer, core::Member place) {
   if (file_.group_id() == 0)
-    return "the place of a removed member is given away only when all voters are upgraded and running";
+    return "the place of a removed member is given away only once the group has its id; for that, all voters must run";
   const core::NodeParts& node = runtime_.engine.node().parts();
   const core::Seq as_of = std::min(membership_.as_of(), node.log.delivered());
   if (!node.sequencer || !node.sequencer->may_change_voters(node.log) || node.log.voters().since() > as_of)

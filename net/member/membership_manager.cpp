@@ -133,9 +133,7 @@ void MembershipManager::on_announcement(const net::Announcement& announcement) {
   auto& membership = data_.file.membership;
   if (!membership) return;
   heard_members_ |= announcement.membership.has_value();
-  // An older release would pass on a list without the places that were given away.
-  const bool believed = announcement.group_id || data_.file.group_id() == 0;
-  const bool merged = announcement.membership && believed && membership->merge(*announcement.membership);
+  const bool merged = announcement.membership && membership->merge(*announcement.membership);
   // A node that does not say that its group is founded may have been given a member's id by mistake.
   const bool moved = announcement.founded && membership->update_address(announcement.node);
   if (moved || merged) on_membership_change();

@@ -13,7 +13,7 @@
 
 namespace net {
 
-constexpr std::string_view kRecordingMagic = "bellwether-recording 11\n";
+constexpr std::string_view kRecordingMagic = "bellwether-recording 12\n";
 // The versions that can be read. A new one begins whenever a released node would answer some input differently.
 enum class RecordingVersion : std::uint8_t {
   b5195b8f = 4,
@@ -22,7 +22,8 @@ enum class RecordingVersion : std::uint8_t {
   r5d8b98a2 = 8,
   d8e60bbd = 9,
   r4b6fe981 = 10,
-  current = 11
+  r09a3878d = 11,
+  current = 12
 };
 constexpr std::size_t kBlockHead = 12, kOutputSize = 3;
 constexpr std::uint8_t kUnrecorded = 0x7F, kOutput = 0x80;

@@ -71,7 +71,8 @@ std::string read_first_line(RecordingFileReader& file) {
 RecordingVersion version_in(const std::string& first_line, const std::string& path) {
   using enum RecordingVersion;
   const std::string kind{kRecordingMagic.substr(0, kRecordingMagic.find(' ') + 1)};
-  for (const RecordingVersion version : {b5195b8f, c8f2b2e2, r54085717, r5d8b98a2, d8e60bbd, r4b6fe981, current})
+  for (const RecordingVersion version :
+       {b5195b8f, c8f2b2e2, r54085717, r5d8b98a2, d8e60bbd, r4b6fe981, r09a3878d, current})
     if (first_line == kind + std::to_string(static_cast<int>(version)) + '\n') return version;
   throw BadRecording(path + (first_line.starts_with(kind) ? ": is a recording of another version of bellwether"
                                                           : ": is not a recording of bellwether"));

@@ -16,7 +16,7 @@ class PeerGate final : public Transport, public MessageHandler {
       : config_{config}, sockets_{sockets}, seen_{seen}, starts_(config.size()) {}
   void attach(Engine& engine) { engine_ = &engine; }
 
-  // For the process that numbers its messages from first_message_number(start). 0: for any, of an older release.
+  // For the process that numbers its messages from first_message_number(start).
   void open(core::Member peer, std::uint64_t start) { starts_[peer] = start; }
   void shut(core::Member peer) { starts_[peer].reset(); }
   // Nothing: it is shut.
@@ -30,7 +30,7 @@ class PeerGate final : public Transport, public MessageHandler {
 
   void on_message(core::Message message, std::string_view written) override {
     const std::optional<std::uint64_t> start = starts_[message.from];
-    if (!start || (*start != 0 && message.number - first_message_number(*start) >= first_message_number(1))) return;
+    if (!start || message.number - first_message_number(*start) >= first_message_number(1)) return;
     const core::Member from = message.from;
     const core::DiskPosition shown = core::position_shown_by(message);
     engine_->on_message(std::move(message), written);
@@ -38,7 +38,7 @@ class PeerGate final : public Transport, public MessageHandler {
     const core::EpochState& epochs = engine_->node().parts().epochs;
     const bool believed = shown.promised <= std::max(epochs.highest_known(), epochs.promised()) &&
                           shown.entries < core::kCounterLimit / 2;
-    if (believed && *start != 0 && config_.quorum != core::Quorum::none) seen_.on_position(from, shown);
+    if (believed && config_.quorum != core::Quorum::none) seen_.on_position(from, shown);
   }
   void on_link_down(core::Member peer) override {
     shut(peer);

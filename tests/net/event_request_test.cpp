@@ -63,9 +63,9 @@ TEST_CASE("a read or compare-and-set that a snapshot has covered is never report
   CHECK(client->answers[0]["ok"] == true);
   CHECK(client->answers[1]["uncertain"] == true);
   CHECK(client->answers[2]["uncertain"] == true);
-  node.store_closed = "not yet";
+  node.runs_store = false;
   api.on_line(R"({"type":"KV_GET","key":"k"})", client);
-  CHECK(client->answers.back()["closed"] == true);
+  CHECK(client->answers.back()["reason"] == "bad request: is for the key-value store, which this group does not run");
 }
 
 TEST_CASE("results of numbered events are kept within a bound, and what is dropped is known to be") {

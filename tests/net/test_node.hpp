@@ -18,11 +18,11 @@ struct TestConnection final : net::ClientConnection {
 };
 
 struct TestNode final : net::NodeApi {
-  std::string name = "demo", closed_reason, store_closed;
+  std::string name = "demo", closed_reason;
   core::Config members = tests::group_of(3);
   std::vector<core::Submission> events;
   std::vector<net::Peer> admitted;
-  bool full = false, stopping = false, behind = false;
+  bool runs_store = true, full = false, stopping = false, behind = false;
   std::map<core::EventId, core::CauseReport> reports;  // of causes that are not there
   int hold_timers = 0;
   core::ClientTable table;
@@ -61,7 +61,7 @@ struct TestNode final : net::NodeApi {
   [[nodiscard]] const core::Event* event_at(core::Seq seq) const override {
     return delivered.contains(seq) ? &delivered.at(seq) : nullptr;
   }
-  [[nodiscard]] std::string store_problem() const override { return store_closed; }
+  [[nodiscard]] bool has_store() const override { return runs_store; }
   Json backup(std::uint64_t, const std::shared_ptr<net::ClientConnection>&) override { return status(); }
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }

@@ -207,3 +207,12 @@ def case_results_that_no_member_has(lab):
     assert cas_across_a_snapshot(lab, restart_the_others) == (1, [None] * 3)
     order = lab.call(f"tail --to {lab.at(3)} --count {lab.put(3, 'last')}").stdout
     assert 1 <= order.count("submitted it before") <= 2  # the others are asked, but not again for each line
+
+
+def case_delete_while_a_member_is_down(lab):
+    """The store was never used while all three ran."""
+    lab.found()
+    lab.stop(*ALL)
+    lab.start(2, 3)
+    assert lab.kv(2, "put colour purple --timeout 30s")[0] == 0
+    assert lab.kv(2, "delete colour")[0] == 0 and lab.kv(3, "get colour")[0] == 1

@@ -101,19 +101,12 @@ def case_backup_must_reach_its_own_event(lab):
 
 
 def case_backup_versions(lab):
-    """Release 54085717 reads version 1, and skips deletes. An older `backup` keeps a node's bytes as they are."""
-    def versions():
-        succeeds(lab, f"backup --to {lab.at(1)} -o backup")
-        sent = bytes.fromhex(lab.ask(1, {"type": "BACKUP", "piece": 0})["bytes"])
-        return [int(one.split(maxsplit=2)[1]) for one in (sent, pathlib.Path("backup").read_bytes())]
-
-    lab.configure("group: {snapshot_every: 20}")
     lab.found(1)
-    assert lab.kv(1, "put lock alice")[0] == 0 and versions() == [1, 2]
-    assert lab.kv(1, "delete lock")[0] == 0 and versions() == [2, 2]
+    assert lab.kv(1, "put lock alice")[0] == lab.kv(1, "delete lock")[0] == 0
+    lab.submit(1, 2)
+    succeeds(lab, f"backup --to {lab.at(1)} -o backup")
     whole = pathlib.Path("backup").read_bytes()
-    lab.submit(1, 20)
-    assert lab.kv(1, "delete lock")[0] == 1 and versions() == [1, 2]  # that release refuses the snapshot
+    assert whole.startswith(b"bellwether-backup 2\n")
 
     pathlib.Path("newer").write_bytes(whole.replace(b"backup 2", b"backup 3", 1))
     assert "a newer bellwether" in lab.call("restore newer --data n7").stderr

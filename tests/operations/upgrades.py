@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 
-from lab import ALL, TESTS, Load, shell, text, unpack, until
+from lab import ALL, TESTS, shell, text, unpack, until
 from repetitions import numbered, send
 
 
@@ -216,6 +216,7 @@ def rolling_upgrade(lab, before_each, standby=None):
                 lab.stop(i, gently=True)
                 time.sleep(2)
                 lab.start(i, flags="--standby" * (i == standby))
+                until(lambda i=i: lab.is_healthy(i))
                 until(lambda: all(lab.offer(j, "mixed") and lab.status(j)["leader"] == leader for j in ALL))
             lab.group_id()
         finally:
@@ -231,54 +232,6 @@ def rolling_upgrade(lab, before_each, standby=None):
     print(f"  {len(acknowledged)} acknowledged events are at all three, in one order")
 
 
-def case_rolling_upgrade_from_c8f2b2e2(lab):
-    def store_is_closed(_):
-        assert lab.ask(1, {"type": "SUBMIT_EVENT", "event": {"type": "kv.put", "payload": "early x"}})["type"] == "ACK"
-        assert lab.kv(1, "put early y --timeout 1s")[0] == 2
-
-    rolling_upgrade(lab, store_is_closed)
-    assert all(lab.kv(i, "get early")[0] == 1 for i in ALL)
-
-
-def case_rolling_upgrade_from_54085717(lab):
-    def store_is_open(i):
-        assert lab.kv(i, f"put key{i} value{i}")[0] == 0
-        assert lab.call(f"submit --type kv.put --to {lab.at(i)}", f"large{i} {'v' * 900_000}\n").returncode == 0
-        assert lab.kv(1, f"delete key{i} --timeout 1s")[0] == 2
-
-    rolling_upgrade(lab, store_is_open)
-    assert all(lab.kv(i, f"get key{j}") == (0, f"value{j}\n") for i in ALL for j in ALL)
-    assert all(lab.kv(i, f"get large{j}") == (0, "v" * 900_000 + "\n") for i in ALL for j in ALL)
-    assert lab.kv(1, "delete key1")[0] == 0
-    assert all(lab.kv(i, "get key1")[0] == 1 for i in ALL)
-    lab.start(4, program=lab.release)
-    until(lambda: "cannot delete keys" in lab.log(3))
-    assert len(lab.status(3)["voters"]) == 3
-
-
-def case_rolling_upgrade_from_5d8b98a2(lab):
-    def keys_come_and_go(i):
-        assert lab.call(f"submit --type kv.put --to {lab.at(i)}", f"large{i} {'v' * 900_000}\n").returncode == 0
-        assert lab.kv(i, f"put key{i} value")[0] == 0
-        assert lab.kv(1, f"delete key{i}")[0] == 0
-
-    rolling_upgrade(lab, keys_come_and_go)
-    assert all(lab.kv(i, f"get large{j}") == (0, "v" * 900_000 + "\n") for i in ALL for j in ALL)
-    assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
-
-
-def case_rolling_upgrade_from_d8e60bbd(lab):
-    """Old members store, order and pass on the `since` of numbered events. The old `submit` sends none."""
-    def both_clients_submit(step):
-        for i in ALL:
-            with Load(lab, i, 500):
-                words = [lab.release, "submit", "--to", lab.at(i), "--client", f"old{step}"]
-                subprocess.run(words, input=f"once{step}\n", text=True, check=True, stdout=subprocess.DEVNULL)
-
-    rolling_upgrade(lab, both_clients_submit)
-    assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
-
-
 def case_rolling_upgrade_from_4b6fe981(lab):
     """Old and new members know a copy of an event that one of the others has accepted. n3 is on standby."""
     def copies_come_to_all(step):
@@ -287,3 +240,16 @@ def case_rolling_upgrade_from_4b6fe981(lab):
 
     rolling_upgrade(lab, copies_come_to_all, standby=3)
     assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
+
+
+def case_rolling_upgrade_from_09a3878d(lab):
+    """Keys come and go in the mixed group. Each upgraded member gets a snapshot with rejections and names in it."""
+    def both_clients_submit(step):
+        for i, program in itertools.product(ALL, (lab.release, lab.program)):
+            words = [program, "submit", "--to", lab.at(i), "--client", f"client{step}"]
+            subprocess.run(words, input=f"once{step}\n", text=True, check=True, stdout=subprocess.DEVNULL)
+        assert lab.kv(step, f"put key{step} value")[0] == lab.kv(1, f"delete key{step}")[0] == 0
+
+    rolling_upgrade(lab, both_clients_submit)
+    assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
+    assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)

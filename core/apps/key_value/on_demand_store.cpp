@@ -9,13 +9,12 @@ std::string state_head(std::uint64_t version) {
 
 }  // namespace
 
-Submission OnDemandStore::opening(std::uint64_t version) {
-  return {{}, std::string{kStoreOpened}, version > 1 ? std::to_string(version) : ""};
+Submission OnDemandStore::opening() {
+  return {{}, std::string{kStoreOpened}, std::to_string(kNewest)};
 }
 
 void OnDemandStore::apply(const Event& event, AppOutput& out) {
-  if (event.type == kStoreOpened)
-    version_ = std::max(version_, event.payload == opening(kNewest).payload ? kNewest : 1);
+  if (event.type == kStoreOpened) version_ = std::max(version_, event.payload == opening().payload ? kNewest : 1);
   const auto kind = key_value_kind(event.type);
   if (!kind) return;
   if (version_ < (kind == KeyValueOperation::Kind::erase ? kWithDelete : 1)) return out.reply(event, "closed");

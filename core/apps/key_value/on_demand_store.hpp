@@ -1,10 +1,9 @@
 // The key-value store of `bellwether node`. It is closed until an event of the type kStoreOpened is delivered.
 //
 // Release c8f2b2e2 ordered kv events without applying them, and its snapshots have no values. Members that are upgraded
-// therefore hold different parts of those events; the opening gives all of them the same place to begin. While the
-// store is closed, snapshots are those of that release, so both can be in one group.
+// therefore hold different parts of those events; the opening gives all of them the same place to begin.
 //
-// In the same way, a second opening brings version 2, with kv.delete, which release 54085717 ignores.
+// In the same way, stored logs may have an opening of version 1, in which kv.delete has no effect.
 //
 // Results: "ok"; "ok VALUE" of a get; "missing"; "differs VALUE" of a cas; "invalid"; "closed".
 #pragma once
@@ -19,7 +18,7 @@ class OnDemandStore final : public Application {
   static constexpr std::string_view kStateHead = "bellwether-kv ";  // the version and a line end follow
   static constexpr std::uint64_t kWithDelete = 2, kNewest = 2;
 
-  static Submission opening(std::uint64_t version);
+  static Submission opening();  // of the newest version
 
   [[nodiscard]] std::unique_ptr<Application> clone() const override { return std::make_unique<OnDemandStore>(*this); }
   [[nodiscard]] std::string_view name() const override { return kName; }

@@ -33,7 +33,7 @@ void Finder::on_beacon(std::string_view beacon) {
   const Json id = message.value("server_id", Json{});
   const auto at = endpoint_in(message, "tcp_port");
   if (!id.is_string() || !at) return;
-  const std::string group = text_or_empty(message, "group");  // servers of older releases name none
+  const std::string group = text_or_empty(message, "group");  // the original servers name none
   if (first_group_.empty()) first_group_ = group;
   if (group_.empty() ? !group.empty() && group != first_group_ : group != group_) return;
   servers_[id.get<std::string>()] = {*at, machine_time()};

@@ -30,8 +30,6 @@ bool copy_pieces(ServingNode& node, BackupCopy& copy, core::Duration patience) {
   core::Duration waited;
   for (std::uint64_t piece = 0; waited < patience; ++piece) {
     const net::Json answer = node.ask({{"type", "BACKUP"}, {"piece", piece}}, patience);
-    if (net::text_or_empty(answer, "reason").starts_with("type BACKUP is unknown"))
-      throw BadInput("bellwether: backup: the node runs an older release; upgrade it, or stop it and copy its folder");
     if (net::text_or_empty(answer, "type") != "BACKUP_PIECE") return false;
     const std::string bytes = net::bytes_in_hex(net::text_or_empty(answer, "bytes")).value_or("");
     copy.add(bytes);

@@ -57,8 +57,6 @@ ExitCode run_key_value(const KeyValueOptions& options) {
       std::cerr << inert_text(node.problem()) << "; it is uncertain whether the write takes effect, now or later\n";
       return ExitCode::uncertain;
     }
-    if (net::text_or_empty(answer, "reason").starts_with("type KV_"))
-      throw BadInput("bellwether: kv: a node runs a release without this operation; upgrade all members");
     if (answer.contains("final") || (type == "ERROR" && !uncertain && !answer.contains("closed"))) break;
   }
   throw BadInput("bellwether: kv: nothing was done: " + node.problem());

@@ -61,19 +61,12 @@ std::string cell_text(const Json& value) {
   return inert_json(value.dump());
 }
 
-// The own name of the member in a place. Nodes of release c8f2b2e2 have it only in `peers`.
-std::string name_in(const Json& status, const Json& member) {
-  for (const Json& peer : status.value("peers", Json::array()))
-    if (peer.value("member", Json()) == member) return cell_text(peer.value("name", member));
-  return cell_text(member);
-}
-
 // The voters as the node knows them that has come furthest.
 std::vector<std::string> voters_in(const std::vector<Json>& status) {
   const Json& newest =
       *std::ranges::max_element(status, {}, [](const Json& one) { return one.value("commit", Json()); });
   std::vector<std::string> names;
-  for (const Json& voter : newest.value("voters", Json::array())) names.push_back(name_in(newest, voter));
+  for (const Json& voter : newest.value("voter_names", Json::array())) names.push_back(cell_text(voter));
   return names;
 }
 
@@ -111,7 +104,7 @@ std::vector<std::string> row(const Json& status) {
           at,
           cell_text(status["role"]),
           cell_text(status["epoch"]),
-          name_in(status, status["leader"]),
+          cell_text(status["leader_name"]),
           cell_text(status["commit"]),
           cell_text(log.value("first", Json())) + ".." + cell_text(log.value("last", Json())),
           cell_text(buffers.value("outbox", Json())) + "/" + cell_text(buffers.value("hold_back", Json())),

@@ -30,15 +30,8 @@ bool has_note(const std::string& bytes, const char* name) {
 
 // For the line that its Node::lead() logs; "": it never calls that.
 std::string leader_pattern_of(const std::string& path, const std::string& bytes) {
-  const auto has = [&](const std::string& text) { return bytes.find(text) != std::string::npos; };
-  bool plain = has_note(bytes, "Node::lead()");
-  bool with_epoch = has_note(bytes, "Node::lead(epoch)");
-  // The header of 0.3.0 puts its notes into the section .comment. If that is stripped, the text of the line is left.
-  // The compiler may have cut it into words of four or eight bytes.
-  if (!plain && !with_epoch && !has(".comment") && has("add this type to BELLWETHER_NODE")) {
-    with_epoch = has("I lead e");
-    plain = !with_epoch && has("I le");
-  }
+  const bool plain = has_note(bytes, "Node::lead()");
+  const bool with_epoch = has_note(bytes, "Node::lead(epoch)");
   if (plain && with_epoch) throw BadInput(path + " calls both lead() and lead(epoch); keep to one of them");
   if (with_epoch) return R"(^I lead epoch (?<epoch>\S+)$)";
   return plain ? "^I lead$" : "";
