@@ -4,10 +4,22 @@
 #include <iterator>
 #include <utility>
 
+#include "core/base/digest.hpp"
+
 namespace core {
+namespace {
+
+// An origin that no member and no epoch has, with 62 bits of the name's hash.
+std::uint64_t origin_of_name(const std::string& client) {
+  Hasher hasher;
+  hasher.text(client);
+  return EventId::asked_by(0, 0).origin | hasher.digest().high >> 2;
+}
+
+}  // namespace
 
 Event rejection_of(const Event& event, std::string reason, EventId id) {
-  const bool repeated = reason == kRepeated || reason == kUncertain;
+  const bool repeated = reason == kRepeated || reason == kUncertain || reason == kNeedsSince;
   return {.id = id,
           .depends_on = {},
           .type = std::string{kRejected},
@@ -36,7 +48,18 @@ void ClientTable::decide(EventId id) {
   if (static_cast<std::size_t>(std::distance(oldest, last_.end())) > kMostEpochs) last_.erase(oldest);
 }
 
+void ClientTable::keep_number(const Event& event) {
+  const bool dated = since_of(event).has_value();
+  if (dated && undated_.empty()) return;
+  const std::uint64_t origin = origin_of_name(event.client);
+  if (const auto known = undated_.find(origin); known != undated_.end())
+    known->second = std::max(known->second, event.client_number);
+  else if (!dated && undated_.size() < kMostUndatedClients)
+    undated_.emplace(origin, event.client_number);
+}
+
 void ClientTable::keep_result(const Event& event, Seq seq) {
+  keep_number(event);
   Client& client = clients_[event.client];
   const bool rejected = event.id.internal();
   Result result{rejected ? event.rejects : event.id, seq, rejected ? event.payload : ""};
@@ -79,7 +102,13 @@ const ClientTable::Result* ClientTable::result_of(const std::string& client, std
 
 bool ClientTable::repeats(const std::string& client, std::uint64_t number) const {
   const auto found = clients_.find(client);
-  return found != clients_.end() && found->second.results.back().first >= number;
+  if (found != clients_.end() && found->second.results.back().first >= number) return true;
+  const auto undated = undated_.empty() ? undated_.end() : undated_.find(origin_of_name(client));
+  return undated != undated_.end() && undated->second >= number;
+}
+
+bool ClientTable::has_room_for_undated(const std::string& client) const {
+  return undated_.size() < kMostUndatedClients || undated_.contains(origin_of_name(client));
 }
 
 // Only a full table has forgotten clients, and their last events precede the last event of each client that is left.
@@ -99,6 +128,22 @@ bool ClientTable::consistent() const {
     results += client.results.size();
   }
   return results == results_;
+}
+
+void ClientTable::encode(Writer& out) const {
+  out.put(last_.size() + undated_.size());
+  for (const auto& last : last_) out.put(last);
+  for (const auto& last : undated_) out.put(last);
+  other_fields(*this, [&](const char*, const auto& field) { out.put(field); });
+}
+
+void ClientTable::decode(Reader& in) {
+  in.get(last_);
+  const auto first = last_.lower_bound(EventId::asked_by(0, 0).origin);
+  const auto end = last_.lower_bound(EventId::made_in(0, 0).origin);
+  undated_ = {first, end};
+  last_.erase(first, end);
+  other_fields(*this, [&](const char*, auto& field) { in.get(field); });
 }
 
 std::uint64_t ClientTable::last_of(std::uint64_t origin) const {

@@ -20,8 +20,11 @@ constexpr std::string_view kEpochStarted = "epoch_started";                   //
 // The reason to reject an event that can no longer be told from a repetition.
 constexpr std::string_view kUncertain =
     "it may be a repetition: the group has forgotten clients that are newer than its position";
+// The reason to reject an event without `since` whose client the table has no room to remember for good.
+constexpr std::string_view kNeedsSince =
+    "the group remembers no further names of clients; a new client has to send `since` with each event";
 
-// The entry with this id that rejects the event. A repeated or uncertain event has no result of its own.
+// The entry with this id that rejects the event. One that is rejected for these three reasons has no result of its own.
 Event rejection_of(const Event& event, std::string reason, EventId id);
 
 class ClientTable {
@@ -32,6 +35,9 @@ class ClientTable {
   // busy client never makes the group forget what another one has submitted.
   static constexpr std::size_t kMostResults = 10'000;
   static constexpr std::size_t kMostClients = kRememberedClients;  // by default
+
+  // Of clients that send no `since`. Nothing else tells their late copies from new events, so they are never forgotten.
+  static constexpr std::size_t kMostUndatedClients = 200'000;
 
   // Beyond this number, the client that has been idle for longest is forgotten. It is not part of a snapshot.
   void limit_clients(std::uint64_t most) { most_clients_ = most; }
@@ -53,6 +59,8 @@ class ClientTable {
   // An event with this number of its client is decided, or one with a higher number.
   [[nodiscard]] bool repeats(const Event& event) const { return repeats(event.client, event.client_number); }
   [[nodiscard]] bool repeats(const std::string& client, std::uint64_t number) const;
+  // It would know this client for good after an event without `since`.
+  [[nodiscard]] bool has_room_for_undated(const std::string& client) const;
   // The table still has every client of which an event was decided after this position.
   [[nodiscard]] bool is_complete_after(Seq position) const;
 
@@ -67,12 +75,20 @@ class ClientTable {
   // The crash vector that came with the last change of voters.
   [[nodiscard]] const CrashVector& crashes() const { return crashes_; }
 
+  // The encoding has `undated_` among `last_`, where members of all releases keep and pass on what they do not know.
+  void encode(Writer& out) const;
+  void decode(Reader& in);
   static void fields(auto& m, auto&& visit) {
-    visit("last", m.last_), visit("rejected", m.rejected_), visit("memories", m.crashes_);
-    visit("clients", m.clients_), visit("results", m.results_), visit("numbered", m.numbered_);
+    visit("last", m.last_), visit("undated", m.undated_);
+    other_fields(m, visit);
   }
 
  private:
+  static void other_fields(auto& m, auto&& visit) {
+    visit("rejected", m.rejected_), visit("memories", m.crashes_);
+    visit("clients", m.clients_), visit("results", m.results_), visit("numbered", m.numbered_);
+  }
+
   using Numbered = std::pair<std::uint64_t, Result>;
   struct Client {
     std::deque<Numbered> results;  // ascending; never empty
@@ -82,10 +98,12 @@ class ClientTable {
 
   void decide(EventId id);
   void keep_result(const Event& event, Seq seq);
+  void keep_number(const Event& event);
   void forget_idle_client();
   void forget_a_result(Client& of);
 
-  std::map<std::uint64_t, std::uint64_t> last_;  // by origin, epochs after members; numbers are contiguous
+  std::map<std::uint64_t, std::uint64_t> last_;     // by origin, epochs after members; numbers are contiguous
+  std::map<std::uint64_t, std::uint64_t> undated_;  // the highest number of such a client, by a hash of its name
   RejectedIds rejected_;
   CrashVector crashes_;
   std::map<std::string, Client> clients_;

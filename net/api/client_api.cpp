@@ -75,10 +75,7 @@ bool ClientApi::on_line(std::string_view line, const std::shared_ptr<ClientConne
 Json ClientApi::answer(const std::string& type, const Json& request,
                        const std::shared_ptr<ClientConnection>& connection) {
   if (type == "AUTH") return {};  // this node needs no token
-  if (type == "STATUS") {
-    dating_.on_status(connection);
-    return node_.status();
-  }
+  if (type == "STATUS") return node_.status();
   if (type == "CHECK") return node_.on_check(request);
   if (!is_event_request(type) && type != "TAIL" && type != "BACKUP" && type != "ADMIT" && type != "REMOVE")
     return error("type " + type +
@@ -108,7 +105,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
 }
 
 Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {
-  dating_.doubt_if_long_idle(request, connection);
+  if (request.event.since >= core::kCounterLimit) request.event.since.reset();  // no group gets so far
   if (!held_.contains(connection))
     if (std::optional<Json> answer = try_submit(request, connection)) return std::move(*answer);
   if (held_bytes_ > kMaxHeldBytes || (held_.contains(connection) && held_[connection].size() >= kMaxHeld)) {
@@ -118,7 +115,6 @@ Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnec
   const std::size_t bytes =
       kMaxRequestId + request.event.payload.size() + request.event.depends_on.size() * sizeof(core::EventId);
   held_bytes_ += bytes;
-  if (node_.has_caught_up()) dating_.set_since(request.event);
   held_[connection].push_back({request, connection, requests_held_++, bytes});
   node_.start_hold_timer();
   return {};
@@ -127,8 +123,9 @@ Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnec
 std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
                                           bool overdue) {
   core::Submission& event = request.event;
-  if (!dating_.resolve_doubt(request, connection) || awaits_catching_up(event)) return std::nullopt;
-  dating_.set_since(event);
+  if (awaits_catching_up(event)) return std::nullopt;
+  // If the node knows of an earlier copy, no position is free of one.
+  if (!event.client.empty() && node_.clients().repeats(event.client, event.client_number)) event.since = 0;
   const auto last = last_.find(connection);
   const bool chained = request.chain && last != last_.end();
   if (chained) event.depends_on.push_back(last->second);
@@ -163,11 +160,9 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
   return Json();
 }
 
-// A node that is behind cannot tell how full the store is. And with its old position as `since`, the event of a new
-// client might be rejected as uncertain.
+// A node that is behind cannot tell how full the store is.
 bool ClientApi::awaits_catching_up(const core::Submission& event) const {
-  const bool lacks_since = !event.client.empty() && !event.since;
-  return (lacks_since || node_.counts_against_quota(event)) && !node_.has_caught_up() && !node_.retiring();
+  return node_.counts_against_quota(event) && !node_.has_caught_up() && !node_.retiring();
 }
 
 // A repetition changes nothing, so it is accepted even where a new event is not.
@@ -242,14 +237,12 @@ void ClientApi::submit_held() {
   std::erase_if(held_, [](const auto& one) { return one.second.empty(); });
 }
 
-// All timers run for the same time, so they are due in the order of the events. An event gets its `since` now at the
-// latest, for its client may be trying another node.
+// All timers run for the same time, so they are due in the order of the events.
 void ClientApi::on_hold_timer() {
   const std::uint64_t number = hold_timers_++;
   for (auto& [client, queue] : held_) {
     const auto held = std::ranges::lower_bound(queue, number, {}, &Held::number);
     if (held == queue.end() || held->number != number) continue;
-    dating_.set_since(held->request.event);
     submit_from(queue);
     if (queue.empty()) held_.erase(client);
     return;

@@ -12,7 +12,6 @@
 #include "core/json/json.hpp"
 #include "core/node/causes.hpp"
 #include "core/node/node.hpp"
-#include "net/api/event_dating.hpp"
 #include "net/api/event_request.hpp"
 #include "net/api/event_results.hpp"
 #include "net/discovery/peer.hpp"
@@ -43,11 +42,8 @@ class NodeApi {
   [[nodiscard]] virtual Acceptance acceptance_of(const core::Submission& /*event*/) const { return {}; }
   virtual core::EventId submit(core::Submission event) = 0;
   [[nodiscard]] virtual bool has_store() const = 0;  // of keys and values
-  // The last sequence number that the node has delivered, and the client table as of then.
-  [[nodiscard]] virtual core::Seq position() const = 0;
+  // As of the last event that the node has delivered.
   [[nodiscard]] virtual const core::ClientTable& clients() const = 0;
-  // Its log and its client table may both lack a client that was active after this position.
-  [[nodiscard]] virtual bool has_forgotten_since(core::Seq position) const = 0;
   // False after a start, and during the transfer of a snapshot.
   [[nodiscard]] virtual bool has_caught_up() const = 0;
   // acceptance_of() the event depends on how full the key-value store is.
@@ -150,7 +146,6 @@ class ClientApi final : public LineHandler {
                                                       const core::Submission& event) const;
 
   NodeApi& node_;
-  EventDating dating_{node_};
   EventResults results_;
   std::deque<Waiting> waiting_;         // by ascending event
   std::vector<core::EventId> covered_;  // by a snapshot just received; rejected ones still get their own record

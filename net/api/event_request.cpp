@@ -66,7 +66,7 @@ EventRequest read_event_request(const Json& request, const core::Config& config,
   if (request.contains("client") || request.contains("number")) {
     event.client = name_at(request, "client");
     event.client_number = number_at(request, "number");
-    // Earlier releases ignored this field, whatever it held.
+    // The `seq` of an acknowledgement, from which clients take it, may be null.
     if (request.value("since", Json()).is_number_unsigned()) event.since = number_at(request, "since");
   }
   read.may_skip = request.contains("may_skip") && truth_at(request, "may_skip");

@@ -17,13 +17,6 @@ struct EventRequest {
   bool may_skip = false;    // after a final refusal, its client does not come back to this number
   std::string id = "null";  // the client's `request`, as JSON
   std::optional<core::KeyValueOperation::Kind> operation{};  // of a KV request
-
-  // Set by EventDating if the request may have been in the network for long.
-  struct Doubt {
-    core::Seq since;  // if the client turns out to have hung up
-    core::Instant until;
-  };
-  std::optional<Doubt> doubt{};
 };
 
 bool is_event_request(std::string_view type);

@@ -1,9 +1,6 @@
 #include "net/mesh/stream.hpp"
 
-#include <linux/sockios.h>
 #include <netinet/tcp.h>
-#include <poll.h>
-#include <sys/ioctl.h>
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
@@ -45,12 +42,6 @@ void Stream::fail_when_silent() {
   set(SOL_SOCKET, SO_KEEPALIVE, 1);
   set(IPPROTO_TCP, TCP_KEEPIDLE, kKeepaliveSeconds);
   set(IPPROTO_TCP, TCP_KEEPINTVL, kKeepaliveSeconds);
-}
-
-bool Stream::has_delivered_all() {
-  pollfd broken{.fd = socket_.native_handle(), .events = 0, .revents = 0};
-  int unconfirmed = 0;
-  return ioctl(broken.fd, SIOCOUTQ, &unconfirmed) == 0 && unconfirmed == 0 && poll(&broken, 1, 0) == 0;
 }
 
 void Stream::begin_tls(Tls& tls, TlsSession::Side side, OnDone then) {

@@ -37,8 +37,6 @@ class Stream : public std::enable_shared_from_this<Stream> {
   // event loop. Otherwise write_rest() must follow, which also tells of errors; it may follow in any case.
   bool write(std::string& bytes);
   void write_rest(OnDone then);
-  // The other machine has confirmed all that the socket was given, and has not reset the connection.
-  [[nodiscard]] bool has_delivered_all();
   void close();
   // See TlsSession.
   [[nodiscard]] bool is_revoked() const { return tls_ && tls_->is_revoked(); }

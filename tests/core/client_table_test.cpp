@@ -26,6 +26,7 @@ class Table {
   static core::Event made(const std::string& client, std::uint64_t number) {
     core::Event event;
     event.client = client, event.client_number = number;
+    event.rejects = core::encode_since(0);
     return event;
   }
 

@@ -14,7 +14,7 @@ inline core::Snapshot random_state(core::Rng& rng, std::size_t members, std::siz
   core::Snapshot state{
       .at = {1 + rng.below(9), 1 + rng.below(1'000)}, .voters = core::MemberSet{members}, .clients = {}};
   state.voters.insert(static_cast<core::Member>(rng.below(members)));
-  std::vector<std::uint64_t> made(members, 0);
+  std::vector<std::uint64_t> made(members, std::uint64_t{1} << 40);
   for (std::size_t i = 0; i < decisions; ++i) {
     const auto origin = static_cast<core::Member>(rng.below(members));
     const core::EventId id = core::EventId::of(origin, 1 + made[origin]++, std::uint64_t{1} << 40);
@@ -29,7 +29,7 @@ inline core::Snapshot random_state(core::Rng& rng, std::size_t members, std::siz
 }
 
 // One that takes several pieces to send: with many rejections.
-inline core::SnapshotRef big_state(core::Seq seq, std::size_t members, std::size_t decisions = 60'000) {
+inline core::SnapshotRef big_state(core::Seq seq, std::size_t members, std::size_t decisions = 90'000) {
   core::Rng rng{seq};
   core::Snapshot state = random_state(rng, members, decisions);
   state.at = {1, seq};

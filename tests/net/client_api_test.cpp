@@ -310,33 +310,28 @@ TEST_CASE("another event with the same id is not acknowledged in place of the su
   CHECK(fixture.connection->answers[0]["type"] == "REJECT");
 }
 
-TEST_CASE("a numbered event gets the position of its client, or else that of the node") {
+TEST_CASE("a numbered event has the position that its client names, or none") {
   Fixture fixture;
-  fixture.node.last_delivered = 70;
   fixture.node.table.apply({core::EventId::of(0, 1), {}, "message", "x", {}, "old", 1}, 60);
   for (const std::string fields : {R"("client":"a","since":5)", R"("client":"b")", R"("client":"old")"})
     fixture.say(R"({"type":"SUBMIT_EVENT","number":1,"event":{"payload":"x"},)" + fields + "}");
   REQUIRE(fixture.node.events.size() == 3);
   CHECK(fixture.node.events[0].since == 5);
-  CHECK(fixture.node.events[1].since == 70);
+  CHECK_FALSE(fixture.node.events[1].since);
   CHECK(fixture.node.events[2].since == 0);
 }
 
-TEST_CASE("a put waits until the node has caught up, but its position waits only for hold_timeout") {
+TEST_CASE("a put waits until the node has caught up, also beyond hold_timeout") {
   Fixture fixture;
   fixture.node.behind = true;
-  fixture.node.last_delivered = 10;
   for (const std::string client : {"a", "b"})
     fixture.say(R"({"type":"KV_PUT","key":"k","value":"v","number":1,"client":")" + client + "\"}");
   fixture.api.on_hold_timer();
   CHECK(fixture.node.events.empty());
   fixture.node.behind = false;
-  fixture.node.last_delivered = 90;
   fixture.api.submit_held();
   CHECK(fixture.connection->answers.empty());
-  REQUIRE(fixture.node.events.size() == 2);
-  CHECK(fixture.node.events[0].since == 10);
-  CHECK(fixture.node.events[1].since == 90);
+  CHECK(fixture.node.events.size() == 2);
 }
 
 TEST_CASE("a rejected event is not among those that a snapshot acknowledges") {

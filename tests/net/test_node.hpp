@@ -26,7 +26,6 @@ struct TestNode final : net::NodeApi {
   std::map<core::EventId, core::CauseReport> reports;  // of causes that are not there
   int hold_timers = 0;
   core::ClientTable table;
-  core::Seq last_delivered = 0;
   std::map<core::Seq, core::Event> delivered;
   std::uint64_t settled = 0;  // numbers up to this one are decided
 
@@ -47,11 +46,7 @@ struct TestNode final : net::NodeApi {
         worst = found->second;
     return worst;
   }
-  [[nodiscard]] core::Seq position() const override { return last_delivered; }
   [[nodiscard]] const core::ClientTable& clients() const override { return table; }
-  [[nodiscard]] bool has_forgotten_since(core::Seq position) const override {
-    return !table.is_complete_after(position);
-  }
   [[nodiscard]] bool has_caught_up() const override { return !behind; }
   [[nodiscard]] bool counts_against_quota(const core::Submission& event) const override {
     return event.type == "kv.put";

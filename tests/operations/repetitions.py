@@ -32,57 +32,40 @@ def case_an_old_copy_undoes_no_write(lab):
     assert lab.kv(1, "put owner nobody")[0] == 0
     firewall("add", 1)
     first = numbered("first", "owner alice", "kv.put")
-    since = lab.status(2)["delivered"]
-    stranded = send(lab, 1, first)
-    assert next(send(lab, 2, first))["type"] == "ACK"
+    dated = numbered("dated", "owner carol", "kv.put") | {"since": lab.status(2)["delivered"]}
+    stranded = send(lab, 1, first, dated)
+    assert [next(send(lab, 2, copy))["type"] for copy in (first, dated)] == ["ACK"] * 2
     assert lab.kv(2, "put owner bob")[0] == 0
     other_clients(lab, 2)
-    assert next(send(lab, 2, first | {"since": since}))["uncertain"]
+    assert next(send(lab, 2, dated))["uncertain"]
 
     until(lambda: lab.status(1)["leader"] is None)
     done = lab.call(f"submit --timeout 100s --to {','.join(map(lab.at, ALL))}", "passes n1 over\n")
     assert done.returncode == 0 and "submitted again" not in done.stderr, done
 
     firewall("del", 1)
-    answer = next(stranded)
-    assert answer.get("uncertain"), answer
+    answers = [next(stranded), next(stranded)]
+    assert [one["type"] for one in answers] == ["REJECT"] * 2 and answers[1].get("uncertain"), answers
     assert lab.kv(1, "get owner") == (0, "bob\n")
 
 
-def case_a_copy_that_was_long_in_the_network(lab):
-    """Its client has given up, so the end of the connection follows it. A client that was merely idle is served,
-    even if it closes its sending side."""
+def case_a_retry_undoes_no_write(lab):
+    """However many clients came between, also after a restart, and at a member that has got a snapshot."""
+    def retry(i):
+        done = lab.call(f"submit --client import --type kv.put --to {lab.at(i)}", "price 10\n")
+        return done.stderr, next(send(lab, i, numbered("raw", "price 15", "kv.put"))).get("reason", "")
+
     lab.configure("group: {snapshot_every: 50}")
     lab.found(1)
-    delayed, idle, last = (socket.create_connection((lab.host(1), 7001), 60) for _ in range(3))
-
-    def tell(line, request):
-        line.sendall(json.dumps({"type": "SUBMIT_EVENT"} | request).encode() + b"\n")
-
-    def answer(line):
-        with line.makefile() as answers:
-            return json.loads(answers.readline())
-
-    for line in delayed, idle, last:
-        tell(line, {"type": "STATUS"})
-        answer(line)
-    assert next(send(lab, 1, numbered("first", "once")))["type"] == "ACK"
+    assert retry(1) == ("", "") and lab.kv(1, "put price 20")[0] == 0
     other_clients(lab, 1)
-    tell(delayed, numbered("first", "once"))
-    delayed.close()
-    tell(idle, numbered("idle", "new"))
-    for number in range(1, 4):
-        tell(last, numbered("last", "half-closed") | {"number": number})
-    last.shutdown(socket.SHUT_WR)
-    replies = last.makefile().read()
-    assert replies.startswith(" {") and [json.loads(one)["type"] for one in replies.splitlines()] == ["ACK"] * 3
-    first = min(answer(idle)["seq"], json.loads(replies.splitlines()[0])["seq"]) - 1
-
-    def decided():
-        events = next(send(lab, 1, {"type": "TAIL", "from": first}))["events"]
-        return events if any(event["type"] == "rejected" for event in events) else None
-
-    assert "once" not in [event.get("payload") for event in until(decided)]
+    assert all("has submitted it before" in one for one in retry(1))
+    lab.stop(1)
+    lab.start(1, 2)
+    lab.voters_are(1, 2)
+    lab.remove(1, 2)
+    assert all("has submitted it before" in one for one in retry(2))
+    assert lab.kv(2, "get price") == (0, "20\n")
 
 
 def case_submit_with_an_old_position(lab):
