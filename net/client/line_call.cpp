@@ -3,7 +3,6 @@
 #include <chrono>
 #include <utility>
 
-#include "net/secure/token.hpp"
 #include "net/wire/limits.hpp"
 
 namespace net {
@@ -19,7 +18,10 @@ LineCall::LineCall(asio::io_context& io, std::string line, std::function<void(co
                  [this](const std::string& answer) {
                    end({answer, ""});
                  },
-             .on_close = [this](const std::string& why) { on_close(why); }}} {}
+             .on_close =
+                 [this](const std::string& why) {
+                   end({"", why});
+                 }}} {}
 
 void LineCall::begin(asio::io_context& io, const asio::ip::tcp::endpoint& to, std::string line,
                      std::function<void(const Answer&)> then, Credentials* credentials) {
@@ -36,10 +38,6 @@ void LineCall::wait(asio::steady_timer::duration longest) {
     if (self->link_.begun_line_bytes() > before + kLeastProgress) return self->wait(std::chrono::seconds(2));
     self->end({"", "no answer within 2 s"});
   });
-}
-
-void LineCall::on_close(const std::string& why) {
-  end(link_.denied() == LineLink::Denied::token ? Answer{kTokenNeeded, ""} : Answer{"", why});
 }
 
 void LineCall::end(const Answer& answer) {

@@ -31,7 +31,6 @@ class LineCall : public std::enable_shared_from_this<LineCall> {
 
  private:
   void wait(asio::steady_timer::duration longest);
-  void on_close(const std::string& why);
   void end(const Answer& answer);
 
   asio::steady_timer timeout_;  // its handler keeps the call alive

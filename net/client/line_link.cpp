@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "net/mesh/stream.hpp"
+#include "net/secure/access.hpp"
 #include "net/secure/credentials.hpp"
 #include "net/secure/token.hpp"
 
@@ -34,7 +35,7 @@ LineLink::~LineLink() {
 
 void LineLink::connect(const asio::ip::tcp::endpoint& to) {
   close();
-  denied_ = Denied::nothing;
+  denial_.clear();
   connection_ = std::make_shared<Connection>(io_);
   limit_time();
   const auto on_connect = [this](error_code error) {
@@ -58,7 +59,7 @@ void LineLink::begin_tls() {
   const auto on_handshake = [this](error_code error) {
     if (!error) return on_open();
     const std::string why = handshake_problem(error);
-    if (!why.empty()) denied_ = Denied::key;
+    if (!why.empty()) denial_ = "has another key, or is of another --group";
     end(why.empty() ? error.message() : why);
   };
   connection_->stream->begin_tls(options_.credentials->tls, TlsSession::Side::client, guard(on_handshake));
@@ -98,7 +99,10 @@ void LineLink::on_bytes(std::string_view bytes) {
     received_ += bytes.substr(0, end_of_line);
     std::string line = std::exchange(received_, {});
     bytes.remove_prefix(end_of_line + 1);
-    if (line == kTokenNeeded) return denied_ = Denied::token, end("the server needs the right --token");
+    if (const std::string reason = reason_of_denial(line); !reason.empty()) {
+      denial_ = "refuses this client, because " + reason;
+      return end(reason);
+    }
     handlers_.on_line(std::move(line));
     if (connection != connection_.get()) return;
   }

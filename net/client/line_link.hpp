@@ -27,11 +27,9 @@ class LineLink {
   // These functions may connect or close.
   struct Handlers {
     std::function<void()> on_open;
-    std::function<void(std::string line)> on_line;  // without line end
+    std::function<void(std::string line)> on_line;         // without line end
     std::function<void(const std::string& why)> on_close;  // or could not be opened; it is closed then
   };
-  // What the other side has refused on the last connection.
-  enum class Denied : std::uint8_t { nothing, key, token };
 
   LineLink(asio::io_context& io, Options options, Handlers handlers)
       : io_{io}, options_{std::move(options)}, handlers_{std::move(handlers)}, timer_{io} {}
@@ -49,7 +47,9 @@ class LineLink {
   void queue(std::string_view line) { unsent_.append(line) += '\n'; }
   void flush();
 
-  [[nodiscard]] Denied denied() const { return denied_; }
+  // Why the other side has refused this client on the last connection, as a clause that follows its address; empty: it
+  // has not.
+  [[nodiscard]] const std::string& denial() const { return denial_; }
   [[nodiscard]] std::size_t begun_line_bytes() const { return received_.size(); }
   // For poll(2): the socket, or -1; and whether bytes wait for room in it.
   [[nodiscard]] int descriptor() const;
@@ -73,7 +73,7 @@ class LineLink {
   std::shared_ptr<Connection> connection_;  // null: closed. Callbacks of earlier ones are ignored
   std::string received_, unsent_;           // received_: the beginning of a line
   bool writing_ = false;
-  Denied denied_ = Denied::nothing;
+  std::string denial_;
   LifetimeToken lifetime_;
 };
 

@@ -8,7 +8,6 @@
 #include "net/member/addresses.hpp"
 #include "net/member/node_server.hpp"
 #include "net/member/transport_session.hpp"
-#include "net/wire/hex.hpp"
 #include "net/wire/json_fields.hpp"
 
 namespace bellwether {
@@ -61,12 +60,10 @@ void add_sockets(const MemberOptions& options, tools::NodeOptions& node) {
   if (options.id) node.id = core::Id128{0, *options.id};
   for (const std::string& seed : options.seeds)
     node.discovery.seeds.push_back(tools::host_port_of("MemberOptions::seeds", seed));
-  node.key = {options.key, options.insecure};
+  node.key = {.file = options.key, .insecure = options.insecure, .is_public = options.is_public};
   node.key.file = tools::key_file_of(node.key, node.host);
   if (options.insecure) return;
   static_cast<void>(tools::read_keys(node.key.file, node.group));  // before anything is written
-  // Nobody knows this token, so clients on other machines need the key.
-  if (!host.is_loopback()) node.key.token = net::hex_of(net::make_group_id()) + net::hex_of(net::make_group_id());
 }
 
 std::unique_ptr<tools::Session> socket_session(const tools::SessionContext& context) {

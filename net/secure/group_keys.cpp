@@ -57,13 +57,16 @@ std::string secret_in(std::string_view text) {
   throw KeyError(file.string() + ": " + what);
 }
 
-// As it is for ssh: a key that others can read protects nothing.
+// As it is for ssh: a key that others can read protects nothing. But root may let a group of this process read it,
+// which is how a container gets a secret.
 void check_owner(const fs::path& file) {
   struct stat status {};
   if (stat(file.c_str(), &status) != 0)
     fail(file, std::string("cannot be read: ") + std::strerror(errno) + "; `bellwether keygen -o` makes a key file");
-  if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0)
-    fail(file, "other users may read or change this key; make it yours alone: chmod 600 " + file.string());
+  const bool lent = status.st_uid == 0 && (status.st_gid == getegid() || group_member(status.st_gid) != 0);
+  if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0 && !(lent && (status.st_mode & (S_IWGRP | S_IRWXO)) == 0))
+    fail(file, "other users may read or change this key; make it yours alone: chmod 600 " + file.string() +
+                   ", or let root own it, with your group and the mode 440");
 }
 
 fs::path home() {

@@ -7,8 +7,10 @@
 namespace net {
 namespace {
 
-// ECDHE-PSK, and not PSK: the keys of a session do not follow from the group's key alone.
-constexpr const char* kAlgorithms = "NONE:+VERS-TLS1.3:+AES-128-GCM:+AEAD:+ECDHE-PSK:+GROUP-X25519:+SIGN-ALL";
+// ECDHE-PSK, and not PSK: the keys of a session do not follow from the group's key alone. P-256 is for systems
+// whose policy lacks X25519, as with FIPS.
+constexpr const char* kAlgorithms =
+    "NONE:+VERS-TLS1.3:+AES-128-GCM:+AEAD:+ECDHE-PSK:+GROUP-X25519:+GROUP-SECP256R1:+SIGN-ALL";
 
 void require(int result) {
   if (result < 0) throw std::runtime_error(std::string("GnuTLS cannot set up TLS 1.3: ") + gnutls_strerror(result));
@@ -57,7 +59,8 @@ Tls::Tls(const GroupKeys& keys)
 // It gets no credentials for certificates: a server that offers one in place of the key is refused.
 Tls::Session Tls::begin(Side side) const {
   const bool client = side == Side::client;
-  const unsigned flags = (client ? GNUTLS_CLIENT : GNUTLS_SERVER) | GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS;
+  const unsigned flags =
+      (client ? GNUTLS_CLIENT | GNUTLS_KEY_SHARE_TOP : GNUTLS_SERVER) | GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS;
   Session session = made([&](auto* to) { return gnutls_init(to, flags); }, gnutls_deinit);
   gnutls_session_set_ptr(session.get(), const_cast<GroupKeys*>(&keys_));  // they are only read
   gnutls_handshake_set_timeout(session.get(), 0);                         // who has the socket has a timer

@@ -9,9 +9,9 @@
 namespace net {
 
 std::string token_line(const std::string& token);  // without line end
-bool shows_token(std::string_view line, const std::string& token);
-// The answer to any other first line.
-constexpr const char* kTokenNeeded =
-    R"({"type":"ERROR","reason":"this node needs the right token: use --token, or the group's --key","denied":true})";
+// These return an empty text if there is no token.
+std::string token_in_line(std::string_view line);
+// Of an HTTP request: a bearer token, or the password that a browser has asked its user for.
+std::string token_in_authorization(std::string_view header);
 
 }  // namespace net

@@ -18,10 +18,10 @@ namespace tools {
 
 class StatusServer {
  public:
-  // Starts to serve. `page`: in HTML. `name`: see net::HttpSite. Throws boost::system::system_error if it cannot
+  // Starts to serve. `page`: in HTML. `names`: see net::HttpSite. Throws boost::system::system_error if it cannot
   // listen. REQUIRES: node and page outlive the server.
   StatusServer(boost::asio::io_context& io, const boost::asio::ip::tcp::endpoint& at, const net::NodeApi& node,
-               std::string_view page, const std::string& name, net::Credentials* credentials,
+               std::string_view page, const std::vector<std::string>& names, net::Credentials* credentials,
                net::HttpActions actions = {});
   StatusServer(const StatusServer&) = delete;
   StatusServer& operator=(const StatusServer&) = delete;
@@ -38,7 +38,7 @@ class StatusServer {
     core::Seq commit = 0, delivered = 0;
   };
 
-  [[nodiscard]] net::HttpSite site(std::string_view page, const std::string& name, const net::Credentials* credentials,
+  [[nodiscard]] net::HttpSite site(std::string_view page, const std::vector<std::string>& names,
                                    net::HttpActions actions);
   [[nodiscard]] net::Json status() const;
   [[nodiscard]] net::Json members(const net::Json& self, core::Instant now) const;
@@ -51,6 +51,8 @@ class StatusServer {
   void send_events(core::Instant now);
 
   const net::NodeApi& node_;
+  const net::Credentials* credentials_;  // null: everybody is served
+  std::string token_;                    // with which the present connections were admitted
   const core::Instant started_;
   const NodeRuntime* runtime_ = nullptr;
   const net::Membership* membership_ = nullptr;

@@ -64,7 +64,8 @@ void lines(std::string_view bytes) {
   for (const std::string& line : lines_in(bytes)) {
     client->has_key = line.size() % 2 == 0;
     static_cast<void>(
-        net::shows_token(line, "secret") || city.gateway.on_line(city.now, line, client) ||
+        net::token_in_line(line) == "secret" || net::token_in_authorization(line) == "secret" ||
+        city.gateway.on_line(city.now, line, client) ||
         lamps.on_line(
             city.now, line, client, member.members, 0, [](const auto&) {}, [](auto) { return net::Json(); }) ||
         api.on_line(line, client));

@@ -17,7 +17,7 @@ using boost::system::error_code;
 
 net::HttpSite site_for(const std::string& said) {
   net::HttpSite site;
-  site.name = "node.example";
+  site.names = {"other.example", "node.example"};
   site.pages["/"] = [] { return net::HttpAnswer{200, "text/html", "<p>hello"}; };
   site.pages["/ill"] = [] { return net::HttpAnswer{503, "application/json", "{}"}; };
   site.stream = "/events";

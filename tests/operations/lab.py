@@ -178,7 +178,7 @@ class Lab:
 
     def found(self, size=3, flags="", program=None):
         ids = ALL[:size]
-        self.start(*ids, flags=f"--expect {size} {flags}", program=program)
+        self.start(*ids, flags=f"--expect {size} {flags}", seeds=ids, program=program)
         until(lambda: all(self.status(i).get("leader") == f"n{size}" for i in ids))
 
     def stop(self, *ids, gently=False):
@@ -258,9 +258,9 @@ class Lab:
             first = piece[-1]["seq"] + 1
         return found
 
-    def get(self, i, path, decode=json.loads):
+    def get(self, i, path, decode=json.loads, headers=None):
         connection = http.client.HTTPConnection(self.host(i), self.http(i), timeout=10)
-        connection.request("GET", path)
+        connection.request("GET", path, headers=headers or {})
         answer = connection.getresponse()
         return answer.status, decode(answer.read())
 
@@ -360,9 +360,9 @@ class Load:
 
 
 class OriginalClient:
-    def __init__(self, kind, name, i):
+    def __init__(self, kind, name, i, host=LOOPBACK):
         self.head = {"client_id": name, "client_type": kind}
-        self.line = connect(7000 + i, 30)
+        self.line = connect(7000 + i, 30, host)
         self.lines = self.line.makefile()
         self.say("register")
 

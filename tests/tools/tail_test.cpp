@@ -86,6 +86,7 @@ TEST_CASE("tail says so if events are gone, also as server-sent events", "[live]
   CHECK(group.feed("?from=21", "") == "id: 21\ndata: " + oldest + "\n\n");
   CHECK(group.feed("?from=21", "'Last-Event-ID': '30'").starts_with("id: 31\n"));
   CHECK(group.feed("?from=1", "").starts_with("event: gone\n"));
+  CHECK(group.feed("?_=5&from=22&x", "").starts_with("id: 22\n"));
   CHECK(group.feed("?from=x", "") == "400");
   CHECK(group.tail("--cursor node.yaml") == 2);
 }
@@ -95,6 +96,8 @@ TEST_CASE("a node with a token serves only clients that have it, or the key", "[
   for (const std::string name : {"key", "other.key"}) REQUIRE(group.folder.call("keygen -o " + name) == 0);
   group.folder.write("token", "0123456789abcdef\n");
   group.folder.write("other", "0123456789abcdeF\n");
+  for (const char* name : {"token", "other"})
+    std::filesystem::permissions(group.path(name), std::filesystem::perms(0600));
   group.extra = {"--key", group.path("key"), "--token", group.path("token"), "--http", "0"};
   group.found(1);
   for (const std::string command : {"submit --to ", "status ", "tail --count 1 --to "}) {
@@ -106,6 +109,7 @@ TEST_CASE("a node with a token serves only clients that have it, or the key", "[
     CHECK(call(" --key key") == 0);
     CHECK(call(" --token key") == 2);  // it would be sent unencrypted
     group.folder.write("bare", std::string(64, 'a'));
+    std::filesystem::permissions(group.path("bare"), std::filesystem::perms(0600));
     CHECK(call(" --token bare") == 2);
     CHECK(call(" --key other.key") == 1);
     CHECK(has(group.folder.read("err"), " key"));
@@ -115,6 +119,6 @@ TEST_CASE("a node with a token serves only clients that have it, or the key", "[
     }
   }
   CHECK(group.folder.call("client --type car --token token --server " + group.at(0), "echo c |") == 0);
-  CHECK(group.feed("", "") == "403");
+  CHECK(group.feed("", "") == "401");
   CHECK(group.feed("", "'Authorization': 'Bearer 0123456789abcdef'").starts_with("id: 1\n"));
 }

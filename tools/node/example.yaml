@@ -8,6 +8,7 @@ expect: 3                     # start a new group of three members; left out: jo
 places: 16                    # the largest number of members at a time
 host: 127.0.0.1               # where others find this node; an address that other machines reach needs a key
 # key: group.key              # from `bellwether keygen`
+# token: token                # a file with the password of clients; without one, only you and the key are served
 # tcp_port: 8888              # for members and clients
 # udp_port: 8888              # for heartbeats; as tcp_port if left out
 # advertise: n1.example:8888  # the address that others use, behind NAT or with `host: 0.0.0.0`

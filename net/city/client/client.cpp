@@ -79,6 +79,7 @@ void Client::on_assignment(const Json& payload) {
 }
 
 void Client::reconnect(const std::string& why) {
+  finder_.on_denial(link_.denial());
   if (stage_ == Stage::registered) on_event_(role_, {{"event", "disconnected"}, {"why", why}});
   link_.close();
   timer_.cancel();

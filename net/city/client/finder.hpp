@@ -31,6 +31,9 @@ class Finder {
   [[nodiscard]] std::size_t servers() const;
   [[nodiscard]] const std::string& token() const { return token_; }
   [[nodiscard]] const std::string& group() const { return group_; }
+  // Why a server has last refused a client: see LineLink::denial().
+  void on_denial(const std::string& denial) { denial_ = denial.empty() ? denial_ : denial; }
+  [[nodiscard]] const std::string& denial() const { return denial_; }
 
  private:
   struct Server {
@@ -40,7 +43,7 @@ class Finder {
   void on_beacon(std::string_view beacon);
 
   HostNames known_;
-  std::string token_, group_;
+  std::string token_, group_, denial_;
   std::string first_group_;                // that a beacon has named
   std::map<std::string, Server> servers_;  // by id
   std::optional<Endpoint> leader_;

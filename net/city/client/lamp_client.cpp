@@ -78,6 +78,7 @@ void LampClient::report() {
 }
 
 void LampClient::reconnect(const std::string& why) {
+  finder_.on_denial(link_.denial());
   if (std::exchange(connected_, false)) on_event_({{"event", "disconnected"}, {"why", why}});
   link_.close();
   retry_.expires_after(kRetry);

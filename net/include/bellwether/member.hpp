@@ -43,6 +43,7 @@ struct MemberOptions {
   std::string key{};                  // a file from `bellwether keygen`; needed unless `host` is loopback
   bool insecure = false;              // no key: anyone who reaches the port is trusted
   std::string advertise{};            // HOST:PORT that others use, where it is not the one listened at
+  bool is_public = false;             // as --public: clients of other users and machines need no key
 
   // With a Transport: the names of all members, in the same order at each. The last one that runs leads.
   std::vector<std::string> members{};

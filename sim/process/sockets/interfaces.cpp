@@ -1,5 +1,5 @@
 // The two ways to ask for a computer's interfaces: netlink, as getifaddrs() and Go do, and ioctl(). By netlink, ss also
-// lists its sockets.
+// lists its sockets, and a server asks who owns the other end of a connection.
 #include <linux/inet_diag.h>
 #include <linux/rtnetlink.h>
 #include <linux/sock_diag.h>
@@ -100,20 +100,32 @@ Answer list_interfaces(const Call& call, Ip own) {
   return {write_value(call.thread.id, call.argument(2), list) ? 0 : -EFAULT};
 }
 
+std::string socket_message(const ListedSocket& one, std::uint8_t family) {
+  const auto id = value_in<inet_diag_sockid>(bytes_of(htons(one.local_port)) + bytes_of(htons(one.peer_port)) +
+                                             bytes_of(one.local) + bytes_of(one.peer));
+  return bytes_of(inet_diag_msg{family, one.state, 0, 0, id, 0, one.unread, one.unsent, kUserId, one.inode});
+}
+
 std::vector<std::string> socket_messages(const sim::sockets::Stack& stack, const inet_diag_req_v2& asked) {
   using sim::sockets::Protocol;
   std::vector<std::string> all;
   if (asked.sdiag_protocol != IPPROTO_TCP && asked.sdiag_protocol != IPPROTO_UDP) return all;
-  for (const ListedSocket& one :
-       list_sockets(stack, asked.sdiag_protocol == IPPROTO_TCP ? Protocol::tcp : Protocol::udp,
-                    asked.sdiag_family == AF_INET6)) {
-    const auto id = value_in<inet_diag_sockid>(bytes_of(htons(one.local_port)) + bytes_of(htons(one.peer_port)) +
-                                               bytes_of(one.local) + bytes_of(one.peer));
-    if ((asked.idiag_states >> one.state & 1) != 0)
-      all.push_back(bytes_of(
-          inet_diag_msg{asked.sdiag_family, one.state, 0, 0, id, 0, one.unread, one.unsent, kUserId, one.inode}));
-  }
+  for (const ListedSocket& one : list_sockets(
+           stack, asked.sdiag_protocol == IPPROTO_TCP ? Protocol::tcp : Protocol::udp, asked.sdiag_family == AF_INET6))
+    if ((asked.idiag_states >> one.state & 1) != 0) all.push_back(socket_message(one, asked.sdiag_family));
   return all;
+}
+
+// The TCP socket with the two ends that are asked for, whatever its family; empty: there is none.
+std::string connection_message(const sim::sockets::Stack& stack, const inet_diag_req_v2& asked) {
+  const inet_diag_sockid& id = asked.id;
+  const std::size_t asked_word = asked.sdiag_family == AF_INET6 ? 3 : 0;  // which has the simulated address
+  for (const bool v6 : {false, true})
+    for (const ListedSocket& one : list_sockets(stack, sim::sockets::Protocol::tcp, v6))
+      if (one.local_port == ntohs(id.idiag_sport) && one.peer_port == ntohs(id.idiag_dport) &&
+          one.local[v6 ? 3 : 0] == id.idiag_src[asked_word] && one.peer[v6 ? 3 : 0] == id.idiag_dst[asked_word])
+        return socket_message(one, v6 ? AF_INET6 : AF_INET);
+  return "";
 }
 
 // The types of rtnetlink come in fours: new, delete, get and set.
@@ -135,9 +147,14 @@ void answer_netlink(const SocketCall& on, std::string_view request) {
     reply(NLMSG_ERROR, bytes_of(nlmsgerr{-EPERM, asked}));
     return;
   }
-  if (asked.nlmsg_type == SOCK_DIAG_BY_FAMILY && request.size() >= sizeof asked + sizeof(inet_diag_req_v2))
-    for (const std::string& one : socket_messages(on.stack, value_in<inet_diag_req_v2>(request.substr(sizeof asked))))
-      reply(SOCK_DIAG_BY_FAMILY, one);
+  if (asked.nlmsg_type == SOCK_DIAG_BY_FAMILY && request.size() >= sizeof asked + sizeof(inet_diag_req_v2)) {
+    const auto sockets = value_in<inet_diag_req_v2>(request.substr(sizeof asked));
+    if ((asked.nlmsg_flags & NLM_F_DUMP) == 0 && sockets.sdiag_protocol == IPPROTO_TCP) {
+      const std::string one = connection_message(on.stack, sockets);
+      return one.empty() ? reply(NLMSG_ERROR, bytes_of(nlmsgerr{-ENOENT, asked})) : reply(SOCK_DIAG_BY_FAMILY, one);
+    }
+    for (const std::string& one : socket_messages(on.stack, sockets)) reply(SOCK_DIAG_BY_FAMILY, one);
+  }
   for (const Interface& one : interfaces_of(on.stack.address())) {
     if (asked.nlmsg_type == RTM_GETLINK) reply(RTM_NEWLINK, link_message(one));
     if (asked.nlmsg_type == RTM_GETADDR) reply(RTM_NEWADDR, address_message(one));

@@ -2,6 +2,7 @@
 
 #include "net/member/addresses.hpp"
 #include "tools/base/flag_values.hpp"
+#include "tools/base/inert_text.hpp"
 
 namespace tools {
 
@@ -15,7 +16,8 @@ void listen_for_servers(net::Finder& finder, boost::asio::io_context& io, const 
   }
 }
 
-const char* nobody_answered(const net::Finder& finder) {
+std::string nobody_answered(const net::Finder& finder) {
+  if (!finder.denial().empty()) return inert_text("a server " + finder.denial()) + '\n';
   return finder.servers() == 0
              ? "found no server; does a group run with `bellwether node --discovery beacon`, or "
                "is --server HOST:PORT missing?\n"

@@ -9,6 +9,6 @@ namespace tools {
 // Listens to beacons, unless --server names servers. Throws BadInput.
 void listen_for_servers(net::Finder& finder, boost::asio::io_context& io, const ServerSearch& search);
 // Explains why the client found no server.
-const char* nobody_answered(const net::Finder& finder);
+std::string nobody_answered(const net::Finder& finder);
 
 }  // namespace tools

@@ -18,7 +18,7 @@ namespace {
 class HttpExtension final : public Extension {
  public:
   HttpExtension(const ExtensionContext& context, const boost::asio::ip::tcp::endpoint& at)
-      : server_{context.io,    at, context.node, live_page(), context.options.http->name, context.credentials,
+      : server_{context.io,    at, context.node, live_page(), context.options.http_names, context.credentials,
                 city_actions()} {
     context.log("live page: http://" + net::text_of(server_.at()) + "/");
   }

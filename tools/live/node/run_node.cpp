@@ -56,6 +56,8 @@ ExitCode report_disk_failure(const Log& log, const std::function<ExitCode()>& ru
 
 std::string reach_of(const NodeOptions& options) {
   if (options.key.insecure) return "has no key (--insecure): whoever reaches this node can end its group";
+  if (options.key.is_public && options.key.token.empty())
+    return "is --public: whoever reaches this node can read and change its data";
   if (!boost::asio::ip::make_address(options.host).is_loopback()) return "";
   return "listens for members and clients on loopback only; for other machines, give --host and --key";
 }

@@ -97,9 +97,4 @@ std::optional<std::string> LineSocket::next_line() {
   return line;
 }
 
-std::string LineSocket::denial() const {
-  if (link_.denied() == net::LineLink::Denied::key) return "has another key, or is of another --group";
-  return link_.denied() == net::LineLink::Denied::token ? "needs the right --token, or the group's --key" : "";
-}
-
 }  // namespace tools

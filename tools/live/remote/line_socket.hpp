@@ -36,8 +36,7 @@ class LineSocket {
   net::Json ask(net::Json request, core::Duration patience = core::Duration::s(2));
   // The next received line, without its end.
   std::optional<std::string> next_line();
-  // The node has refused the key or the token: why, for people; empty: it has not.
-  [[nodiscard]] std::string denial() const;
+  [[nodiscard]] const std::string& denial() const { return link_.denial(); }
 
  private:
   enum class State : std::uint8_t { closed, connecting, open };

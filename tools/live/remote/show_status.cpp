@@ -29,7 +29,6 @@ struct Answers {
 };
 
 std::string problem_in(const net::LineCall::Answer& answer) {
-  if (answer.line == net::kTokenNeeded) return net::text_or_empty(net::parse_received(answer.line), "reason");
   return answer.error.empty() ? "no answer of a node" : answer.error;
 }
 
