@@ -23,6 +23,7 @@ DeliveredEvents::DeliveredEvents(const core::Node& node, const core::Config& con
 void DeliveredEvents::on(const core::Record& record) {
   if (record.kind != core::Kind::deliver && record.kind != core::Kind::snapshot) return;
   recorded_ = record.seq;
+  if (config_.snapshot_every == 0 || record.kind == core::Kind::snapshot) flushed_ = record.seq;
   if (config_.snapshot_every == 0) return;
   if (record.kind == core::Kind::deliver) history_.add(record.seq, record.epoch, *record.event);
   if (record.kind == core::Kind::snapshot) history_.flush(net::EventHistory::Sync::now);  // the log has dropped them
@@ -30,17 +31,16 @@ void DeliveredEvents::on(const core::Record& record) {
   const core::SnapshotRef& newest = node_.parts().log.snapshot();
   const bool is_newest = newest != nullptr && newest->state.at.seq == record.seq;
   if (!is_newest && record.seq != node_.log().base().seq && record.seq % config_.snapshot_every != 0) return;
-  snapshot_passed_ = record.seq;
+  snapshot_passed_ = flushed_ = record.seq;
   history_.flush();
 }
 
 net::Json DeliveredEvents::from(core::Seq seq) const {
   const core::Seq base = node_.log().base().seq;
-  const auto next = [&] { return std::min(history_.next_after(seq), base + 1); };
-  if (seq == 0) seq = next();
+  if (seq == 0) seq = first();
   const auto entries =
       seq > base ? node_.log().piece(seq - 1, recorded_, net::EventHistory::kFileBytes) : history_.read(seq);
-  if (entries.empty() && seq <= base && base <= recorded_) return {{"type", "GONE"}, {"next", next()}};
+  if (entries.empty() && seq <= base && base <= recorded_) return {{"type", "GONE"}, {"next", next_after(seq)}};
   net::Json events = net::Json::array();
   for (const auto& [number, epoch, event] : entries) {
     events.push_back({{"seq", number},
@@ -59,21 +59,15 @@ const core::Event* DeliveredEvents::at(core::Seq seq) const {
   return read_.empty() ? nullptr : read_[seq - read_.front().seq].event.get();
 }
 
-// While the node is ahead of its records, the history has yet to get what the log has dropped.
 core::Seq DeliveredEvents::first_missing(core::Seq from) const {
-  const core::Seq missing = history_.first_missing(from), base = node_.log().base().seq;
-  return missing <= base && base <= recorded_ ? missing : 0;
+  const core::Seq missing = history_.first_missing(from);
+  return missing <= history_end() ? missing : 0;
 }
 
-net::Json DeliveredEvents::gaps() const {
-  constexpr std::size_t kMostGaps = 100;
-  net::Json gaps = net::Json::array();
-  const core::Seq from = history_.may_have_dropped() ? history_.next_after(0) : 1;
-  for (core::Seq first = first_missing(from); first != 0 && gaps.size() < kMostGaps;) {
-    const core::Seq next = std::min(history_.next_after(first), node_.log().base().seq + 1);
-    gaps.push_back({{"first", first}, {"last", next - 1}});
-    first = first_missing(next);
-  }
+std::vector<EventRange> DeliveredEvents::gaps_from(core::Seq from) const {
+  std::vector<EventRange> gaps;
+  for (core::Seq first = first_missing(from); first != 0; first = first_missing(gaps.back().last + 1))
+    gaps.push_back({first, std::min(next_after(first) - 1, history_end())});
   return gaps;
 }
 

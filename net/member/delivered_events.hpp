@@ -7,6 +7,10 @@
 
 namespace tools {
 
+struct EventRange {
+  core::Seq first = 0, last = 0;
+};
+
 class DeliveredEvents {
  public:
   // `is_new`: this is the member's first start, so a history is that of another group. REQUIRES: the node has not
@@ -24,21 +28,30 @@ class DeliveredEvents {
   [[nodiscard]] net::EventHistory& history() { return history_; }
   [[nodiscard]] core::Seq last() const { return recorded_; }
 
-  // The first event from this one on that the history lacks, and that the log has dropped; 0: there is none.
+  // The oldest event that the node has.
+  [[nodiscard]] core::Seq first() const { return next_after(0); }
+  // The log has dropped the events up to this one, and the history has got those that the node has delivered itself.
+  [[nodiscard]] core::Seq history_end() const { return std::min(node_.log().base().seq, flushed_); }
+  // The first of those events from this one on that the history lacks, and has room for; 0: there is none.
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
-  // The first ranges of such events, for the status; not those that have made room for newer ones.
-  [[nodiscard]] net::Json gaps() const;
+  // All such events.
+  [[nodiscard]] std::vector<EventRange> gaps_from(core::Seq from) const;
   // Takes another node's `events`, which begin with this missing one. Returns the number after the last that it has
   // taken. Throws net::BadValue.
   core::Seq fill(core::Seq first, const net::Json& events);
 
  private:
+  [[nodiscard]] core::Seq next_after(core::Seq missing) const {
+    return std::min(history_.next_after(missing), node_.log().base().seq + 1);
+  }
+
   const core::Node& node_;
   const core::Config& config_;
   net::EventHistory history_;
   mutable std::vector<core::Entry> read_;  // by at(): clients repeat consecutive events
   core::Seq snapshot_passed_ = 0;
-  core::Seq recorded_;  // the last delivery whose record has come; the node is ahead while its disk syncs
+  core::Seq recorded_;             // the last delivery whose record has come; the node is ahead while its disk syncs
+  core::Seq flushed_ = recorded_;  // up to here, no delivered event waits for its file
 };
 
 }  // namespace tools

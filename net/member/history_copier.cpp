@@ -4,35 +4,82 @@
 #include "net/member/next_tick.hpp"
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
+#include "net/wire/limits.hpp"
 
 namespace tools {
+namespace {
+
+constexpr core::Duration kPassInterval = core::Duration::ms(500);
+constexpr core::Duration kVisitPatience = core::Duration::s(5);  // for the next part of an answer
+
+}  // namespace
 
 HistoryCopier::HistoryCopier(boost::asio::io_context& io, NodeRuntime& runtime, const net::Membership& membership,
                              const Log& log, net::Credentials* credentials)
-    : io_{io}, runtime_{runtime}, membership_{membership}, log_{log}, credentials_{credentials}, timer_{io} {
-  wait();
+    : runtime_{runtime},
+      membership_{membership},
+      log_{log},
+      link_{io,
+            {.credentials = credentials, .max_line = net::kMaxMessageBytes},
+            {.on_open = [this] { ask(); },
+             .on_line = [this](const std::string& line) { on_answer(line); },
+             .on_close = [this](const std::string&) { leave_peer(false); }}},
+      timer_{io} {
+  timer_.expires_after(std::chrono::milliseconds(100));  // the node has not started yet
+  timer_.async_wait(lifetime_.guard([this](boost::system::error_code) { on_timer(); }));
 }
 
 bool HistoryCopier::complete() const {
   const core::Node& node = runtime_.engine.node();
-  return node.role() != core::Role::recovering && node.role() != core::Role::learner &&
-         node.log().base().seq <= runtime_.delivered.last() && runtime_.delivered.first_missing(complete_to_ + 1) == 0;
+  if (node.role() == core::Role::recovering || node.role() == core::Role::learner) return false;
+  if (node.log().base().seq > runtime_.delivered.last() || is_copying()) return false;
+  return runtime_.delivered.first_missing(1) == 0 || !has_unasked_voter(false);
 }
 
-void HistoryCopier::wait() {
-  timer_.expires_at(next_tick(std::chrono::milliseconds(pass_.all_answered ? 100 : 1'000)));
+std::vector<EventRange> HistoryCopier::gaps() const {
+  const DeliveredEvents& delivered = runtime_.delivered;
+  return delivered.gaps_from(delivered.history().may_have_dropped() && !is_copying() ? delivered.first() : 1);
+}
+
+bool HistoryCopier::has_unasked_voter(bool only_heard) const {
+  const core::Node& node = runtime_.engine.node();
+  for (core::Member peer = 0; peer < runtime_.config.size(); ++peer)
+    if (peer != runtime_.self && node.voters().has(peer) && !exhausted_.has(peer) &&
+        (!only_heard || node.parts().peers.links().hears(peer)))
+      return true;
+  return false;
+}
+
+void HistoryCopier::on_timer() {
+  find_damage();
+  if (pass_) {
+    watch_visit();
+  } else if (runtime_.delivered.first_missing(1) != 0 && (is_copying() || has_unasked_voter(true)) &&
+             net::machine_time() >= next_pass_) {
+    pass_ = {.end = runtime_.delivered.history_end(), .exhausted = core::MemberSet{runtime_.config.size()}};
+    visit_from(0);
+  }
+  timer_.expires_at(next_tick(std::chrono::milliseconds(100)));
   timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
-    if (error) return;
-    if (const auto files = runtime_.delivered.history().set_aside_damaged(); !files.empty()) {
-      const std::string more =
-          files.size() > 1 ? ". The same holds for " + std::to_string(files.size() - 1) + " more files" : "";
-      log_(files.front().string() + " is damaged; its events are copied again if another member has them" + more);
-      complete_to_ = 0;
-    }
-    if (runtime_.delivered.first_missing(complete_to_ + 1) == 0) return wait();
-    pass_ = {.base = runtime_.engine.node().log().base().seq};
-    fetch_from(complete_to_ + 1);
+    if (!error) on_timer();
   }));
+}
+
+void HistoryCopier::find_damage() {
+  const auto files = runtime_.delivered.history().set_aside_damaged();
+  if (files.empty()) return;
+  const std::string more =
+      files.size() > 1 ? ". The same holds for " + std::to_string(files.size() - 1) + " more files" : "";
+  log_(files.front().string() + " is damaged; its events are copied again if another member has them" + more);
+  settled_to_ = 0;
+  if (pass_) pass_->conclusive = false;
+}
+
+void HistoryCopier::watch_visit() {
+  if (pass_->paused) return ask();
+  if (std::exchange(pass_->line_bytes, link_.begun_line_bytes()) != link_.begun_line_bytes())
+    pass_->moved = net::machine_time();
+  if (net::machine_time() - pass_->moved > kVisitPatience) leave_peer(false);
 }
 
 // The log comes first: a thin link may not carry both.
@@ -47,50 +94,66 @@ bool HistoryCopier::log_lags() {
          node.role() == core::Role::recovering;
 }
 
-void HistoryCopier::fetch_from(core::Seq seq) {
-  pass_.wanted = runtime_.delivered.first_missing(seq);
-  pass_.next_known = UINT64_MAX;
-  if (pass_.wanted != 0) return log_lags() ? wait() : ask(0);
-  // Gaps are hidden while the node is ahead of its records.
-  if (pass_.all_answered && runtime_.engine.node().log().base().seq <= runtime_.delivered.last())
-    complete_to_ = pass_.base;
-  if (pass_.copied > 0)
-    log_("has copied " + std::to_string(pass_.copied) + " events of the history from other members");
-  wait();
-}
-
-// Asks the first voter from this one on. What none of them has is passed over.
-void HistoryCopier::ask(core::Member first) {
-  for (core::Member peer = first; peer < runtime_.config.size(); ++peer) {
-    if (peer == runtime_.self || !runtime_.engine.node().voters().has(peer)) continue;
-    if (!runtime_.gate.open_for(peer)) {
-      pass_.all_answered = false;
-      continue;
+void HistoryCopier::visit_from(core::Member first) {
+  const core::Node& node = runtime_.engine.node();
+  for (core::Member peer = first; peer < runtime_.config.size() && runtime_.delivered.first_missing(1) != 0; ++peer) {
+    if (peer == runtime_.self || !node.voters().has(peer)) continue;
+    if (runtime_.gate.open_for(peer) && node.parts().peers.links().hears(peer) && peer < membership_.peers().size()) {
+      pass_->peer = peer;
+      pass_->wanted = 1;
+      pass_->moved = net::machine_time();
+      return link_.connect(net::tcp_endpoint(membership_.peers()[peer].address));
     }
-    const net::Json request{{"type", "TAIL"}, {"from", pass_.wanted}};
-    const auto then = [this, peer](const net::LineCall::Answer& answer) {
-      on_answer(peer, net::parse_received(answer.line));
-    };
-    return net::LineCall::begin(io_, net::tcp_endpoint(membership_.peers()[peer].address), request.dump(),
-                                lifetime_.guard(then), credentials_);
+    if (runtime_.may_run(peer)) pass_->conclusive = false;
   }
-  fetch_from(pass_.next_known);
+  end_pass();
 }
 
-void HistoryCopier::on_answer(core::Member peer, const net::Json& answer) {
-  core::Seq after = pass_.wanted;
+void HistoryCopier::ask() {
+  pass_->moved = net::machine_time();
+  pass_->paused = log_lags();
+  if (pass_->paused) return;
+  pass_->wanted = runtime_.delivered.first_missing(pass_->wanted);
+  if (pass_->wanted != 0) return link_.send(net::Json{{"type", "TAIL"}, {"from", pass_->wanted}}.dump());
+  pass_->exhausted.insert(pass_->peer);
+  leave_peer(true);
+}
+
+void HistoryCopier::on_answer(const std::string& line) {
+  const core::Seq wanted = pass_->wanted;
   try {
+    const net::Json answer = net::parse_received(line);
     if (net::text_at(answer, "type") == "GONE") {
-      pass_.next_known = std::clamp(net::number_at(answer, "next"), after + 1, pass_.next_known);
-    } else {
-      after = runtime_.delivered.fill(after, net::list_at(answer, "events", SIZE_MAX));
-      if (after == pass_.wanted) pass_.all_answered = false;  // it lags
+      pass_->wanted = std::max(net::number_at(answer, "next"), wanted + 1);
+      return ask();
     }
+    pass_->wanted = runtime_.delivered.fill(wanted, net::list_at(answer, "events", SIZE_MAX));
+    // The peer has not got so far yet. Unless it is stalled, it may soon deliver the event from its own log.
+    if (pass_->wanted == wanted) return leave_peer(answer.value("stalled", net::Json()) == true);
   } catch (const net::BadValue&) {
-    pass_.all_answered = false;
+    return leave_peer(false);
   }
-  pass_.copied += after - pass_.wanted;
-  after == pass_.wanted ? ask(static_cast<core::Member>(peer + 1)) : fetch_from(after);
+  pass_->copied += pass_->wanted - wanted;
+  settled_to_ = std::min(settled_to_, wanted - 1);
+  ask();
+}
+
+void HistoryCopier::leave_peer(bool conclusive) {
+  link_.close();
+  pass_->paused = false;
+  if (!conclusive) pass_->conclusive = false;
+  visit_from(static_cast<core::Member>(pass_->peer + 1));
+}
+
+void HistoryCopier::end_pass() {
+  if (pass_->conclusive) {
+    settled_to_ = pass_->end;
+    exhausted_ = pass_->exhausted;
+  }
+  if (pass_->copied > 0)
+    log_("has copied " + std::to_string(pass_->copied) + " events of the history from other members");
+  next_pass_ = net::machine_time() + kPassInterval;
+  pass_.reset();
 }
 
 }  // namespace tools

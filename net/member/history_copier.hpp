@@ -1,8 +1,10 @@
-// Fetches from the other members the events that this one has got as a snapshot, so that `tail` can read them here. It
-// asks as `tail` does, one piece at a time.
+// Fetches from the other voters the events that this member has got as a snapshot, so that `tail` can read them here. A
+// pass visits one voter after another, and asks it over one connection for all that is missing, as `tail` does.
 #pragma once
 
-#include "net/client/line_call.hpp"
+#include <optional>
+
+#include "net/client/line_link.hpp"
 #include "net/member/node_runtime.hpp"
 
 namespace tools {
@@ -13,28 +15,46 @@ class HistoryCopier {
   HistoryCopier(boost::asio::io_context& io, NodeRuntime& runtime, const net::Membership& membership, const Log& log,
                 net::Credentials* credentials);
 
-  // The history has all that the other voters can give.
+  // The history has all that the other voters can give, also those that are down.
   [[nodiscard]] bool complete() const;
+  // It lacks events that a running voter may have.
+  [[nodiscard]] bool is_copying() const { return runtime_.delivered.first_missing(settled_to_ + 1) != 0; }
+  // What the history lacks; not the events that have made room for newer ones.
+  [[nodiscard]] std::vector<EventRange> gaps() const;
 
  private:
-  void wait();
-  bool log_lags();
-  void fetch_from(core::Seq seq);
-  void ask(core::Member first);
-  void on_answer(core::Member peer, const net::Json& answer);
+  struct Pass {
+    core::Seq end = 0;                  // of the history, when the pass began
+    core::MemberSet exhausted;          // voters that have nothing more
+    core::Member peer = core::kNobody;  // that it visits
+    core::Seq wanted = 0;
+    bool paused = false;     // while the log lags
+    bool conclusive = true;  // no running voter was passed over
+    std::uint64_t copied = 0;
+    core::Instant moved{};  // when the visit began, or a part of an answer came
+    std::size_t line_bytes = 0;
+  };
 
-  boost::asio::io_context& io_;
+  void on_timer();
+  void find_damage();
+  [[nodiscard]] bool has_unasked_voter(bool only_heard) const;
+  void watch_visit();
+  bool log_lags();
+  void visit_from(core::Member first);
+  void ask();
+  void on_answer(const std::string& line);
+  void leave_peer(bool conclusive);
+  void end_pass();
+
   NodeRuntime& runtime_;
   const net::Membership& membership_;
   const Log& log_;
-  net::Credentials* credentials_;
-  struct Pass {
-    core::Seq base = 0;                    // of the log, when it began
-    core::Seq wanted = 0, next_known = 0;  // next_known: the first after `wanted` that a peer has
-    std::uint64_t copied = 0;
-    bool all_answered = true;
-  } pass_;
-  core::Seq complete_to_ = 0;
+  net::LineLink link_;
+  std::optional<Pass> pass_;
+  core::Instant next_pass_;
+  // Of the last conclusive pass: none of these voters has a missing event up to there.
+  core::MemberSet exhausted_{runtime_.config.size()};
+  core::Seq settled_to_ = 0;
   core::Seq goal_ = 0;  // the end of the leader's log at that time
   core::Instant goal_set_;
   boost::asio::steady_timer timer_;

@@ -178,7 +178,7 @@ void MemberHost::leave() {
 void MemberHost::pass_on_requests() {
   if (engine() == nullptr) return;
   submissions_.submit_to(*life_->session);
-  if (std::exchange(leave_wanted_, false)) engine()->step(net::Leave{});
+  if (std::exchange(leave_wanted_, false)) life_->session->leave();
 }
 
 void MemberHost::on(const core::Record& record) {
@@ -213,6 +213,7 @@ Status MemberHost::status() {
     const core::Node& node = engine()->node();
     status.state = Status::State::member;
     if (node.leader() != core::kNobody) status.leader = life_->session->name_of(node.leader());
+    status.leave_waits_for = life_->session->leave_waits_for();
     status.epoch = node.epoch();
     status.applied = node.parts().log.delivered();
     for (core::Member member = 0; status.voters.size() < node.voters().count(); ++member)

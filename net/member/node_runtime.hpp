@@ -27,6 +27,8 @@ struct NodeRuntime {
 
   // It has no vote, does not run and is not awaited, as far as this node knows; or the place was never used.
   [[nodiscard]] bool is_former(core::Member member) const;
+  // It is heard, or has been silent for so short a time that it may be starting.
+  [[nodiscard]] bool may_run(core::Member peer) const;
   // The members that are not former ones, in turn.
   [[nodiscard]] core::Member next_member(core::Member before) const;
   // What differs in the settings of a peer that runs; empty: nothing.

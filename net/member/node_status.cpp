@@ -1,6 +1,7 @@
 #include "net/member/node_status.hpp"
 
 #include "core/group/names.hpp"
+#include "net/member/held_events.hpp"
 #include "net/wire/json_value.hpp"
 
 namespace tools {
@@ -87,10 +88,25 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["buffers"] = {{"outbox", node.parts().events.outbox().pending().size()}, {"hold_back", node.parts().held_back()}};
   out["voters"] = names_of(runtime.config, node.voters());
   out["voter_names"] = names_of(runtime.named, node.voters());
+  out["quorum"] = node.parts().log.quorum(runtime.config);
   out["incarnation"] = runtime.recovered.incarnation;
   out["storage"] = runtime.config.storage == core::Storage::durable ? "durable" : "volatile";
   out["phi_threshold"] = threshold_of(runtime.config.timing);
   out["peers"] = peers_of(runtime, membership, now);
+}
+
+void add_history_status(const DeliveredEvents& delivered, const HistoryCopier& copier, Json& status) {
+  Json gaps = Json::array();
+  std::uint64_t missing = 0;
+  for (const EventRange gap : copier.gaps()) {
+    if (gaps.size() < kMostListedGaps) gaps.push_back({{"first", gap.first}, {"last", gap.last}});
+    missing += gap.last - gap.first + 1;
+  }
+  status["history_first"] = delivered.first();
+  status["history_copying"] = copier.is_copying();
+  status["history_complete"] = copier.complete();
+  status["history_missing"] = missing;
+  status["history_gaps"] = std::move(gaps);
 }
 
 std::string log_text(const core::Config& config, core::Member self, const core::Record& record) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "net/discovery/membership.hpp"
+#include "net/member/history_copier.hpp"
 #include "net/member/node_runtime.hpp"
 
 namespace tools {
@@ -11,6 +12,7 @@ namespace tools {
 // Adds the member's part of the answer to STATUS (net/api/client_api.hpp).
 void add_member_status(const NodeRuntime& runtime, const net::Membership& membership, core::Instant now,
                        net::Json& status);
+void add_history_status(const DeliveredEvents& delivered, const HistoryCopier& copier, net::Json& status);
 
 // A text for a record that people want to know of; else empty.
 std::string log_text(const core::Config& config, core::Member self, const core::Record& record);

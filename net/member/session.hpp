@@ -35,6 +35,10 @@ class Session {
   [[nodiscard]] virtual const core::Config& config() const = 0;
   [[nodiscard]] virtual core::Member self() const = 0;
   [[nodiscard]] virtual std::string name_of(core::Member member) const = 0;
+  // Gives up the member's vote, as soon as the group loses nothing by that. REQUIRES: there is an engine.
+  virtual void leave() { engine()->step(net::Leave{}); }
+  // Why it has not done so yet; empty: nothing holds it up.
+  [[nodiscard]] virtual std::string leave_waits_for() const { return ""; }
   // The member is about to stop: clients are to go elsewhere.
   virtual void on_retire() {}
   [[nodiscard]] virtual bool has_waiting_clients() const { return false; }

@@ -140,8 +140,9 @@ void RecordCounts::on(const core::Record& fact) {
   if (fact.kind == Kind::lie) ++lies[fact.peer];
 }
 
-std::string metrics_of(const std::string& group, const NodeRuntime* runtime, const net::Membership* membership,
+std::string metrics_of(const net::Json& status, const NodeRuntime* runtime, const net::Membership* membership,
                        const RecordCounts& counts, core::Duration uptime) {
+  const auto group = status["group"].get<std::string>();
   Metrics metrics({{"node", runtime == nullptr ? "" : runtime->config.members[runtime->self].name}, {"group", group}});
   metrics.gauge("bellwether_uptime_seconds", "Time since the start of the program.").sample(seconds(uptime));
   metrics.gauge("bellwether_takes_part", "1 while the node is a member of its group.").sample(runtime != nullptr);
@@ -152,6 +153,8 @@ std::string metrics_of(const std::string& group, const NodeRuntime* runtime, con
   add_place(metrics, node);
   add_placement(metrics, node);
   add_order(metrics, node);
+  metrics.gauge("bellwether_history_missing_events", "Delivered events that the node's history lacks.")
+      .sample(status["history_missing"].get<std::uint64_t>());
   add_size(metrics, node);
   add_counts(metrics, counts);
   if (runtime->config.timing.detector == core::DetectorKind::phi)

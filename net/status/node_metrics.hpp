@@ -19,7 +19,7 @@ struct RecordCounts {
 };
 
 // In the text format of Prometheus. `runtime` and `membership`: null while the node is no member.
-std::string metrics_of(const std::string& group, const NodeRuntime* runtime, const net::Membership* membership,
+std::string metrics_of(const net::Json& status, const NodeRuntime* runtime, const net::Membership* membership,
                        const RecordCounts& counts, core::Duration uptime);
 
 }  // namespace tools

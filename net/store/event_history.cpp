@@ -127,6 +127,7 @@ void EventHistory::fill(std::span<const core::Entry> entries) {
 // A full history would drop at once what is older than its first file.
 core::Seq EventHistory::first_missing(core::Seq from) const {
   if (limit_ == 0) return UINT64_MAX;
+  from = std::max(from, dropped_ + 1);
   if (!files_.empty() && bytes_ + 2 * kFileBytes > limit_) from = std::max(from, files_.begin()->first);
   auto file = files_.upper_bound(from);
   if (file != files_.begin()) --file;
@@ -167,6 +168,7 @@ void EventHistory::drop_beyond(std::uint64_t limit) {
   for (std::error_code ignored; bytes_ > limit; files_.erase(files_.begin())) {
     fs::remove(path_of(files_.begin()->second), ignored);
     bytes_ -= files_.begin()->second.bytes;
+    dropped_ = std::max(dropped_, files_.begin()->second.last);
   }
 }
 

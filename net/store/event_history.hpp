@@ -74,6 +74,7 @@ class EventHistory {
   core::Seq checked_ = 0;                // the last file that set_aside_damaged() has read
   core::Seq looked_for_ = 0;             // the last one that find_deleted() has looked for
   core::Seq added_ = 0;                  // the last entry that add() has got
+  core::Seq dropped_ = 0;                // the last entry that has made room for newer ones
   File unwritten_;
   core::Writer entries_;  // of that file
 };

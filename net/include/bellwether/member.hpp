@@ -84,7 +84,8 @@ struct Status {
   std::uint64_t epoch = 0;
   std::uint64_t applied = 0;  // the last place in the order that this member has applied
   std::vector<std::string> voters{};
-  std::string trouble{};  // why it has halted; else empty
+  std::string trouble{};          // why it has halted; else empty
+  std::string leave_waits_for{};  // what keeps it in the group after leave(); else empty
 };
 
 enum class Ending : std::uint8_t {
@@ -134,7 +135,8 @@ class Member {
   [[nodiscard]] Status status() const;
 
   // Gives up its vote, so that the group needs a smaller quorum, and then ends; if it is started again, it joins anew.
-  // The last voter only ends, and keeps its vote. Does not wait.
+  // It stays while it alone has events that another member has yet to copy. The last voter only ends, and keeps its
+  // vote. Does not wait.
   void leave();
   // Hands over the leadership, which takes up to two seconds, and then ends; a second call ends it at once. It stays a
   // member of the group. Does not wait.

@@ -51,7 +51,10 @@ ExitCode take_backup(const BackupOptions& options) {
   auto copy = std::make_unique<BackupCopy>(options.file);
   ServingNode node{options.contact, options.timeout};
   std::string problem;
+  bool copies = false;
   for (std::size_t passed_over = 0, refused = 0; const auto status = node.next();) {
+    copies = status->value("history_copying", net::Json()) == true;
+    if (copies) continue;  // its backup would lack events that the group has
     if (status->value("history_complete", net::Json()) != true && passed_over++ < node.nodes()) continue;
     const std::optional<core::Seq> own_event = catch_up(node, options.timeout / 3);
     if (!own_event) continue;
@@ -69,6 +72,7 @@ ExitCode take_backup(const BackupOptions& options) {
     copy.reset();  // the next one has the same temporary name
     copy = std::make_unique<BackupCopy>(options.file);
   }
+  if (problem.empty() && copies) problem = "the member that answers still copies the history; try again later";
   if (problem.empty())
     problem =
         node.problem() + "\nIf the majority is gone for good, stop a surviving member and `restore` from its folder.";

@@ -16,6 +16,7 @@ namespace tools {
 namespace {
 
 constexpr core::Duration kRemovalTimeout = core::Duration::s(15);
+constexpr core::Duration kNoticeInterval = core::Duration::s(5);
 constexpr std::chrono::milliseconds kRemovalInterval{200};
 
 class Removal {
@@ -23,8 +24,7 @@ class Removal {
   explicit Removal(const RemoveOptions& options) : options_{options} {}
 
   ExitCode run() {
-    const core::Instant end = net::machine_time() + kRemovalTimeout;
-    while (!nodes_.empty() && net::machine_time() < end) {
+    while (!nodes_.empty() && net::machine_time() < end_) {
       if (const std::optional<ExitCode> outcome = ask_once()) return *outcome;
       std::this_thread::sleep_for(kRemovalInterval);  // a node answers at once, and only tells how far it is
     }
@@ -50,6 +50,7 @@ class Removal {
     if (!knew_member) node_ = nodes_.next();
     const Json status = call({{"type", "STATUS"}});
     if (status.empty() || !nodes_.learn(status).empty()) return std::nullopt;
+    nodes_.on_reached(node_);
     const Json answer =
         call({{"type", "REMOVE"}, {"group", options_.contact.group}, {"node", id_.empty() ? options_.name : id_}});
     const std::string type = net::text_or_empty(answer, "type"), reason = net::text_or_empty(answer, "reason");
@@ -62,9 +63,10 @@ class Removal {
                             : "no leader is known, so no quorum of the voters can be reached";
     }
     requested_ |= type == "REMOVING" || type.empty();
+    if (answer.contains("waits_for")) on_waiting(net::text_or_empty(answer, "waits_for"));
     if (type == "REMOVED" && !knew_member && !has_leader) {
       problem_ = "no leader is known, which could tell whether it votes";
-    } else if (type == "REMOVED" && !requested_ && answer.value("running", Json()) == true) {
+    } else if (type == "REMOVED" && !requested_ && waits_for_.empty() && answer.value("running", Json()) == true) {
       problem_ = "it is joining, and has no vote to lose yet; stop its process, or try again later";
     } else if (type == "REMOVED" || (knew_member && reason.ends_with("no member named " + id_))) {
       std::cout << options_.name << " has no vote any more\n";
@@ -73,6 +75,18 @@ class Removal {
     if (type != "ERROR" || answer.contains("closed")) return std::nullopt;
     problem_ = reason;
     return give_up();
+  }
+
+  // The time begins anew as long as the copy advances. By its end, earlier requests have expired.
+  void on_waiting(const std::string& why) {
+    const core::Instant now = net::machine_time();
+    if (std::exchange(waits_for_, why) != why) end_ = now + kRemovalTimeout;
+    if (now >= next_notice_) {
+      std::cerr << "waiting: " << inert_text(why) << '\n';
+      next_notice_ = now + kNoticeInterval;
+    }
+    problem_ = why;
+    requested_ = false;
   }
 
   [[nodiscard]] ExitCode give_up() const {
@@ -87,7 +101,9 @@ class Removal {
   const RemoveOptions& options_;
   NodeList nodes_{options_.contact};
   const std::unique_ptr<net::Credentials> credentials_ = credentials_of(options_.contact);
+  core::Instant end_ = net::machine_time() + kRemovalTimeout, next_notice_;
   NodeList::Endpoint node_;
+  std::string waits_for_;  // as a node has last said
   std::string problem_ = "no node of group " + options_.contact.group + " answers";
   std::string id_;             // once known: a newcomer may get the name and the place between two requests
   bool knows_member_ = false;  // that node does
