@@ -8,6 +8,7 @@
 #include "net/wire/json.hpp"
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
+#include "net/wire/raw_entries.hpp"
 
 namespace net {
 namespace {
@@ -95,13 +96,23 @@ Json ClientApi::answer(const std::string& type, const Json& request,
     EventRequest read = read_event_request(request, node_.config(), connection->trusted());
     return submit(read, connection);
   }
-  if (type == "TAIL") return node_.events_from(request.contains("from") ? number_at(request, "from") : 0);
+  if (type == "TAIL") return tail(request, *connection);
   if (type == "BACKUP") return node_.backup(number_at(request, "piece"), connection);
   if (type == "REMOVE") return node_.remove(text_at(request, "node"));
   if (request.contains("group_id") && request["group_id"] != node_.status()["group_id"])
     return error("it is of another founding");
   why = node_.admit(peer_in(field_at(request, "node")));
   return why.empty() ? Json{{"type", "ADMITTING"}} : error(why);
+}
+
+Json ClientApi::tail(const Json& request, ClientConnection& connection) const {
+  const core::Seq from = request.contains("from") ? number_at(request, "from") : 0;
+  if (connection.trusted() && request.value("raw", Json()) == true)
+    if (const std::vector<core::Entry> entries = node_.entries_from(from); !entries.empty()) {
+      connection.send(raw_line_of(entries));
+      return {};
+    }
+  return node_.events_from(from);
 }
 
 Json ClientApi::submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {

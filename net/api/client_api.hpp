@@ -2,6 +2,7 @@
 // also use it among themselves, and have to show the group's key for that (ClientConnection::trusted()):
 //   {"type":"ADMIT","node":{...}}    answer: {"type":"ADMITTING"}. The node is proposed as a member
 //   {"type":"SIGHTING",...}          answer: {"type":"SIGHTINGS","heard":[...]}
+//   {"type":"TAIL","raw":true,...}   answer, if there are events: see net/wire/raw_entries.hpp
 //   {"type":"CHECK",...}             see net/discovery/peer_check.hpp
 #pragma once
 
@@ -55,6 +56,8 @@ class NodeApi {
   [[nodiscard]] virtual bool retiring() const = 0;
   // The answer to TAIL; 0: without `from`.
   [[nodiscard]] virtual Json events_from(core::Seq from) const = 0;
+  // The same for a member that copies the history; none: it gets that answer.
+  [[nodiscard]] virtual std::vector<core::Entry> entries_from(core::Seq /*from*/) const { return {}; }
   // A delivered event; null: this node does not have it.
   [[nodiscard]] virtual const core::Event* event_at(core::Seq seq) const = 0;
   // The group has ordered this event, which was submitted here.
@@ -93,6 +96,7 @@ class ClientApi final : public LineHandler {
 
  private:
   Json answer(const std::string& type, const Json& request, const std::shared_ptr<ClientConnection>& connection);
+  Json tail(const Json& request, ClientConnection& connection) const;
   // An event that waits for its causes, or for the node to catch up.
   struct Held {
     EventRequest request;

@@ -2,7 +2,6 @@
 
 #include "core/group/names.hpp"
 #include "net/member/event_data.hpp"
-#include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
 
 namespace tools {
@@ -35,11 +34,25 @@ void DeliveredEvents::on(const core::Record& record) {
   history_.flush();
 }
 
+std::vector<core::Entry> DeliveredEvents::entries_from(core::Seq seq, std::size_t bytes) const {
+  const core::Log& log = node_.log();
+  if (seq > log.base().seq) return log.piece(seq - 1, recorded_, bytes);
+  std::vector<core::Entry> entries;
+  for (std::size_t size = 0; size <= bytes;) {
+    std::vector<core::Entry> file = history_.read(seq + entries.size());
+    if (file.empty()) break;
+    for (auto entry = file.begin(); entry != file.end() && size <= bytes; ++entry) {
+      size += size_of(*entry->event);
+      entries.push_back(std::move(*entry));
+    }
+  }
+  return entries;
+}
+
 net::Json DeliveredEvents::from(core::Seq seq) const {
   const core::Seq base = node_.log().base().seq;
   if (seq == 0) seq = first();
-  const auto entries =
-      seq > base ? node_.log().piece(seq - 1, recorded_, net::EventHistory::kFileBytes) : history_.read(seq);
+  const std::vector<core::Entry> entries = entries_from(seq, net::EventHistory::kFileBytes);
   if (entries.empty() && seq <= base && base <= recorded_) return {{"type", "GONE"}, {"next", next_after(seq)}};
   net::Json events = net::Json::array();
   for (const auto& [number, epoch, event] : entries) {
@@ -71,22 +84,13 @@ std::vector<EventRange> DeliveredEvents::gaps_from(core::Seq from) const {
   return gaps;
 }
 
-// The entries have only what consumers get: no epoch, and no causes.
-core::Seq DeliveredEvents::fill(core::Seq first, const net::Json& events) {
-  const net::JsonReader reader(config_);
-  std::vector<core::Entry> entries;
-  for (const net::Json& one : events) {
-    const core::Seq seq = net::number_at(one, "seq");
-    if (seq != first + entries.size() || seq > std::min(recorded_, node_.log().base().seq) ||
-        seq == history_.next_after(first))
-      break;
-    core::Event event;
-    reader.get(one, "id", event.id), reader.get(one, "type", event.type), reader.get(one, "payload", event.payload);
-    entries.push_back({seq, 0, std::make_shared<const core::Event>(std::move(event))});
-  }
+core::Seq DeliveredEvents::fill(core::Seq first, std::span<const core::Entry> entries) {
+  const core::Seq end = std::min(next_after(first), history_end() + 1);
+  core::Seq next = first;
+  while (next < end && next - first < entries.size() && entries[next - first].seq == next) ++next;
   history_.flush();
-  history_.fill(entries);
-  return first + entries.size();
+  history_.fill(entries.first(next - first));
+  return next;
 }
 
 }  // namespace tools

@@ -22,6 +22,8 @@ class DeliveredEvents {
   [[nodiscard]] bool at_snapshot() const { return snapshot_passed_ == recorded_; }
   // The answer to TAIL (net/api/client_api.hpp).
   [[nodiscard]] net::Json from(core::Seq seq) const;
+  // Consecutive entries of about so many bytes; none: the node does not have this one.
+  [[nodiscard]] std::vector<core::Entry> entries_from(core::Seq seq, std::size_t bytes) const;
   // Null: the node does not have it. Valid until the next call, or the next input of the node.
   [[nodiscard]] const core::Event* at(core::Seq seq) const;
   [[nodiscard]] const net::EventHistory& history() const { return history_; }
@@ -36,9 +38,9 @@ class DeliveredEvents {
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
   // All such events.
   [[nodiscard]] std::vector<EventRange> gaps_from(core::Seq from) const;
-  // Takes another node's `events`, which begin with this missing one. Returns the number after the last that it has
-  // taken. Throws net::BadValue.
-  core::Seq fill(core::Seq first, const net::Json& events);
+  // Takes another node's entries, which begin with this missing one. Returns the number after the last that it has
+  // taken.
+  core::Seq fill(core::Seq first, std::span<const core::Entry> entries);
 
  private:
   [[nodiscard]] core::Seq next_after(core::Seq missing) const {

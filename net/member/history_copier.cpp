@@ -5,12 +5,25 @@
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
+#include "net/wire/raw_entries.hpp"
 
 namespace tools {
 namespace {
 
 constexpr core::Duration kPassInterval = core::Duration::ms(500);
 constexpr core::Duration kVisitPatience = core::Duration::s(5);  // for the next part of an answer
+
+// Members up to 0.5.0 answer with what consumers get: the entries have no epoch, and no causes.
+std::vector<core::Entry> entries_in(const net::Json& answer, const core::Config& config) {
+  const net::JsonReader reader(config);
+  std::vector<core::Entry> entries;
+  for (const net::Json& one : net::list_at(answer, "events", SIZE_MAX)) {
+    core::Event event;
+    reader.get(one, "id", event.id), reader.get(one, "type", event.type), reader.get(one, "payload", event.payload);
+    entries.push_back({net::number_at(one, "seq"), 0, std::make_shared<const core::Event>(std::move(event))});
+  }
+  return entries;
+}
 
 }  // namespace
 
@@ -114,27 +127,32 @@ void HistoryCopier::ask() {
   pass_->paused = log_lags();
   if (pass_->paused) return;
   pass_->wanted = runtime_.delivered.first_missing(pass_->wanted);
-  if (pass_->wanted != 0) return link_.send(net::Json{{"type", "TAIL"}, {"from", pass_->wanted}}.dump());
+  if (pass_->wanted != 0) return link_.send(net::Json{{"type", "TAIL"}, {"from", pass_->wanted}, {"raw", true}}.dump());
   pass_->exhausted.insert(pass_->peer);
   leave_peer(true);
 }
 
 void HistoryCopier::on_answer(const std::string& line) {
-  const core::Seq wanted = pass_->wanted;
+  if (const auto entries = net::entries_in_raw_line(line)) return on_entries(*entries);
   try {
     const net::Json answer = net::parse_received(line);
     if (net::text_at(answer, "type") == "GONE") {
-      pass_->wanted = std::max(net::number_at(answer, "next"), wanted + 1);
+      pass_->wanted = std::max(net::number_at(answer, "next"), pass_->wanted + 1);
       return ask();
     }
-    pass_->wanted = runtime_.delivered.fill(wanted, net::list_at(answer, "events", SIZE_MAX));
+    if (const auto entries = entries_in(answer, runtime_.config); !entries.empty()) return on_entries(entries);
     // The peer has not got so far yet. Unless it is stalled, it may soon deliver the event from its own log.
-    if (pass_->wanted == wanted) return leave_peer(answer.value("stalled", net::Json()) == true);
+    leave_peer(answer.value("stalled", net::Json()) == true);
   } catch (const net::BadValue&) {
-    return leave_peer(false);
+    leave_peer(false);
   }
-  pass_->copied += pass_->wanted - wanted;
-  settled_to_ = std::min(settled_to_, wanted - 1);
+}
+
+void HistoryCopier::on_entries(const std::vector<core::Entry>& entries) {
+  const core::Seq first = std::exchange(pass_->wanted, runtime_.delivered.fill(pass_->wanted, entries));
+  if (pass_->wanted == first) return leave_peer(false);
+  pass_->copied += pass_->wanted - first;
+  settled_to_ = std::min(settled_to_, first - 1);
   ask();
 }
 

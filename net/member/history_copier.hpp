@@ -1,5 +1,5 @@
 // Fetches from the other voters the events that this member has got as a snapshot, so that `tail` can read them here. A
-// pass visits one voter after another, and asks it over one connection for all that is missing, as `tail` does.
+// pass visits one voter after another, and asks it over one connection for all that is missing.
 #pragma once
 
 #include <optional>
@@ -11,6 +11,9 @@ namespace tools {
 
 class HistoryCopier {
  public:
+  // Each piece takes a round trip, and becomes a file that is synced.
+  static constexpr std::size_t kPieceBytes = 512 << 10;
+
   // REQUIRES: all outlive this.
   HistoryCopier(boost::asio::io_context& io, NodeRuntime& runtime, const net::Membership& membership, const Log& log,
                 net::Credentials* credentials);
@@ -43,6 +46,7 @@ class HistoryCopier {
   void visit_from(core::Member first);
   void ask();
   void on_answer(const std::string& line);
+  void on_entries(const std::vector<core::Entry>& entries);
   void leave_peer(bool conclusive);
   void end_pass();
 

@@ -18,7 +18,7 @@ namespace net {
 
 class EventHistory {
  public:
-  static constexpr std::size_t kFileBytes = 64 << 10;  // a file ends with the entry that exceeds this
+  static constexpr std::size_t kFileBytes = 64 << 10;  // add() ends a file with the entry that exceeds this
   enum class Sync : std::uint8_t { later, now };
 
   // `limit`: bytes; 0: nothing is kept. Goes on with the files in the folder, which is made when it is needed.

@@ -6,6 +6,7 @@
 #include "core/message/binary.hpp"
 #include "core/message/validate.hpp"
 #include "net/wire/json.hpp"
+#include "net/wire/raw_entries.hpp"
 #include "tests/net/messages.hpp"
 
 namespace {
@@ -125,4 +126,15 @@ TEST_CASE("errors in JSON are reported with their place") {
         "`type` DISCOVERY is not a message type of members");
   CHECK(complaint("{", config) == "is not JSON");
   CHECK(complaint("[]", config) == "is not an object");
+}
+
+TEST_CASE("entries with any bytes travel as one line") {
+  std::string bytes = "\n\n\xC0\xC0\n";
+  for (int byte = 0; byte < 256; ++byte) bytes += static_cast<char>(byte);
+  const core::Event event{{1, 10}, {{2, 3}}, "test", bytes + "\xC0", {}, "client", 4};
+  const std::vector<core::Entry> entries{{10, 2, std::make_shared<const core::Event>(event)}};
+  const std::string line = net::raw_line_of(entries);
+  CHECK(line.find('\n') == std::string::npos);
+  CHECK(net::entries_in_raw_line(line) == entries);
+  for (std::size_t size = 0; size < line.size(); ++size) CHECK_FALSE(net::entries_in_raw_line(line.substr(0, size)));
 }
