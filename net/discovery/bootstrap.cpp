@@ -105,6 +105,7 @@ bool Bootstrap::sign(core::Instant now, const BootstrapConfig& config) {
                       std::to_string(self_.identity.rank) + "; start it as it was before");
     return false;
   }
+  if (!silent_seed_.empty()) return false;
   state_.config = config;
   return true;
 }
@@ -154,7 +155,7 @@ bool Bootstrap::propose(core::Instant now) {
   compare_expectations(now);
   if (taken || nodes.size() < options_.expect || nodes.front().id != self_.identity.id) return false;
   if (options_.expect > 1 && now - last_new_node_ < options_.calm) return false;
-  if (now < options_.not_before) return false;
+  if (now < options_.not_before || !silent_seed_.empty()) return false;
   BootstrapConfig config{{nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(options_.expect)},
                          std::max(options_.places, options_.expect)};
   if (const std::string name = duplicate_name(config); !name.empty()) {
@@ -181,7 +182,10 @@ std::string Bootstrap::progress(core::Instant now) const {
   const std::size_t wanted = state_.config ? nodes.size() : options_.expect;
   if (state_.config) std::erase_if(nodes, [&](const Identity& one) { return !is_present(now, one.id); });
   const std::string of = wanted == 0 ? "" : " of " + std::to_string(wanted);
-  return "heard " + std::to_string(nodes.size()) + of + ": " + founder_names({nodes, 0});
+  const std::string heard = "heard " + std::to_string(nodes.size()) + of + ": " + founder_names({nodes, 0});
+  if (state_.config || wanted == 0 || nodes.size() < wanted || silent_seed_.empty()) return heard;
+  return heard + ", but founds no group before its seed " + silent_seed_ +
+         " has answered, which may be a member of one; start that node or, for a new group, leave that --seed out";
 }
 
 }  // namespace net

@@ -4,6 +4,7 @@
 //   with the lowest ids.
 // - A node that has signed nothing signs the first list that it gets and that contains it.
 // - When all founders on a list are known to have signed it, the group is founded.
+// A node signs nothing while one of its seeds is silent: that may be a member of a group which exists already.
 // A node signs one list in its life. So of two lists with a common founder at most one is ever signed by all.
 #pragma once
 
@@ -40,6 +41,8 @@ class Bootstrap {
   // regularly; `now`: any monotonic clock.
   bool on_announcement(core::Instant now, const Announcement& announcement);
   bool on_timer(core::Instant now);
+  // A seed that has not answered yet; empty: all have.
+  void await_seed(std::string seed) { silent_seed_ = std::move(seed); }
 
   [[nodiscard]] const BootstrapState& state() const { return state_; }
   // What prevents the group from being founded, or this node from joining, if waiting does not help; else empty.
@@ -73,7 +76,7 @@ class Bootstrap {
   std::map<core::Id128, Heard> heard_;        // the other nodes
   core::Instant last_new_node_{};             // when a new node was last heard
   std::optional<core::Instant> waits_since_;  // for the signatures of the others
-  std::string problem_;
+  std::string silent_seed_, problem_;
   core::Instant complained_{};  // when the problem was last found
 };
 

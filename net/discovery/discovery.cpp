@@ -99,7 +99,7 @@ void Discovery::on_datagram(std::string_view bytes, const std::string& from) {
 void Discovery::ask(const asio::ip::tcp::endpoint& node, const std::string& line) {
   if (node == tcp_endpoint(own_address_)) return;
   LineCall::begin(io_, node, line, lifetime_.guard([this, node](const LineCall::Answer& answer) {
-    if (answer.error.empty()) on_answer(answer.line, text_of(node));
+    if (answer.error.empty()) on_answer(answer.line, node);
   }),
                   credentials_);
 }
@@ -109,10 +109,22 @@ void Discovery::send_announcement(const Address& address) {
       io_, tcp_endpoint(address), encode(handlers_.announcement()), [](const LineCall::Answer&) {}, credentials_);
 }
 
-void Discovery::on_answer(const std::string& answer, const std::string& from) {
+// Debian maps the machine's own name to 127.0.1.1, so a list of all members as seeds may name this node by that.
+std::string Discovery::silent_seed() {
+  const asio::ip::tcp::endpoint own = tcp_endpoint(own_address_),
+                                own_name{asio::ip::address_v4{{127, 0, 1, 1}}, own.port()};
+  if (!seeds_.settled()) return "that is being looked up";
+  if (const auto unknown = seeds_.unknown(); !unknown.empty()) return unknown.front();
+  for (const auto& seed : seeds_.endpoints())
+    if (seed != own && seed != own_name && !answered_.contains(seed)) return text_of(seed);
+  return "";
+}
+
+void Discovery::on_answer(const std::string& answer, const asio::ip::tcp::endpoint& from) {
   const Json json = parse_received(answer);
   if (!json.is_object() || json.value("type", Json()) != "SIGHTINGS" || !json.contains("heard")) return;
-  for (const Json& one : json["heard"]) on_announcement(announcement_in(one), from);
+  if (answered_.size() < kMaxRecent) answered_.insert(from);
+  for (const Json& one : json["heard"]) on_announcement(announcement_in(one), text_of(from));
 }
 
 void Discovery::on_announcement(std::variant<Announcement, Unrelated, std::string> read, const std::string& from) {

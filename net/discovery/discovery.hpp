@@ -7,6 +7,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <list>
 #include <map>
+#include <set>
 
 #include "net/client/host_names.hpp"
 #include "net/discovery/announcement.hpp"
@@ -50,6 +51,8 @@ class Discovery {
   // Another node has sent its announcement as a request. Returns the answer: this node's announcement and all recent
   // ones.
   std::string on_request(const Json& call);
+  // A seed that has never answered, as text; empty: all have.
+  std::string silent_seed();
 
  private:
   void announce();
@@ -59,7 +62,7 @@ class Discovery {
   void ask(const asio::ip::tcp::endpoint& node, const std::string& line);
   void schedule(core::Duration in);
   void on_announcement(std::variant<Announcement, Unrelated, std::string> read, const std::string& from);
-  void on_answer(const std::string& answer, const std::string& from);
+  void on_answer(const std::string& answer, const asio::ip::tcp::endpoint& from);
 
   struct Recent {
     Announcement announcement;
@@ -77,6 +80,7 @@ class Discovery {
   std::list<DatagramChannel> channels_;
   asio::steady_timer timer_, seed_timer_;
   std::size_t seeds_asked_ = 0;
+  std::set<asio::ip::tcp::endpoint> answered_;
   core::Instant last_sent_{};
   std::map<core::Id128, Recent> recent_;
   LifetimeToken lifetime_;

@@ -126,6 +126,7 @@ void MembershipManager::on_announcement(const net::Announcement& announcement) {
   const core::Id128 id = announcement.node.identity.id;
   const bool other = other_founding_.on_announcement(net::machine_time(), announcement);
   if (id == self_.identity.id && !other) return on_own_name(announcement.node.address);
+  watch_seeds();
   const bool changed = bootstrap_.on_announcement(net::machine_time(), announcement);
   if (other) return;
   if (known_.size() < net::kMaxPlaces || known_.contains(id)) known_[id] = announcement.node;
@@ -137,6 +138,10 @@ void MembershipManager::on_announcement(const net::Announcement& announcement) {
   // A node that does not say that its group is founded may have been given a member's id by mistake.
   const bool moved = announcement.founded && membership->update_address(announcement.node);
   if (moved || merged) on_membership_change();
+}
+
+void MembershipManager::watch_seeds() {
+  if (!bootstrap_.state().config) bootstrap_.await_seed(discovery_->silent_seed());
 }
 
 // The members in turn. So all learn where all are, also one that was started without the seeds that the others have.
@@ -235,6 +240,7 @@ void MembershipManager::on_timer() {
     outdate(self_.address);
     on_membership_change();
   }
+  watch_seeds();
   if (bootstrap_.on_timer(net::machine_time())) on_bootstrap_change();
   if (twin_ == TwinSearch::waits && net::machine_time() >= address_due_) {  // nobody knows where it was
     twin_ = TwinSearch::done;

@@ -66,6 +66,7 @@ class MembershipManager {
   [[nodiscard]] net::Announcement announcement() const;
   void begin();
   void open_discovery();
+  void watch_seeds();
   [[nodiscard]] net::Address next_member();
   void on_announcement(const net::Announcement& announcement);
   // This process has taken the node's place in the group.

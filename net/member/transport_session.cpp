@@ -34,6 +34,7 @@ TransportSession::TransportSession(const SessionContext& context, TransportPort&
       config_{context.options.settings},
       self_{core::member_named(config_, context.options.name).value()},
       recovered_{recover_fixed_member(context.data, config_, self_)},
+      is_new_{recovered_.position == core::DiskPosition{} && !recovered_.durable.recovering},
       next_check_{net::first_message_number(context.data.file.starts.back())},
       peers_(config_.size(), Peer{.first_valid = next_check_}),
       codec_{config_, context.options.group},
@@ -88,11 +89,20 @@ void TransportSession::on_timer() {
     const bool missing = !gate_.open_for(peer) || live_.engine.node().parts().peers.links().suspects(peer);
     if (peer != self_ && (missing || (round && ticks_ / kTicksPerRound % peers_.size() == peer))) ask(peer);
   }
+  if (const core::Member awaited = awaited_peer(); round && awaited != core::kNobody)
+    throttled_log_("starts for the first time, and takes part once all members have answered; " + name_of(awaited) +
+                   " has not");
   seen_.save();
   timer_.expires_after(kAskInterval);
   timer_.async_wait([this](boost::system::error_code error) {
     if (!error) on_timer();
   });
+}
+
+core::Member TransportSession::awaited_peer() const {
+  for (core::Member peer = 0; is_new_ && peer < peers_.size(); ++peer)
+    if (peer != self_ && (peers_[peer].start == 0 || peers_[peer].answered != peers_[peer].start)) return peer;
+  return core::kNobody;
 }
 
 net::PeerCheck TransportSession::check_for(core::Member peer) const {
@@ -129,6 +139,7 @@ void TransportSession::on_check_line(std::string_view line) {
 
 void TransportSession::on_check(const net::PeerCheck& check, std::uint64_t number) {
   disk_.check_own_disk(check);
+  if (check.disk.start != 0) is_new_ = false;  // the sender has finished that wait, and knows this directory
   net::PeerCheck checked = check_for(check.from);
   checked.disk = disk_.own_disk();
   send_check("CHECKED", checked, number);
@@ -139,6 +150,9 @@ void TransportSession::on_check(const net::PeerCheck& check, std::uint64_t numbe
 void TransportSession::on_checked(const net::PeerCheck& checked, std::uint64_t number) {
   Peer& peer = peers_[checked.from];
   if (number < peer.first_valid || number >= next_check_) return;
+  peer.answered = checked.start;
+  if (awaited_peer() != core::kNobody) return;
+  is_new_ = false;
   const std::optional<std::uint64_t> open_for = gate_.open_for(checked.from);
   if (open_for != checked.start) peer.first_valid = next_check_;
   if (open_for && *open_for != checked.start) {

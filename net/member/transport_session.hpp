@@ -3,6 +3,8 @@
 // As with sockets, messages pass only between processes that have checked each other's disks (disk_checks.hpp). Here a
 // check may be late or come twice, so each has a number. A new process of a peer is believed only by its answer to a
 // check that was sent after the last message of its predecessor was taken.
+//
+// An empty directory may be a lost one. So a member that has never taken part waits until all others have checked it.
 #pragma once
 
 #include "net/member/disk_checks.hpp"
@@ -35,6 +37,7 @@ class TransportSession final : public Session,
   struct Peer {
     std::uint64_t first_valid = 0;  // answers to checks with lower numbers do not count
     std::uint64_t start = 0;        // of the process that has checked this node last
+    std::uint64_t answered = 0;     // the start of the process that has answered a check last
   };
 
   void send(core::Member to, const core::Message& message, std::string_view written) override;
@@ -45,6 +48,7 @@ class TransportSession final : public Session,
   void on_link_down(std::size_t member) override;
 
   void on_timer();
+  [[nodiscard]] core::Member awaited_peer() const;
   [[nodiscard]] net::PeerCheck check_for(core::Member peer) const;
   void send_check(const char* type, const net::PeerCheck& check, std::uint64_t number);
   void ask(core::Member peer);
@@ -58,6 +62,7 @@ class TransportSession final : public Session,
   const core::Config& config_;
   const core::Member self_;
   RecoveredState recovered_;
+  bool is_new_;               // it waits for all others
   std::uint64_t next_check_;  // no other start of this member uses these numbers
   std::vector<Peer> peers_;
   net::Clock clock_;

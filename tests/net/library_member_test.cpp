@@ -143,6 +143,19 @@ TEST_CASE("Member: over a transport, a directory that was emptied or is an old c
   for (std::size_t i = 0; i < 3; ++i) CHECK(append(group[i]) == "123");
 }
 
+TEST_CASE("Member: over a transport, an emptied majority begins no second history") {
+  Group group;
+  group.start_all();
+  append(group[0], "1"), append(group[1]), append(group[2]);
+  for (std::size_t i = 0; i < 3; ++i) group.kill(i);
+  for (std::size_t i = 0; i < 2; ++i) std::filesystem::remove_all(group.options(i).data);
+  for (int start = 0; start < 2; ++start) {
+    group.start(0), group.start(1);
+    CHECK(group[0].submit({"append", "2"}).wait_for(2s) == std::future_status::timeout);
+    group.kill(0), group.kill(1);
+  }
+}
+
 TEST_CASE("Member: with sockets a group is founded, joined and left") {
   Group group;
   for (std::size_t i = 0; i < 2; ++i) group.members[i].emplace(group.with_sockets(i, 2), make<Text>);
@@ -227,7 +240,9 @@ TEST_CASE("Member: one whose application refuses the group's snapshot halts, and
     bool restore(std::string_view bytes) override { return bytes.empty(); }
   };
   Group group;
-  group.start(1), group.start(2);
+  group.start_all();
+  append(group[0]);
+  group.kill(0);
   for (int i = 0; i < 30; ++i) append(group[2], "x");
   MemberOptions options = group.with_transport(0);
   std::string log;
