@@ -15,6 +15,10 @@ namespace {
 constexpr std::chrono::milliseconds kHandoverCheck{100};
 constexpr int kHandoverChecks = 20;
 
+// A reader waits for so long until the member has caught up.
+constexpr std::chrono::seconds kReadPatience{10};
+constexpr std::chrono::milliseconds kReadCheck{5};
+
 constexpr std::size_t kMostWaitingEvents = 10'000, kMostWaitingBytes = 16 << 20;
 
 [[noreturn]] void refuse_to_start(const net::StoreError& unusable) {
@@ -162,6 +166,7 @@ void MemberHost::submit(tools::OwnEvent event) {
   const std::size_t events_before = waiting_events_++, bytes_before = waiting_bytes_.fetch_add(bytes);
   event.on_decision = [this, bytes, then = std::move(event.on_decision)](const Decision& decision) {
     --waiting_events_, waiting_bytes_ -= bytes;
+    if (decision && life_ != nullptr) life_->readable = true;  // it has all that was ordered before this event
     if (then) then(decision);
   };
   if (events_before >= kMostWaitingEvents || bytes_before >= kMostWaitingBytes)
@@ -182,6 +187,7 @@ void MemberHost::pass_on_requests() {
 }
 
 void MemberHost::on(const core::Record& record) {
+  is_readable();
   submissions_.on_record(engine()->node(), record);
   if (record.kind == core::Kind::snapshot) boost::asio::post(life_->io, [this] { submissions_.acknowledge_covered(); });
   if (submissions_.has_queued() || leave_wanted_) boost::asio::post(life_->io, [this] { pass_on_requests(); });
@@ -191,16 +197,30 @@ void MemberHost::on(const core::Record& record) {
   life_->io.stop();
 }
 
-// Until the node has a place in a group, the application is in its initial state.
+// After a start, the application has the state of its last snapshot, until the member has learnt what is committed.
+bool MemberHost::is_readable() {
+  if (life_->readable || engine() == nullptr) return life_->readable;
+  const core::Node& node = engine()->node();
+  life_->catch_up.watch(node, node.parts().log.delivered());
+  return life_->readable = life_->catch_up.has_caught_up(node, node.parts().log.delivered());
+}
+
 void MemberHost::inspect(const std::function<void(const Application&)>& reader) {
-  call([&] {
+  bool has_read = false;
+  const auto try_to_read = [&] {
     if (life_ == nullptr) throw std::runtime_error("bellwether: the member has stopped");
-    const auto& plan = std::as_const(setup_).options.settings.apps.of<core::UserPlan>();
-    const core::Application* const app =
-        engine() == nullptr ? nullptr : engine()->node().application(core::UserPlan::kName);
-    if (app == nullptr) return reader(core::UserApplication{setup_.options.settings, plan.factory}.instance());
-    reader(static_cast<const core::UserApplication*>(app)->instance());
-  });
+    if (!is_readable()) return;
+    has_read = true;
+    reader(static_cast<const core::UserApplication*>(engine()->node().application(core::UserPlan::kName))->instance());
+  };
+  const auto end = std::chrono::steady_clock::now() + kReadPatience;
+  for (call(try_to_read); !has_read; call(try_to_read)) {
+    if (std::this_thread::get_id() == own_thread_ || std::chrono::steady_clock::now() > end)
+      throw std::runtime_error(
+          "bellwether: the member has not caught up with its group since its start, so its state may be old; it needs "
+          "a quorum for that");
+    std::this_thread::sleep_for(kReadCheck);
+  }
 }
 
 Status MemberHost::status() {

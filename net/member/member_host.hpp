@@ -9,6 +9,7 @@
 #include <mutex>
 #include <thread>
 
+#include "net/member/catch_up.hpp"
 #include "net/member/session.hpp"
 #include "net/member/submissions.hpp"
 
@@ -50,6 +51,8 @@ class MemberHost final : private core::RecordSink {
     boost::asio::io_context io;
     boost::asio::steady_timer handover_timer{io};
     std::unique_ptr<tools::Session> session;
+    tools::CatchUp catch_up;
+    bool readable = false;  // the application has had the group's state
   };
   using Task = std::function<void()>;
 
@@ -68,6 +71,7 @@ class MemberHost final : private core::RecordSink {
   void keeping_error(const Task& task);
   [[nodiscard]] net::Engine* engine() const { return life_ == nullptr ? nullptr : life_->session->engine(); }
   void on(const core::Record& record) override;
+  bool is_readable();
   void pass_on_requests();
   void retire();
   void stop_when_handed_over(int checks);

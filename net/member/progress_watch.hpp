@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "net/member/catch_up.hpp"
 #include "net/member/next_tick.hpp"
 #include "net/member/node_runtime.hpp"
 
@@ -27,19 +28,12 @@ class ProgressWatch {
     if (node.parts().sync.receiver().active()) return transfer_text();
     if (node.role() == core::Role::recovering) return "recovers its state from the other members";
     if (!log.voters().has_since(runtime_.self, log.delivered())) return "has no vote";
-    return has_reached_goal() ? "" : "catches up with the leader";
+    return catch_up_.has_reached_goal(node, runtime_.delivered.last()) ? "" : "catches up with the leader";
   }
-  // It has had the group's state at some time since its start, and since it last needed a snapshot.
   [[nodiscard]] bool has_caught_up() const {
-    const core::Node& node = runtime_.engine.node();
-    if (node.parts().sync.receiver().active() || node.role() == core::Role::recovering) return false;
-    return caught_up_ || has_reached_goal();
+    return catch_up_.has_caught_up(runtime_.engine.node(), runtime_.delivered.last());
   }
-  // The last entry that the member knows to exist.
-  [[nodiscard]] core::Seq end() const {
-    const core::Node& node = runtime_.engine.node();
-    return std::max(node.role() == core::Role::leader ? node.log().size() : node.commit(), node.parts().sync.wanted());
-  }
+  [[nodiscard]] core::Seq end() const { return known_end_of(runtime_.engine.node()); }
   // Within this time a group without faults moves on, and a leader that was replaced steps down.
   [[nodiscard]] core::Duration patience() const {
     const core::Timing& timing = runtime_.config.timing;
@@ -53,24 +47,10 @@ class ProgressWatch {
     return "receives a snapshot, and has " + std::to_string(receiver.offset()) + " of " +
            std::to_string(receiver.total()) + " bytes";
   }
-  // Under load the end moves on, so it is enough to have reached an earlier one.
-  [[nodiscard]] bool has_reached_goal() const {
-    const core::Node& node = runtime_.engine.node();
-    const bool compared = node.role() == core::Role::leader || node.parts().sync.matched() > 0;
-    return compared && runtime_.delivered.last() >= std::min(goal_.value_or(end()), end());
-  }
-  void watch_catching_up() {
-    const core::Node& node = runtime_.engine.node();
-    if (node.leader() == core::kNobody || node.parts().sync.receiver().active())
-      goal_.reset();
-    else if (!goal_ && (node.role() == core::Role::leader || node.parts().sync.matched() > 0))
-      goal_ = end();
-    caught_up_ = has_caught_up();
-  }
 
   void on_timer() {
-    watch_catching_up();
     const core::Node& node = runtime_.engine.node();
+    catch_up_.watch(node, runtime_.delivered.last());
     const core::Instant now = net::machine_time();
     const bool moved = std::exchange(delivered_, runtime_.delivered.last()) != runtime_.delivered.last();
     const bool waits = end() > delivered_ || !node.parts().events.empty();
@@ -97,9 +77,8 @@ class ProgressWatch {
   const Log& log_;
   std::function<void()> on_check_;
   core::Seq delivered_ = 0;
-  std::uint64_t received_ = 0;     // of a snapshot
-  std::optional<core::Seq> goal_;  // the end of the log when this member began to follow
-  bool caught_up_ = false;
+  std::uint64_t received_ = 0;  // of a snapshot
+  CatchUp catch_up_;
   core::Instant since_ = net::machine_time();
   std::string problem_;
   boost::asio::steady_timer timer_;

@@ -175,6 +175,34 @@ TEST_CASE("Member: with sockets a group is founded, joined and left") {
   CHECK(group[0].status().voters == std::vector<std::string>{"a", "c"});
 }
 
+TEST_CASE("Member: the first read after a start has all that was acknowledged") {
+  const bool alone = GENERATE(true, false);
+  Group group;
+  const auto start = [&]() -> Member& {
+    return alone ? group.members[0].emplace(group.with_sockets(0, 1), make<Text>) : group.start(0);
+  };
+  if (!alone) group.start(1), group.start(2);
+  append(start(), "42");
+  group.kill(0);
+  CHECK(start().read<Text>([](const Text& app) { return app.text; }) == "42");
+}
+
+TEST_CASE("Member: one that leaves at once hands its history over first") {
+  Group group;
+  Member& first = group.members[0].emplace(group.with_sockets(0, 1), make<Text>);
+  for (int i = 0; i < 200; ++i) REQUIRE(decided(first.submit({"ignored", std::string(i < 190 ? 10 : 500'000, 'x')})));
+  Member& second = group.members[1].emplace(group.with_sockets(1, 0), make<Text>);
+  while (first.status().voters.size() < 2) std::this_thread::yield();
+  first.leave();
+  CHECK(first.wait() == bellwether::Ending::left);
+  append(second);
+  std::string line;
+  net::LineCall::begin(group.io, group.addresses[1], R"({"type":"STATUS"})",
+                       [&](const net::LineCall::Answer& answer) { line = answer.line; });
+  group.io.run();
+  CHECK_THAT(line, Catch::Contains(R"("history_gaps":[])"));
+}
+
 TEST_CASE("Member: a stop answers everybody, and an accepted event may still be applied") {
   Group group;
   std::future<Decision> alone = group.start(0).submit({"append", "1"});
@@ -198,7 +226,7 @@ TEST_CASE("Member: events beyond the limits are rejected, and those that wait fo
     member.submit({"append"}, [&](const Decision& decision) { rejected += decision.outcome == Outcome::rejected; });
   CHECK(decided(member.submit({"append"})).reason == "overloaded");
   CHECK(member.status().state == bellwether::Status::State::joining);
-  CHECK(member.read<Text>([](const Text& app) { return app.text; }).empty());
+  CHECK_THROWS_WITH(member.read<Text>([](const Text&) {}), Catch::Contains("has not caught up"));
   CHECK(rejected == 0);
   member.stop();
   CHECK(rejected == 10'000);

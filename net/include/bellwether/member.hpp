@@ -123,7 +123,8 @@ class Member {
 
   // Calls `reader` with this member's instance, between two events, and returns its result. Other members may be ahead.
   // To see all that was applied anywhere before, first wait for the decision on an event of your own.
-  // Throws std::runtime_error if the member has stopped, and what `reader` throws.
+  // After a start, it waits until the member has caught up with the group once; in a callback, it cannot wait.
+  // Throws std::runtime_error if that takes over 10 s or the member has stopped, and what `reader` throws.
   template <class App, class Reader>
   auto read(Reader&& reader) {
     std::packaged_task<std::decay_t<std::invoke_result_t<Reader, const App&>>(const Application&)> task{
