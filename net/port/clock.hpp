@@ -20,6 +20,13 @@ inline core::Instant time_since_boot() {
   return {std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec};
 }
 
+// For how long the calling thread has computed.
+inline core::Duration thread_time() {
+  timespec used{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return {std::int64_t{used.tv_sec} * 1'000'000'000 + used.tv_nsec};
+}
+
 class Clock {
  public:
   virtual ~Clock() = default;

@@ -6,6 +6,7 @@
 #include "net/http/server.hpp"
 #include "net/mesh/incoming_connections.hpp"
 #include "net/mesh/mesh.hpp"
+#include "net/port/client_turn.hpp"
 #include "net/secure/credentials.hpp"
 #include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
@@ -24,7 +25,8 @@ const tcp::endpoint kAnyPort{asio::ip::address_v4::loopback(), 0};
 struct Served final : net::LineHandler, net::MessageHandler {
   std::vector<Steady::time_point> ends;
   void work() {
-    if (ends.empty()) std::this_thread::sleep_for(100ms);  // the cost itself; it waits for nothing
+    const core::Duration enough = net::thread_time() + core::Duration::ms(ends.empty() ? 100 : 0);
+    while (net::thread_time() < enough) continue;
     ends.push_back(Steady::now());
   }
   bool on_line(std::string_view, const std::shared_ptr<net::ClientConnection>&) override { return work(), true; }
@@ -99,4 +101,10 @@ TEST_CASE("after a costly part of a feed, the next one comes later") {
   asio::write(listener, asio::buffer(std::string("GET /tail HTTP/1.0\r\n\r\n")));
   tests::until(io, [&] { return served.ends.size() >= 2; });
   CHECK(served.ends[1] - served.ends[0] >= 350ms);
+}
+
+TEST_CASE("a pause of the process is no costly request") {
+  const net::ClientTurn turn;
+  std::this_thread::sleep_for(100ms);
+  CHECK(turn.rest() == 0ns);
 }
