@@ -42,10 +42,10 @@ Sqlite::Sqlite(const std::string& file) : file_{file} {
 }
 
 void Sqlite::fail(const std::string& doing) const {
-  std::string why = database_ == nullptr ? "out of memory" : sqlite3_errmsg(database_.get());
-  if (database_ != nullptr && sqlite3_errcode(database_.get()) == SQLITE_BUSY)
-    why = "another process uses it; stop that first, or give this node a folder of its own";
   const int code = database_ == nullptr ? SQLITE_NOMEM : sqlite3_errcode(database_.get());
+  if (code == SQLITE_NOMEM) throw std::bad_alloc{};
+  std::string why = sqlite3_errmsg(database_.get());
+  if (code == SQLITE_BUSY) why = "another process uses it; stop that first, or give this node a folder of its own";
   // The header of a damaged file may say that nobody can write it.
   const bool read_only = code == SQLITE_READONLY && sqlite3_extended_errcode(database_.get()) == SQLITE_READONLY &&
                          access(file_.c_str(), W_OK) == 0;

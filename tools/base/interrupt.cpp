@@ -16,15 +16,18 @@ thread_local bool thread_finishes = false;
 
 }  // namespace
 
+std::vector<int> ending_signals() {
+  struct sigaction hangup {};
+  sigaction(SIGHUP, nullptr, &hangup);
+  if (hangup.sa_handler == SIG_IGN) return {SIGINT, SIGTERM};
+  return {SIGINT, SIGTERM, SIGHUP};
+}
+
 void catch_interrupts() {
   struct sigaction action {};
   action.sa_handler = [](int) { asked.store(true, std::memory_order_relaxed); };
   action.sa_flags = SA_RESTART;
-  sigaction(SIGINT, &action, nullptr);
-  sigaction(SIGTERM, &action, nullptr);
-  struct sigaction before {};
-  sigaction(SIGHUP, nullptr, &before);
-  if (before.sa_handler != SIG_IGN) sigaction(SIGHUP, &action, nullptr);  // `nohup` has it ignored
+  for (const int signal : ending_signals()) sigaction(signal, &action, nullptr);
 }
 
 bool interrupted() {

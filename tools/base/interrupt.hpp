@@ -1,11 +1,16 @@
 // Ctrl-C sets a flag; long work reads it now and then, and stops.
 #pragma once
 
+#include <vector>
+
 #include "core/trace/record.hpp"
 
 namespace tools {
 
-// From now on SIGINT, SIGTERM and SIGHUP only set the flag, even if they come more than once (`timeout` sends them
+// The signals that end a command: SIGINT, SIGTERM, and SIGHUP unless it is ignored, as under `nohup`.
+std::vector<int> ending_signals();
+
+// From now on these only set the flag, even if they come more than once (`timeout` sends them
 // twice); SIGQUIT still kills the program.
 void catch_interrupts();
 

@@ -40,7 +40,12 @@ int report_exception() {
   } catch (const core::CheckFailed& failed) {
     std::cerr << "bellwether: internal error, please report it: " << failed.what() << '\n';
   } catch (const std::bad_alloc&) {
-    std::cerr << "bellwether: out of memory; " << out_of_memory_advice << '\n';
+    std::cerr << "bellwether: out of memory; ";
+    if (fatal_out_of_memory) {
+      fatal_out_of_memory(std::cerr);
+      return static_cast<int>(ExitCode::failed);
+    }
+    std::cerr << out_of_memory_advice << '\n';
   } catch (const std::exception& error) {  // a file, a socket or a thread
     std::cerr << "bellwether: " << error.what() << '\n';
   } catch (...) {

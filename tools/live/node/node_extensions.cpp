@@ -10,6 +10,7 @@
 #include "tools/base/inert_text.hpp"
 #include "tools/live/node/city_actions.hpp"
 #include "tools/live/node/line_printer.hpp"
+#include "tools/live/node/memory_report.hpp"
 #include "tools/runs/page/pages.hpp"
 
 namespace tools {
@@ -63,6 +64,7 @@ std::unique_ptr<Extension> http_extension(const ExtensionContext& context, const
 Extensions node_extensions(const ExtensionContext& context) {
   Extensions all;
   if (context.options.output.print) all.push_back(std::make_unique<PrintExtension>(context));
+  all.push_back(store_size_extension());
   all.push_back(city_extension(context));
   if (context.options.http) all.push_back(http_extension(context, *context.options.http));
   return all;

@@ -16,7 +16,9 @@
 #include "tools/base/heap/free_lists.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/inert_text.hpp"
+#include "tools/base/interrupt.hpp"
 #include "tools/live/node/line_printer.hpp"
+#include "tools/live/node/memory_report.hpp"
 #include "tools/live/node/node_extensions.hpp"
 #include "tools/live/node/stdio/stdio_node.hpp"
 
@@ -70,7 +72,8 @@ void keep_small_blocks() {
 // `name`: gets that of the node, once its directory has told it.
 ExitCode run_member(const NodeOptions& options, const Log& log, std::string& name) {
   boost::asio::io_context io;  // of this thread, which only waits for signals
-  boost::asio::signal_set signals{io, SIGINT, SIGTERM, SIGHUP};
+  boost::asio::signal_set signals{io};
+  for (const int signal : ending_signals()) signals.add(signal);
   const auto session = [&](const SessionContext& context) {
     name = context.data.file.self.name;
     if (const std::string text = reach_of(options); !text.empty()) log(text);
@@ -113,6 +116,7 @@ ExitCode run_node(const NodeOptions& options) {
       return StdioNode(io, options, log).run();
     });
   check_recordings(options.record);
+  report_memory_of_node(options.quota_mb);
   return report_disk_failure(log, [&] { return run_member(options, log, name); });
 }
 
