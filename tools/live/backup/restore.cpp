@@ -1,5 +1,6 @@
 #include "tools/live/backup/restore.hpp"
 
+#include <sys/file.h>
 #include <sys/stat.h>
 
 #include <ctime>
@@ -17,7 +18,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// An empty folder. What was made for it is removed again unless it has got a file.
+// An empty folder, or one with the remains of a `restore` that was interrupted. What was made for it is removed again
+// unless it has got a file.
 class RestoreTarget {
  public:
   explicit RestoreTarget(const fs::path& folder) : scratch_{folder / "restore.tmp"} {
@@ -25,10 +27,14 @@ class RestoreTarget {
       made_.push_back(next);
     make_folders(folder);
     const FolderLock unused{folder};
+    if (flock(lock_.emplace(folder, O_RDONLY | O_DIRECTORY).descriptor(), LOCK_EX | LOCK_NB) != 0 &&
+        errno == EWOULDBLOCK)
+      throw BadInput("bellwether: " + folder.string() + ": another `restore` writes to it. Nothing was changed");
     for (const fs::directory_entry& entry : fs::directory_iterator(folder))
-      if (entry.path().filename() != "lost+found")
+      if (entry.path().filename() != "lost+found" && entry.path().filename() != scratch_.filename())
         throw BadInput("bellwether: " + folder.string() +
                        ": is not empty; give a new folder with --data. Nothing was changed");
+    fs::remove_all(scratch_);
   }
   ~RestoreTarget() {
     std::error_code ignored;
@@ -42,6 +48,7 @@ class RestoreTarget {
 
  private:
   fs::path scratch_;
+  std::optional<net::DiskFile> lock_;
   std::vector<fs::path> made_;  // the innermost first
 };
 
