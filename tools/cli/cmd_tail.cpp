@@ -13,7 +13,8 @@ void add_tail(CLI::App& command, Invocation& invocation) {
   const auto options = std::make_shared<TailOptions>();
   add_endpoints(command, "--to", options->contact.nodes,
                 "Nodes to read from; the other members are found through them");
-  add_number(command, "--from", options->from, {0, UINT64_MAX}, "The first event (default: the oldest that is kept)")
+  add_number(command, "--from", options->from, {0, UINT64_MAX},
+             "The first event (default: the oldest that any member has)")
       ->type_name("SEQ");
   add_number(command, "--count", options->count, {1, UINT64_MAX}, "Exit after this many events");
   command

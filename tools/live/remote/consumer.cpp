@@ -66,20 +66,37 @@ bool Consumer::goes_on() const {
   return left_ > 0 && !interrupted() && has_reader();
 }
 
+bool Consumer::is_gone_at_all_voters() const {
+  return !gone_.empty() &&
+         std::ranges::all_of(voters_, [&](const std::string& voter) { return gone_.contains(voter); });
+}
+
+Consumer::Gone Consumer::nearest_gone() const {
+  return std::ranges::min_element(gone_, {}, [](const auto& one) { return one.second.next; })->second;
+}
+
+// Each node is asked once for event 1. A member that is down is not awaited, or a full history could not be read.
+void Consumer::choose_oldest() {
+  if (std::exchange(has_oldest_, std::nullopt)) return gone_.clear();  // that node has failed
+  if (is_gone_at_all_voters() || (!gone_.empty() && turn_ + 1 - gone_since_ >= nodes_.size()))
+    has_oldest_ = nearest_gone().node;
+}
+
 ExitCode Consumer::run() {
   catch_interrupts();
   const core::Instant begun = net::machine_time();
   for (; goes_on(); ++turn_) {
-    const Endpoint node = nodes_.next();
+    const Endpoint node = has_oldest_ ? *has_oldest_ : nodes_.next();
     std::string problem = read_from(node);
     if (!goes_on()) break;
     if (!socket_.denial().empty()) problem = socket_.denial();
-    if (std::exchange(problems_[node], problem) != problem)
+    if (!problem.empty() && std::exchange(problems_[node], problem) != problem)
       std::cerr << net::text_of(node) << ' ' << inert_text(problem) << '\n';
-    if (std::ranges::all_of(nodes_.all(), [&](const Endpoint& one) { return gone_.contains(one); })) {
+    if (cursor_.next == 0) {
+      choose_oldest();
+    } else if (is_gone_at_all_voters()) {
       std::cerr
-          << "no node has event " << cursor_.next << " any more; go on with --from "
-          << std::ranges::min_element(gone_, {}, [](const auto& one) { return one.second; })->second
+          << "no node has event " << cursor_.next << " any more; go on with --from " << nearest_gone().next
           << ". If `status --json` lists it under history_gaps, it was lost or deleted; otherwise let the nodes keep "
              "more with --history\n";
       return ExitCode::failed;
@@ -92,7 +109,7 @@ ExitCode Consumer::run() {
     }
     const bool hopeless = !socket_.denial().empty() || net::machine_time() > begun + kFirstAnswerWithin;
     if (!answered_ && turn_ + 1 >= nodes_.size() && hopeless) return ExitCode::failed;
-    poll(nullptr, 0, kNextNodeMs);
+    if (!problem.empty()) poll(nullptr, 0, kNextNodeMs);
   }
   return interrupted() ? ExitCode::interrupted : std::cout ? ExitCode::held : ExitCode::failed;
 }
@@ -104,20 +121,25 @@ std::string Consumer::read_from(const Endpoint& node) {
   if (problem.empty()) problem = compare_previous();
   while (problem.empty() && goes_on()) {
     if (nodes_.wants_status()) nodes_.learn(socket_.ask({{"type", "STATUS"}}));
-    Json answer = socket_.ask({{"type", "TAIL"}, {"from", cursor_.next}});
+    Json answer = socket_.ask({{"type", "TAIL"}, {"from", cursor_.next == 0 && !has_oldest_ ? 1 : cursor_.next}});
     const std::string type = net::text_or_empty(answer, "type");
-    if (type == "GONE" && cursor_.next == 0) {
-      cursor_.next = seq_at(answer, "next");
-    } else if (type == "GONE") {
-      gone_[node] = seq_at(answer, "next");
-      return "does not have event " + std::to_string(cursor_.next) + "; its next is " + std::to_string(gone_[node]);
-    } else if (type != "EVENTS" || !print(answer["events"])) {
-      return problem_with(answer);
-    } else if (answer["events"].empty()) {
-      problem = wait_for_events(answer);
-    }
+    if (type == "GONE") return on_gone(node, answer);
+    if (type != "EVENTS" || !print(answer["events"])) return problem_with(answer);
+    if (answer["events"].empty()) problem = wait_for_events(answer);
   }
   return problem;
+}
+
+std::string Consumer::on_gone(const Endpoint& node, const Json& answer) {
+  if (answer.contains("copying")) {
+    gone_.erase(member_);
+    return "still copies the history from other members";
+  }
+  if (gone_.empty()) gone_since_ = turn_;
+  gone_[member_] = {node, seq_at(answer, "next")};
+  if (cursor_.next == 0) return "";
+  return "does not have event " + std::to_string(cursor_.next) + "; its next is " +
+         std::to_string(seq_at(answer, "next"));
 }
 
 std::string Consumer::greet() {
@@ -127,6 +149,12 @@ std::string Consumer::greet() {
   group_id_ = net::text_or_empty(status, "group_id");
   if (const std::string why = nodes_.learn(status); !why.empty())
     return nodes_.is_of_other_group(status) ? other_history(why) : why;
+  member_ = net::text_or_empty(status, "member");
+  if (voters_.empty() || status.value("leader", Json()).is_string()) {
+    voters_.clear();
+    for (const Json& voter : status.value("voters", Json::array()))
+      if (voter.is_string()) voters_.push_back(voter.get<std::string>());
+  }
   // Its id is not known yet, and it may become a member between two requests.
   return status.contains("progress") ? "is not a member yet" : "";
 }
@@ -165,6 +193,8 @@ bool Consumer::print(const Json& events) {
   for (auto event = events.begin(); event != events.end() && left_ > 0; ++event, --left_) {
     const core::Seq seq = seq_at(*event, "seq");
     if (seq == 0 || (cursor_.next != 0 && seq != cursor_.next)) return false;
+    if (cursor_.next == 0 && seq != 1)
+      std::cerr << "begins at event " << seq << ": no member that answers has the earlier ones\n";
     std::cout << inert_json(net::dumped(*event)) << '\n';
     cursor_.next = seq + 1;
     cursor_.has_read = true;
@@ -174,6 +204,7 @@ bool Consumer::print(const Json& events) {
   if (!group_id_.empty()) cursor_.group_id = group_id_;
   if (std::cout.flush()) cursor_.save(options_.cursor);
   differs_since_.reset();
+  has_oldest_.reset();
   gone_.clear(), problems_.clear();
   return true;
 }

@@ -92,11 +92,27 @@ void NodeList::update() {
 
 NodeList::Endpoint NodeList::next() {
   update();
-  if (next_ >= all_.size()) next_ = 0;
-  return all_[next_++];
+  for (std::size_t passed_over = 0;; ++passed_over) {
+    if (next_ >= all_.size()) next_ = 0;
+    const Endpoint node = all_[next_++];
+    if (passed_over == all_.size() || !is_silent(node)) return node;
+  }
+}
+
+bool NodeList::is_silent(const Endpoint& node) {
+  const Endpoints named = named_.endpoints();
+  const auto is_untried = [&](const Endpoint& one) {
+    return !reached_.contains(one) && std::ranges::count(named, one) == 0;
+  };
+  if (reached_.empty() || !is_untried(node)) return false;
+  if (probes_ == nullptr) probes_ = std::make_unique<AddressProbes>();
+  for (const Endpoint& one : all_)
+    if (is_untried(one)) probes_->begin(one);
+  return !probes_->take_answer(node);
 }
 
 void NodeList::on_reached(const Endpoint& node) {
+  reached_.insert(node);
   named_.prefer_family_of(node);
   update();
 }

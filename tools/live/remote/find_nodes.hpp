@@ -3,10 +3,12 @@
 
 #include <boost/asio/ip/tcp.hpp>
 #include <memory>
+#include <set>
 #include <vector>
 
 #include "net/member/node_options.hpp"
 #include "net/secure/credentials.hpp"
+#include "tools/live/remote/address_probes.hpp"
 
 namespace tools {
 
@@ -23,7 +25,8 @@ class NodeList {
   [[nodiscard]] const std::vector<Endpoint>& all() const { return all_; }
   [[nodiscard]] std::size_t size() const { return all_.size(); }
   [[nodiscard]] bool empty() const { return all_.empty(); }
-  // Each in turn; names are looked up again meanwhile. REQUIRES: not empty.
+  // Each in turn; names are looked up again meanwhile. A member's address that has never answered is passed over while
+  // it stays silent. REQUIRES: not empty.
   Endpoint next();
   // Something listens there, so its name needs no address of the other family.
   void on_reached(const Endpoint& node);
@@ -40,10 +43,13 @@ class NodeList {
 
  private:
   void update();
+  bool is_silent(const Endpoint& node);
 
   net::HostNames named_;
   std::vector<Endpoint> members_, all_;
-  std::string group_id_;  // empty: not known yet
+  std::set<Endpoint> reached_;
+  std::unique_ptr<AddressProbes> probes_;  // null until one is needed
+  std::string group_id_;                   // empty: not known yet
   std::size_t next_ = 0;
   core::Instant status_due_;
 };

@@ -16,6 +16,7 @@
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/live/remote/find_nodes.hpp"
+#include "tools/live/remote/spare_voters.hpp"
 
 namespace tools {
 namespace {
@@ -58,15 +59,6 @@ std::string cell_text(const Json& value) {
   if (value.is_null()) return "-";
   if (value.is_string()) return inert_text(value.get<std::string>(), Keep::nothing);
   return inert_json(value.dump());
-}
-
-// The voters as the node knows them that has come furthest.
-std::vector<std::string> voters_in(const std::vector<Json>& status) {
-  const Json& newest =
-      *std::ranges::max_element(status, {}, [](const Json& one) { return one.value("commit", Json()); });
-  std::vector<std::string> names;
-  for (const Json& voter : newest.value("voter_names", Json::array())) names.push_back(cell_text(voter));
-  return names;
 }
 
 // The phi of each peer, as the node sees it: "n1 0.3".
@@ -145,10 +137,11 @@ void print_table(const std::vector<Json>& status) {
   std::vector<std::vector<std::string>> rows{
       {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "lag", "phi of the others"}};
   for (const Json& one : status) rows.push_back(row(one));
-  const std::vector<std::string> voters = voters_in(status);
+  const SpareVoters spare{status};
+  const std::vector<std::string>& voters = spare.voters;
   for (const std::string& name : voters)
     if (std::ranges::none_of(status, [&](const Json& one) { return net::text_or_empty(one["node"], "name") == name; }))
-      rows.push_back({name, "-", "down"});
+      rows.push_back({cell_text(name), "-", "down"});
   std::vector<std::size_t> widths(rows[0].size());
   for (const auto& cells : rows)
     for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
@@ -160,18 +153,18 @@ void print_table(const std::vector<Json>& status) {
   for (const Json& one : status) print_placement(one);
   for (const Json& one : status) print_troubles(one);
   if (voters.empty()) return;
-  std::cout << "voters:";
-  for (const std::string& voter : voters) std::cout << ' ' << voter;
+  std::cout << inert_text(spare.describe()) << "voters:";
+  for (const std::string& voter : voters) std::cout << ' ' << cell_text(voter);
   std::cout << '\n';
 }
 
 void show(Answers& answers, bool as_json) {
   std::sort(answers.status.begin(), answers.status.end(),
             [](const Json& a, const Json& b) { return cell_text(a["node"]["name"]) < cell_text(b["node"]["name"]); });
-  if (as_json)
-    std::cout << inert_json(json_text({{"nodes", answers.status}, {"silent", answers.silent}}, 2)) << '\n';
-  else if (!answers.status.empty())
-    print_table(answers.status);
+  if (!as_json) return answers.status.empty() ? void() : print_table(answers.status);
+  Json all{{"nodes", answers.status}, {"silent", answers.silent}};
+  if (!answers.status.empty()) all["may_fail"] = SpareVoters{answers.status}.may_fail;
+  std::cout << inert_json(json_text(all, 2)) << '\n';
 }
 
 }  // namespace

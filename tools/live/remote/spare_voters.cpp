@@ -1,0 +1,42 @@
+#include "tools/live/remote/spare_voters.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "net/wire/json_value.hpp"
+
+namespace tools {
+
+SpareVoters::SpareVoters(const std::vector<net::Json>& answers) {
+  using net::Json;
+  std::set<std::string> running, recovering;
+  for (const Json& status : answers) {
+    const std::string name = net::text_or_empty(status["node"], "name");
+    running.insert(name);
+    if (status.value("state", "") != "member" || status.value("role", "") == "recovering") recovering.insert(name);
+    for (const Json& peer : status.value("peers", Json::array()))
+      if (!peer.value("suspected", true) && peer.value("connected", false)) running.insert(peer.value("name", ""));
+  }
+  const Json& newest =
+      *std::ranges::max_element(answers, {}, [](const Json& one) { return one.value("commit", Json()); });
+  for (const Json& voter : newest.value("voter_names", Json::array())) {
+    voters.push_back(voter.get<std::string>());
+    if (!running.contains(voters.back()))
+      down.push_back(voters.back());
+    else if (!recovering.contains(voters.back()))
+      ++may_fail;
+  }
+  may_fail -= static_cast<int>(newest.value("quorum", Json((voters.size() / 2) + 1)).get<std::uint64_t>());
+}
+
+std::string SpareVoters::describe() const {
+  if (may_fail < 0) return "too few voters are ready for a quorum\n";
+  std::string text = may_fail == 0   ? "the group stops if one more voter fails\n"
+                     : may_fail == 1 ? "1 more voter may fail\n"
+                                     : std::to_string(may_fail) + " more voters may fail\n";
+  for (const std::string& name : down)
+    text += "if " + name + " is gone for good, take its vote away: bellwether remove " + name + " --to HOST:PORT\n";
+  return text;
+}
+
+}  // namespace tools
