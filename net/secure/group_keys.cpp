@@ -63,7 +63,9 @@ void check_owner(const fs::path& file) {
   struct stat status {};
   if (stat(file.c_str(), &status) != 0)
     fail(file, std::string("cannot be read: ") + std::strerror(errno) + "; `bellwether keygen -o` makes a key file");
-  const bool lent = status.st_uid == 0 && (status.st_gid == getegid() || group_member(status.st_gid) != 0);
+  const bool own_to_change = geteuid() == 0 && (status.st_mode & S_IWUSR) != 0;
+  const bool lent =
+      status.st_uid == 0 && !own_to_change && (status.st_gid == getegid() || group_member(status.st_gid) != 0);
   if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0 && !(lent && (status.st_mode & (S_IWGRP | S_IRWXO)) == 0))
     fail(file, "other users may read or change this key; make it yours alone: chmod 600 " + file.string() +
                    ", or let root own it, with your group and the mode 440");
