@@ -77,7 +77,7 @@ suite(amnesia nodes 20 REAL_TIME PORTS ${python} tests/tools/amnesia.py ${progra
 # These load their groups at a fixed rate, so nodes that get too little CPU time never catch up.
 suite(torture nodes 35 REAL_TIME PORTS SLOTS 2 ${python} tests/tools/torture.py ${program} --seconds 30)
 suite(attacks nodes 90 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/attacks.py ${program})
-suite(soak nodes 40 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
+suite(soak nodes 70 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
 suite(campaign nodes 30 REAL_TIME SLOTS 2 ${python} ${tests}/operations/campaign ${program} --runs 3)
 suite(operations nodes 370 REAL_TIME SLOTS ${all_slots} ${python} ${tests}/operations/run ${program})  # six groups at once
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Three real nodes under load and the noise of strangers. One at a time is killed, paused, cut off, or gets a full disk.
+Then, for a third as long, the disks and machines of another group are replaced: see rotation.py.
 
     tools/test --soak [--seconds S] [--seed N]
 
@@ -7,7 +8,8 @@ It fails if
 - an acknowledged event is not at its place in what `bellwether tail` prints, or that has a gap or an event twice;
 - the other two nodes acknowledge nothing while a fault lasts, or no node does for LONGEST_GAP seconds;
 - n2, whose process is never ended, needs more memory, descriptors, log entries or disk in the last third than in the
-  middle one. This is judged from five minutes on, when its bounded buffers have filled.
+  middle one. This is judged from five minutes on, when its bounded buffers have filled;
+- after the replacements, a member lacks an acknowledged event.
 Only the standard library is used. Exit code: 0 all held, 1 not; then the logs are kept.
 """
 import argparse
@@ -28,6 +30,7 @@ import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
 from lab import ALL, Lab, connect, line, require, shell, text, until
+from rotation import Rotation
 from strangers import BEACONS, BY_BEACONS, MAX, REGISTRY, costly_lines, message, send_datagram
 
 FAULT_SECONDS = 5  # longer than it takes to replace a silent leader
@@ -191,6 +194,10 @@ def main():
             soak.judge()
         finally:
             soak.stop()
+    with Lab(options.program, folder=tempfile.mkdtemp(prefix="bellwether_soak")) as lab:
+        rotation = Rotation(lab, options.seed)
+        rotation.run(options.seconds / 3)
+        rotation.audit()
 
 
 if __name__ == "__main__":
