@@ -203,7 +203,8 @@ def case_first_start_killed_at_each_sync(lab):
 
 
 def case_restore_from_folders_of_releases(lab):
-    for i, release in enumerate(("b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd", "4b6fe981"), start=7):
+    for i, release in enumerate(("b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd", "4b6fe981", "09a3878d"),
+                                start=7):
         unpack(release)
         expected = json.loads(text("expected.json"))
         succeeds(lab, f"restore n2 --data n{i}")

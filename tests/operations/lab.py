@@ -250,9 +250,9 @@ class Lab:
         done = self.call(f"submit --to {self.at(i)}", "".join(f"{prefix}{n + 1}\n" for n in range(count)))
         assert done.returncode == 0, done.stderr
 
-    def events(self, i):
-        """The payloads of clients' events by their numbers, from the oldest that the node has up to a gap."""
-        found, first = {}, 0
+    def events(self, i, first=0):
+        """The payloads of clients' events by their numbers, from `first` or the oldest that the node has, up to a gap."""
+        found = {}
         while piece := self.ask(i, {"type": "TAIL", "from": first}).get("events"):
             found |= {one["seq"]: one["payload"] for one in piece if one["type"] == "message"}
             first = piece[-1]["seq"] + 1

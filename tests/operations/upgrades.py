@@ -84,6 +84,10 @@ def case_folders_of_4b6fe981(lab):
     opens_with_backup(lab, "4b6fe981")
 
 
+def case_folders_of_09a3878d(lab):
+    opens_with_backup(lab, "09a3878d")
+
+
 def case_forgotten_clients_of_4b6fe981(lab):
     """The group still knows a copy from its last client, and that it has forgotten the first."""
     unpack("forgotten-clients")
@@ -145,7 +149,8 @@ def case_migration_killed_at_each_write(lab, release="b5195b8f"):
         lab.prefixes = {}
         lab.start(1, flags="--config node.yaml --moved")
         until(lambda: "role" in lab.status(1))
-        found = [lab.status(1)[key] for key in ("log", "epoch", "role", "dispatch", "store")], lab.events(1)
+        status = lab.status(1)
+        found = [status[key] for key in ("log", "epoch", "role", "dispatch", "store")], lab.events(1, status["history_first"])
         lab.stop(1)
         shell("rm -r n1")
         unpack(release)
@@ -176,12 +181,12 @@ def case_migration_of_54085717_killed_at_each_write(lab):
 
 
 def case_recordings_and_shards(lab):
-    for release in "b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd", "4b6fe981":
+    for release in "b5195b8f", "c8f2b2e2", "54085717", "5d8b98a2", "d8e60bbd", "4b6fe981", "09a3878d":
         unpack(release)
         done = lab.call("replay recordings --json")
         assert done.returncode == 0, done
         assert len(json.loads(done.stdout)["lives"]) == 4
-        is_compared = release == "4b6fe981"  # earlier followers sent no probes
+        is_compared = release in ("4b6fe981", "09a3878d")  # earlier followers sent no probes
         assert ("not compared" not in lab.call("replay recordings").stdout) == is_compared
         assert "crash: n2" in text("recordings/replay.yaml")
         assert json.loads(lab.call("run recordings/replay.yaml --json").stdout)["results"][0]["delivered"] >= 120
@@ -243,7 +248,7 @@ def case_rolling_upgrade_from_4b6fe981(lab):
 
 
 def case_rolling_upgrade_from_09a3878d(lab):
-    """Keys come and go in the mixed group. Each upgraded member gets a snapshot with rejections and names in it."""
+    """Old and new commands repeat each other's events, and keys come and go in the mixed group."""
     def both_clients_submit(step):
         for i, program in itertools.product(ALL, (lab.release, lab.program)):
             words = [program, "submit", "--to", lab.at(i), "--client", f"client{step}"]

@@ -24,7 +24,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: fuzz
-          image: bellwether:0.5.0
+          image: bellwether:0.6.0
           command: [bellwether, fuzz, --runs, "200000", --shard, "*/8", --out, /results]
           resources:
             requests: {cpu: "1", memory: 256Mi}
