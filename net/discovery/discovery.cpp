@@ -113,7 +113,7 @@ void Discovery::send_announcement(const Address& address) {
 std::string Discovery::silent_seed() {
   const asio::ip::tcp::endpoint own = tcp_endpoint(own_address_),
                                 own_name{asio::ip::address_v4{{127, 0, 1, 1}}, own.port()};
-  if (!seeds_.settled()) return "that is being looked up";
+  if (!seeds_.settled()) return "whose name is being looked up";
   if (const auto unknown = seeds_.unknown(); !unknown.empty()) return unknown.front();
   for (const auto& seed : seeds_.endpoints())
     if (seed != own && seed != own_name && !answered_.contains(seed)) return text_of(seed);

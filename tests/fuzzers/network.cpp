@@ -11,6 +11,7 @@
 #include "net/secure/token.hpp"
 #include "net/status/tail_feed.hpp"
 #include "net/wire/message_codec.hpp"
+#include "net/wire/raw_entries.hpp"
 #include "tests/fuzzers/targets.hpp"
 #include "tests/net/gateway_fixture.hpp"
 #include "tests/net/peers.hpp"
@@ -65,7 +66,7 @@ void lines(std::string_view bytes) {
     client->has_key = line.size() % 2 == 0;
     static_cast<void>(
         net::token_in_line(line) == "secret" || net::token_in_authorization(line) == "secret" ||
-        city.gateway.on_line(city.now, line, client) ||
+        net::entries_in_raw_line(line) || city.gateway.on_line(city.now, line, client) ||
         lamps.on_line(
             city.now, line, client, member.members, 0, [](const auto&) {}, [](auto) { return net::Json(); }) ||
         api.on_line(line, client));
@@ -105,9 +106,9 @@ void beacons(std::string_view bytes) {
 void http(std::string_view bytes) {
   namespace ip = boost::asio::ip;
   const tests::TestNode member;
-  net::HttpSite site{"demo", {}, "/events", [](std::string_view last) { return std::string(last); }};
+  net::HttpSite site{{"demo"}, {}, "/events", [](std::string_view last) { return std::string(last); }};
   site.pages["/"] = [] { return net::HttpAnswer{200, "text/plain", "hello"}; };
-  site.feeds["/tail"] = [&](const net::FeedRequest& request) { return tools::open_tail(member, "", request); };
+  site.feeds["/tail"] = [&](const net::FeedRequest& request) { return tools::open_tail(member, request); };
   boost::asio::io_context io;
   const net::HttpServer server(io, {ip::address_v4::loopback(), 0}, site);
   ip::tcp::socket client(io);

@@ -23,7 +23,7 @@ def start(lab, i, flags):
 def case_names_come_and_change(lab):
     set_hosts("")
     lab.hosts[2] = "127.0.0.2"
-    lab.start(1, flags="--expect 2 --seed two:7002 --seed gone:7003", seeds=[])
+    lab.start(1, flags="--expect 2 --seed two:7002", seeds=[])
     lab.start(2, flags="--expect 2", seeds=[])
     until(lambda: "no host of the name two" in lab.log(1))
     set_hosts("127.0.0.2 two")
@@ -32,7 +32,7 @@ def case_names_come_and_change(lab):
     # Both move, so only the name can bring them together.
     lab.stop(1, 2)
     lab.hosts = {1: "127.0.0.11", 2: "127.0.0.12"}
-    lab.start(1, flags="--seed two:7002", seeds=[])
+    lab.start(1, flags="--seed gone:7003 --seed two:7002", seeds=[])
     lab.start(2, seeds=[])
     until(lambda: "role" in lab.status(1))
     set_hosts("127.0.0.12 two")
@@ -45,10 +45,12 @@ def case_silent_name_server(lab):
     shell("mount --bind resolv /etc/resolv.conf")
     with socket.socket(type=socket.SOCK_DGRAM) as silent:
         silent.bind(("127.0.0.1", 53))
-        lab.start(1, 2, flags="--expect 2 --seed slow.test:1 --seed one:7001", seeds=[])
+        lab.start(1, flags="--expect 1", seeds=[])
+        lab.start(2, flags="--seed slow.test:1 --seed one:7001", seeds=[])
+        lab.voters_are(1, 2)
         assert lab.call("submit --to slow.test:1,one:7001", "x\n").returncode == 0
-        lab.stop(1, gently=True)
-        assert lab.nodes[1].returncode == 0
+        lab.stop(2, gently=True)
+        assert lab.nodes[2].returncode == 0
 
 
 def case_ipv6(lab):

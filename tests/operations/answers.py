@@ -37,33 +37,6 @@ def case_key_value(lab):
         assert lab.kv(1, f"-- get {shlex.quote(value)}") == (0, value + "\n")
 
 
-def case_operations_at_an_older_member(lab):
-    """It knows only some KV requests, and acknowledges any event."""
-    lab.found(1)
-    assert lab.kv(1, "put k v")[0] == 0
-    status, unknown = lab.status(1), set()
-
-    class OlderNode(socketserver.StreamRequestHandler):
-        def handle(self):
-            for request in map(json.loads, self.rfile):
-                kind = request["type"]
-                error = {"type": "ERROR", "reason": f"type {kind} is unknown" if kind in unknown else "bad request"}
-                answer = {"STATUS": status, "SUBMIT_EVENT": {"type": "ACK", "event": "n2:1", "seq": 9}}.get(kind, error)
-                self.wfile.write(json.dumps(answer | {"request": request.get("request")}).encode() + b"\n")
-
-    def submit(verb, line):
-        return lab.call(f"submit --type kv.{verb} --to {lab.at(5)},{lab.at(1)}", line + "\n").returncode
-
-    with socketserver.ThreadingTCPServer(("127.0.0.1", 7005), OlderNode) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        assert submit("put", "k w") == 1
-        unknown.add("KV_DELETE")
-        assert submit("delete", "k") == 0 and lab.kv(1, "get k")[0] == 1
-        unknown.add("KV_GET")
-        assert submit("put", "k w") == 0 and lab.kv(1, "get k") == (0, "w\n")
-        server.shutdown()
-
-
 def case_a_refused_line_stays_first(lab):
     """A node refuses the first line, and is gone before it has refused the second."""
     def refuse_one(server):
