@@ -4,7 +4,6 @@ import json
 import shlex
 import signal
 import socket
-import socketserver
 import subprocess
 import threading
 
