@@ -114,6 +114,7 @@ void HistoryCopier::visit_from(core::Member first) {
     if (runtime_.gate.open_for(peer) && node.parts().peers.links().hears(peer) && peer < membership_.peers().size()) {
       pass_->peer = peer;
       pass_->wanted = 1;
+      pass_->peer_copies = false;
       pass_->moved = net::machine_time();
       return link_.connect(net::tcp_endpoint(membership_.peers()[peer].address));
     }
@@ -128,7 +129,7 @@ void HistoryCopier::ask() {
   if (pass_->paused) return;
   pass_->wanted = runtime_.delivered.first_missing(pass_->wanted);
   if (pass_->wanted != 0) return link_.send(net::Json{{"type", "TAIL"}, {"from", pass_->wanted}, {"raw", true}}.dump());
-  pass_->exhausted.insert(pass_->peer);
+  if (!pass_->peer_copies) pass_->exhausted.insert(pass_->peer);
   leave_peer(true);
 }
 
@@ -138,6 +139,7 @@ void HistoryCopier::on_answer(const std::string& line) {
     const net::Json answer = net::parse_received(line);
     if (net::text_at(answer, "type") == "GONE") {
       pass_->wanted = std::max(net::number_at(answer, "next"), pass_->wanted + 1);
+      if (answer.contains("copying")) pass_->peer_copies = true;
       return ask();
     }
     if (const auto entries = entries_in(answer, runtime_.config); !entries.empty()) return on_entries(entries);

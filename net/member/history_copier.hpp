@@ -31,8 +31,9 @@ class HistoryCopier {
     core::MemberSet exhausted;          // voters that have nothing more
     core::Member peer = core::kNobody;  // that it visits
     core::Seq wanted = 0;
-    bool paused = false;     // while the log lags
-    bool conclusive = true;  // no running voter was passed over
+    bool paused = false;       // while the log lags
+    bool peer_copies = false;  // so it may have more later, from a voter that this member does not reach
+    bool conclusive = true;    // no running voter was passed over
     std::uint64_t copied = 0;
     core::Instant moved{};  // when the visit began, or a part of an answer came
     std::size_t line_bytes = 0;

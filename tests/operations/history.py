@@ -108,3 +108,16 @@ def case_readers_at_a_member_that_copies(lab):
     done = lab.call(f"tail --to {lab.at(2)} --count {COUNT}")
     assert [json.loads(one)["seq"] for one in done.stdout.splitlines()] == list(range(1, COUNT + 1))
     assert next(one for one in feed if one.startswith(b"id:")) == b"id: 1\n"
+
+
+def case_events_come_by_way_of_a_third_member(lab):
+    """n3 never reaches n1, the only one that has them, and first asks n2 before that has copied them."""
+    found_with_history(lab, 1)
+    limit_bandwidth(2, 2)
+    lab.start(2, 3)
+    until(lambda: is_copying(lab, 2) and is_copying(lab, 3))
+    for source, target in (1, 3), (3, 1):
+        shell(f"ip rule add iif to{source} to {lab.host(target)} blackhole")
+    until(lambda: lab.is_healthy(2))
+    until(lambda: missing_events(lab, 3) == 0)
+    assert has_all(lab, 3)
