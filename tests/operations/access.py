@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 
+from addresses import set_hosts
 from lab import ALL, OriginalClient, line, shell, text, until
 from links import make_machines
 
@@ -20,8 +21,8 @@ ALLOW, ERRNO, EQUAL = 0x7fff0000, 0x50000, 4
 seccomp = ctypes.CDLL("libseccomp.so.2")
 seccomp.seccomp_init.restype = ctypes.c_void_p
 rules = ctypes.c_void_p(seccomp.seccomp_init(ALLOW))
-assert seccomp.seccomp_rule_add_array(rules, ERRNO | errno.EAFNOSUPPORT, seccomp.seccomp_syscall_resolve_name(b"socket"),
-                                      1, struct.pack("IIQQ", 0, EQUAL, socket.AF_NETLINK, 0)) == 0
+call, if_netlink = seccomp.seccomp_syscall_resolve_name(b"socket"), struct.pack("IIQQ", 0, EQUAL, socket.AF_NETLINK, 0)
+assert seccomp.seccomp_rule_add_array(rules, ERRNO | errno.EAFNOSUPPORT, call, 1, if_netlink) == 0
 assert seccomp.seccomp_load(rules) == 0
 os.execv(sys.argv[1], sys.argv[1:])
 """
@@ -128,9 +129,11 @@ def case_token_over_http(lab):
 
 
 def case_names_and_streams_for_proxies(lab):
-    lab.start(1, flags="--expect 1 --advertise localhost:7001 --http-name front.example", seeds=[])
+    set_hosts("127.0.0.1 n1.example")
+    lab.start(1, flags="--expect 1 --advertise n1.example:7001 --http-name front.example", seeds=[])
     until(lambda: lab.is_healthy(1))
-    assert [lab.get(1, "/health", bytes, {"Host": name})[0] for name in ("front.example:80", "other.example")] == [200, 421]
+    for name, code in ("n1.example:8001", 200), ("front.example", 200), ("other.example", 421):
+        assert lab.get(1, "/health", bytes, {"Host": name})[0] == code
     feed = http.client.HTTPConnection("127.0.0.1", 8001, timeout=40)
     feed.request("GET", "/tail?from=1000&_=5")
     answer = feed.getresponse()

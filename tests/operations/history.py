@@ -24,7 +24,8 @@ def has_all(lab, i):
 
 
 def missing_events(lab, i):
-    return int(re.search(r"(?m)^bellwether_history_missing_events\S* (\d+)", lab.get(i, "/metrics", bytes.decode)[1])[1])
+    metrics = lab.get(i, "/metrics", bytes.decode)[1]
+    return int(re.search(r"(?m)^bellwether_history_missing_events\S* (\d+)", metrics)[1])
 
 
 def is_copying(lab, i):

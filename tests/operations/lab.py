@@ -251,7 +251,7 @@ class Lab:
         assert done.returncode == 0, done.stderr
 
     def events(self, i, first=0):
-        """The payloads of clients' events by their numbers, from `first` or the oldest that the node has, up to a gap."""
+        """The payloads of clients' events by their numbers, from `first` or the node's oldest, up to a gap."""
         found = {}
         while piece := self.ask(i, {"type": "TAIL", "from": first}).get("events"):
             found |= {one["seq"]: one["payload"] for one in piece if one["type"] == "message"}

@@ -150,7 +150,8 @@ def case_migration_killed_at_each_write(lab, release="b5195b8f"):
         lab.start(1, flags="--config node.yaml --moved")
         until(lambda: "role" in lab.status(1))
         status = lab.status(1)
-        found = [status[key] for key in ("log", "epoch", "role", "dispatch", "store")], lab.events(1, status["history_first"])
+        events = lab.events(1, status["history_first"])
+        found = [status[key] for key in ("log", "epoch", "role", "dispatch", "store")], events
         lab.stop(1)
         shell("rm -r n1")
         unpack(release)

@@ -16,12 +16,11 @@ void AddressProbes::begin(const Endpoint& address) {
   io_.poll();
   std::shared_ptr<Probe>& probe = probes_[address];
   if (probe != nullptr && (probe->answered || net::machine_time() - probe->begun < kProbeLasts)) return;
-  boost::system::error_code ignored;
-  if (probe != nullptr) probe->socket.close(ignored);
+  if (probe != nullptr) probe->socket.close();
   probe = std::make_shared<Probe>(Probe{boost::asio::ip::tcp::socket{io_}, net::machine_time()});
   probe->socket.async_connect(address, [probe](boost::system::error_code error) {
     probe->answered = !error || error == boost::asio::error::connection_refused;
-    probe->socket.close(error);
+    probe->socket.close();
   });
 }
 

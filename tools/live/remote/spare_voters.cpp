@@ -35,7 +35,7 @@ std::string SpareVoters::describe() const {
                      : may_fail == 1 ? "1 more voter may fail\n"
                                      : std::to_string(may_fail) + " more voters may fail\n";
   for (const std::string& name : down)
-    text += "if " + name + " is gone for good, take its vote away: bellwether remove " + name + " --to HOST:PORT\n";
+    text.append("if " + name).append(" is gone for good: bellwether remove ").append(name).append(" --to HOST:PORT\n");
   return text;
 }
 
