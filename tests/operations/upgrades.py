@@ -9,7 +9,7 @@ import threading
 import time
 
 from lab import ALL, TESTS, shell, text, unpack, until
-from repetitions import numbered, send
+from repetitions import numbered, other_clients, send
 
 
 def has_all(lab, ids=ALL):
@@ -259,3 +259,26 @@ def case_rolling_upgrade_from_09a3878d(lab):
     rolling_upgrade(lab, both_clients_submit)
     assert [one for one in lab.events(1).values() if one.startswith("once")] == ["once1", "once3", "once2"]
     assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
+
+
+def case_rolling_upgrade_by_new_disks(lab):
+    """Each release takes a snapshot and the history from the other, and passes on the names of clients in it."""
+    def replace(i, program):
+        lab.stop(i, gently=True)
+        shell(f"rm -r n{i}")
+        lab.start(i, program=program)
+        until(lambda: lab.is_healthy(i) and lab.status(i)["history_complete"])
+
+    lab.configure("group: {snapshot_every: 50}")
+    lab.found(program=lab.release)
+    lab.submit(1, 500)
+    for i in ALL:
+        replace(i, lab.program)
+    assert next(send(lab, 1, numbered("first", "once")))["type"] == "ACK"
+    other_clients(lab, 1)
+    events = lab.events(1)
+    for program in lab.release, lab.program:
+        for i in ALL:
+            replace(i, program)
+    assert next(send(lab, 1, numbered("first", "once")))["type"] == "REJECT"
+    assert len(events) == 1701 and all(lab.events(i) == events for i in ALL)
