@@ -175,14 +175,15 @@ void EventHistory::drop_beyond(std::uint64_t limit) {
 std::vector<core::Entry> EventHistory::read(core::Seq from) const {
   const auto later = files_.upper_bound(from);
   if (later == files_.begin()) return {};
-  std::ostringstream content{std::prev(later)->second.unsaved};
-  if (content.view().empty()) {
-    const std::ifstream file(path_of(std::prev(later)->second), std::ios::binary);
-    if (!file && errno != ENOENT) return {};  // as with too many open files: it may be intact
-    content << file.rdbuf();
+  std::string content = std::prev(later)->second.unsaved;
+  if (content.empty()) {
+    std::ifstream file(path_of(std::prev(later)->second), std::ios::binary);
+    if (!file && errno != ENOENT) return {};         // as with too many open files: it may be intact
+    content.resize(std::prev(later)->second.bytes);  // not by a stream, which would take a lack of memory for the end
+    content.resize(static_cast<std::size_t>(file.read(content.data(), std::ssize(content)).gcount()));
   }
-  const std::string_view bytes = content.view().substr(content.view().find('\n') + 1);
-  if (!content.view().starts_with(history_head(bytes))) {
+  const std::string_view bytes = std::string_view{content}.substr(content.find('\n') + 1);
+  if (!content.starts_with(history_head(bytes))) {
     damaged_.insert(std::prev(later)->first);
     return {};
   }

@@ -1,5 +1,7 @@
 #include "net/store/event_history.hpp"
 
+#include <sys/resource.h>
+
 #include <catch2/catch.hpp>
 
 #include "tests/core/logs.hpp"
@@ -90,3 +92,24 @@ TEST_CASE("a snapshot drops no entry from the stored log that the history lacks"
   add(history, 4, 8);
   CHECK(base_after_snapshot(8, 6) == 6);
 }
+
+#ifndef WITH_SANITIZER  // which ends the program instead of throwing
+TEST_CASE("a lack of memory is not taken for damage") {
+  const tests::Folder folder("history_memory");
+  net::EventHistory history(folder.path, 1 << 30);
+  history.add(1, 1, {{1, 1}, {}, "test", std::string(40 << 20, 'x'), {}});
+  rlimit before{};
+  REQUIRE(getrlimit(RLIMIT_DATA, &before) == 0);
+  const rlimit little{1, before.rlim_max};
+  bool thrown = false;
+  setrlimit(RLIMIT_DATA, &little);
+  try {
+    std::ignore = history.read(1);
+  } catch (const std::bad_alloc&) {
+    thrown = true;
+  }
+  setrlimit(RLIMIT_DATA, &before);
+  CHECK(thrown);
+  CHECK(history.set_aside_damaged().empty());
+}
+#endif

@@ -42,6 +42,13 @@ void check_recordings(const std::string& folder) {
   if (error) throw BadInput("bellwether: --record: " + folder + ": " + error.message() + "; choose another folder");
 }
 
+// For the error that is being handled. A thread whose stack finds no room fails with EAGAIN.
+[[noreturn]] void rethrow_unless_of_thread(int code, const Log& log) {
+  if (code != EAGAIN) throw;
+  log("cannot start a thread: its limit on memory, or on the number of threads, is too low");
+  throw std::bad_alloc{};
+}
+
 // The exit code of the node that `run` runs.
 ExitCode report_disk_failure(const Log& log, const std::function<ExitCode()>& run) {
   try {
@@ -51,6 +58,10 @@ ExitCode report_disk_failure(const Log& log, const std::function<ExitCode()>& ru
     return ExitCode::failed;
   } catch (const net::StoreError& error) {
     log(error.what());
+  } catch (const std::system_error& error) {
+    rethrow_unless_of_thread(error.code().value(), log);
+  } catch (const boost::system::system_error& error) {
+    rethrow_unless_of_thread(error.code().value(), log);
   }
   log("cannot go on without the disk: a node sends nothing that it has not stored");
   return ExitCode::failed;
