@@ -7,6 +7,12 @@
 namespace net {
 
 constexpr const char* kRestoreFile = "restore.backup";
+constexpr const char* kRestoreScratch = "restore.tmp";
+
+// A `restore` that was interrupted has left an entry of this name in its folder.
+inline bool is_of_unfinished_restore(const std::string& name) {
+  return name == kRestoreScratch || name.starts_with(std::string{kRestoreFile} + ".part");
+}
 
 // Makes `file.self` the only member of a group with a new id.
 void found_restored_group(const Backup& backup, GroupFile& file);

@@ -65,6 +65,14 @@ net::Backup read_restore_file(const fs::path& folder, net::BackupReader::OnHisto
   }
 }
 
+// The node would take such a folder for an empty one.
+void refuse_unfinished_restore(const fs::path& folder) {
+  std::error_code ignored;
+  for (const fs::directory_entry& entry : fs::directory_iterator{folder, ignored})
+    if (net::is_of_unfinished_restore(entry.path().filename()))
+      throw BadInput("bellwether: " + folder.string() + ": a `restore` to this folder has not finished; run it again");
+}
+
 }  // namespace
 
 // An empty folder may be from a start at which one of these syncs has failed.
@@ -112,7 +120,7 @@ void DataDirectory::load_identity(const NodeOptions& options) {
   if (!found) {
     file.group = options.group;
     file.self = identity_of(options);
-    if (!fs::exists(path_ / net::kRestoreFile)) return;
+    if (!fs::exists(path_ / net::kRestoreFile)) return refuse_unfinished_restore(path_);
     const net::Backup backup = read_restore_file(path_);
     if (backup.snapshot != nullptr)
       refuse_changed_settings(path_, net::config_of(backup.charter, options.settings), backup.snapshot->state);

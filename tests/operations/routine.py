@@ -1,9 +1,10 @@
 """Ordinary surroundings of a group: a terminal that closes, a balancer, too little memory, an interrupted restore."""
 import json
 import signal
+import subprocess
 import time
 
-from lab import ALL, Load, is_sanitized, shell, text, until
+from lab import ALL, Load, shell, text, until
 from links import make_machines
 
 
@@ -17,9 +18,9 @@ def case_nohup(lab):
 
 
 def case_out_of_memory(lab):
-    if is_sanitized(lab.program):  # which needs more than that for itself
-        return
     lab.prefixes[1] = ["prlimit", "--data=100000000"]
+    if subprocess.run([*lab.prefixes[1], lab.program, "--version"], capture_output=True).returncode:
+        return print("  a sanitizer needs more than that for itself")
     lab.found(1)
     lines = f"seq -f 'k%.0f {'v' * 100_000}' 1500"
     lab.spawn(["sh", "-c", f"{lines} | {lab.program} submit --type kv.put --to {lab.at(1)}"], "submit.log")
@@ -31,7 +32,9 @@ def case_restore_after_an_interruption(lab):
     lab.found(1)
     assert lab.kv(1, "put colour purple")[0] == 0
     lab.stop(1)
-    shell("mkdir -p n7/restore.tmp && cp n1/store.db n7/restore.tmp")
+    shell("mkdir -p n7/restore.tmp && cp n1/store.db n7/restore.tmp && touch n7/restore.backup.part12")
+    lab.start(7, flags="--expect 1", seeds=[])
+    lab.ends(7, "has not finished")
     assert lab.call("restore n1 --data n7").returncode == 0
     lab.start(7, seeds=[])
     assert lab.kv(7, "get colour") == (0, "purple\n")

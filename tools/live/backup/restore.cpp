@@ -22,7 +22,7 @@ namespace fs = std::filesystem;
 // unless it has got a file.
 class RestoreTarget {
  public:
-  explicit RestoreTarget(const fs::path& folder) : scratch_{folder / "restore.tmp"} {
+  explicit RestoreTarget(const fs::path& folder) : scratch_{folder / net::kRestoreScratch} {
     for (fs::path next = fs::absolute(folder); !fs::exists(fs::symlink_status(next)); next = next.parent_path())
       made_.push_back(next);
     make_folders(folder);
@@ -30,11 +30,18 @@ class RestoreTarget {
     if (flock(lock_.emplace(folder, O_RDONLY | O_DIRECTORY).descriptor(), LOCK_EX | LOCK_NB) != 0 &&
         errno == EWOULDBLOCK)
       throw BadInput("bellwether: " + folder.string() + ": another `restore` writes to it. Nothing was changed");
+    if (fs::exists(folder / net::kRestoreFile))
+      throw BadInput("bellwether: " + folder.string() +
+                     ": is not empty: an earlier `restore` has prepared it. Start a node " +
+                     "with it, or empty it first. Nothing was changed");
+    std::vector<fs::path> remains;
     for (const fs::directory_entry& entry : fs::directory_iterator(folder))
-      if (entry.path().filename() != "lost+found" && entry.path().filename() != scratch_.filename())
+      if (net::is_of_unfinished_restore(entry.path().filename()))
+        remains.push_back(entry);
+      else if (entry.path().filename() != "lost+found" && entry.path().filename() != "lock")
         throw BadInput("bellwether: " + folder.string() +
                        ": is not empty; give a new folder with --data. Nothing was changed");
-    fs::remove_all(scratch_);
+    for (const fs::path& one : remains) fs::remove_all(one);
   }
   ~RestoreTarget() {
     std::error_code ignored;
