@@ -98,7 +98,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
   }
   if (type == "TAIL") return tail(request, *connection);
   if (type == "BACKUP") return node_.backup(number_at(request, "piece"), connection);
-  if (type == "REMOVE") return node_.remove(text_at(request, "node"));
+  if (type == "REMOVE") return node_.remove(text_at(request, "node"), request.value("keep_history", Json()) == true);
   if (request.contains("group_id") && request["group_id"] != node_.status()["group_id"])
     return error("it is of another founding");
   why = node_.admit(peer_in(field_at(request, "node")));

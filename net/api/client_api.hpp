@@ -67,8 +67,8 @@ class NodeApi {
   // Proposes a new member. Returns why that is impossible; empty: it is proposed.
   virtual std::string admit(const Peer& newcomer) = 0;
   // Asks the group to remove a member, dead or not. Returns the answer; throws BadValue if it cannot be removed, or if
-  // the name or id is not that of one member.
-  virtual Json remove(const std::string& name) = 0;
+  // the name or id is not that of one member. `keep_history`: wait for the events of a dead one, too.
+  virtual Json remove(const std::string& name, bool keep_history) = 0;
 
  protected:
   ~NodeApi() = default;

@@ -20,7 +20,7 @@ LineCall::LineCall(asio::io_context& io, std::string line, std::function<void(co
                  },
              .on_close =
                  [this](const std::string& why) {
-                   end({"", why});
+                   end({"", why, !link_.denial().empty()});
                  }}} {}
 
 void LineCall::begin(asio::io_context& io, const asio::ip::tcp::endpoint& to, std::string line,

@@ -19,6 +19,7 @@ class LineCall : public std::enable_shared_from_this<LineCall> {
   // The answer without its line end, or why there is none.
   struct Answer {
     std::string line, error;
+    bool denied = false;  // the node has refused the key, or this client
   };
 
   // Calls `then` exactly once, unless the io_context stops first; connection, handshake and answer have two seconds

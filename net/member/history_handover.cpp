@@ -11,6 +11,7 @@ namespace {
 
 // A look takes up to 6 s, and the protocol then tries to remove the member for 15 s.
 constexpr core::Duration kRequestLasts = core::Duration::s(21);
+constexpr core::Duration kVerdictLasts = core::Duration::s(3);  // without a further request
 
 // False: the member has not answered.
 bool read_held_events(const net::Json& status, HeldEvents& held) {
@@ -28,21 +29,27 @@ bool is_about_to_remove(const net::Json& status, const std::string& place) {
   return std::any_of(leavers.begin(), leavers.end(), [&](const net::Json& one) { return one == place; });
 }
 
+// The oldest events of the leaver, if the members that stay have no room for them.
+std::string loss_by_limits(const HeldEvents& leaver, const std::vector<HeldEvents>& others) {
+  core::Seq kept = UINT64_MAX;
+  for (const HeldEvents& other : others)
+    if (other.stays) kept = std::min(kept, other.first);
+  if (kept == UINT64_MAX || kept <= leaver.first) return "";
+  return "the events " + std::to_string(leaver.first) + " to " + std::to_string(kept - 1) + " go with " + leaver.name +
+         ": they are beyond the --history of the others";
+}
+
 }  // namespace
 
-std::string HistoryHandover::request(core::Member leaver, std::function<void()> let_go) {
+HandoverVerdict HistoryHandover::request(core::Member leaver, bool keep_history, std::function<void()> let_go) {
   Request& request = requests_[leaver];
   const core::Instant now = net::machine_time();
-  const bool is_dead = leaver != runtime_.self && !runtime_.may_run(leaver);
-  if (now - std::exchange(request.asked, now) > kRequestLasts || is_dead) request.waits_for.clear();
-  if (is_dead) {
-    let_go();
-    return "";
-  }
-  std::string waits_for = request.waits_for;
-  request.let_go = waits_for.empty() ? std::move(let_go) : nullptr;
+  if (now - std::exchange(request.asked, now) > kVerdictLasts) request.verdict = {};
+  HandoverVerdict verdict = request.verdict;
+  request.keep_history = keep_history;
+  request.let_go = verdict.waits_for.empty() ? std::move(let_go) : nullptr;
   if (request.unanswered == 0) look(leaver);
-  return waits_for;
+  return verdict;
 }
 
 net::Json HistoryHandover::leavers() const {
@@ -76,11 +83,15 @@ void HistoryHandover::look(core::Member leaver) {
 
 void HistoryHandover::conclude(core::Member leaver) {
   Request& request = requests_[leaver];
-  request.waits_for = obstacle_to(leaver, std::exchange(request.statuses, {}));
-  if (const auto let_go = std::exchange(request.let_go, nullptr); let_go && request.waits_for.empty()) let_go();
+  const bool knows_loss = !std::exchange(request.verdict, judge(leaver, request)).loses.empty();
+  request.statuses.clear();
+  const auto let_go = std::exchange(request.let_go, nullptr);
+  if (let_go && request.verdict.waits_for.empty() && (knows_loss || request.verdict.loses.empty())) let_go();
 }
 
-std::string HistoryHandover::obstacle_to(core::Member leaver, const std::map<core::Member, net::Json>& statuses) const {
+HandoverVerdict HistoryHandover::judge(core::Member leaver, const Request& request) const {
+  const std::map<core::Member, net::Json>& statuses = request.statuses;
+  const bool is_awaited = statuses.contains(leaver) || request.keep_history;
   const core::MemberSet& voters = runtime_.engine.node().voters();
   HeldEvents own{.name = runtime_.named.members[leaver].name};
   const bool answers = statuses.contains(leaver) && read_held_events(statuses.at(leaver), own);
@@ -95,16 +106,23 @@ std::string HistoryHandover::obstacle_to(core::Member leaver, const std::map<cor
     const bool is_ready = read_held_events(status, others.back()) && !status.contains("not_ready");
     // A silent leaver may have all that exists, and only a member that is ready knows how much that is.
     if (!answers)
-      own.log_first = 1 + (own.last = std::max(own.last, is_ready ? others.back().last : core::kCounterLimit));
+      own.log_first =
+          1 + (own.last = std::max(own.last, is_ready || !is_awaited ? others.back().last : core::kCounterLimit));
   }
   // The removal needs one of the voters that are down, which may come back empty.
   for (core::Member member = 0; others.empty() && member < runtime_.config.size(); ++member)
     if (member != leaver && voters.has(member)) others.push_back({.name = runtime_.named.members[member].name});
   const UnsharedEvent event = first_unshared_event(own, others);
-  if (event.seq == 0) return "";
-  if (!answers) return own.name + " was heard just now, and may have events that " + event.wanted_by + " lacks";
-  return event.wanted_by + " has yet to copy the history from event " + std::to_string(event.seq) + " on, which only " +
-         own.name + " has";
+  if (event.seq == 0) return {.loses = answers ? loss_by_limits(own, others) : ""};
+  const std::string first = std::to_string(event.seq);
+  if (answers)
+    return {.waits_for = event.wanted_by + " has yet to copy the history from event " + first + " on, which only " +
+                         own.name + " has",
+            .holds_history = true};
+  if (is_awaited)
+    return {.waits_for = own.name + " does not answer, and may have events that " + event.wanted_by + " lacks"};
+  return {.loses = "the others lack the history from event " + first + " on, which " + own.name +
+                   " may have had; they copy that if it joins again with its directory"};
 }
 
 }  // namespace tools

@@ -10,6 +10,13 @@
 
 namespace tools {
 
+// Texts for people; empty: there is no such thing.
+struct HandoverVerdict {
+  std::string waits_for{};
+  bool holds_history = false;  // it is known, and not only possible, that the leaver alone has events
+  std::string loses{};         // what goes with the leaver, and cannot be awaited
+};
+
 class HistoryHandover {
  public:
   // REQUIRES: all outlive this.
@@ -21,16 +28,18 @@ class HistoryHandover {
         credentials_{credentials},
         own_status_{std::move(own_status)} {}
 
-  // Returns what the member waited for at the last look, and looks again; ask until that is empty. Only then `let_go`
-  // is called, at once or after that look, unless it finds something to wait for.
-  std::string request(core::Member leaver, std::function<void()> let_go);
+  // Returns the verdict of the last look, and looks again; ask until the member has gone. `let_go` is called if that
+  // look finds nothing to wait for, and no loss that the caller does not know of. `keep_history`: also wait for a dead
+  // leaver.
+  HandoverVerdict request(core::Member leaver, bool keep_history, std::function<void()> let_go);
   // The members that this node is about to remove, itself included, by the names of their places.
   [[nodiscard]] net::Json leavers() const;
 
  private:
   struct Request {
     core::Instant asked{};
-    std::string waits_for{};
+    bool keep_history = false;
+    HandoverVerdict verdict{};
     std::function<void()> let_go{};
     std::map<core::Member, net::Json> statuses{};  // of the present look; null: no answer
     std::size_t unanswered = 0;
@@ -38,7 +47,7 @@ class HistoryHandover {
 
   void look(core::Member leaver);
   void conclude(core::Member leaver);
-  [[nodiscard]] std::string obstacle_to(core::Member leaver, const std::map<core::Member, net::Json>& statuses) const;
+  [[nodiscard]] HandoverVerdict judge(core::Member leaver, const Request& request) const;
 
   boost::asio::io_context& io_;
   const NodeRuntime& runtime_;

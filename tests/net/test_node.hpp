@@ -61,7 +61,7 @@ struct TestNode final : net::NodeApi {
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }
   [[nodiscard]] bool ordered(core::EventId own) const override { return own.number <= settled; }
-  Json remove(const std::string& member) override {
+  Json remove(const std::string& member, bool /*keep_history*/) override {
     if (member != "n3") throw net::BadValue("the group has no member named " + member);
     return {{"type", "REMOVING"}, {"node", member}, {"leader", "n2"}};
   }

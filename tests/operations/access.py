@@ -59,6 +59,7 @@ def is_refused(lab, prefix, why):
     assert [http_code(lab, path, prefix) for path in PRIVATE_PATHS] == [403] * len(PRIVATE_PATHS)
     assert http_code(lab, "/health", prefix) == http_code(lab, "/metrics", prefix) == 200
     assert why in lab.log(1)
+    assert "restore" not in run(prefix, lab.program, "backup", "-o", "-", "--to", lab.at(1)).stderr
 
 
 def is_served(lab, prefix, *flags):
@@ -72,6 +73,7 @@ def case_other_machines_are_refused(lab):
     is_served(lab, lab.prefixes[1])
     is_served(lab, [], "--key", "key")
     is_refused(lab, [], "only its own user")
+    assert "give the group's --key" in lab.call(f"remove n1 --to {lab.at(1)}").stderr
     lab.stop(1)
     lab.start(1, flags="--public", seeds=[])
     is_served(lab, [])

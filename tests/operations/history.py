@@ -3,7 +3,7 @@ import json
 import re
 import urllib.request
 
-from lab import ALL, shell, until
+from lab import ALL, shell, text, until
 from links import limit_bandwidth, make_machines
 
 COUNT = 3000  # of a kilobyte each, which take seconds on a thin link
@@ -67,6 +67,20 @@ def case_two_removals_do_not_rely_on_each_other(lab):
     assert lab.status(3)["voter_names"] == ["n3"] and has_all(lab, 3)
 
 
+def case_a_member_falls_silent_while_remove_waits(lab):
+    found_with_history(lab, 1)
+    for i in 2, 3:
+        limit_bandwidth(i, 2)
+    lab.start(2, 3)
+    until(lambda: is_copying(lab, 2) and is_copying(lab, 3))
+    removal = lab.spawn([lab.program, "remove", "n1", "--key", "key", "--to", lab.at(2)], "remove.log")
+    until(lambda: "has yet to copy" in text("remove.log"))
+    lab.stop(1)
+    assert removal.wait(60) == 1 and "n1 is not removed" in text("remove.log") and "run this again" in text("remove.log")
+    assert "n1" in lab.status(2)["voters"]
+    lab.remove(1, 2)
+
+
 def case_a_dead_member_holds_nothing_up(lab):
     """It had the only copy. Its successors are healthy without those events, and say that they lack them."""
     found_with_history(lab, 1)
@@ -75,10 +89,15 @@ def case_a_dead_member_holds_nothing_up(lab):
     lab.stop(1)
     until(lambda: lab.is_healthy(2) and lab.is_healthy(3))
     assert not lab.status(2)["history_complete"]
-    lab.remove(1, 2)
+    done = lab.call(f"remove n1 --key key --to {lab.at(2)}")
+    assert done.returncode == 0 and "the others lack the history" in done.stderr, done
     until(lambda: lab.status(2)["history_complete"])
     assert missing_events(lab, 2) > 0
     lab.remove(3, 2)
+    lab.start(1)
+    lab.nodes[1].wait(40)  # it learns of its removal
+    lab.start(1)
+    until(lambda: missing_events(lab, 2) == 0)
 
 
 def case_a_full_history_holds_nothing_up(lab):
@@ -92,7 +111,8 @@ def case_a_full_history_holds_nothing_up(lab):
     for _ in range(10):
         lab.put(2, "x" * 700_000)
         assert not lab.status(1)["history_copying"] and not lab.status(2)["history_copying"]
-    lab.remove(1, 2)
+    done = lab.call(f"remove n1 --to {lab.at(2)}")
+    assert done.returncode == 0 and "beyond the --history of the others" in done.stderr, done
 
 
 def case_readers_at_a_member_that_copies(lab):

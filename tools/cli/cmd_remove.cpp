@@ -19,7 +19,7 @@ void add_remove(CLI::App& command, Invocation& invocation) {
       "The member may be dead: then it no longer counts, and a smaller group can lose further nodes. This needs a\n"
       "quorum of the voters, and the voters that are left must be able to make progress. A removed node stops when it\n"
       "learns of it; if it is started again, it rejoins. A running member stays until the others have copied the\n"
-      "events that only it has.\n"
+      "events that only it has. This command needs the group's --key, unless the nodes use your local one.\n"
       "Exit codes: 0 it has no vote any more, 1 it is not removed after 15 s without progress, or that is uncertain,\n"
       "2 bad usage.");
   command.callback([options, &invocation, &command] {

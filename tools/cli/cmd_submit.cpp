@@ -49,9 +49,8 @@ void add_submit(CLI::App& command, Invocation& invocation) {
       "node can be reached for 15 s, or each has been silent for --timeout, they are uncertain: they may be in the\n"
       "order or not.\n"
       "If the application replies to an event, its result follows as JSON.\n"
-      "The group remembers a limited number of clients and replies (tools/docs/client-api.md), and each run without\n"
-      "--client counts as a client. The lines of a forgotten client are ordered again. A line whose reply was\n"
-      "forgotten is not ordered again, but is reported as rejected.\n"
+      "The group remembers each name of --client for good, but only a limited number of replies. A line whose\n"
+      "reply was forgotten is not ordered again, but is reported as rejected (tools/docs/client-api.md).\n"
       "Exit codes: 0 all were acknowledged; 1 one was rejected, is uncertain, or is a kv.* operation that was not\n"
       "applied; 2 bad usage; 130 interrupted.");
   command.callback([options, &invocation, &command] {

@@ -66,7 +66,7 @@ struct Decision {
   enum class Outcome : std::uint8_t {
     applied,   // it has its place in the order, a quorum has stored it, and this member's state includes it
     rejected,  // it was not applied anywhere, and never will be
-    unknown,   // this member stopped first; the event may still be applied, also after a restart
+    unknown,   // this member stopped or lost its state first; the event may still be applied, also after a restart
   };
   Outcome outcome = Outcome::unknown;
   std::uint64_t seq = 0;                // applied: its place in the order; 0 if it came here within a snapshot

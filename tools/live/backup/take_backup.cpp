@@ -73,6 +73,7 @@ ExitCode take_backup(const BackupOptions& options) {
     copy = std::make_unique<BackupCopy>(options.file);
   }
   if (problem.empty() && copies) problem = "the member that answers still copies the history; try again later";
+  if (problem.empty() && node.is_denied()) problem = node.problem();
   if (problem.empty())
     problem =
         node.problem() + "\nIf the majority is gone for good, stop a surviving member and `restore` from its folder.";

@@ -24,7 +24,7 @@ class Removal {
   explicit Removal(const RemoveOptions& options) : options_{options} {}
 
   ExitCode run() {
-    while (!nodes_.empty() && net::machine_time() < end_) {
+    while (!nodes_.empty() && net::machine_time() < end_ && denials_ < nodes_.size()) {
       if (const std::optional<ExitCode> outcome = ask_once()) return *outcome;
       std::this_thread::sleep_for(kRemovalInterval);  // a node answers at once, and only tells how far it is
     }
@@ -39,6 +39,8 @@ class Removal {
     const auto on_answer = [&](const net::LineCall::Answer& line) {
       answer = net::parse_received(line.line);
       if (!line.error.empty() && !requested_) problem_ = net::text_of(node_) + ": " + line.error;
+      if (line.denied) problem_ += "; give the group's --key, and its --group";
+      denials_ = line.denied ? denials_ + 1 : 0;
     };
     net::LineCall::begin(io, node_, request.dump(), on_answer, credentials_.get());
     io.run();
@@ -51,8 +53,10 @@ class Removal {
     const Json status = call({{"type", "STATUS"}});
     if (status.empty() || !nodes_.learn(status).empty()) return std::nullopt;
     nodes_.on_reached(node_);
-    const Json answer =
-        call({{"type", "REMOVE"}, {"group", options_.contact.group}, {"node", id_.empty() ? options_.name : id_}});
+    const Json answer = call({{"type", "REMOVE"},
+                              {"group", options_.contact.group},
+                              {"node", id_.empty() ? options_.name : id_},
+                              {"keep_history", keeps_history_}});
     const std::string type = net::text_or_empty(answer, "type"), reason = net::text_or_empty(answer, "reason");
     const bool has_leader = status.value("leader", Json()).is_string();
     if (type == "REMOVING") {
@@ -63,12 +67,15 @@ class Removal {
                             : "no leader is known, so no quorum of the voters can be reached";
     }
     requested_ |= type == "REMOVING" || type.empty();
-    if (answer.contains("waits_for")) on_waiting(net::text_or_empty(answer, "waits_for"));
+    if (answer.contains("waits_for"))
+      on_waiting(net::text_or_empty(answer, "waits_for"), answer.value("holds_history", Json()) == true);
+    if (type == "REMOVING") loses_ = net::text_or_empty(answer, "loses");
     if (type == "REMOVED" && !knew_member && !has_leader) {
       problem_ = "no leader is known, which could tell whether it votes";
     } else if (type == "REMOVED" && !requested_ && waits_for_.empty() && answer.value("running", Json()) == true) {
       problem_ = "it is joining, and has no vote to lose yet; stop its process, or try again later";
     } else if (type == "REMOVED" || (knew_member && reason.ends_with("no member named " + id_))) {
+      if (!loses_.empty()) std::cerr << inert_text(loses_) << '\n';
       std::cout << options_.name << " has no vote any more\n";
       return ExitCode::held;
     }
@@ -78,14 +85,16 @@ class Removal {
   }
 
   // The time begins anew as long as the copy advances. By its end, earlier requests have expired.
-  void on_waiting(const std::string& why) {
+  void on_waiting(const std::string& why, bool holds_history) {
     const core::Instant now = net::machine_time();
     if (std::exchange(waits_for_, why) != why) end_ = now + kRemovalTimeout;
     if (now >= next_notice_) {
       std::cerr << "waiting: " << inert_text(why) << '\n';
       next_notice_ = now + kNoticeInterval;
     }
-    problem_ = why;
+    keeps_history_ |= holds_history;
+    problem_ =
+        why + (keeps_history_ && !holds_history ? "; bring it back or, to do without those, run this again" : "");
     requested_ = false;
   }
 
@@ -103,9 +112,12 @@ class Removal {
   const std::unique_ptr<net::Credentials> credentials_ = credentials_of(options_.contact);
   core::Instant end_ = net::machine_time() + kRemovalTimeout, next_notice_;
   NodeList::Endpoint node_;
-  std::string waits_for_;  // as a node has last said
+  std::string waits_for_, loses_;  // as a node has last said
   std::string problem_ = "no node of group " + options_.contact.group + " answers";
-  std::string id_;             // once known: a newcomer may get the name and the place between two requests
+  std::string id_;           // once known: a newcomer may get the name and the place between two requests
+  std::size_t denials_ = 0;  // in a row
+  bool keeps_history_ =
+      false;  // the member alone has had events, so this run does not remove it even if it falls silent
   bool knows_member_ = false;  // that node does
   bool requested_ = false;     // some node may have taken the request
 };

@@ -21,6 +21,7 @@ class ServingNode {
 
   [[nodiscard]] core::Duration time_left() const;
   [[nodiscard]] std::size_t nodes() const { return nodes_.size(); }
+  [[nodiscard]] bool is_denied() const { return !socket_.denial().empty(); }
   // What was wrong last, for people.
   [[nodiscard]] const std::string& problem() const { return problem_; }
 

@@ -141,7 +141,7 @@ void print_table(const std::vector<Json>& status) {
   const std::vector<std::string>& voters = spare.voters;
   for (const std::string& name : voters)
     if (std::ranges::none_of(status, [&](const Json& one) { return net::text_or_empty(one["node"], "name") == name; }))
-      rows.push_back({cell_text(name), "-", "down"});
+      rows.push_back({cell_text(name), "-", std::ranges::count(spare.down, name) > 0 ? "down" : "runs"});
   std::vector<std::size_t> widths(rows[0].size());
   for (const auto& cells : rows)
     for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
