@@ -69,7 +69,7 @@ class Removal {
     requested_ |= type == "REMOVING" || type.empty();
     if (answer.contains("waits_for"))
       on_waiting(net::text_or_empty(answer, "waits_for"), answer.value("holds_history", Json()) == true);
-    if (type == "REMOVING") loses_ = net::text_or_empty(answer, "loses");
+    if (answer.contains("loses")) loses_ = net::text_or_empty(answer, "loses");
     if (type == "REMOVED" && !knew_member && !has_leader) {
       problem_ = "no leader is known, which could tell whether it votes";
     } else if (type == "REMOVED" && !requested_ && waits_for_.empty() && answer.value("running", Json()) == true) {
@@ -116,8 +116,8 @@ class Removal {
   std::string problem_ = "no node of group " + options_.contact.group + " answers";
   std::string id_;           // once known: a newcomer may get the name and the place between two requests
   std::size_t denials_ = 0;  // in a row
-  bool keeps_history_ =
-      false;  // the member alone has had events, so this run does not remove it even if it falls silent
+  // The member alone has had events, so this run does not remove it even if it falls silent.
+  bool keeps_history_ = false;
   bool knows_member_ = false;  // that node does
   bool requested_ = false;     // some node may have taken the request
 };
