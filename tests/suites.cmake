@@ -79,7 +79,7 @@ suite(torture nodes 35 REAL_TIME PORTS SLOTS 2 ${python} tests/tools/torture.py 
 suite(attacks nodes 90 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/attacks.py ${program})
 suite(soak nodes 70 REAL_TIME SLOTS 2 ${isolated} ${python} tests/tools/soak.py ${program} --seconds 30)
 suite(campaign nodes 30 REAL_TIME SLOTS 2 ${python} ${tests}/operations/campaign ${program} --runs 3)
-suite(operations nodes 370 REAL_TIME SLOTS ${all_slots} ${python} ${tests}/operations/run ${program})  # six groups at once
+suite(operations nodes 480 REAL_TIME SLOTS ${all_slots} ${python} ${tests}/operations/run ${program})  # six groups at once
 
 # The simulator in the playground, and the pages in a real browser: in three parts that take about as long.
 set(pages ${tests}/pages/run ${program})

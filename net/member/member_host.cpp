@@ -214,7 +214,9 @@ void MemberHost::inspect(const std::function<void(const Application&)>& reader) 
     reader(static_cast<const core::UserApplication*>(engine()->node().application(core::UserPlan::kName))->instance());
   };
   const auto end = std::chrono::steady_clock::now() + kReadPatience;
-  for (call(try_to_read); !has_read; call(try_to_read)) {
+  while (true) {
+    call(try_to_read);
+    if (has_read) return;
     if (std::this_thread::get_id() == own_thread_ || std::chrono::steady_clock::now() > end)
       throw std::runtime_error(
           "bellwether: the member has not caught up with its group since its start, so its state may be old; it needs "

@@ -144,14 +144,15 @@ Complaints include_direction(const SourceFile& file) {
                 target == "pwd.h" || name == "sys/mman.h" || name == "sys/resource.h" || name == "sys/stat.h" ||
                 name == "sys/statfs.h" || name == "linux/magic.h" || name == "netinet/tcp.h" || name == "sys/xattr.h" ||
                 name == "sys/file.h" || name == "netdb.h" || name == "sched.h" || target == "unistd.h" ||
-                name == "poll.h" || name == "sys/ioctl.h" || name == "linux/sockios.h";
+                name == "poll.h" || name == "linux/inet_diag.h" || name == "linux/netlink.h" ||
+                name == "linux/sock_diag.h";
     if (!ours && (folder == "tools" || folder == "tests")) allowed = true;
     if (target == "nlohmann") allowed = file.path == "core/json/json.cpp";
     if (folder == "core" && name.starts_with("core/json/")) allowed = file.in("core/json");
     if (file.in(folder + "/include") && target != "bellwether") allowed = !ours && is_standard_header(name);
     if (file.path == "net/include/bellwether/node.hpp")  // it links nothing, so it makes its own system calls
-      allowed = is_standard_header(name) || name == "aio.h" || name == "fcntl.h" || name == "poll.h" ||
-                name == "unistd.h";
+      allowed =
+          is_standard_header(name) || name == "aio.h" || name == "fcntl.h" || name == "poll.h" || name == "unistd.h";
     if (file.path == "net/include/bellwether/monitor.hpp")
       allowed = is_standard_header(name) || name == "bellwether/node.hpp";
     if (!allowed) found.push_back(at(file, i, folder + " may not include " + name + "; move one of the two"));

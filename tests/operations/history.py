@@ -76,7 +76,8 @@ def case_a_member_falls_silent_while_remove_waits(lab):
     removal = lab.spawn([lab.program, "remove", "n1", "--key", "key", "--to", lab.at(2)], "remove.log")
     until(lambda: "has yet to copy" in text("remove.log"))
     lab.stop(1)
-    assert removal.wait(60) == 1 and "n1 is not removed" in text("remove.log") and "run this again" in text("remove.log")
+    assert removal.wait(60) == 1
+    assert "n1 is not removed" in text("remove.log") and "run this again" in text("remove.log")
     assert "n1" in lab.status(2)["voters"]
     lab.remove(1, 2)
 

@@ -45,9 +45,7 @@ void forge_claim(const Group& group, std::size_t to) {
   asio::io_context io;
   const auto at = address_of(group, to);
   asio::ip::udp::socket(io, asio::ip::udp::v4()).send_to(asio::buffer(claim.dump() + "\n"), {at.address(), at.port()});
-  asio::ip::tcp::socket stranger(io);
-  stranger.connect(at);
-  asio::write(stranger, asio::buffer(claim.dump() + "\n"));
+  CHECK(answer_to(group, to, claim.dump()).empty());
 }
 
 int epoch_at(const Group& group, std::size_t i) {
