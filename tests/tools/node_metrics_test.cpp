@@ -9,7 +9,7 @@ using core::Kind;
 using core::Record;
 
 TEST_CASE("node metrics: a node without a group says so, and little else", "[metrics]") {
-  const std::string text = tools::metrics_of("demo", nullptr, nullptr, {}, core::Duration::ms(1'500));
+  const std::string text = tools::metrics_of({{"group", "demo"}}, nullptr, nullptr, {}, core::Duration::ms(1'500));
   CHECK_THAT(text, Catch::Contains("\nbellwether_takes_part{node=\"\",group=\"demo\"} 0\n"));
   CHECK_THAT(text, Catch::Contains("\nbellwether_uptime_seconds{node=\"\",group=\"demo\"} 1.5\n"));
   CHECK_THAT(text, !Catch::Contains("bellwether_epoch"));
