@@ -66,6 +66,23 @@ class Kernel(Lab):
         """))
         self.assertEqual(run.lines(), ["True ['node', 'sleep', '77']", "127.0.0.1:4444 True True"])
 
+    def test_a_server_learns_who_owns_the_other_end(self):
+        self.check("""
+            def ask(own, other):
+                ends = struct.pack("!HH16s16s", own[1], other[1], socket.inet_aton(own[0]), socket.inet_aton(other[0]))
+                request = struct.pack("=BBxxi", socket.AF_INET, socket.IPPROTO_TCP, -1) + ends
+                request += struct.pack("=Iq", 0, -1)  # any interface, no cookie
+                kernel = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, 4)  # NETLINK_SOCK_DIAG
+                kernel.send(struct.pack("=IHHII", 16 + len(request), 20, 1, 1, 0) + request)  # one socket, no dump
+                return kernel.recv(8192)
+            client, server = connection()
+            answer = ask(server.getpeername(), server.getsockname())
+            kind, state, user, inode = struct.unpack_from("=4xH11xB62xII", answer)
+            print(kind, state, user == os.geteuid(), inode != 0)
+            kind, error = struct.unpack_from("=4xH10xi", ask(server.getpeername(), ("127.0.0.1", 1)))
+            print(kind, errno.errorcode[-error])
+        """, "20 1 True True", "2 ENOENT")
+
     def test_other_tools_of_an_operator(self):
         look = "sleep 1; ipcmk -S 3; ipcs -s; ip route; stat -Lc %F /proc/$(cat pid)/fd/0; cat /etc/shadow"
         look += "; touch /tmp/a; echo /tmp/*"
