@@ -75,7 +75,8 @@ class ClientTable {
   // The crash vector that came with the last change of voters.
   [[nodiscard]] const CrashVector& crashes() const { return crashes_; }
 
-  // The encoding has `undated_` among `last_`, where members of all releases keep and pass on what they do not know.
+  // A snapshot has `undated_` as further pairs of `last_`, in a range of keys that is unused there. A member of an
+  // older release thus reads the snapshot, and passes these pairs on unchanged.
   void encode(Writer& out) const;
   void decode(Reader& in);
   static void fields(auto& m, auto&& visit) {

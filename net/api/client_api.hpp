@@ -56,7 +56,7 @@ class NodeApi {
   [[nodiscard]] virtual bool retiring() const = 0;
   // The answer to TAIL; 0: without `from`.
   [[nodiscard]] virtual Json events_from(core::Seq from) const = 0;
-  // The same for a member that copies the history; none: it gets that answer.
+  // The entries for a member that copies the history. If there are none, it gets the answer of events_from().
   [[nodiscard]] virtual std::vector<core::Entry> entries_from(core::Seq /*from*/) const { return {}; }
   // A delivered event; null: this node does not have it.
   [[nodiscard]] virtual const core::Event* event_at(core::Seq seq) const = 0;

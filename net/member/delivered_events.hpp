@@ -36,7 +36,7 @@ class DeliveredEvents {
   [[nodiscard]] core::Seq history_end() const { return std::min(node_.log().base().seq, flushed_); }
   // The first of those events from this one on that the history lacks, and has room for; 0: there is none.
   [[nodiscard]] core::Seq first_missing(core::Seq from) const;
-  // All such events.
+  // All events from this one on that the history lacks and has room for, as ranges.
   [[nodiscard]] std::vector<EventRange> gaps_from(core::Seq from) const;
   // Takes another node's entries, which begin with this missing one. Returns the number after the last that it has
   // taken.

@@ -30,6 +30,7 @@ UnsharedEvent first_unshared_event(const HeldEvents& leaver, const std::vector<H
   for (const HeldEvents& other : others) {
     candidates.insert(other.last + 1);
     for (const EventRange gap : other.gaps) candidates.insert(gap.first);
+    // A full list of gaps may be cut off, so the member may lack any event: wait until it has filled some.
     if (other.gaps.size() == kMostListedGaps && other.fills_gaps) return {other.gaps.front().first, other.name};
   }
   for (const core::Seq seq : candidates) {

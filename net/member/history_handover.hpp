@@ -28,9 +28,9 @@ class HistoryHandover {
         credentials_{credentials},
         own_status_{std::move(own_status)} {}
 
-  // Returns the verdict of the last look, and looks again; ask until the member has gone. `let_go` is called if that
-  // look finds nothing to wait for, and no loss that the caller does not know of. `keep_history`: also wait for a dead
-  // leaver.
+  // A look is one round of STATUS requests to all members. This returns the verdict of the last look and starts the
+  // next, so call it until the member has gone. `let_go` is called if the new look finds nothing to wait for, and no
+  // loss that the caller does not know of. `keep_history`: also wait for a dead leaver.
   HandoverVerdict request(core::Member leaver, bool keep_history, std::function<void()> let_go);
   // The members that this node is about to remove, itself included, by the names of their places.
   [[nodiscard]] net::Json leavers() const;
