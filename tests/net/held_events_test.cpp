@@ -44,3 +44,13 @@ TEST_CASE("a member that lags needs the leaver only if it is behind its log") {
   CHECK(first_unshared_event(voter("a"), {lags}).seq == 700);
   CHECK(first_unshared_event(voter("a"), {HeldEvents{.name = "silent"}}).seq == 1);
 }
+
+TEST_CASE("a member whose list of gaps may be cut off is awaited") {
+  HeldEvents leaver = voter("a");
+  leaver.first = 500;
+  HeldEvents other = voter("b");
+  for (core::Seq seq = 2; other.gaps.size() + 1 < tools::kMostListedGaps; seq += 2) other.gaps.push_back({seq, seq});
+  CHECK(first_unshared_event(leaver, {other}).seq == 0);
+  other.gaps.push_back({400, 400});
+  CHECK(first_unshared_event(leaver, {other}).wanted_by == "b");
+}
