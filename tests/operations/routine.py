@@ -76,8 +76,10 @@ def case_tail_begins_at_the_oldest_event_of_any_member(lab):
     lab.configure("group: {snapshot_every: 20}")
     lab.start(1, 3, flags="--expect 3 --history 0")
     lab.start(2, flags="--expect 3")
+    until(lambda: lab.leader() == "n3")
     for _ in range(5):
         lab.submit(2, 20)
+    lab.put(1, "last")  # n2 and n3 are a quorum, so n1 may have lagged
     done = lab.call(f"tail --to {lab.at(1)} --count 1")
     assert (json.loads(done.stdout)["seq"], done.stderr) == (1, ""), done
     lab.stop(2)
