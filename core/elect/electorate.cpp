@@ -3,7 +3,7 @@
 namespace core {
 
 bool Electorate::may_lead() const {
-  if (!voters().has(self) || participation.recovering()) return false;
+  if (!voters().has(self) || participation.recovering() || participation.divergence() || waits) return false;
   const bool retiring = participation.retiring();
   return !(retiring || reserved) || !peers.another_can_lead(voters(), !retiring);
 }

@@ -15,6 +15,7 @@ struct Electorate {
   const PeerTable& peers;
   const Participation& participation;
   bool reserved = false;  // this node is
+  bool waits = false;     // for missing voters: see core/elect/start_doubt.hpp
 
   [[nodiscard]] const MemberSet& voters() const { return log.voters().now(); }
   [[nodiscard]] bool sees_quorum() const { return peers.sees_quorum(log.voters(), log.quorum(config)); }

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <vector>
 
 #include "core/replicate/log_sync.hpp"
 #include "core/replicate/replicated_log.hpp"
@@ -27,6 +29,17 @@ class EpochClaim {
 
   // CLAIM to all. REQUIRES: this node has promised the epoch to itself.
   EpochClaim(const Context& c, Epoch epoch, Epoch last_led, const ReplicatedLog& log);
+
+  // Voters whose promises are awaited although a quorum has promised: see core/elect/start_doubt.hpp.
+  struct Witnesses {
+    std::vector<Member> voters;
+    Instant until;
+    static void fields(auto& m, auto&& visit) { visit("voters", m.voters), visit("until", m.until); }
+  };
+  // The first ones count. With them, the claimant takes the best of all promised logs.
+  void await(std::optional<Witnesses> witnesses) {
+    if (!witnesses_) witnesses_ = std::move(witnesses);
+  }
 
   Result on_promise(const Context& c, Member from, const Promise& m, const ReplicatedLog& log);
   Result on_refuse(const Context& c, Member from, const Refuse& m, const ReplicatedLog& log, const PeerTable& peers);
@@ -61,7 +74,7 @@ class EpochClaim {
   static void fields(auto& m, auto&& visit) {
     visit("epoch", m.epoch_), visit("window", m.window_), visit("promises", m.promises_), visit("refused", m.refused_);
     visit("trusting", m.trusting_), visit("source", m.source_), visit("best", m.best_), visit("asked", m.asked_);
-    visit("heard", m.heard_), visit("repeat", m.repeat_);
+    visit("heard", m.heard_), visit("repeat", m.repeat_), visit("witnesses", m.witnesses_);
   }
 
  private:
@@ -74,6 +87,7 @@ class EpochClaim {
   [[nodiscard]] bool counts(Member peer, const Promised& promise, const ReplicatedLog& log) const;
   [[nodiscard]] std::size_t level_promises(const ReplicatedLog& log) const;
   [[nodiscard]] bool may_get_quorum(const Context& c, const ReplicatedLog& log, const PeerTable& peers) const;
+  [[nodiscard]] bool awaits_witness(const Context& c) const;
   void fetch(const Context& c, Point have);
   void restart_timer(const Context& c) const { c.timers.set(Timer::claim, c.now + window_); }
   // A question is repeated at least once before the claim has failed, or one lost message would end it.
@@ -92,6 +106,7 @@ class EpochClaim {
   Point best_;      // the end of the log of the source
   Point asked_;     // where the last FETCH went on from
   Backoff repeat_;  // of CLAIM and FETCH; after long round trips it stays long
+  std::optional<Witnesses> witnesses_;
 };
 
 }  // namespace core

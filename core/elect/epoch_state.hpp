@@ -74,6 +74,7 @@ class EpochState {
   bool admits(Epoch epoch, Instant now) { return limit_.admits(epoch, now); }
   void observe(Epoch epoch) { highest_known_ = std::max(highest_known_, epoch); }
   void close(Epoch epoch) { closed_ = std::max(closed_, epoch); }
+  void skip(Epoch count) { closed_ = highest_known_ += count; }  // they count as over
 
   // Changes what is known of the followed leader; what else follows is returned.
   LeaderNews on_report(const Context& c, const FailureDetector& peers, const LeaderReport& report, bool leads);

@@ -10,8 +10,9 @@ namespace core {
 
 // Leader: appends events to the log and sends them to all.
 void order_events(NodeParts& node, const Context& c, const std::vector<EventRef>& events);
-// These voters could go on by themselves: enough are here, and have their memory.
-bool can_go_on(const NodeParts& node, const Context& c, const MemberSet& voters);
+// Leader: the other voters could go on by themselves. Enough of them have their memory, keep up with the log, and have
+// been heard since this was first asked.
+bool can_spare(NodeParts& node, const Context& c, Member leaver);
 // Leader: gives the member a vote, or takes it away. Nothing happens if that cannot be done now: it is asked again.
 void change_vote(NodeParts& node, const Context& c, Member member, bool votes);
 // Leader: commits and delivers what a quorum holds by now.
@@ -25,6 +26,9 @@ void on_order(NodeParts& node, const Context& c, const Order& m);
 void on_log_end(NodeParts& node, const Context& c, Member from, const Heartbeat& m);
 // Follower or claimant: takes a piece of a snapshot. True: this log has all that the snapshot covers.
 bool on_snapshot_piece(NodeParts& node, const Context& c, Member from, const StateSync& m);
+
+// Delivers what earlier processes of the node have delivered.
+void deliver_again(NodeParts& node, const Context& c);
 
 // Takes entries that connect to the log. False: they are refused, since they would replace a committed one.
 bool accept_entries(NodeParts& node, const Context& c, std::span<const Entry> entries);

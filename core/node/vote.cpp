@@ -33,7 +33,8 @@ void promise(NodeParts& node, const Context& c, Member claimant, Epoch epoch, Re
   node.election->on_claim_over();
   node.election->yield_to(kNobody, {});
   c.timers.stop(Timer::candidacy);  // whatever was planned before, the claimant gets its time
-  stop_trusting_leader(node, c, false, c.now + EpochClaim::window_of(c, epoch, node.last_led()), reason);
+  const bool has_restarted = !node.has_followed() && node.log.entries().size() > 0;  // the claimant must know that
+  stop_trusting_leader(node, c, has_restarted, c.now + EpochClaim::window_of(c, epoch, node.last_led()), reason);
   send_promise(node, c, claimant, epoch);
 }
 

@@ -16,6 +16,11 @@ std::uint64_t origin_of_name(const std::string& client) {
   return EventId::asked_by(0, 0).origin | hasher.digest().high >> 2;
 }
 
+// An origin of no member. Under it, `last_` has the number of the epoch's first entry.
+std::uint64_t key_of_beginning(Epoch epoch) {
+  return EventId::of(kNobody, 0, epoch % kCounterLimit).origin;
+}
+
 }  // namespace
 
 Event rejection_of(const Event& event, std::string reason, EventId id) {
@@ -32,10 +37,21 @@ Event rejection_of(const Event& event, std::string reason, EventId id) {
 void ClientTable::apply(const Event& event, Seq seq) {
   if (changes_voters(event)) crashes_ = crash_vector_in(event.payload, SIZE_MAX);
   if (!event.client.empty()) keep_result(event, seq);
+  if (event.id.internal() && event.id.number == 1 && seq != 0) last_[key_of_beginning(event.id.epoch())] = seq;
   decide(event.id);
   if (!event.id.internal() || event.type != kRejected) return;
   rejected_.insert(event.rejects);
   decide(event.rejects);
+}
+
+// Epochs that an older release has applied have no known beginning, and very old ones are dropped.
+bool ClientTable::lacks(Point entry) const {
+  const auto has_epoch = [&](Epoch epoch) { return last_of(EventId::made_in(epoch, 0).origin) != 0; };
+  return std::ranges::any_of(last_, [&](const auto& one) {
+    const Epoch epoch = EventId{one.first}.incarnation();
+    if (one.first != key_of_beginning(epoch) || !has_epoch(epoch)) return false;
+    return epoch > entry.epoch ? one.second <= entry.seq : !has_epoch(entry.epoch);
+  });
 }
 
 // Of old epochs nobody needs the entries any more; without a limit the table would grow with each fail-over.
@@ -45,7 +61,9 @@ void ClientTable::decide(EventId id) {
   last = std::max(last, id.number);
   if (!id.internal() || id.number != 1 || last_.size() <= kMostEpochs) return;
   const auto oldest = last_.lower_bound(EventId::made_in(0, 0).origin);
-  if (static_cast<std::size_t>(std::distance(oldest, last_.end())) > kMostEpochs) last_.erase(oldest);
+  if (static_cast<std::size_t>(std::distance(oldest, last_.end())) <= kMostEpochs) return;
+  last_.erase(key_of_beginning(EventId{oldest->first}.epoch()));
+  last_.erase(oldest);
 }
 
 void ClientTable::keep_number(const Event& event) {

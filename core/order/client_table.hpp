@@ -69,6 +69,9 @@ class ClientTable {
   [[nodiscard]] bool rejected(EventId id) const { return rejected_.contains(id); }
   [[nodiscard]] bool ordered(EventId id) const { return id.number <= last_of(id.origin) && !rejected(id); }
 
+  // The entries applied have another epoch at this place. REQUIRES: they reach so far.
+  [[nodiscard]] bool lacks(Point entry) const;
+
   // What was decoded can be a table.
   [[nodiscard]] bool consistent() const;
 

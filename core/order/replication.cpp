@@ -8,9 +8,7 @@ namespace core {
 
 bool Replication::acknowledge(const Log& log, Member follower, Seq matched) {
   Progress& p = of_[follower];
-  if (matched > log.size()) return false;
-  p.last_told = matched;
-  if (matched <= p.matched) return false;
+  if (matched > log.size() || matched <= p.matched) return false;
   const Seq kept = log.base().seq + 1;
   const bool dropped = p.matched + 1 < kept;  // the sizes of some entries on their way are no longer known: count again
   for (Seq seq = std::max({p.matched + 1, p.base, kept}); !dropped && seq <= std::min(matched, p.next - 1); ++seq) {

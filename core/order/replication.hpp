@@ -16,14 +16,12 @@ class Replication {
     Seq next = 1;               // first entry not yet sent
     Seq base = 1;               // first entry that this leader sent
     Seq matched = 0;            // as the follower has acknowledged
-    Seq last_told = 0;          // by the ACK that came last; less than `matched` if that ACK was overtaken
     std::size_t in_flight = 0;  // bytes sent and not yet matched
     Backoff repeat;
     Instant sent{};          // when `next` last grew by sending
     Instant acknowledged{};  // when `matched` last grew
     static void fields(auto& m, auto&& visit) {
       visit("next", m.next), visit("base", m.base), visit("matched", m.matched), visit("repeat", m.repeat);
-      visit("last_told", m.last_told);
     }
   };
 

@@ -20,7 +20,7 @@ class ReplicatedLog {
   static constexpr std::size_t kSnapshotBytes = 16 << 20;
 
   // Goes on from what is on the disk.
-  ReplicatedLog(const Config& config, Log entries, SnapshotRef snapshot, CrashVector crashes);
+  ReplicatedLog(const Config& config, Log entries, SnapshotRef snapshot, CrashVector crashes, Point delivered = {});
 
   [[nodiscard]] const Log& entries() const { return entries_; }
   [[nodiscard]] const Voters& voters() const { return voters_; }
@@ -28,9 +28,14 @@ class ReplicatedLog {
   [[nodiscard]] const CrashVector& crashes() const { return crashes_; }
   [[nodiscard]] Seq commit() const { return commit_; }        // entries up to this one are known to be committed
   [[nodiscard]] Seq delivered() const { return delivered_; }  // and up to this one they have been applied
+  // Up to here, this process or an earlier one has delivered the entries. They are never replaced.
+  [[nodiscard]] Seq ever_delivered() const { return std::max(delivered_, delivered_before_); }
   // Which events are decided: by the entries that are delivered, and by all entries.
   [[nodiscard]] const ClientTable& clients() const { return clients_; }
   [[nodiscard]] ClientTable clients_at_end() const;
+  // A leader's log with an entry at this place, or this snapshot, lacks something that was ever delivered here.
+  [[nodiscard]] bool is_contradicted_by(Point point) const;
+  [[nodiscard]] bool is_contradicted_by(const Snapshot& snapshot) const;
 
   // The last change of the voters is this entry, or an earlier one.
   [[nodiscard]] Seq voters_changed_by() const { return std::max(voters_.since(), compacted_change_); }
@@ -82,7 +87,7 @@ class ReplicatedLog {
   static void fields(auto& m, auto&& visit) {
     visit("entries", m.entries_), visit("voters", m.voters_), visit("clients", m.clients_);
     visit("crashes", m.crashes_), visit("commit", m.commit_), visit("delivered", m.delivered_);
-    visit("sender", m.sender_);
+    visit("delivered_before", m.delivered_before_), visit("sender", m.sender_);
   }
 
  private:
@@ -97,6 +102,7 @@ class ReplicatedLog {
   CrashVector crashes_;   // durable
   Seq commit_ = 0;
   Seq delivered_ = 0;
+  Seq delivered_before_ = 0;       // by earlier processes
   Seq compacted_change_ = 0;       // the snapshot has no later change of the voters
   std::uint64_t reclaimable_ = 0;  // bytes delivered or freed since the snapshot
   SnapshotSender sender_;

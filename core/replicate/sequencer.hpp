@@ -62,7 +62,6 @@ class Sequencer {
   void send_commit(const Context& c, Member to, const ReplicatedLog& log) const;
   void send_commit_to_holders(const Context& c, const ReplicatedLog& log) const;
   [[nodiscard]] Seq matched(Member peer) const { return replication_.of(peer).matched; }
-  [[nodiscard]] Seq last_told(Member peer) const { return replication_.of(peer).last_told; }
   // The peer has all that is committed, or lacks only what is on its way. Under load, a distant one never has all.
   [[nodiscard]] bool keeps_up(const Context& c, Member peer, Seq commit) const;
 
@@ -73,6 +72,12 @@ class Sequencer {
   // One change of the voters at a time, and only after an entry of this epoch and the change before it are committed:
   // so two quorums always meet (Ongaro: "Bug in single-server membership changes", raft-dev 2015).
   [[nodiscard]] bool may_change_voters(const ReplicatedLog& log) const;
+  // The member is to lose its vote. Asks all for a sign of life, unless that was done lately. Returns who has given
+  // one.
+  const MemberSet& call_roll(const Context& c, Member leaver, Duration valid_for);
+  void on_heard(Member peer) {
+    for (auto& [leaver, call] : roll_calls_) call.heard.insert(peer);
+  }
 
   // What ORDER waits for, from this leader. Nothing, once the first entry of its epoch is on its own disk: it will then
   // never lead this epoch again, so no crash can make it give a place in the epoch to another event; and to commit, it
@@ -83,7 +88,7 @@ class Sequencer {
   static void fields(auto& m, auto&& visit) {
     visit("epoch", m.epoch_), visit("buffer", m.buffer_);
     visit("replication", m.replication_), visit("resubmits", m.resubmits_), visit("own_entries", m.own_entries_);
-    visit("held", m.held_), visit("moved", m.moved_);
+    visit("held", m.held_), visit("moved", m.moved_), visit("roll_calls", m.roll_calls_);
   }
 
  private:
@@ -97,6 +102,12 @@ class Sequencer {
     }
   };
 
+  struct RollCall {
+    Instant since;
+    MemberSet heard;
+    static void fields(auto& m, auto&& visit) { visit("since", m.since), visit("heard", m.heard); }
+  };
+
   EventRef keep_entry(Event entry);
   std::vector<EventRef> entries_of(const Context& c, const std::vector<CausalBuffer::Verdict>& verdicts);
 
@@ -104,6 +115,7 @@ class Sequencer {
   CausalBuffer buffer_;
   Replication replication_;
   std::map<std::uint64_t, Resubmission> resubmits_;  // by origin
+  std::map<Member, RollCall> roll_calls_;            // by the member that is to lose its vote
   std::uint64_t own_entries_ = 0;                    // made by the group itself in this epoch
   Seq held_ = 0;                                     // the last entry that a quorum was known to hold
   Instant moved_;                                    // when that last grew, or an entry came when all were committed

@@ -7,7 +7,7 @@
 namespace core {
 namespace {
 
-constexpr Duration kLongestPieceWait = Duration::s(8), kLongestStandstill = Duration::s(60);
+constexpr Duration kLongestStandstill = Duration::s(60);
 constexpr std::uint64_t kLeastKept = 64 << 20;
 
 StateSync piece_of_snapshot(const KeptSnapshot& snapshot, Epoch epoch, std::uint64_t offset, std::size_t length) {
@@ -33,8 +33,7 @@ void SnapshotSender::on_request(const Context& c, Member from, const StateWanted
     transfer = {.snapshot = newest,
                 .has = newest->state.at.seq,
                 .most_kept = std::max<std::uint64_t>(kLeastKept, 2 * newest->bytes.size()),
-                .sent = c.now,
-                .wait = c.config.timing.retransmit};
+                .moved = c.now};
   if (transfer.snapshot->state.at != m.at) return offer(c, from, m.epoch, newest);
   if (transfer.plan(c, m.offset))
     c.send(from, piece_of_snapshot(*transfer.snapshot, m.epoch, m.offset, transfer.length));
@@ -44,24 +43,26 @@ void SnapshotSender::on_request(const Context& c, Member from, const StateWanted
 // its time is only a lower bound.
 bool SnapshotSender::Transfer::plan(const Context& c, std::uint64_t wanted) {
   const Timing& timing = c.config.timing;
-  const Duration took = c.now - sent;
+  const Duration took = wait.so_far(c.now);
   // The peer may have the start of the last piece from another member. That is no answer to it.
   const bool unanswered = wanted >= offset && wanted - offset < length;
   if (unanswered) {
-    if (took < wait) return false;
-    wait = std::min(wait * 2, kLongestPieceWait);
+    if (!wait.is_overdue(c.now)) return false;
+    wait.on_repeat(c);
     length = std::min<std::uint64_t>(length, kPieceBytes);
   } else if (wanted > offset) {
-    wait = std::min(timing.retransmit + took * 3, kLongestPieceWait);
+    const bool repeated = wait.is_repeated();
+    wait.on_next(c);
     if (!repeated) round_trip = std::min(round_trip, took);
     const Duration queued = repeated ? took : took - round_trip;
     if (queued < timing.heartbeat_interval / 4) length *= 2;
     if (queued > timing.heartbeat_interval) length /= 2;
+  } else {
+    wait.on_first(c);
   }
   length = std::clamp<std::uint64_t>(length, kLeastPiece, kMostPiece);
-  repeated = unanswered;
   offset = wanted;
-  sent = c.now;
+  moved = c.now;
   return true;
 }
 
@@ -70,7 +71,7 @@ void SnapshotSender::on_commit(Instant now, Member peer, Seq commit, const Snaps
   if (found == transfers_.end() || commit < found->second.has) return;
   Transfer& transfer = found->second;
   transfer.snapshot.reset();
-  if (commit > transfer.has) transfer.sent = now;
+  if (commit > transfer.has) transfer.moved = now;
   transfer.has = commit;
   if (commit >= newest->state.at.seq) transfers_.erase(found);
 }
@@ -81,7 +82,7 @@ Seq SnapshotSender::prune(const Context& c, const Log& log) {
     const Transfer& transfer = one.second;
     std::uint64_t kept = 0;
     for (Seq seq = transfer.has + 1; seq <= log.size(); ++seq) kept += size_of(*log.at(seq).event);
-    return kept > transfer.most_kept || c.now - transfer.sent > kLongestStandstill;
+    return kept > transfer.most_kept || c.now - transfer.moved > kLongestStandstill;
   });
   Seq unneeded = log.size();
   for (const auto& [peer, transfer] : transfers_) unneeded = std::min(unneeded, transfer.has);

@@ -6,6 +6,7 @@
 
 #include "core/order/log.hpp"
 #include "core/order/snapshot.hpp"
+#include "core/replicate/answer_wait.hpp"
 #include "core/step/context.hpp"
 
 namespace core {
@@ -32,16 +33,15 @@ class SnapshotSender {
     Seq has = 0;                                              // the peer needs the entries after this one
     std::uint64_t most_kept = 0;                              // bytes of those
     std::uint64_t offset = UINT64_MAX, length = kLeastPiece;  // of the last piece
-    Instant sent{};                                           // that piece; later, when the peer last advanced
-    Duration wait{};                                          // until it counts as lost
+    AnswerWait wait{};                                        // for that piece
+    Instant moved{};                                          // when a piece was last sent, or the peer has advanced
     Duration round_trip = Duration::forever();                // the least that a piece has taken
-    bool repeated = false;
 
     // Chooses the length of the piece at this offset. False: it is still on its way.
     bool plan(const Context& c, std::uint64_t wanted);
     static void fields(auto& m, auto&& visit) {
-      visit("has", m.has), visit("offset", m.offset), visit("length", m.length), visit("sent", m.sent);
-      visit("wait", m.wait), visit("round_trip", m.round_trip), visit("repeated", m.repeated);
+      visit("has", m.has), visit("offset", m.offset), visit("length", m.length), visit("moved", m.moved);
+      visit("wait", m.wait), visit("round_trip", m.round_trip);
     }
   };
 

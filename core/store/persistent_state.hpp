@@ -63,6 +63,9 @@ struct PersistentState {
   Duration takeover_backoff{};    // zero: never set
   CrashVector crashes;            // as far as known, of this node too
   bool recovering = false;        // it has lost its memory and does not take part yet
+  // The last entry that any of its processes has delivered. No record changes it: the runtime notes it before each
+  // delivery, and need not wait for a sync. It counts only if the log has this entry.
+  Point delivered{};
 
   // The state of a node that has lost everything: it begins again with this incarnation (2 or more) and must recover.
   static PersistentState forgotten(Member self, std::uint64_t incarnation);

@@ -34,7 +34,7 @@ std::uint64_t content_sum(const auto& event) {
 
 bool ClientApi::on_plain_line(std::string_view line, const std::shared_ptr<ClientConnection>& connection) {
   std::optional<EventRequest> request = read_plain_request(line, node_.group());
-  if (!request || !node_.unavailable_because().empty()) return false;
+  if (!request || !node_.unavailable_because().empty() || !node_.divergence().empty()) return false;
   if (const Json reply = submit(*request, connection); !reply.is_null())
     connection->send(answer_line(request->id, reply));
   return true;
@@ -83,6 +83,7 @@ Json ClientApi::answer(const std::string& type, const Json& request,
                  " is unknown; known: STATUS, SUBMIT_EVENT, KV_PUT, KV_GET, KV_CAS, KV_DELETE, TAIL, BACKUP, ADMIT, "
                  "REMOVE, SIGHTING");
   std::string why = node_.unavailable_because();
+  if (why.empty() && is_event_request(type)) why = node_.divergence();
   if (!why.empty()) {
     Json reply = error(why);
     reply["closed"] = true;

@@ -54,6 +54,8 @@ class NodeApi {
   // Has ClientApi::on_hold_timer() called after hold_timeout.
   virtual void start_hold_timer() = 0;
   [[nodiscard]] virtual bool retiring() const = 0;
+  // Empty, or why it takes no events though it serves readers: see core/node/divergence.hpp.
+  [[nodiscard]] virtual std::string divergence() const { return ""; }
   // The answer to TAIL; 0: without `from`.
   [[nodiscard]] virtual Json events_from(core::Seq from) const = 0;
   // The entries for a member that copies the history. If there are none, it gets the answer of events_from().

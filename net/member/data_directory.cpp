@@ -204,6 +204,7 @@ RecoveredState DataDirectory::recover(const core::Config& config, core::Member s
   if (state.store != nullptr) state.store->defer_snapshots();
   state.memory = core::crash_count(state.durable.crashes, self);
   state.position = core::position_of(state.durable);
+  state.last_event = state.durable.last_number;
   if (file.starts.size() == net::GroupFile::kMostStarts) file.starts.erase(file.starts.begin());
   file.starts.push_back(file.boots);
   file.incarnation = state.incarnation;

@@ -20,6 +20,7 @@ struct RecoveredState {
   std::uint64_t incarnation = 0;
   std::uint64_t memory = 0;  // see core::crash_count()
   core::DiskPosition position;
+  std::uint64_t last_event = 0;  // the number of its own
 };
 
 // The name of each new folder is on the disk, too. Throws BadInput and net::StoreError.

@@ -24,11 +24,14 @@ void DiskChecks::check_own_disk(const net::PeerCheck& check) {
   if (config_.quorum == core::Quorum::none) return;  // it could not recover
   net::GroupFile& file = data_.file;
   const core::NodeParts& node = node_.parts();
+  // Without a leader, no event of this process has left it. Such events must not stand in for lost ones.
+  const bool may_have_sent = node.has_followed() || node.participation.recovering();
+  const std::uint64_t last_event = may_have_sent ? node.events.outbox().next_number() - 1 : recovered_.last_event;
   const net::OwnDisk own{recovered_.memory,
                          file.starts,
                          recovered_.position,
                          {node.epochs.promised(), node.log.entries().size()},
-                         node.events.outbox().next_number() - 1};
+                         last_event};
   const std::string beyond(net::seen_beyond(own, check));
   if (beyond.empty()) return;
   const std::string what = data_.path().string() + ": has gone back in time: " + config_.members[check.from].name +

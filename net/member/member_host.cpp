@@ -6,6 +6,7 @@
 #include "core/base/bad_input.hpp"
 #include "core/library/user_application.hpp"
 #include "net/member/disk_checks.hpp"
+#include "net/member/obstacles.hpp"
 #include "net/runtime/event_loop.hpp"
 
 namespace bellwether {
@@ -234,6 +235,7 @@ Status MemberHost::status() {
     if (engine() == nullptr) return;
     const core::Node& node = engine()->node();
     status.state = Status::State::member;
+    if (status.trouble.empty()) status.trouble = tools::divergence_of(node);
     if (node.leader() != core::kNobody) status.leader = life_->session->name_of(node.leader());
     status.leave_waits_for = life_->session->leave_waits_for();
     status.epoch = node.epoch();

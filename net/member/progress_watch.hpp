@@ -7,6 +7,7 @@
 #include "net/member/catch_up.hpp"
 #include "net/member/next_tick.hpp"
 #include "net/member/node_runtime.hpp"
+#include "net/member/obstacles.hpp"
 
 namespace tools {
 
@@ -25,6 +26,8 @@ class ProgressWatch {
   [[nodiscard]] std::string not_ready_because() const {
     const core::Node& node = runtime_.engine.node();
     const core::ReplicatedLog& log = node.parts().log;
+    if (node.parts().participation.divergence()) return divergence_of(node);
+    if (node.parts().doubt.waits()) return wait_for_voters(node, runtime_.named);
     if (node.parts().sync.receiver().active()) return transfer_text();
     if (node.role() == core::Role::recovering) return "recovers its state from the other members";
     if (!log.voters().has_since(runtime_.self, log.delivered())) return "has no vote";
@@ -55,7 +58,9 @@ class ProgressWatch {
     const bool moved = std::exchange(delivered_, runtime_.delivered.last()) != runtime_.delivered.last();
     const bool waits = end() > delivered_ || !node.parts().events.empty();
     const std::uint64_t received = node.parts().sync.receiver().offset();
-    if (std::exchange(received_, received) < received && received > core::kPieceBytes) {
+    if (const std::string lost = divergence_of(node); !lost.empty()) {
+      if (std::exchange(problem_, lost) != lost) log_(lost);
+    } else if (std::exchange(received_, received) < received && received > core::kPieceBytes) {
       since_ = now;
       if (std::exchange(problem_, transfer_text()).empty()) log_(problem_);
     } else if (moved || !waits) {

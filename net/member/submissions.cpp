@@ -47,6 +47,8 @@ void OwnSubmissions::submit_to(Session& session) {
       undecided_.emplace(id, std::move(own));
     else if (!wrong.empty())
       own.on_decision({Outcome::rejected, 0, wrong});
+    else if (node.divergence())
+      own.on_decision({Outcome::rejected, 0, "this member " + *node.divergence()});
     else
       own.on_decision(
           {Outcome::rejected, 0, node.retiring() || node.leaving() || engine.stopped() ? "stopping" : "overloaded"});

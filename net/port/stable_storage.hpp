@@ -13,6 +13,9 @@ class StableStorage {
   virtual void write(std::span<const core::WriteAheadRecord> records) = 0;
   // Does a short step of work that no record waits for. Called after each write, and again while it returns true.
   virtual bool maintain() { return false; }
+  // See PersistentState::delivered. The node's thread notes it, also during a write; the writer's thread syncs it.
+  virtual void note_delivered(core::Point) {}
+  virtual void sync_delivered() {}
 
  protected:
   ~StableStorage() = default;

@@ -127,6 +127,7 @@ std::string encode(const InitialState& initial_state) {
   out.put(initial_state.config.members.size());
   for (const core::MemberInfo& info : initial_state.config.members) member(info, one);
   put(out, initial_state.durable);
+  out.put(initial_state.durable.delivered);
   if (initial_state.config.apps.of<core::KeyValuePlan>().on_demand) out.put(kWithStoreOnDemand);
   return out.take();
 }
@@ -148,6 +149,7 @@ std::optional<InitialState> decode_initial_state(std::string_view bytes, Recordi
   for (core::MemberInfo& info : initial_state.config.members) member(info, one);
   initial_state.rng = core::Rng{state};
   if (!get(in, initial_state.durable, members, version == RecordingVersion::b5195b8f)) return std::nullopt;
+  if (version > RecordingVersion::r09a3878d) in.get(initial_state.durable.delivered);
   const bool on_demand = in.left() == std::string_view{&kWithStoreOnDemand, 1};
   initial_state.config.apps.of<core::KeyValuePlan>().on_demand = on_demand;
   if (!(on_demand || in.done()) || !valid(initial_state)) return std::nullopt;

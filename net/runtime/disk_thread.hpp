@@ -36,6 +36,10 @@ class DiskThread {
     });
   }
 
+  void sync_delivered() {
+    boost::asio::post(thread_, [this] { attempt([this] { store_.sync_delivered(); }); });
+  }
+
  private:
   // After a failure, nothing more is written.
   template <class Work>

@@ -23,6 +23,7 @@ Engine::Engine(asio::io_context& io, const Options& options, core::PersistentSta
       node_{options.config, options.self, std::move(durable), options.rng, options.placement},
       self_{options.self},
       timer_{io},
+      sync_timer_{io},
       number_{options.first_number} {
   if (dependencies.store != nullptr) disk_.emplace(io, *dependencies.store);
 }
@@ -41,6 +42,7 @@ core::EventId Engine::step(Input input, std::string_view written) {
 void Engine::stop() {
   stopped_ = true;
   timer_.cancel();
+  sync_timer_.cancel();
   dependencies_.transport.close();
 }
 
@@ -112,6 +114,7 @@ void Engine::write_part() {
 
 void Engine::finish_part(std::size_t end) {
   if (dependencies_.observer != nullptr && executing_.handed == 0) show_outputs(*dependencies_.observer);
+  if (disk_) note_delivered(end);
   hand_over_until(end);
   if (!stopped_ && end < executing_.effects.list().size()) return write_part();
   send_commands();
@@ -135,6 +138,24 @@ void Engine::show_outputs(EngineObserver& observer) {
     if (effects.facts()[effect.index].kind == core::Kind::crash) break;
   }
   observer.flush();
+}
+
+// A sync for each delivery would double the time of an event.
+void Engine::note_delivered(std::size_t end) {
+  constexpr std::chrono::milliseconds kSyncDelay{250};
+  for (std::size_t i = end; i > executing_.handed; --i) {
+    const core::Effect& effect = executing_.effects.list()[i - 1];
+    if (effect.kind != core::Effect::Kind::fact) continue;
+    const core::Record& record = executing_.effects.facts()[effect.index];
+    if (record.kind != core::Kind::deliver) continue;
+    dependencies_.store->note_delivered({record.epoch, record.seq});
+    if (std::exchange(syncs_soon_, true)) return;
+    sync_timer_.expires_after(kSyncDelay);
+    return sync_timer_.async_wait(lifetime_.guard([this](error_code error) {
+      syncs_soon_ = false;
+      if (!error) disk_->sync_delivered();
+    }));
+  }
 }
 
 // Hands over records and messages in their order. Messages are only queued: they leave with the transport's flush().

@@ -98,6 +98,7 @@ class Engine final : public MessageHandler {
   void write_part();
   void finish_part(std::size_t end);
   void show_outputs(EngineObserver& observer);
+  void note_delivered(std::size_t end);
   void hand_over_until(std::size_t end);
   void note_stored(const core::Effect& write);
   void hand_over(const core::Effect& fact);
@@ -118,10 +119,11 @@ class Engine final : public MessageHandler {
   std::vector<core::Message> own_messages_;  // to the node itself, from the batch that is handed over
   asio::steady_timer timer_;
   core::Instant wakeup_ = core::Instant::never();  // when that expires
+  asio::steady_timer sync_timer_;                  // for the note of what is delivered
   std::uint64_t number_;                           // of the next message
   std::size_t commands_ = 0;                       // to devices, in `executing_`
   std::size_t submissions_ = 0;  // since the last execute(); those after the first share their messages
-  bool scheduled_ = false, writing_ = false, started_ = false, stopped_ = false;
+  bool scheduled_ = false, writing_ = false, started_ = false, stopped_ = false, syncs_soon_ = false;
   LifetimeToken lifetime_;
   std::optional<DiskThread> disk_;  // the last member: it ends first
 };

@@ -40,7 +40,7 @@ std::string to_json(const core::Message& message, const core::Config& config, co
   return text;
 }
 
-core::Message message_of(const Json& json, const core::Config& config, const std::string& group) {
+core::Message message_of(Json& json, const core::Config& config, const std::string& group) {
   const JsonReader reader(config);
   std::string type, sent_to;
   core::Message message;
@@ -54,6 +54,7 @@ core::Message message_of(const Json& json, const core::Config& config, const std
   const std::optional<core::MessageType> named = message_type_named(type);
   if (!named) throw BadValue("`type` " + type + " is not a message type of members");
   message.body = core::empty_body(*named);
+  if (*named == core::MessageType::leave && !json.contains("as_of")) json["as_of"] = 0U;  // see core::Leave
   std::visit([&](auto& body) { reader.get(json, body); }, message.body);
   if (!core::validate(message, config.size())) throw BadValue(type + " has invalid content");
   return message;

@@ -65,6 +65,10 @@ class Disk {
   std::uint64_t write_in_background();
   // Writes and syncs in no time. REQUIRES: not full, and nothing is unsynced.
   void write_through(const core::WriteAheadRecord& record);
+  // See PersistentState::delivered.
+  void note_delivered(core::Point last) {
+    if (last.seq > synced_.delivered.seq) synced_.delivered = last;
+  }
   // A sync begins. Returns when it is due, unless the disk hangs then. REQUIRES: none is in progress.
   Duration begin_sync();
   // The sync that began last is due. False: the disk hangs, so the sync does not end before set() says so.
@@ -101,7 +105,7 @@ class Disk {
   Condition condition_;
   core::PersistentState synced_;
   std::vector<std::optional<core::WriteAheadRecord>> cache_;  // written and not synced, oldest first
-  std::size_t syncing_ = 0;                    // so many of them, from the front, are covered by the sync in progress
+  std::size_t syncing_ = 0;  // so many of them, from the front, are covered by the sync in progress
   std::uint64_t written_ = 0;
   bool damaged_ = false;
   bool went_back_ = false;

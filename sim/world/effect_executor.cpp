@@ -89,6 +89,7 @@ EffectExecutor::Next EffectExecutor::on_fact(SimulatedHost& host, core::Record f
   if (fact.kind == core::Kind::role)
     host.status.leads = fact.role == core::Role::leader ? std::max<core::Epoch>(fact.epoch, 1) : 0;
   if (fact.kind == core::Kind::submit) host.last_submitted = fact.id;
+  if (fact.kind == core::Kind::deliver) host.disk.note_delivered({fact.epoch, fact.seq});
   recorder_.on(fact);
   return Next::effect;
 }

@@ -23,13 +23,15 @@ struct Claimant {
   const core::Config& config;
   Member self = static_cast<Member>(config.size() - 1);
   core::Epoch known;
+  bool restarted;  // like all others; else they have lost a leader
   Instant now{};
   Node node;
 
-  Claimant(const core::Config& group, const Log& log, core::Epoch highest)
-      : config{group}, known{highest}, node{group, self, disk_of(log), core::Rng{1}} {
+  Claimant(const core::Config& group, const Log& log, core::Epoch highest, bool all_restarted = false)
+      : config{group}, known{highest}, restarted{all_restarted}, node{group, self, disk_of(log), core::Rng{1}} {
     Effects out;
     node.start(now, out);
+    if (!restarted) node.on_message(now, {0, core::Coordinator{known, 1}}, out);
     while (node.role() != core::Role::claiming) {
       for (Member peer = 0; peer < self; ++peer) node.on_message(now, heartbeat_of(peer), out);
       now = node.next_timer();
@@ -45,6 +47,7 @@ struct Claimant {
   [[nodiscard]] core::Message heartbeat_of(Member peer) const {
     core::Heartbeat heartbeat{.promised = known, .hears = core::MemberSet{config.size()}, .last = {}};
     heartbeat.hears.insert(self);
+    if (!restarted) heartbeat.epoch = heartbeat.closed_epoch = known;
     return {peer, heartbeat};
   }
 };
@@ -122,6 +125,19 @@ TEST_CASE("the best log is chosen, not the longest and not the last") {
   const Claimant claimant{config, logs[2], 3};
   claim_in_order(claimant, logs, {0, 1}, SIZE_MAX);  // the longer one comes first and decides: its epoch is lower
   claim_in_order(claimant, logs, {1, 0}, SIZE_MAX);  // the shorter one is better: a tail of two epochs is cut
+}
+
+TEST_CASE("after a restart, the best of all logs is chosen, not only of the first quorum") {
+  const core::Config config = tests::group_of(3);
+  const Log own{tests::entries({1, 1})}, best{tests::entries({1, 1, 1})};
+  const Claimant claimant{config, own, 1, /*all_restarted=*/true};
+  Node node = claimant.node;
+  Effects out;
+  node.on_message(claimant.now, {0, core::Promise{node.epoch(), own.last()}}, out);
+  REQUIRE(node.role() == core::Role::claiming);
+  node.on_message(claimant.now, {1, core::Promise{node.epoch(), best.last()}}, out);
+  serve(node, claimant.now, look_for_fetch(out), best, SIZE_MAX);
+  check_log(node, best);
 }
 
 TEST_CASE("random logs, every order of the promises") {

@@ -109,15 +109,23 @@ TEST_CASE("a large answer that is on its way is not sent again in parts") {
   }
   const core::ReplicatedLog log{part.config, core::Log{entries}, nullptr, {}};
   core::LogSync sync;
-  const auto answer = [&](core::Seq have, core::Instant received_until) {
-    CHECK(sync.answer(part.next(), 1, {4, {4, have}, 60, received_until}, {log, 4, 0, 60}, true));
+  const auto answer = [&](core::Seq have, core::Instant received_until, core::Epoch epoch = 4) {
+    CHECK(sync.answer(part.next(), 1, {epoch, {4, have}, 60, received_until}, {log, epoch, 0, 60}, true));
     const std::vector<Order> orders = tests::sent<Order>(part.out);
     return orders.empty() ? 0 : orders[0].previous.seq;
   };
   CHECK(answer(5, {}) == 5);
   const core::Instant answered = part.now;
-  CHECK(answer(6, {}) == 0);  // the first copies arrive one by one
+  const auto later = [&](Duration wait) { return part.now = part.now + wait; };
+  const Duration retransmit = part.config.timing.retransmit;
+  CHECK(answer(5, later(retransmit / 2)) == 0);  // a heartbeat has overtaken it
+  CHECK(answer(5, later(retransmit / 2)) == 5);  // it is overdue
+  CHECK(answer(5, later(retransmit)) == 0);      // the wait has doubled
+  CHECK(answer(6, {}) == 0);                     // the first copies arrive one by one
   CHECK(answer(20, {}) == 0);
   CHECK(answer(50, {}) == 50);                         // the answer did not reach so far
   CHECK(answer(51, answered + Duration::s(1)) == 51);  // something later has come, so it is lost
+  CHECK(answer(5, part.now) == 5);
+  CHECK(answer(5, part.now) == 0);
+  CHECK(answer(5, part.now, 5) == 5);  // an answer of an earlier epoch is void
 }

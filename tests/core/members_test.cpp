@@ -43,8 +43,12 @@ struct Group : Watched {
   void ask(Member leader, Member from) {
     cluster.receive(leader, {from, Body{cluster.node(leader).epoch()}, cluster.now()});
   }
+  // The first request makes the leader ask the others for a sign of life.
   void ask_to_remove(Member leader, Member member) {
-    const core::Leave request{.epoch = cluster.node(leader).epoch(), .removed = member};
+    const core::Leave request{
+        .epoch = cluster.node(leader).epoch(), .removed = member, .as_of = cluster.node(leader).commit()};
+    cluster.receive(leader, {member, request, cluster.now()});
+    cluster.run(Duration::ms(3));
     cluster.receive(leader, {member, request, cluster.now()});
   }
 };
@@ -350,7 +354,7 @@ TEST_CASE("promises are counted again by the voters that the fetched log names")
     group.cluster.disk(member).log = core::Log{grown};
   }
   group.start(0), group.start(2);  // n3 knows of three voters, and two of them are there
-  group.cluster.run(Duration::s(10));
+  group.cluster.run(core::StartDoubt::patience(config.timing) + Duration::s(10));
   CHECK(group.cluster.node(2).role() != core::Role::leader);
   CHECK(group.cluster.node(2).voters().count() == 5);
   group.start(3);

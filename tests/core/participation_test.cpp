@@ -118,17 +118,17 @@ TEST_CASE("a learner asks for a vote when it has caught up") {
   const auto joins = [&](core::Seq leader_end, core::Seq matched) {
     sync.on_leader_end(leader_end);
     sync.match(part.next(), log, matched);
-    state.ask_for_change(part.next(), core::Role::learner, leader, sync, false);
+    state.ask_for_change(part.next(), core::Role::learner, leader, sync, false, 3);
     return tests::sent<core::Join>(part.out).size();
   };
   CHECK(joins(2, 0) == 0);
   CHECK(joins(3, 1) == 0);
   CHECK(joins(4, 3) == 1);  // what the leader had one heartbeat ago
   state.leave(), state.retire();
-  state.ask_for_change(part.next(), core::Role::follower, leader, sync, true);
+  state.ask_for_change(part.next(), core::Role::follower, leader, sync, true, 3);
   CHECK(tests::sent<core::Leave>(part.out).empty());  // its events first
-  state.ask_for_change(part.next(), core::Role::follower, leader, sync, false);
-  CHECK(tests::sent<core::Leave>(part.out).size() == 1);
+  state.ask_for_change(part.next(), core::Role::follower, leader, sync, false, 3);
+  REQUIRE(tests::sent<core::Leave>(part.out).size() == 1);
 }
 
 TEST_CASE("a member that was removed leaves, but not for a removal that it knew when it started") {

@@ -138,3 +138,29 @@ TEST_CASE("entries with any bytes travel as one line") {
   CHECK(net::entries_in_raw_line(line) == entries);
   for (std::size_t size = 0; size < line.size(); ++size) CHECK_FALSE(net::entries_in_raw_line(line.substr(0, size)));
 }
+
+TEST_CASE("a LEAVE passes between this release and 0.5.0, which has no `as_of`") {
+  const core::Config config = tests::group_of(3);
+  const core::Leave leave{.epoch = 4, .removed = 2, .path = {1}, .as_of = core::kCounterLimit - 1};
+  core::Leave without = leave;
+  without.as_of = 0;
+  const auto old_fields = [](auto& m, auto&& visit) {
+    visit(m.epoch), visit(m.removed), visit(m.answer), visit(m.path);
+  };
+
+  core::Writer old, current;
+  old_fields(leave, [&](const auto& field) { old.put(field); });
+  current.put(leave);
+  const std::string old_bytes = old.take(), current_bytes = current.take();
+  core::Leave read_by_old, read_by_current;
+  core::Reader in{current_bytes};
+  old_fields(read_by_old, [&](auto& field) { in.get(field); });
+  CHECK(in.done());
+  CHECK(read_by_old == without);
+  core::Reader{old_bytes}.get(read_by_current);
+  CHECK(read_by_current == without);
+
+  const std::string line = R"({"type":"LEAVE","sender_id":"n1","timestamp":0,"group":"g","epoch":4,"removed":"n3",)"
+                           R"("answer":false,"path":["n2"]})";
+  CHECK(std::get<core::Leave>(std::get<Message>(net::from_json(line, config, "g")).body) == without);
+}

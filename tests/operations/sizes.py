@@ -5,7 +5,7 @@ import socket
 import subprocess
 import time
 
-from lab import ALL, Load, until
+from lab import ALL, Load, shell, until
 from links import limit_bandwidth, make_machines
 
 
@@ -145,6 +145,41 @@ def case_newcomer_on_a_thin_link(lab):
         assert "n2" in lab.status(1)["voter_names"]
     assert holds(lab, 2, values)
     until(lambda: lab.status(2)["history_complete"])
+
+
+def leave_behind(lab, count, mbit):
+    """n1 is down, has a thin link, and lacks so many values of 10 kB. Returns the end of the others' log."""
+    make_machines(lab)
+    lab.found()
+    lab.stop(1)
+    fill(lab, 3, count, 10_000)
+    limit_bandwidth(1, mbit)
+    return lab.status(3)["commit"]
+
+
+def case_remove_names_the_member_that_lags(lab):
+    leave_behind(lab, 900, 1)
+    lab.start(1)
+    until(lambda: lab.status(1).get("leader"))
+    done = lab.call(f"remove n2 --key key --to {lab.at(3)}")
+    assert done.returncode == 1 and "n1 is still catching up, and lacks" in done.stderr, done
+    assert lab.offer(3, "still served")
+
+
+def case_long_catch_up_with_loss(lab):
+    """Prints how much real TCP carries, beside the backlog."""
+    end = leave_behind(lab, 200, 0.5)
+    shell("nft 'add table inet lossy; add chain inet lossy routed { type filter hook forward priority 0; }; "
+          "add rule inet lossy routed numgen random mod 100 < 1 drop'")
+    shell(" ".join(lab.prefixes[3]) + " ip link set eth gso_max_segs 1")  # so that single packets are lost
+
+    def sent():
+        return json.loads(subprocess.check_output("tc -s -j qdisc show dev to1".split()))[0]["bytes"]
+
+    before, begin = sent(), time.monotonic()
+    lab.start(1)
+    until(lambda: lab.status(1).get("delivered", 0) >= end, 300)
+    print(f"  2 MB in {time.monotonic() - begin:.0f} s; the link has carried {(sent() - before) / 2e6:.2f} times that")
 
 
 def case_long_large_state(lab):

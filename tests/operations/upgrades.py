@@ -261,6 +261,45 @@ def case_rolling_upgrade_from_09a3878d(lab):
     assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
 
 
+def mixed_group_changes_members(lab, leaders, followers, wire):
+    """The leader is of one release, and the members that ask it for a change are of the other."""
+    flags = f"--wire {wire}"
+    lab.start(1, 2, flags=f"--expect 3 {flags}", program=followers)
+    lab.start(3, flags=f"--expect 3 {flags}", program=leaders)
+    until(lambda: lab.leader() == "n3")
+    lab.put(1, "before")
+    lab.start(4, flags=flags, program=leaders)
+    lab.voters_are(1, 2, 3, 4)
+    lab.remove(2, 1)
+    lab.voters_are(1, 3, 4)
+    lab.nodes[2].wait(30)
+    lab.start(2, flags=flags, program=followers)
+    lab.voters_are(1, 2, 3, 4)
+    lab.remove(3, 1)
+    lab.voters_are(1, 2, 4)
+    lab.stop(1, 2, 4)
+    lab.start(1, 2, flags=flags, program=followers)
+    lab.start(4, flags=flags, program=leaders)
+    seq = lab.put(1, "after")
+    until(lambda: all(lab.events(i).get(seq) == "after" and "before" in lab.events(i).values() for i in (1, 2, 4)))
+
+
+def case_rolling_upgrade_of_the_leader_first(lab):
+    mixed_group_changes_members(lab, lab.program, lab.release, "binary")
+
+
+def case_rolling_upgrade_of_the_leader_last(lab):
+    mixed_group_changes_members(lab, lab.release, lab.program, "binary")
+
+
+def case_rolling_upgrade_of_the_leader_first_with_json(lab):
+    mixed_group_changes_members(lab, lab.program, lab.release, "json")
+
+
+def case_rolling_upgrade_of_the_leader_last_with_json(lab):
+    mixed_group_changes_members(lab, lab.release, lab.program, "json")
+
+
 def case_rolling_upgrade_by_new_disks(lab):
     """Each release takes a snapshot and the history from the other, and passes on the names of clients in it."""
     def replace(i, program):

@@ -84,7 +84,7 @@ struct Status {
   std::uint64_t epoch = 0;
   std::uint64_t applied = 0;  // the last place in the order that this member has applied
   std::vector<std::string> voters{};
-  std::string trouble{};          // why it has halted; else empty
+  std::string trouble{};          // why it has halted, or which of its events the group has lost; else empty
   std::string leave_waits_for{};  // what keeps it in the group after leave(); else empty
 };
 

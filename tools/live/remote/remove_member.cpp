@@ -62,9 +62,10 @@ class Removal {
     if (type == "REMOVING") {
       id_ = net::text_or_empty(answer, "id");
       knows_member_ = true;
-      problem_ = has_leader ? "the voters that would be left cannot go on by themselves: too many of them are away, "
-                              "or still recovering their state"
-                            : "no leader is known, so no quorum of the voters can be reached";
+      const std::string needs = net::text_or_empty(answer, "needs");
+      problem_ = has_leader
+                     ? "the voters that would be left cannot go on by themselves" + (needs.empty() ? "" : ": " + needs)
+                     : "no leader is known, so no quorum of the voters can be reached";
     }
     requested_ |= type == "REMOVING" || type.empty();
     if (answer.contains("waits_for"))

@@ -122,6 +122,8 @@ void print_placement(const Json& status) {
 void print_troubles(const Json& status) {
   const std::string name = cell_text(status["node"]["name"]);
   if (status.contains("trouble")) std::cout << name << ": " << cell_text(status["trouble"]) << '\n';
+  if (const std::string why = net::text_or_empty(status, "not_ready"); why.starts_with("waits"))
+    std::cout << name << ": " << cell_text(why) << '\n';
   if (const Json gaps = status.value("history_gaps", Json::array());
       !gaps.empty() && gaps.is_array() && gaps[0].is_object())
     std::cout << name << ": its history lacks the events " << cell_text(gaps[0].value("first", Json())) << " to "
@@ -184,7 +186,8 @@ ExitCode show_status(const StatusOptions& options) {
   if (nodes.empty()) std::cerr << none_found(options.contact);
   const bool split = std::ranges::any_of(answers.status, [&](const Json& one) { return nodes.is_of_other_group(one); });
   if (split) std::cerr << "these nodes belong to different groups of the same name; --json shows each `group_id`\n";
-  return answers.status.empty() || split ? ExitCode::failed : ExitCode::held;
+  const bool lost = std::ranges::any_of(answers.status, [](const Json& one) { return one.contains("diverged"); });
+  return answers.status.empty() || split || lost ? ExitCode::failed : ExitCode::held;
 }
 
 }  // namespace tools

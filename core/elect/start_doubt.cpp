@@ -1,0 +1,55 @@
+#include "core/elect/start_doubt.hpp"
+
+#include "core/step/claim_timeout.hpp"
+
+namespace core {
+namespace {
+
+// At a first start, all logs are empty.
+bool any_has_restarted(const Electorate& group, bool has_followed) {
+  if (group.config.quorum == Quorum::none) return false;
+  return (!has_followed && group.log.entries().size() > 0) || group.voters().any_of([&](Member peer) {
+    const PeerView& view = group.peers.view(peer);
+    return group.peers.links().hears(peer) && !view.has_followed && view.entries > 0;
+  });
+}
+
+bool all_have_restarted(const Electorate& group) {
+  return any_has_restarted(group, false) && !group.voters().any_of([&](Member peer) {
+    return group.peers.links().hears(peer) && group.peers.view(peer).has_followed;
+  });
+}
+
+// One that has lost its state has nothing to tell.
+bool is_witness(const Electorate& group, Member peer) {
+  const bool recovers = group.peers.links().hears(peer) && group.peers.view(peer).not_a_candidate;
+  return peer != group.self && group.voters().has(peer) && (!recovers || group.peers.links().two_way(peer));
+}
+
+}  // namespace
+
+void StartDoubt::update(const Context& c, const Electorate& group) {
+  const bool has_waited = std::exchange(waits_, false);
+  missing_.clear();
+  if (!group.sees_quorum() || !all_have_restarted(group)) return;
+  if (!until_) until_ = c.now + patience(c.config.timing);
+  for (Member peer = 0; peer < c.config.size(); ++peer)
+    if (is_witness(group, peer) && !group.peers.links().two_way(peer)) missing_.push_back(peer);
+  waits_ = !missing_.empty() && c.now < *until_;
+  if (waits_ && !has_waited)
+    c.out.fact(Record{.kind = Kind::log, .node = c.self},
+               Details{.text = "waits for the missing voters: the whole group has started again"});
+}
+
+// The voters that have promised wait for a whole claim_timeout.
+std::optional<EpochClaim::Witnesses> StartDoubt::witnesses(const Context& c, const Electorate& group,
+                                                           bool has_followed) const {
+  if (!any_has_restarted(group, has_followed)) return std::nullopt;
+  EpochClaim::Witnesses awaited{.voters = {}, .until = c.now + claim_timeout(c.config.timing) / 4 * 3};
+  if (!has_followed && until_ && all_have_restarted(group)) awaited.until = std::max(awaited.until, *until_);
+  for (Member peer = 0; peer < c.config.size(); ++peer)
+    if (is_witness(group, peer) && group.peers.links().two_way(peer)) awaited.voters.push_back(peer);
+  return awaited;
+}
+
+}  // namespace core
