@@ -39,6 +39,7 @@ class Connectivity {
   [[nodiscard]] bool live(core::Member node) const { return runs(node) && !nodes_[node].hangs; }
   // Its process runs, whatever its disk does.
   [[nodiscard]] bool runs(core::Member node) const { return nodes_[node].state == State::live; }
+  [[nodiscard]] bool paused(core::Member node) const { return nodes_[node].state == State::paused; }
   [[nodiscard]] bool any_hangs() const { return any_hangs_; }
   // Crashed, paused, or its disk hangs; and since when. A node that never started is not `stopped`.
   [[nodiscard]] bool stopped(core::Member node) const { return !live(node) && nodes_[node].started; }

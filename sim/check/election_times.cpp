@@ -17,7 +17,9 @@ void ElectionTimes::on_change(const QuorumChange& change, Instant at) {
     nodes_[i].failures.on_return(at, unnoticed);
   });
   if (!quorum_.exists()) return;
-  if (change.formed) allow_election(at);
+  const Duration wait = quorum_.sources().electorate.wait_after_restart(quorum_.members());
+  if (change.formed || (wait > Duration{} && (change.joined.count() > 0 || change.left.count() > 0)))
+    allow_election(at + wait);
   quorum_.candidates().minus(quorum_.members()).each([&](std::size_t i) {
     const auto node = static_cast<Member>(i);
     const bool comes_or_goes = change.left.has(node) || change.back.has(node);

@@ -26,6 +26,7 @@ bool Electorate::on(const Record& record) {
     case Kind::start:
     case Kind::restart:
       leaving_.erase(record.node);
+      restarts_.on(record);
       if (forgets(record)) forget(record);
       return false;
     case Kind::crash:

@@ -16,6 +16,7 @@
 #include "core/trace/record.hpp"
 #include "sim/check/bit_set.hpp"
 #include "sim/check/known_losses.hpp"
+#include "sim/check/restarts.hpp"
 
 namespace sim {
 
@@ -29,6 +30,7 @@ class Electorate {
   bool on(const core::Record& record);
   // The record shows that its node has its state, as when a program serves a client. True: it had lost it.
   bool recover(const core::Record& record);
+  void on_leader(const core::Record& record) { restarts_.on(record); }
   // An entry was ordered. If it changes the voters, it counts as soon as it is in a log. So until it is delivered, or
   // replaced by an entry of a later epoch, a quorum must be one of the old voters and one of the new. Until that other
   // entry is committed, only nodes that include its leader can rely on it. Two leaders may have proposed something at
@@ -50,6 +52,10 @@ class Electorate {
   [[nodiscard]] bool is_quorum(const BitSet& nodes) const;
   // A voter that is not about to leave.
   [[nodiscard]] bool may_lead(core::Member node) const { return voters_.has(node) && !leaving_.has(node); }
+  // How long these nodes may wait for the other voters, since the whole group has started again.
+  [[nodiscard]] core::Duration wait_after_restart(const BitSet& present) const {
+    return restarts_.wait_of(present, voters_, *group_);
+  }
 
   // Since when fewer than a quorum have had their memory.
   [[nodiscard]] std::optional<core::Instant> halted() const { return halted_; }
@@ -75,6 +81,7 @@ class Electorate {
   const core::Config* group_;
   BitSet voters_, leaving_;
   std::vector<Proposed> proposed_;
+  Restarts restarts_;
   BitSet forgetful_;    // nodes that have lost their memory and not recovered it
   BitSet relied_on_;    // likewise, but a leader has knowingly made the group need them; not in forgetful_
   BitSet remembering_;  // voters_ without forgetful_

@@ -100,6 +100,7 @@ std::optional<Exemption> ExemptMembers::own_exemption(Member member, bool led, I
   if (node.awaits_leader) return elects ? Exemption::election : Exemption::slow_node;
   for (std::size_t i = 0; i < kExemptions; ++i)
     if (lasts(node.until[i], at)) return static_cast<Exemption>(i);
+  if (quorum_.has_only_standbys()) return Exemption::only_standbys;
   return std::nullopt;
 }
 

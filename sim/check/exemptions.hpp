@@ -25,8 +25,9 @@ enum class Exemption : std::uint8_t {
   lost_message,
   lost_cause,
   transfer,
+  only_standbys,
 };
-constexpr std::size_t kExemptions = 9;
+constexpr std::size_t kExemptions = 10;
 
 struct ExemptionRule {
   std::string_view name, invariants, when, bound;
@@ -48,13 +49,14 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
     {"settling", "`liveness`, `bully`",
      "The run starts, a fault begins or ends, or the voters change. For `bully` also: the highest member loses the "
      "lead.",
-     "`expect.settle`."},
+     "`expect.settle`. If the whole group has started again without a voter, also two election timeouts."},
     {"election", "all three",
      "A fault takes the leader or a candidate, a quorum forms, or `messages:` drops or delays one while a member has "
      "no leader. For `liveness` and `bully`: nobody leads, for whatever reason.",
      "The election time, and only until four round trips after the member has a leader in the well quorum. With "
      "`takeover: eager`, also the transfer time of what a candidate lacks. For `liveness` and `bully`: "
-     "[one election](verdicts.md#liveness)."},
+     "[one election](verdicts.md#liveness). If the whole group has started again without a voter, also two election "
+     "timeouts."},
     {"slow_node", "all three",
      "The leader runs, but its disk or links are slow. For `bully`: a lower member leads while not all links and disks "
      "are [good](verdicts.md#bully).",
@@ -72,6 +74,10 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
      "`hold_timeout` for each such event and leader."},
     {"transfer", "`progress`", "The event, and those ahead of it, occupy links and disks.",
      "Eight round trips and syncs, and their transfer time."},
+    {"only_standbys", "all three",
+     "All well members are standbys, which relieve nobody, and they reach a voter that is neither well nor on standby. "
+     "For `liveness` and `bully`: that voter is troubled, and nobody leads. `stability` skips the terms of that time.",
+     "While that voter is within their reach."},
 }};
 
 constexpr std::string_view name_of(Exemption exemption) {

@@ -35,10 +35,10 @@ class Fitness {
   // The last time at which the member lacked what another one had delivered two heartbeat intervals before; `now` if it
   // still does. But no later than it must have caught up, in a period that has been settled since `settled`.
   [[nodiscard]] core::Instant lagged_at(Member member, core::Instant settled, core::Instant now) const;
-
- private:
+  // The worst of their links and disks.
   [[nodiscard]] WellQuorum worst_of(const BitSet& members) const;
 
+ private:
   WellQuorumFinder::Sources sources_;
   const History& history_;
   WellQuorumFinder finder_;

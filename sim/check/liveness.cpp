@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/check/outages.hpp"
+#include "sim/check/stated_limits.hpp"
 #include "sim/scenario/node_traits.hpp"
 
 namespace sim {
@@ -92,6 +93,10 @@ void LivenessChecker::begin_period(Instant at) {
   sources_.fitness.begin_period();
   book_time(at);
   disturbed_ = at;
+  restart_wait_ = {};
+  for (const Component& component : sources_.connectivity.components())
+    if (component.majority && node_traits(sources_.scenario).have_roles)
+      restart_wait_ = sources_.electorate.wait_after_restart(component.members);
   tenures_.assign(sources_.connectivity.components().size(), Tenure{kNobody, at});
   leadership_changed(at);
 }
@@ -192,18 +197,29 @@ void LivenessChecker::end_tenure(const Component& component, const Tenure& tenur
     check_bully(component, tenure, judged);
 }
 
+// They leave the lead to a troubled voter, which may not get it.
+bool LivenessChecker::has_only_standbys(const Component& component, const BitSet& healthy) const {
+  const auto has_rank = [&](std::size_t node) {
+    return !sources_.scenario.group.members[node].standby && sources_.electorate.may_lead(static_cast<Member>(node));
+  };
+  return !healthy.any(has_rank) && component.members.any(has_rank);
+}
+
 void LivenessChecker::check_gap(const Component& component, const Tenure& gap, Span judged) {
   Duration allowed = TimeLimits{sources_.scenario, sources_.conditions}.of_election();
   if (!sources_.fitness.all_good(component.members)) allowed = std::max(allowed, sources_.scenario.expect.settle);
-  if (judged.to - gap.since <= allowed) {
-    liveness_times_.book(Exemption::election, judged.to - judged.from);
-    bully_times_.book(Exemption::election, judged.to - judged.from);
+  const BitSet healthy = component.members.minus(sources_.fitness.troubled());
+  const bool in_time = judged.to - gap.since <= allowed;
+  if (in_time || has_only_standbys(component, healthy)) {
+    for (JudgedTime* times : {&liveness_times_, &bully_times_})
+      times->book(in_time ? Exemption::election : Exemption::only_standbys, judged.to - judged.from);
     return;
   }
   for (const Invariant rule : {Invariant::liveness, Invariant::bully}) {
     findings_->violated(rule, judged.to, [&] {
       return names_.of(component.members) + " had no leader from " + in_seconds(gap.since) + " to " +
-             in_seconds(judged.to) + since_disturbance() + "; the limit is " + in_seconds(allowed);
+             in_seconds(judged.to) + since_disturbance() + "; the limit is " + in_seconds(allowed) +
+             limit_of_pace(sources_.fitness.worst_of(healthy), sources_.conditions);
     });
   }
 }
@@ -222,7 +238,7 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
   findings_->violated(Invariant::bully, judged.to, [&] {
     return names_.of(component.members) + " were led by " + names_.of(tenure.leader) + " from " + in_seconds(due) +
            " to " + in_seconds(judged.to) + since_disturbance() + "; the highest of them is " +
-           names_.of(component.highest);
+           names_.of(component.highest) + limit_of_loss(sources_.fitness.worst_of(component.members));
   });
 }
 

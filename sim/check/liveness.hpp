@@ -59,7 +59,9 @@ class LivenessChecker {
   [[nodiscard]] bool all_settled(core::Instant at) const { return settled(at) && !any_troubled(); }
   // Nothing is missing that a settled period would demand.
   [[nodiscard]] bool at_rest() const;
-  [[nodiscard]] core::Instant settled_from() const { return disturbed_ + sources_.scenario.expect.settle; }
+  [[nodiscard]] core::Instant settled_from() const {
+    return disturbed_ + restart_wait_ + sources_.scenario.expect.settle;
+  }
   [[nodiscard]] bool any_settled() const { return any_settled_; }
   [[nodiscard]] bool ended_settled() const { return ended_settled_; }  // REQUIRES: end() was called
   [[nodiscard]] bool any_majority() const { return any_majority_; }    // a connected majority existed at some time
@@ -89,6 +91,7 @@ class LivenessChecker {
   [[nodiscard]] bool must_relay(core::Instant at) const;
   [[nodiscard]] Duration time_to_relay() const;
   void end_tenure(const Component& component, const Tenure& tenure, core::Instant until);
+  [[nodiscard]] bool has_only_standbys(const Component& component, const BitSet& healthy) const;
   void check_gap(const Component& component, const Tenure& gap, Span judged);
   void check_bully(const Component& component, const Tenure& tenure, Span judged);
   void check_deliveries(const Component& component, const Tenure& tenure, core::Instant until);
@@ -103,6 +106,7 @@ class LivenessChecker {
   bool overloads_tcp_;
 
   core::Instant disturbed_;      // the last disturbance
+  Duration restart_wait_;        // for missing voters, from then on
   std::vector<Tenure> tenures_;  // by component, as in connectivity_->components()
   bool any_settled_ = false, any_majority_ = false, ended_settled_ = false;
   std::vector<Span> spans_, without_quorum_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/check/names.hpp"
+#include "sim/check/stated_limits.hpp"
 
 namespace sim {
 
@@ -29,6 +30,8 @@ std::string_view cause_of(Exemption exemption) {
       return "their causes are not decided";
     case Exemption::transfer:
       return "links or disks are busy with earlier events";
+    case Exemption::only_standbys:
+      return "all well nodes are standbys, and relieve no slow leader";
     case Exemption::no_quorum:
     case Exemption::settling:
       break;
@@ -225,7 +228,8 @@ void ProgressChecker::report(Member member, const WaitingEvent& overdue, Instant
            ", was not acknowledged before " + in_seconds(at) + ", though " + names.of(quorum_.members()) +
            " were well; with a round trip and a sync of " + in_seconds(quorum_.speed().pace) + " it takes at most " +
            in_seconds(overdue.allowed.sum()) +
-           (exempt > Duration{} ? ", and " + in_seconds(exempt) + " of its wait were exempt" : "");
+           (exempt > Duration{} ? ", and " + in_seconds(exempt) + " of its wait were exempt" : "") +
+           limit_of_pace(quorum_.speed(), quorum_.sources().conditions);
   });
 }
 

@@ -74,6 +74,13 @@ bool QuorumWatch::has_only_wrong_clock(Member node) const {
          !is_slow(node);
 }
 
+bool QuorumWatch::has_only_standbys() const {
+  const auto has_rank = [&](std::size_t node) { return !sources_.scenario.group.members[node].standby; };
+  return exists() && !members().any(has_rank) && reached_.any([&](std::size_t node) {
+    return has_rank(node) && sources_.electorate.remembering().has(node) && is_slow(static_cast<Member>(node));
+  });
+}
+
 bool QuorumWatch::carries_load(Member a, Member b) const {
   return sources_.conditions.between(a, b).bits_per_second >= finder_.load_bits_per_second();
 }

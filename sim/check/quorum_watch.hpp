@@ -52,6 +52,8 @@ class QuorumWatch {
   // It is reached, but its disk or one of its links is slow, lossy or thin. REQUIRES: it is not in the quorum.
   [[nodiscard]] bool is_slow(Member node) const;
   [[nodiscard]] bool has_only_wrong_clock(Member node) const;  // REQUIRES: likewise
+  // All members are standbys, and they leave the lead to a voter outside the quorum.
+  [[nodiscard]] bool has_only_standbys() const;
   [[nodiscard]] bool carries_load(Member a, Member b) const;
 
   [[nodiscard]] const Sources& sources() const { return sources_; }

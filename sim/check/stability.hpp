@@ -25,6 +25,13 @@ class StabilityChecker {
   [[nodiscard]] bool is_barely_judged() const { return judged_.ns < disturbed_.ns / kBarelyOneIn; }
 
  private:
+  struct Term {
+    core::Instant at;       // when it began
+    bool is_trial = false;  // the first of a node with bad links or a slow disk
+  };
+
+  [[nodiscard]] bool is_unfit(Member node) const;
+  [[nodiscard]] std::string stated_limit() const;
   [[nodiscard]] core::Instant judged_from(core::Instant at) const;
 
   const QuorumWatch& quorum_;
@@ -32,7 +39,8 @@ class StabilityChecker {
   BitSet well_;  // after the last disturbance
   core::Instant disturbed_;
   Duration judged_;
-  std::deque<core::Instant> terms_;  // when they began
+  std::deque<Term> terms_;
+  BitSet tried_;  // have had such a term
 };
 
 }  // namespace sim

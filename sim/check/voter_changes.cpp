@@ -1,10 +1,19 @@
 #include "sim/check/voter_changes.hpp"
+
+#include "sim/check/lost_votes.hpp"
 #include "sim/scenario/faults.hpp"
 
 namespace sim {
+namespace {
+
+// A change is written four times in a row: a new epoch, the member's last events, the request, and the entry.
+constexpr std::int64_t kWrites = 4;
+
+}  // namespace
 
 void VoterChanges::begin_period(const core::Record& disturbance) {
   removed_.clear();
+  removed_at_ = disturbance.at;
   if (disturbance.kind != core::Kind::fault || !type_of(disturbance).has(effect::kRemove)) return;
   for (const Member member : disturbance.more->nodes) removed_.insert(member);
 }
@@ -29,14 +38,25 @@ std::optional<Exemption> VoterChanges::exemption(Member member, const Component&
   others.erase(member);
   if (component.highest == core::kNobody || component.members.count_common(others) < group.quorum_of(others.count()))
     return Exemption::no_quorum;
-  const auto is_slow = [&](std::size_t i) {
-    return sources_.fitness.writing_time(static_cast<Member>(i)) > group.timing.election_timeout / 4;
-  };
-  if (component.members.any(is_slow)) return Exemption::slow_node;
+  const core::Instant settled = liveness_.settled_from();
   const core::Instant latest = at - (group.timing.election_timeout + group.timing.hold_timeout);
-  if (liveness_.settled_from() >= latest) return Exemption::settling;
-  if (component.members.has(member) && sources_.fitness.lagged_at(member, liveness_.settled_from(), at) >= latest)
+  if (settled >= latest) return Exemption::settling;
+  Duration writing;
+  component.members.each([&](std::size_t i) {
+    writing = std::max(writing, std::min(sources_.fitness.writing_time(static_cast<Member>(i)), at - core::Instant{}));
+  });
+  if (settled >= latest - writing * kWrites) return Exemption::slow_node;
+  if (component.members.has(member) && sources_.fitness.lagged_at(member, settled, at) >= latest - writing * kWrites)
     return Exemption::catching_up;
+  // A removal waits for the members that the new quorum needs, and its request does not wait for long.
+  const core::Instant needed_by =
+      removed_.has(member) ? removed_at_ + group.timing.election_timeout * (LostVotes::kRequestLasts - 1) : latest;
+  BitSet current;
+  others.each([&](std::size_t i) {
+    if (component.members.has(i) && sources_.fitness.lagged_at(static_cast<Member>(i), settled, at) < needed_by)
+      current.insert(i);
+  });
+  if (current.count() < group.quorum_of(others.count())) return Exemption::catching_up;
   return std::nullopt;
 }
 

@@ -26,6 +26,7 @@ class VoterChanges {
   const LivenessChecker& liveness_;
   Findings& findings_;
   BitSet removed_;  // by the last disturbance: a request for that expires, so further faults may outlast it
+  core::Instant removed_at_;
 };
 
 }  // namespace sim

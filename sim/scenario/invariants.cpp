@@ -47,8 +47,10 @@ const std::vector<InvariantRule>& invariants() {
        "Only messages of a liar are refused as lies: correct nodes never contradict each other. Judged even if it is "
        "not listed."},
       {"membership",
-       "A member leaves the group only if it was asked to leave, or was removed. In a settled majority, a join, leave "
-       "or removal completes within `election_timeout` and `hold_timeout`."}};
+       "A member loses its vote only on a request, which is good for one vote; one for a removal expires. It stops "
+       "only "
+       "when its vote is gone and its events are decided. In a settled majority, a join, leave or removal completes "
+       "within `election_timeout`, `hold_timeout` and 16 syncs."}};
   return all;
 }
 

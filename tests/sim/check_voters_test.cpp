@@ -133,7 +133,7 @@ TEST_CASE("who votes: until the entry is delivered, a quorum must be one of the 
   }
   SECTION("they are a quorum when it is delivered") {
     log.deliver_voters({n4}, 1, own1, "0 1 2").crash(n3).crash(n4).at_s(30);
-    CHECK(log.broken() == Names{"bully", "liveness"});
+    CHECK(log.broken() == Names{"bully", "liveness", "membership"});  // nobody has asked for that removal
   }
 }
 
