@@ -6,6 +6,7 @@
 
 #include "core/group/settings.hpp"
 #include "sim/hunt/swarm_parts.hpp"
+#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/settle.hpp"
 
 namespace sim {
@@ -312,6 +313,11 @@ bool has_troubled_minority(std::uint64_t seed) {
   return Random{core::Rng::stream(seed, core::Purpose::fault, {kMinority})}.one_in(16);
 }
 
+bool is_long_run(std::uint64_t seed) {
+  constexpr std::uint64_t kLongRun = 43;  // the stream's key
+  return Random{core::Rng::stream(seed, core::Purpose::fault, {kLongRun})}.one_in(10);
+}
+
 bool aims_at_exchanges(std::uint64_t seed) {
   constexpr std::uint64_t kExchanges = 14;  // the stream's key
   return Random{core::Rng::stream(seed, core::Purpose::fault, {kExchanges})}.one_in(3);
@@ -327,6 +333,7 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   Scenario out;
   out.name = "swarm-" + std::to_string(seed);
   out.seed = seed;
+  out.expect.tolerated = {kMissedFault};  // faults are drawn blindly, and a fix may take their targets away
   const Duration slowest = random.ms(2, random.one_in(2) ? 10 : 80);
   draw_group(random, out.group, scale);
   draw_network(random, out, slowest);
@@ -341,6 +348,11 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   out.duration = calm + out.expect.settle + timing.election_timeout + timing.hold_timeout + random.ms(1'000, 5'000);
   if (out.group.size() > 2 && calm >= Duration::s(12) && has_troubled_minority(seed)) {
     draw_troubled_minority(random, out, calm);
+    core::seal(out.group);
+    return out;
+  }
+  if (out.group.size() > 2 && calm >= Duration::s(12) && is_long_run(seed)) {
+    draw_long_run(random, out, calm);
     core::seal(out.group);
     return out;
   }

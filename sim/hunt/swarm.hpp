@@ -15,6 +15,8 @@ Scenario swarm(std::uint64_t seed);
 bool aims_at_exchanges(std::uint64_t seed);
 // It may have a minority whose links or disks stay bad for long, and no other fault.
 bool has_troubled_minority(std::uint64_t seed);
+// It may have one of the situations of swarm_long.cpp, and no other fault.
+bool is_long_run(std::uint64_t seed);
 
 // Likewise, but most have three nodes, and more faults come in a third of the time. Most errors need no more than that
 // (Yuan and others: "Simple Testing Can Prevent Most Critical Failures", OSDI 2014).

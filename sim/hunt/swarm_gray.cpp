@@ -107,7 +107,8 @@ void away_for_long(const GrayFailure& gray) {
   gray.add(std::min(gray.end, back + random.ms(0, 1'500)), Crash{{{.who = Who::leader}}}, random.ms(500, 8'000));
 }
 
-// A member finds a damaged disk when it starts again. An old copy is not drawn: the protocol does not survive each.
+// A member finds a damaged disk when it starts again. An old copy is not drawn here: the protocol does not survive
+// each.
 void lost_data(const GrayFailure& gray) {
   if (!gray.has_disks()) return;
   const Target who{{.who = Who::member, .member = gray.favourite}};

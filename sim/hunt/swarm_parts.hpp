@@ -58,6 +58,8 @@ void draw_large_state(Random& random, Scenario& out);
 void draw_strain(Random& random, Scenario& scenario, Duration end);
 // Likewise, but the trouble is in a minority, and the calm is put off until it has outlasted every exemption.
 void draw_troubled_minority(Random& random, Scenario& out, Duration calm);
+// Likewise, with slow disks at several nodes, a long absence, a load that lasts to the end, or a leader's old disk.
+void draw_long_run(Random& random, Scenario& out, Duration calm);
 
 // Likewise, with faults that aim at the rare exchanges of messages.
 void draw_exchanges(Random& random, Scenario& scenario, Duration end);

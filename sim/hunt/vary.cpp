@@ -4,6 +4,7 @@
 #include "sim/hunt/swarm.hpp"
 #include "sim/hunt/swarm_parts.hpp"
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/world/send_limit.hpp"
@@ -159,6 +160,7 @@ Scenario vary(const Scenario& scenario, std::uint64_t seed) {
   Scenario out = with_general_expectations(scenario);
   out.name += "-" + std::to_string(seed);
   out.seed = seed;
+  if (std::ranges::count(out.expect.tolerated, kMissedFault) == 0) out.expect.tolerated.emplace_back(kMissedFault);
   if (random.one_in(2)) vary_network(random, out.network);
   if (!node_traits(scenario).tolerate_duplicates) out.network.duplicate_ppm = scenario.network.duplicate_ppm;
   if (random.one_in(2)) vary_workload(random, out);

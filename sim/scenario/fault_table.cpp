@@ -77,7 +77,7 @@ std::span<const FaultType> fault_types() {
       {.key = "disk", .variant = "rollback", .blank = DiskFault{Disk::rollback, {}}, .effects = kDamage,
        .begins = "the disk of {nodes} will go back to an old copy at the next start", .noun = "an old copy of a disk",
        .live = "cannot bring back an old copy of a disk; use `run`, or `fault: corrupt`", .live_refuses = true,
-       .search = FaultKind::rollback, .cost = 1},
+       .drawn = true, .search = FaultKind::rollback, .cost = 1},
       {.key = "disk", .variant = "full", .blank = DiskFault{Disk::full, {}}, .effects = kDisk | kFailWrites,
        .begins = "the disk of {nodes} is full: the next write will stop the node",
        .begins_on_files = "the disk of {nodes} is full: files cannot grow", .ends = kDiskWorks,

@@ -123,7 +123,19 @@ TEST_CASE("every kind of group, network, workload and fault occurs") {
     CHECK(counts.contains(what));
   }
   CHECK(counts.at("calm") == 400);
-  CHECK_FALSE(counts.contains("disk3"));  // `rollback` can break a correct protocol: scenarios/old-copy-unnoticed.yaml
+}
+
+// Beside other faults it can break a correct protocol: scenarios/old-copy-unnoticed.yaml.
+TEST_CASE("a disk goes back only where all members return") {
+  int found = 0;
+  for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
+    const sim::Scenario scenario = sim::swarm(seed);
+    if (!sim::has_disk_fault(scenario, sim::DiskFault::What::rollback)) continue;
+    ++found;
+    for (const sim::Fault& fault : scenario.faults)
+      CHECK((std::holds_alternative<sim::Crash>(fault.action) == fault.lasts.has_value()));
+  }
+  CHECK(found > 10);
 }
 
 TEST_CASE("some scenarios have standbys, and some let the nodes check their state") {
@@ -253,7 +265,7 @@ TEST_CASE("a scenario is varied in its network, workload and faults, and expects
     CHECK(varied.duration == base.duration);
     CHECK_FALSE(varied.expect.delivered_all);
     CHECK(varied.expect.violations.empty());
-    CHECK(varied.expect.tolerated == base.expect.violations);
+    CHECK(varied.expect.tolerated == std::vector<std::string>{"missed-fault", "bully"});
     CHECK(varied.expect.settle == base.expect.settle);
     CHECK(core::difference(core::settings_of(varied.group), core::settings_of(base.group)).empty());
     CHECK(std::holds_alternative<sim::Calm>(varied.faults.back().action));
