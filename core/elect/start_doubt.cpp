@@ -10,7 +10,7 @@ bool any_has_restarted(const Electorate& group, bool has_followed) {
   if (group.config.quorum == Quorum::none) return false;
   return (!has_followed && group.log.entries().size() > 0) || group.voters().any_of([&](Member peer) {
     const PeerView& view = group.peers.view(peer);
-    return group.peers.links().hears(peer) && !view.has_followed && view.entries > 0;
+    return group.peers.links().hears(peer) && !view.has_followed && view.last.seq > 0;
   });
 }
 
@@ -31,8 +31,9 @@ bool is_witness(const Electorate& group, Member peer) {
 void StartDoubt::update(const Context& c, const Electorate& group) {
   const bool has_waited = std::exchange(waits_, false);
   missing_.clear();
-  if (!group.sees_quorum() || !all_have_restarted(group)) return;
+  if (!group.sees_quorum()) return;
   if (!until_) until_ = c.now + patience(c.config.timing);
+  if (!all_have_restarted(group)) return;
   for (Member peer = 0; peer < c.config.size(); ++peer)
     if (is_witness(group, peer) && !group.peers.links().two_way(peer)) missing_.push_back(peer);
   waits_ = !missing_.empty() && c.now < *until_;
@@ -41,14 +42,22 @@ void StartDoubt::update(const Context& c, const Electorate& group) {
                Details{.text = "waits for the missing voters: the whole group has started again"});
 }
 
-// The voters that have promised wait for a whole claim_timeout.
+// A voter that is not suspected may only be reconnecting. Those that have promised wait for a whole claim_timeout, and
+// for twice that in the next claim: so a voter that is known to have a better log may cost one claim. A restarted
+// claimant has all its patience for that one: after a power failure, connections to it take seconds to come back.
 std::optional<EpochClaim::Witnesses> StartDoubt::witnesses(const Context& c, const Electorate& group,
                                                            bool has_followed) const {
   if (!any_has_restarted(group, has_followed)) return std::nullopt;
-  EpochClaim::Witnesses awaited{.voters = {}, .until = c.now + claim_timeout(c.config.timing) / 4 * 3};
-  if (!has_followed && until_ && all_have_restarted(group)) awaited.until = std::max(awaited.until, *until_);
-  for (Member peer = 0; peer < c.config.size(); ++peer)
-    if (is_witness(group, peer) && group.peers.links().two_way(peer)) awaited.voters.push_back(peer);
+  EpochClaim::Witnesses awaited;
+  bool any_better = false;
+  for (Member peer = 0; peer < c.config.size(); ++peer) {
+    if (!is_witness(group, peer) || group.peers.links().suspects(peer)) continue;
+    awaited.voters.push_back(peer);
+    any_better = any_better || group.peers.view(peer).last > group.log.entries().last();
+  }
+  awaited.until = c.now + claim_timeout(c.config.timing) / 4 * (any_better ? 6 : 3);
+  if (!has_followed && until_ && (any_better || (missing_.empty() && all_have_restarted(group))))
+    awaited.until = std::max(awaited.until, *until_);
   return awaited;
 }
 

@@ -22,7 +22,7 @@ struct PeerView {
   bool reserved = false;
   bool has_followed = false;  // a leader, since its start
   std::uint64_t rate = 0;
-  Seq entries = 0;     // the end of its log
+  Point last{};        // the end of its log
   Epoch takeover = 0;  // it has gone straight from trusting a leader to this epoch, the one after that leader's
   // When the peer sent its newest heartbeat and its newest message of any type, by its own clock. Both are zero
   // again once the peer is suspected: its clock may begin anew when it restarts.
@@ -30,7 +30,7 @@ struct PeerView {
   static void fields(auto& m, auto&& visit) {
     visit("leader", m.leader), visit("sees_quorum", m.sees_quorum), visit("not_a_candidate", m.not_a_candidate);
     visit("asks_to_leave", m.asks_to_leave), visit("reserved", m.reserved), visit("rate", m.rate);
-    visit("takeover", m.takeover), visit("has_followed", m.has_followed), visit("entries", m.entries);
+    visit("takeover", m.takeover), visit("has_followed", m.has_followed), visit("last", m.last);
     visit("heartbeat_sent", m.heartbeat_sent), visit("message_sent", m.message_sent);
   }
 };

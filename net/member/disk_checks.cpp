@@ -20,6 +20,18 @@ void DiskChecks::add_seen(net::PeerCheck& check) const {
                                          log.clients(), log.delivered());
 }
 
+// A node that has delivered an entry of its leader's epoch has all that the group has kept. What the sender has seen of
+// earlier epochs is lost then, and to drop the state would lose the events since, too.
+net::PeerCheck DiskChecks::what_counts_of(net::PeerCheck check) const {
+  const core::NodeParts& node = node_.parts();
+  const core::ReplicatedLog& log = node.log;
+  const core::Epoch epoch = node.epochs.followed().epoch;
+  if (epoch == 0 || log.entries().point_at(log.delivered()).epoch != epoch) return check;
+  check.last_event = core::last_event_of(log.origin(check.to), log.entries(), log.clients(), log.delivered());
+  if (check.disk.position.promised < epoch) check.disk = {.memory = check.disk.memory};
+  return check;
+}
+
 void DiskChecks::check_own_disk(const net::PeerCheck& check) {
   if (config_.quorum == core::Quorum::none) return;  // it could not recover
   net::GroupFile& file = data_.file;
@@ -32,7 +44,7 @@ void DiskChecks::check_own_disk(const net::PeerCheck& check) {
                          recovered_.position,
                          {node.epochs.promised(), node.log.entries().size()},
                          last_event};
-  const std::string beyond(net::seen_beyond(own, check));
+  const std::string beyond(net::seen_beyond(own, what_counts_of(check)));
   if (beyond.empty()) return;
   const std::string what = data_.path().string() + ": has gone back in time: " + config_.members[check.from].name +
                            " has seen " + beyond + " of this node";

@@ -29,6 +29,8 @@ class DiskChecks {
   [[nodiscard]] net::SeenPeer own_disk() const { return {recovered_.memory, data_.file.starts.back(), synced_}; }
 
  private:
+  [[nodiscard]] net::PeerCheck what_counts_of(net::PeerCheck check) const;
+
   const core::Config& config_;
   const core::Node& node_;
   const RecoveredState& recovered_;

@@ -39,11 +39,11 @@ std::string obstacles_to_removal(const core::Node& node, const core::Config& nam
     if (member == self)
       logs.emplace_back(node.log().size(), member);
     else if (peers.links().hears(member) && view.not_a_candidate && !view.asks_to_leave)
-      add(member, "is still recovering its state, or stopping");
+      add(member, "recovers its state, stops, or has diverged");
     else if (!peers.links().two_way(member))
       add(member, "does not answer");
     else
-      logs.emplace_back(view.entries, member);
+      logs.emplace_back(view.last.seq, member);
   }
   const std::size_t quorum = named.quorum_of(node.voters().count() - 1);
   if (logs.size() < quorum) return text;

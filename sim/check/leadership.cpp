@@ -44,12 +44,12 @@ bool Leadership::set_leading(Member node, bool leads, core::Epoch epoch) {
   return true;
 }
 
-Member Leadership::of(const Component& component, const Connectivity& connectivity) const {
+Member Leadership::of(const Component& component, const Connectivity& connectivity, const BitSet& troubled) const {
   Member best = core::kNobody;
   for (const Member node : leaders_) {
     const bool hangs = connectivity.runs(node) && !connectivity.live(node);
-    const bool leads =
-        hangs ? all_follow(node, component) : component.members.has(node) && connectivity.reaches_quorum(node);
+    const bool leads = hangs ? all_follow(node, component.members.minus(troubled))
+                             : component.members.has(node) && connectivity.reaches_quorum(node);
     if (!leads) continue;
     if (fenced_ && epoch_of(node) != highest_epoch_) continue;
     if (best == core::kNobody || epoch_of(node) > epoch_of(best)) best = node;
@@ -57,9 +57,9 @@ Member Leadership::of(const Component& component, const Connectivity& connectivi
   return best;
 }
 
-bool Leadership::all_follow(Member leader, const Component& component) const {
+bool Leadership::all_follow(Member leader, const BitSet& members) const {
   bool all = true;
-  component.members.each([&](std::size_t node) { all = all && nodes_[node].follows == leader; });
+  members.each([&](std::size_t node) { all = all && nodes_[node].follows == leader; });
   return all;
 }
 

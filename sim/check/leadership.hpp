@@ -21,7 +21,8 @@ class Leadership {
   // nothing to write, it leads like any other.
   // Where epochs need a majority, a newer epoch anywhere ends the older ones, so a leader of an older one does not
   // count.
-  [[nodiscard]] core::Member of(const Component& component, const Connectivity& connectivity) const;
+  [[nodiscard]] core::Member of(const Component& component, const Connectivity& connectivity,
+                                const BitSet& troubled = {}) const;  // these need not follow one whose disk hangs
   // The live node that leads the highest epoch, or kNobody.
   [[nodiscard]] core::Member of_all(const Connectivity& connectivity) const;
 
@@ -37,7 +38,7 @@ class Leadership {
     core::Member follows = core::kNobody;
   };
 
-  [[nodiscard]] bool all_follow(Member leader, const Component& component) const;
+  [[nodiscard]] bool all_follow(Member leader, const BitSet& members) const;
   bool set_leading(core::Member node, bool leads, core::Epoch epoch);
 
   bool fenced_;  // a higher epoch ends all lower ones

@@ -123,7 +123,7 @@ void LivenessChecker::leadership_changed(Instant at) {
       continue;
     }
     any_majority_ = true;
-    const Member leader = sources_.leadership.of(components[i], sources_.connectivity);
+    const Member leader = sources_.leadership.of(components[i], sources_.connectivity, sources_.fitness.troubled());
     leaderless = leaderless || leader == kNobody;
     Tenure& tenure = tenures_[i];
     if (leader == tenure.leader) continue;

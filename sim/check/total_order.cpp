@@ -5,6 +5,8 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
 
+#include "sim/scenario/node_traits.hpp"
+
 namespace sim {
 
 using core::Record;
@@ -28,7 +30,27 @@ std::string advice_on_state_transfer(const Scenario& scenario) {
 
 void OrderChecker::on_submit(const Record& record, EventIndex event) {
   if (!history_->facts(event).was_submitted()) return;
-  findings_->violated(Invariant::integrity, record.at, [&] {
+  if (without_leader_.has(record.node))
+    reused_.try_emplace(record.node, record, event);
+  else
+    report_reuse(record, event, record.at);
+}
+
+void OrderChecker::on_restart(const Record& record) {
+  if (record.forgot) reused_.erase(record.node);
+  if (has_disk_fault(*scenario_, DiskFault::What::rollback) && node_traits(*scenario_).have_roles)
+    without_leader_.insert(record.node);
+}
+
+void OrderChecker::on_leader(const Record& record) {
+  if (record.peer == core::kNobody) return;
+  without_leader_.erase(record.node);
+  if (const auto reuse = reused_.extract(record.node))
+    report_reuse(reuse.mapped().first, reuse.mapped().second, record.at);
+}
+
+void OrderChecker::report_reuse(const Record& record, EventIndex event, core::Instant at) {
+  findings_->violated(Invariant::integrity, at, [&] {
     return names_.of(record.node) + " submits " + names_.of(record.id) + " again, first submitted at " +
            in_seconds(history_->facts(event).submitted);
   });

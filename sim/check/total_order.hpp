@@ -21,6 +21,10 @@ class OrderChecker {
   [[nodiscard]] const Names& names() const { return names_; }  // they call observed events by their texts
 
   void on_submit(const core::Record& record, EventIndex event);
+  // A node with an old disk uses the ids of its events again. That does no harm if it drops its state before it has a
+  // leader to send them to.
+  void on_restart(const core::Record& record);
+  void on_leader(const core::Record& record);
   void on_deliver(const core::Record& record, EventIndex event);
   // The submitter was told that the event is rejected.
   void on_reject(const core::Record& record, EventIndex event);
@@ -30,6 +34,7 @@ class OrderChecker {
   void on_unknown_state(const core::Record& record, core::Seq unknown);
 
  private:
+  void report_reuse(const core::Record& record, EventIndex event, core::Instant at);
   void check_agreement(const core::Record& record, EventIndex event);
   [[nodiscard]] std::string difference(core::EventId one, core::EventId other) const;
   void check_gap(const core::Record& record);
@@ -42,7 +47,9 @@ class OrderChecker {
   History* history_;
   Findings* findings_;
   Names names_;
-  std::map<core::EventId, std::string> long_texts_;  // of observed events whose names are cut
+  BitSet without_leader_;  // since a restart that may have been with an old disk
+  std::map<core::Member, std::pair<core::Record, EventIndex>> reused_;  // by these: the first such `submit`
+  std::map<core::EventId, std::string> long_texts_;                     // of observed events whose names are cut
   std::map<std::pair<std::string, std::uint64_t>, core::EventId> client_events_;  // delivered, by client and number
 };
 

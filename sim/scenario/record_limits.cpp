@@ -133,7 +133,8 @@ Limit limit_of(const Scenario& scenario, const When& record) {
     case Kind::heal:
       return faults_limit(scenario, record.kind == Kind::heal);
     case Kind::lie:
-      return none_if(!has_liar(scenario), "no fault makes a node a liar");
+      return none_if(!has_liar(scenario) && !has_disk_fault(scenario, DiskFault::What::rollback),
+                     "no fault makes a node a liar");
     case Kind::refused:
       return none_if(scenario.own_settings.empty(), "all nodes have the same settings");
     case Kind::dispatch:

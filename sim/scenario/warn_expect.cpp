@@ -105,7 +105,8 @@ std::string not_judged(const Scenario& scenario, const std::string& name) {
     return "the workload has no dispatch";
   if (is_one_of("no_conflicting_green", "yellow_time", "no_starvation") && !scenario.lights)
     return "the workload has no lights";
-  if (is_one_of("honesty") && !has_liar(scenario)) return "no fault makes a node a liar";
+  if (is_one_of("honesty") && !has_liar(scenario) && !has_disk_fault(scenario, DiskFault::What::rollback))
+    return "no fault makes a node a liar";
   if (is_one_of("linearizable") && !uses_key_value(scenario))
     return "the workload has no operations of the key-value store";
   return "";

@@ -140,6 +140,21 @@ TEST_CASE("after a restart, the best of all logs is chosen, not only of the firs
   check_log(node, best);
 }
 
+TEST_CASE("after a restart, a claim fails if a voter with a better log has promised its epoch to another") {
+  const core::Config config = tests::group_of(3);
+  const Log own{tests::entries({1, 1})};
+  const Claimant claimant{config, own, 1, /*all_restarted=*/true};
+  const core::Seq entries = GENERATE(2U, 3U);
+  Node node = claimant.node;
+  Effects out;
+  core::Message heartbeat = claimant.heartbeat_of(1);
+  std::get<core::Heartbeat>(heartbeat.body).last = {1, entries};
+  node.on_message(claimant.now, heartbeat, out);
+  node.on_message(claimant.now, {0, core::Promise{node.epoch(), own.last()}}, out);
+  node.on_message(claimant.now, {1, core::Refuse{node.epoch(), core::Refusal::promised, node.epoch()}}, out);
+  CHECK(node.role() == (entries > own.size() ? core::Role::follower : core::Role::claiming));
+}
+
 TEST_CASE("random logs, every order of the promises") {
   int fetches = 0;
   for (std::uint64_t seed = 0; seed < 300; ++seed) {

@@ -89,3 +89,39 @@ def case_an_empty_directory_ends_the_divergence(lab):
     shell("rm -r n3")
     lab.start(3)
     until(lambda: lab.is_healthy(3) and lab.events(3).get(seq) == "other")
+
+
+def roll_back_a_majority(lab):
+    """n3 has seen later states of both, so it will notice it."""
+    lab.found()
+    for i in 1, 2:
+        snapshot(lab, i)
+    seq = [lab.put(i, "precious") for i in (1, 2)][-1]
+    until(lambda: seq in lab.events(3))
+    lab.stop(*ALL)
+    shell("rm -r n1 n2 && mv snapshot1 n1 && mv snapshot2 n2")
+    lab.start(1, 2, flags="--moved")
+
+
+def case_a_late_witness_costs_no_newer_events(lab):
+    roll_back_a_majority(lab)
+    seq = lab.put(1, "newer")
+    until(lambda: seq in lab.events(2))
+    for _ in range(2):
+        lab.start(3)
+        until(lambda: lab.status(3).get("diverged"))
+        assert "stops if one more voter fails" in lab.call(f"status {lab.at(1)}").stdout
+        lab.put(2, "still served")
+        lab.stop(3)
+    assert all(lab.events(i)[seq] == "newer" and "gone back" not in lab.log(i) for i in (1, 2))
+
+
+def case_status_says_that_old_disks_halt_the_group(lab):
+    roll_back_a_majority(lab)
+    lab.start(3)
+    until(lambda: "the group has halted" in lab.call(f"status {lab.at(3)}").stdout)
+    assert "recovers its state" in reason(lab, 1)
+    lab.stop(*ALL)
+    assert lab.call("restore n3 --data n4").returncode == 0
+    lab.start(4, seeds=[])
+    until(lambda: "precious" in lab.events(4).values())

@@ -9,11 +9,13 @@ namespace tools {
 
 SpareVoters::SpareVoters(const std::vector<net::Json>& answers) {
   using net::Json;
-  std::set<std::string> running, recovering;
+  std::set<std::string> running, unable, forgetful;
   for (const Json& status : answers) {
     const std::string name = net::text_or_empty(status["node"], "name");
     running.insert(name);
-    if (status.value("state", "") != "member" || status.value("role", "") == "recovering") recovering.insert(name);
+    if (status.value("role", "") == "recovering") forgetful.insert(name);
+    if (status.value("state", "") != "member" || forgetful.contains(name) || status.contains("diverged"))
+      unable.insert(name);
     for (const Json& peer : status.value("peers", Json::array()))
       if (!peer.value("suspected", true) && peer.value("connected", false)) running.insert(peer.value("name", ""));
   }
@@ -23,13 +25,20 @@ SpareVoters::SpareVoters(const std::vector<net::Json>& answers) {
     voters.push_back(voter.get<std::string>());
     if (!running.contains(voters.back()))
       down.push_back(voters.back());
-    else if (!recovering.contains(voters.back()))
+    else if (!unable.contains(voters.back()))
       ++may_fail;
   }
-  may_fail -= static_cast<int>(newest.value("quorum", Json((voters.size() / 2) + 1)).get<std::uint64_t>());
+  const auto quorum = static_cast<int>(newest.value("quorum", Json((voters.size() / 2) + 1)).get<std::uint64_t>());
+  may_fail -= quorum;
+  const auto remembers = [&](const std::string& voter) { return !forgetful.contains(voter); };
+  halted = std::ranges::count_if(voters, remembers) < quorum &&
+           std::ranges::none_of(answers, [](const Json& one) { return one.value("role", "") == "leader"; });
 }
 
 std::string SpareVoters::describe() const {
+  if (halted)
+    return "the group has halted: too many voters have lost their state, or their disks have gone back in time. Stop "
+           "all members, and `restore` from a backup or from the member whose log reaches furthest\n";
   if (may_fail < 0) return "too few voters are ready for a quorum\n";
   std::string text = may_fail == 0   ? "the group stops if one more voter fails\n"
                      : may_fail == 1 ? "1 more voter may fail\n"
