@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <vector>
 
 #include "core/replicate/log_sync.hpp"
 #include "core/replicate/replicated_log.hpp"
@@ -30,15 +29,14 @@ class EpochClaim {
   // CLAIM to all. REQUIRES: this node has promised the epoch to itself.
   EpochClaim(const Context& c, Epoch epoch, Epoch last_led, const ReplicatedLog& log);
 
-  // Voters whose promises are awaited although a quorum has promised: see core/elect/start_doubt.hpp.
-  struct Witnesses {
-    std::vector<Member> voters;
-    Instant until;
-    static void fields(auto& m, auto&& visit) { visit("voters", m.voters), visit("until", m.until); }
-  };
+  // Voters whose promises are awaited although a quorum has promised, and until when: see core/elect/start_doubt.hpp.
+  using Witnesses = std::map<Member, Instant>;
   // The first ones count. With them, the claimant takes the best of all promised logs.
   void await(std::optional<Witnesses> witnesses) {
     if (!witnesses_) witnesses_ = std::move(witnesses);
+  }
+  void stop_awaiting_suspects(const PeerTable& peers) {
+    if (witnesses_) std::erase_if(*witnesses_, [&](const auto& one) { return peers.links().suspects(one.first); });
   }
 
   Result on_promise(const Context& c, Member from, const Promise& m, const ReplicatedLog& log);
@@ -87,7 +85,7 @@ class EpochClaim {
   [[nodiscard]] bool counts(Member peer, const Promised& promise, const ReplicatedLog& log) const;
   [[nodiscard]] std::size_t level_promises(const ReplicatedLog& log) const;
   [[nodiscard]] bool may_get_quorum(const Context& c, const ReplicatedLog& log, const PeerTable& peers) const;
-  [[nodiscard]] bool awaits_witness(const Context& c) const;
+  [[nodiscard]] Instant awaits_witness_until() const;
   void fetch(const Context& c, Point have);
   void restart_timer(const Context& c) const { c.timers.set(Timer::claim, c.now + window_); }
   // A question is repeated at least once before the claim has failed, or one lost message would end it.

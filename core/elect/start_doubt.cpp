@@ -48,16 +48,14 @@ void StartDoubt::update(const Context& c, const Electorate& group) {
 std::optional<EpochClaim::Witnesses> StartDoubt::witnesses(const Context& c, const Electorate& group,
                                                            bool has_followed) const {
   if (!any_has_restarted(group, has_followed)) return std::nullopt;
+  const bool all_are_here = missing_.empty() && all_have_restarted(group);
   EpochClaim::Witnesses awaited;
-  bool any_better = false;
   for (Member peer = 0; peer < c.config.size(); ++peer) {
     if (!is_witness(group, peer) || group.peers.links().suspects(peer)) continue;
-    awaited.voters.push_back(peer);
-    any_better = any_better || group.peers.view(peer).last > group.log.entries().last();
+    const bool is_better = group.peers.view(peer).last > group.log.entries().last();
+    awaited[peer] = c.now + claim_timeout(c.config.timing) / 4 * (is_better ? 6 : 3);
+    if (!has_followed && until_ && (is_better || all_are_here)) awaited[peer] = std::max(awaited[peer], *until_);
   }
-  awaited.until = c.now + claim_timeout(c.config.timing) / 4 * (any_better ? 6 : 3);
-  if (!has_followed && until_ && (any_better || (missing_.empty() && all_have_restarted(group))))
-    awaited.until = std::max(awaited.until, *until_);
   return awaited;
 }
 

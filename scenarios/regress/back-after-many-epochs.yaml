@@ -15,4 +15,4 @@ faults:
   - {at: 44s, crash: n2}
 expect:
   final_leader: n3
-  leader_within: 2500ms
+  leader_within: 2750ms

@@ -235,10 +235,13 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
   const Instant due = std::clamp(able + sources_.scenario.expect.settle, judged.from, judged.to);
   bully_times_.book(able == lagged ? Exemption::catching_up : Exemption::settling, due - judged.from);
   if (due == judged.to) return;
+  const bool leads_first = tenure.since > disturbed_ && judged.to < tenure.since + sources_.scenario.expect.settle / 2;
   findings_->violated(Invariant::bully, judged.to, [&] {
     return names_.of(component.members) + " were led by " + names_.of(tenure.leader) + " from " + in_seconds(due) +
            " to " + in_seconds(judged.to) + since_disturbance() + "; the highest of them is " +
-           names_.of(component.highest) + limit_of_loss(sources_.fitness.worst_of(component.members));
+           names_.of(component.highest) +
+           (leads_first ? beyond_limit("a lower node may lead first")
+                        : limit_of_loss(sources_.fitness.worst_of(component.members)));
   });
 }
 

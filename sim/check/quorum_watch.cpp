@@ -53,8 +53,9 @@ void QuorumWatch::add_links_of(Member leader) {
     if (!linked(leader, member)) cut_off_.insert(member);
     if (!carries_load(leader, member)) return;
     const Conditions::LinkQuality link = sources_.conditions.between(leader, member);
-    quorum_.pace =
-        std::max(quorum_.pace, std::min(link.round_trip, timing().election_timeout / 2));  // or it is replaced
+    const Duration longest =
+        std::max(timing().election_timeout / 2, timing().heartbeat_interval * 2);  // or it is replaced
+    quorum_.pace = std::max(quorum_.pace, std::min(link.round_trip, longest));
     quorum_.add_loss_and_bandwidth(link);
   });
 }

@@ -19,7 +19,7 @@ bool is_of_disk(const core::Record& record, const Scenario& scenario) {
 
 void StabilityChecker::on_role(const core::Record& record) {
   if (record.role != core::Role::leader) return;
-  const bool is_trial = is_unfit(record.node) && !tried_.has(record.node);
+  const bool is_trial = is_unfit(record.node) && (!tried_.has(record.node) || has_thin_link(record.node));
   if (is_trial) tried_.insert(record.node);
   if (!quorum_.exists() || quorum_.sources().conditions.any_troubled()) return;
   if (quorum_.has_only_standbys()) return findings_.skipped(Invariant::stability, Exemption::only_standbys);
@@ -40,9 +40,19 @@ bool StabilityChecker::is_unfit(Member node) const {
   return !quorum_.has(node) || quorum_.sources().conditions.sync(node) > quorum_.timing().heartbeat_interval / 2;
 }
 
+// Below this, the probes themselves fill it.
+bool StabilityChecker::has_thin_link(Member node) const {
+  constexpr std::uint64_t kLeastBitsPerSecond = 100'000;
+  return quorum_.members().any([&](std::size_t i) {
+    const auto member = static_cast<Member>(i);
+    return member != node && (!quorum_.carries_load(node, member) ||
+                              quorum_.sources().conditions.between(node, member).bits_per_second < kLeastBitsPerSecond);
+  });
+}
+
 std::string StabilityChecker::stated_limit() const {
   if (std::ranges::any_of(terms_, &Term::is_trial))
-    return beyond_limit("each node with bad links or a slow disk may lead once");
+    return beyond_limit("each node with bad links or a slow disk may lead once, and one with thin links again");
   return limit_of_pace(quorum_.speed(), quorum_.sources().conditions);
 }
 

@@ -27,10 +27,11 @@ class StabilityChecker {
  private:
   struct Term {
     core::Instant at;       // when it began
-    bool is_trial = false;  // the first of a node with bad links or a slow disk
+    bool is_trial = false;  // the first of a node with bad links or a slow disk, or any of one with thin links
   };
 
   [[nodiscard]] bool is_unfit(Member node) const;
+  [[nodiscard]] bool has_thin_link(Member node) const;
   [[nodiscard]] std::string stated_limit() const;
   [[nodiscard]] core::Instant judged_from(core::Instant at) const;
 
