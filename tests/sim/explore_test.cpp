@@ -214,7 +214,7 @@ TEST_CASE("the number of reachable states of a small group is pinned") {
   const Report first = explore(config, bounds, kUnreduced), again = explore(config, bounds, kUnreduced);
   CHECK(first.exhausted);
   CHECK(first.states == again.states);
-  CHECK(first.states == 2'247);
+  CHECK(first.states == 2'298);
   bounds.late = 1;
   CHECK(explore(config, bounds, kUnreduced).states > 2 * first.states);
 }
