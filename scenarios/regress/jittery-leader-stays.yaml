@@ -6,7 +6,7 @@ version: 1
 name: jittery-leader-stays
 description: A leader that is not slow enough to be replaced sets the pace.
 seed: 9500016149
-duration: 19s
+duration: 25s
 nodes: [{name: n1, id: 1}, {name: n2, id: 2, rank: 2}, {name: n6, id: 6}]
 timing: {election_timeout: 132ms}
 network:
@@ -16,4 +16,4 @@ workload:
 faults:
   - {at: 0s, link: {from: n2, to: [n1, n6], latency: 1ms..1796ms}}
 expect:
-  invariants: [progress]
+  invariants: all

@@ -95,6 +95,7 @@ core::Message random_message(core::Rng& rng, core::MessageType type, std::size_t
         });
         if constexpr (requires { body.entries, body.previous; })
           filler.fill_after(body.previous, body.epoch, body.entries);
+        if constexpr (requires { body.as_of; }) body.as_of %= core::kCounterLimit;  // no log gets longer
       },
       message.body);
   return message;

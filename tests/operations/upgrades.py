@@ -187,8 +187,9 @@ def case_recordings_and_shards(lab):
         done = lab.call("replay recordings --json")
         assert done.returncode == 0, done
         assert len(json.loads(done.stdout)["lives"]) == 4
-        is_compared = release in ("4b6fe981", "09a3878d")  # earlier followers sent no probes
-        assert ("not compared" not in lab.call("replay recordings").stdout) == is_compared
+        said = lab.call("replay recordings").stdout
+        assert "not compared" in said  # a snapshot now tells where each epoch begins
+        assert "all equal" in said or release not in ("4b6fe981", "09a3878d")  # earlier followers sent no probes
         assert "crash: n2" in text("recordings/replay.yaml")
         assert json.loads(lab.call("run recordings/replay.yaml --json").stdout)["results"][0]["delivered"] >= 120
         assert json.loads(lab.call("fuzz --merge shards --json").stdout)["runs"] == 6
