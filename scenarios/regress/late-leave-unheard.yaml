@@ -14,6 +14,7 @@ workload:
   - {join: n1, at: 15s}
 messages:
   - {from: n1, to: n2, type: LEAVE, nth: 1, copy: 22s}
+  - {from: n1, to: n2, type: LEAVE, nth: 2, copy: 22700ms}
 faults:
   - {at: 3s, cut: {from: n1, to: n3, both: true}, until: 14s}
   - {at: 14s, link: {from: n1, to: n2, loss: 100%}}

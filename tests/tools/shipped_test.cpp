@@ -62,6 +62,11 @@ TEST_CASE("nothing in a shipped scenario deserves a warning") {
       CHECK(warnings[0].message.find("is shorter than a round trip") != std::string::npos);
       continue;
     }
+    if (entry.path().stem() == "jittery-leader-stays") {  // it is about that timer
+      REQUIRE(warnings.size() == 1);
+      CHECK(warnings[0].message.find("is shorter than answer_timeout") != std::string::npos);
+      continue;
+    }
     if (entry.path().parent_path().filename() == "studies") {  // decode() takes one variant
       REQUIRE(warnings.size() == 1);
       CHECK(warnings[0].message.find("runs all variants") != std::string::npos);
