@@ -115,16 +115,16 @@ TEST_CASE("a large answer that is on its way is not sent again in parts") {
     return orders.empty() ? 0 : orders[0].previous.seq;
   };
   CHECK(answer(5, {}) == 5);
-  const core::Instant answered = part.now;
   const auto later = [&](Duration wait) { return part.now = part.now + wait; };
   const Duration retransmit = part.config.timing.retransmit;
-  CHECK(answer(5, later(retransmit / 2)) == 0);  // a heartbeat has overtaken it
-  CHECK(answer(5, later(retransmit / 2)) == 5);  // it is overdue
-  CHECK(answer(5, later(retransmit)) == 0);      // the wait has doubled
-  CHECK(answer(6, {}) == 0);                     // the first copies arrive one by one
+  CHECK(answer(5, later(retransmit / 2)) == 0);                                    // a heartbeat has overtaken it
+  CHECK(answer(5, later(retransmit / 2)) == 5);                                    // it is overdue
+  CHECK(answer(5, later(retransmit)) == 0);                                        // the wait has doubled
+  for (int i = 0; i < 8; ++i) CHECK(answer(5, later(core::Backoff::kMost)) == 5);  // but not beyond that
+  CHECK(answer(6, {}) == 0);                                                       // the first copies arrive one by one
   CHECK(answer(20, {}) == 0);
-  CHECK(answer(50, {}) == 50);                         // the answer did not reach so far
-  CHECK(answer(51, answered + Duration::s(1)) == 51);  // something later has come, so it is lost
+  CHECK(answer(50, {}) == 50);                     // the answer did not reach so far
+  CHECK(answer(51, later(Duration::s(9))) == 51);  // something later has come, so it is lost
   CHECK(answer(5, part.now) == 5);
   CHECK(answer(5, part.now) == 0);
   CHECK(answer(5, part.now, 5) == 5);  // an answer of an earlier epoch is void
