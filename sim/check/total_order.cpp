@@ -5,8 +5,6 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
 
-#include "sim/scenario/node_traits.hpp"
-
 namespace sim {
 
 using core::Record;
