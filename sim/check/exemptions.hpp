@@ -75,7 +75,7 @@ constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
     {"transfer", "`progress`", "The event, and those ahead of it, occupy links and disks.",
      "Eight round trips and syncs, and their transfer time."},
     {"only_standbys", "all three",
-     "All well members are standbys, which relieve nobody, and they reach a voter that is neither well nor on standby. "
+     "All well members are standbys, which relieve nobody, and they reach a slow voter that leads or is no standby. "
      "For `liveness` and `bully`: that voter is troubled, and nobody leads. `stability` skips the terms of that time.",
      "While that voter is within their reach."},
 }};

@@ -78,7 +78,8 @@ bool QuorumWatch::has_only_wrong_clock(Member node) const {
 bool QuorumWatch::has_only_standbys() const {
   const auto has_rank = [&](std::size_t node) { return !sources_.scenario.group.members[node].standby; };
   return exists() && !members().any(has_rank) && reached_.any([&](std::size_t node) {
-    return has_rank(node) && sources_.electorate.remembering().has(node) && is_slow(static_cast<Member>(node));
+    const bool keeps_lead = has_rank(node) || node == leader();
+    return keeps_lead && sources_.electorate.remembering().has(node) && is_slow(static_cast<Member>(node));
   });
 }
 
