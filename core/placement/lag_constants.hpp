@@ -4,6 +4,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "core/base/time.hpp"
+
 namespace core::lag {
 
 // --- Measuring a link.
@@ -26,6 +28,8 @@ constexpr int kPatience = 2;
 constexpr int kRecentLoss = 2;
 // Timed probes on the connection in such a round, so that a transport which loses one does not seem to queue.
 constexpr int kMarkers = 3;
+// TCP repeats a lost packet after a round trip and 200 ms, whatever H is. The rest allows for jitter.
+constexpr Duration kTcpRepeat = Duration::ms(250);
 // A link that is well gets one round in this time, which keeps an idle group quiet.
 constexpr int kQuiet = 5;
 // A longer silence of the leader is left to the failure detector, whose patience the user has chosen.

@@ -26,6 +26,7 @@ class LagRule {
   [[nodiscard]] Duration leaders_lag(const Electorate& group) const;
   [[nodiscard]] bool finds_leader_slow(const Electorate& group) const;
   [[nodiscard]] bool reports_slow_leader(const Electorate& group, Member follower) const;
+  [[nodiscard]] bool has_bad_link_to_leader(const Electorate& group) const;
 
   [[nodiscard]] bool is_unfit() const { return standing_ == Standing::unfit; }
   [[nodiscard]] bool is_slow(const Situation& now) const;  // its lag is one for which a leader is replaced
@@ -46,6 +47,7 @@ class LagRule {
   [[nodiscard]] bool any_complaint(const Electorate& group) const;
   [[nodiscard]] Duration slow_lag(const Electorate& group) const;
   [[nodiscard]] Duration own_lag(const Electorate& group) const;
+  [[nodiscard]] Duration sure_lag(const Electorate& group) const;
   [[nodiscard]] Duration proven_lag(const Electorate& group, int handicap) const;
   [[nodiscard]] Duration good_lag(const Electorate& group) const;
   [[nodiscard]] Duration limit(const Situation& now) const;

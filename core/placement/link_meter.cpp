@@ -79,6 +79,7 @@ void LinkMeter::update(const Context& c) {
   round_trip_ = longest_trip_.value_or(round_trip_);
   longest_trip_.reset();
   delay_ = std::max(round_trip_, c.now - std::min(waits_since_, c.now));
+  update_sure_delay(c);
   const auto is_over = [&](const Round& round) {
     const Duration patience =
         last_echoed_ < round.sent ? heartbeats(c.config, lag::kLost) : round_trip_ * lag::kPatience;
@@ -88,6 +89,16 @@ void LinkMeter::update(const Context& c) {
     count(open_.front());
     open_.erase(open_.begin());
   }
+}
+
+// A lost probe leaves only the last round unanswered. Over TCP, it holds up the connection once, for a short time.
+void LinkMeter::update_sure_delay(const Context& c) {
+  sure_delay_ = waits_since_ == last_round_ ? round_trip_ : delay_;
+  const Duration interval = heartbeats(c.config, 1);
+  if (delay_ < shortest_trip() + interval / 2)
+    last_prompt_ = c.now;
+  else if (delay_ <= shortest_trip() * 2 + lag::kTcpRepeat && c.now <= last_prompt_ + lag::kTcpRepeat + interval)
+    sure_delay_ = shortest_trip();
 }
 
 // A round without any answer is more likely an outage than a sample of the loss.
@@ -114,6 +125,10 @@ Duration LinkMeter::lag(const Config& config) const {
   const auto lately = static_cast<int>((losses_ << (lag::kSamples - lag::kCleanRun)).count());
   return std::min(lag_with(config, lost(), std::max(samples_, lag::kFewSamples)),
                   lag_with(config, lately * lag::kRecentLoss, lag::kCleanRun));
+}
+
+Duration LinkMeter::sure_lag(const Config& config) const {
+  return lag(config) - (delay_ - sure_delay_);
 }
 
 Duration LinkMeter::proven_lag(const Config& config, int handicap) const {

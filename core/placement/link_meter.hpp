@@ -39,6 +39,7 @@ class LinkMeter {
   // These are as of the last update. While samples are few, the first errs low and the second high.
   [[nodiscard]] Duration lag(const Config& config) const;
   [[nodiscard]] Duration proven_lag(const Config& config, int handicap) const;
+  [[nodiscard]] Duration sure_lag(const Config& config) const;  // without a delay that one lost packet explains
   [[nodiscard]] Duration delay() const { return delay_; }
   [[nodiscard]] Duration shortest_trip() const { return shortest_trip_.value_or(Duration{}); }
 
@@ -50,6 +51,7 @@ class LinkMeter {
   };
 
   void send_round(const Context& c, Member peer, bool doubts_loss, ProbeLoad load);
+  void update_sure_delay(const Context& c);
   void count(const Round& round);
   [[nodiscard]] Duration lag_with(const Config& config, int lost, int of) const;
   [[nodiscard]] bool is_clean() const { return clean_run_ >= lag::kCleanRun; }
@@ -71,6 +73,8 @@ class LinkMeter {
   std::optional<Duration> shortest_trip_;   // of all: the distance, without any queue
   Duration round_trip_;                     // in the last interval that had an answer
   Duration delay_;
+  Duration sure_delay_;
+  Instant last_prompt_;  // the last update with a delay near the shortest
 };
 
 }  // namespace core

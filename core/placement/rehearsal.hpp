@@ -44,6 +44,7 @@ class Rehearsal {
 
   [[nodiscard]] std::uint64_t part_of(std::uint64_t load) const { return std::min(load, step_); }
   [[nodiscard]] bool is_loaded() const { return state_ == State::trying || state_ == State::renewing; }
+  [[nodiscard]] bool is_resting() const { return state_ == State::resting; }
   [[nodiscard]] bool has_passed() const { return state_ == State::passed || state_ == State::renewing; }
 
  private:

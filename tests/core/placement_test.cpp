@@ -57,6 +57,28 @@ TEST_CASE("a silent connection has a growing delay, and gets no more load") {
   CHECK(tests::sent<core::Probe>(link.part.out).size() == 2);
 }
 
+TEST_CASE("one unanswered round may be a lost probe, and two are a queue") {
+  MeteredLink link;
+  link.interval = link.part.config.timing.heartbeat_interval = Duration::ms(500);
+  link.round(0, Duration::ms(10));
+  for (const Duration sure : {Duration::ms(10), link.interval * 2}) {
+    link.meter.test(link.part.next(), 1, {});
+    link.part.now = link.part.now + link.interval;
+    link.meter.update(link.part.context());
+    CHECK(link.meter.sure_lag(link.part.config) == sure);
+  }
+}
+
+TEST_CASE("a delay that TCP needs for one repeat counts only if it lasts") {
+  MeteredLink link;
+  link.interval = link.part.config.timing.heartbeat_interval = Duration::ms(500);
+  link.round(0, Duration::ms(100));
+  link.round(0, Duration::ms(400));
+  CHECK(link.meter.sure_lag(link.part.config) == Duration::ms(100));
+  link.round(0, Duration::ms(400));
+  CHECK(link.meter.sure_lag(link.part.config) == Duration::ms(400));
+}
+
 TEST_CASE("rehearsals that fail under load back off") {
   core::Rehearsal rehearsal{10'000, /*urgent=*/true};
   std::string loaded;
