@@ -2,8 +2,8 @@
 // only a peer can notice it: one that has seen a later start of the node, or a later state
 // (core/store/disk_position.hpp).
 //
-// Real members compare that whenever they meet. Here it is decided when a node starts, and never more kindly: the copy
-// is noticed if such a peer runs and is connected, or if there is no quorum without one.
+// Members compare that whenever they meet. So the copy is noticed as soon as such a peer runs and is connected, and
+// at the start if there is no quorum without one.
 #pragma once
 
 #include <map>
@@ -27,8 +27,8 @@ class OldCopies {
   void on_message(core::Instant now, Member to, const core::Message& message);
   // Before a new process reads its disk: puts the copy back, or damages the disk if the copy is noticed.
   void on_start(Member member);
-  // A peer that has just started notices that this running member has an old copy.
-  [[nodiscard]] bool is_noticed_by(Member peer, Member member) const;
+  // This running member has an old copy, and meets a peer that notices it.
+  [[nodiscard]] bool is_noticed_now(Member member) const;
 
  private:
   struct Seen {
@@ -44,12 +44,13 @@ class OldCopies {
     Copy before_start;
     std::optional<Copy> comes_back;
     std::optional<Copy> unnoticed;  // that the present process has started with
+    std::vector<Member> witnesses;  // had seen a later state before that start
     std::map<Member, Seen> seen;    // of others
   };
 
   [[nodiscard]] bool has_seen_later(Member peer, Member member, const Copy& copy) const;
   [[nodiscard]] bool meets(Member peer, Member member) const;
-  [[nodiscard]] bool is_noticed(Member member, const Copy& copy) const;
+  [[nodiscard]] bool is_noticed_at_start(Member member, const Copy& copy) const;
 
   const core::Config& group_;
   std::vector<SimulatedHost>& hosts_;
