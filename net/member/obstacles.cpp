@@ -24,6 +24,20 @@ std::string wait_for_voters(const core::Node& node, const core::Config& named) {
          ", since the whole group has started again";
 }
 
+// A member that recovers is heard, but says of nobody that it hears them.
+std::string lack_of_quorum(const core::Node& node, const core::Config& config) {
+  const core::PeerTable& peers = node.parts().peers;
+  std::size_t recovering = 0;
+  for (core::Member member = 0; member < config.size(); ++member)
+    if (node.voters().has(member) && peers.links().hears(member) && !peers.links().two_way(member) &&
+        peers.view(member).not_a_candidate)
+      ++recovering;
+  const std::size_t voters = node.voters().count();
+  if (voters - recovering >= config.quorum_of(voters)) return "hears no quorum of the group";
+  return "hears no quorum of the group, since too many voters have lost their state, or their disks have gone back in "
+         "time. Stop all members, and `restore` from a backup or from the member whose log reaches furthest";
+}
+
 // Only the leader knows whom it counts. Of those that answer, it needs the ones with the longest logs.
 std::string obstacles_to_removal(const core::Node& node, const core::Config& named, core::Member self,
                                  core::Member leaver) {

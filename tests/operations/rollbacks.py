@@ -31,6 +31,7 @@ def case_a_late_member_brings_the_write(lab):
     lose_a_write(lab)
     until(lambda: "waits up to 10s for n3" in lab.status(2).get("not_ready", ""))
     assert "waits up to 10s for n3" in reason(lab, 2)
+    assert "remove n3" not in lab.call(f"status {lab.at(2)}").stdout
     lab.start(3)
     assert lab.kv(2, "get balance") == (0, "precious\n")
 
@@ -91,6 +92,23 @@ def case_an_empty_directory_ends_the_divergence(lab):
     until(lambda: lab.is_healthy(3) and lab.events(3).get(seq) == "other")
 
 
+def case_the_others_stay_healthy_beside_a_longer_lost_log(lab):
+    lab.found()
+    lab.stop(1)
+    snapshot(lab, 2)
+    lab.submit(3, 50)
+    lab.stop(2, 3)
+    shell("rm -r n2 && mv snapshot2 n2")
+    lab.start(2, flags="--moved")
+    lab.start(1)
+    lab.put(1, "other")
+    lab.start(3)
+    until(lambda: lab.status(3).get("diverged") and lab.status(3)["commit"] > 50)
+    since = lab.status(1)["uptime_ms"]
+    until(lambda: lab.status(1)["uptime_ms"] > since + 8000)  # longer than its patience
+    until(lambda: lab.is_healthy(1) and lab.is_healthy(2))
+
+
 def roll_back_a_majority(lab):
     """n3 has seen later states of both, so it will notice it."""
     lab.found()
@@ -121,6 +139,7 @@ def case_status_says_that_old_disks_halt_the_group(lab):
     lab.start(3)
     until(lambda: "the group has halted" in lab.call(f"status {lab.at(3)}").stdout)
     assert "recovers its state" in reason(lab, 1)
+    until(lambda: "`restore`" in reason(lab, 3))
     lab.stop(*ALL)
     assert lab.call("restore n3 --data n4").returncode == 0
     lab.start(4, seeds=[])

@@ -19,7 +19,7 @@ void add_status(CLI::App& command, Invocation& invocation) {
       "  bellwether status 127.0.0.1:7001\n"
       "  bellwether status --discovery beacon\n"
       "  bellwether status 127.0.0.1:7001 --json | jq '.nodes[].leader'\n"
-      "Exit codes: 0 a node answered, 1 none did, 2 bad usage.");
+      "Exit codes: 0 a node answered, 1 none did, or one has diverged or is of another group, 2 bad usage.");
   command.callback([options, &invocation, &command] {
     check_contact(command, options->contact);
     invocation.exit_code = show_status(*options);
