@@ -53,7 +53,7 @@ struct Faulty : Node {
   void on_request(const Request& request) override { reply(request, "echo", request.get<Json>("echo")); }
 
   void make_mistake(const std::string& name) {
-    if (name == "global") ++restarts;
+    if (name == "global") require(++restarts == 1, "no other start has counted");
     if (name == "null") *nowhere = 1;
     if (name == "abort") std::abort();
     if (name == "terminate") std::terminate();

@@ -1,4 +1,5 @@
 // A node that uses the C and C++ libraries as other code does, and logs what it gets. The argument names a mistake.
+#include <fcntl.h>
 #include <sys/random.h>
 #include <sys/time.h>
 
@@ -9,8 +10,6 @@
 #include <random>
 
 using namespace bellwether;
-
-int runs = 0;
 
 class Ordinary : public Node {
  public:
@@ -48,7 +47,7 @@ class Ordinary : public Node {
     if (name == "overflow") log(INT32_MAX - 1 + static_cast<int>(beyond));
     fails_at_end_ = name == "destructor";
     if (name == "pid") log(getpid());
-    if (name == "global") require(++runs != 8, "it depends on earlier runs");
+    if (name == "descriptor") require(fcntl(STDERR_FILENO, F_DUPFD, 101) != 108, "it depends on earlier runs");
     numbers.reset();
     if (name == "freed") log(*first);  // NOLINT(clang-analyzer-cplusplus.NewDelete)
   }

@@ -15,7 +15,7 @@ UNTESTED = f"expect judged|{NOTHING_TESTED}"
 # A program has no monitor, so it can fail only by its own requirement, or because nothing judges it.
 RULES = {
     "object": {"loses-last-write": COPIED, "idle": UNTESTED, "stops-reporting": COPIED, "swallows": "program-ended",
-               "monitor-swallows": "monitor.low", "halts-after-restart": COPIED},
+               "monitor-swallows": "monitor.low", "halts-after-restart": COPIED, "shares-a-global": COPIED},
     "program": {"loses-last-write": UNTESTED, "idle": UNTESTED, "swallows": "program-ended"},
 }
 FAULTS = [{"at": "1s", "crash": "n2", "for": "1s"}, {"at": "2500ms", "isolate": "n3", "for": "1s"}]

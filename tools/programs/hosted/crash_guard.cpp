@@ -20,6 +20,8 @@
 #include <system_error>
 #include <utility>
 
+#include "tools/programs/hosted/copy_names.hpp"
+
 namespace tools {
 namespace {
 
@@ -179,8 +181,7 @@ std::string place_of_crash() {
   const auto frame = frame_to_show(frames);
   if (frame == frames.end()) return "";
   const Dl_info owner = owner_of(*frame);
-  const std::string_view loaded = owner.dli_fname;  // the name of a copy goes on after that of the original
-  const std::string_view path = loaded.substr(0, loaded.rfind(".so") + std::strlen(".so"));
+  const std::string path = with_original_paths(owner.dli_fname);
   std::ostringstream text;
   text << "; `addr2line -Cfip -e " << path.substr(path.rfind('/') + 1) << " 0x" << std::hex
        << static_cast<char*>(*frame) - static_cast<char*>(owner.dli_fbase) - (frame == frames.begin() ? 0 : 1)
@@ -243,6 +244,14 @@ std::optional<CrashGuard::Crash> CrashGuard::call(const void* object, void (*wor
 
 bool is_in_guarded_call() {
   return is_in_call != 0;
+}
+
+OutsideCall::OutsideCall() : was_in_call_{is_in_guarded_call()} {
+  is_in_call = 0;
+}
+
+OutsideCall::~OutsideCall() {
+  is_in_call = was_in_call_ ? 1 : 0;
 }
 
 void complain(std::string what) {

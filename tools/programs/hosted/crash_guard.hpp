@@ -54,6 +54,19 @@ void complain(std::string what);
 enum class ShowPlace : bool { no, yes };
 [[noreturn]] void abandon_call(ShowPlace show);
 
+// While it lives, the simulator does work of its own for the user's code. The call is not abandoned meanwhile, and the
+// time does not count.
+class OutsideCall {
+ public:
+  OutsideCall();
+  ~OutsideCall();
+  OutsideCall(const OutsideCall&) = delete;
+  OutsideCall& operator=(const OutsideCall&) = delete;
+
+ private:
+  bool was_in_call_;
+};
+
 // A file that gets what a sanitizer prints. If that ends the process, the file's text is shown.
 int sanitizer_output();
 bool is_sanitizer_runtime(std::string_view library);

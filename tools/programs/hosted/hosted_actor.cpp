@@ -44,7 +44,7 @@ HostedActor::HostedActor(HostedRun& shared, const sim::NodeStart& start)
       self_{start.member},
       own_{shared.nodes[self_]},
       command_{command_of(*run_.scenario.test, self_)},
-      node_{*load_node(command_.front()).node, seed_of(run_, start), shared.guard} {
+      node_{*load_node(command_.front()).copies, HostedObject::Role::node, seed_of(run_, start), shared.guard} {
   own_.object = &node_;
   own_.saves.on_start(start);
 }

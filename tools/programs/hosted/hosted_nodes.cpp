@@ -3,18 +3,14 @@
 #include <set>
 
 #include "sim/check/names.hpp"
-#include "sim/history/wire.hpp"
 #include "sim/process/computer/program_computers.hpp"
 #include "sim/process/disk/file_pattern.hpp"
 #include "sim/record/recorder.hpp"
-#include "sim/scenario/command_words.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/programs/hosted/hosted_actor.hpp"
-#include "tools/programs/hosted/node_loader.hpp"
-#include "tools/programs/hosted/watched_libraries.hpp"
 
 namespace tools {
 namespace {
@@ -52,27 +48,6 @@ std::optional<std::string> note_on_silence(const HostedRun& nodes) {
          (scenario.test->monitor_judges_end ? "" : ". If that is a deadlock, a monitor can demand progress");
 }
 
-std::set<void*> objects_of(const sim::Scenario& scenario) {
-  std::set<void*> objects;
-  for (const std::string& command : scenario.test->program)
-    objects.insert(load_node(sim::parse_command(command).value.value().front()).object);
-  return objects;
-}
-
-std::set<std::string> changed_variables_of(const std::set<void*>& objects) {
-  std::set<std::string> variables;
-  for (void* const object : objects) variables.merge(changed_variables(object));
-  return variables;
-}
-
-// The names follow the first semicolon, so that all these warnings have one topic.
-std::string warning_on_variables(const std::set<std::string>& variables) {
-  return "a node has written to a global, thread-local or static variable, which all nodes and runs share; it has "
-         "changed " +
-         as_utf8(list_text({variables.begin(), variables.end()})) +
-         ". Unless it is a constant, results may not be repeatable. Make it a member, or build the node as a program";
-}
-
 class HostedNodes final : public ProgramComputers {
  public:
   HostedNodes(ComputerRun run, const std::string& failures)
@@ -97,8 +72,6 @@ class HostedNodes final : public ProgramComputers {
   }
 
   std::vector<std::string> end() override {
-    const std::set<void*> objects = objects_of(run_.scenario);
-    std::set<std::string> variables = changed_variables_of(objects);  // a destructor may restore one
     std::vector<std::string> notes = ProgramComputers::end();
     monitor_.end(notes);
     if (std::optional<std::string> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
@@ -107,8 +80,6 @@ class HostedNodes final : public ProgramComputers {
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())
       notes.push_back(
           sim::untested(list_text(names) + ", since a shared object has no files or threads; build it as a program"));
-    variables.merge(changed_variables_of(objects));
-    if (!variables.empty()) run_.output.warn(warning_on_variables(variables));
     return notes;
   }
 

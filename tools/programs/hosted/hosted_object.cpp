@@ -1,9 +1,11 @@
 #include "tools/programs/hosted/hosted_object.hpp"
 
+#include <bellwether/monitor.hpp>
 #include <cstring>
 
 #include "sim/history/wire.hpp"
 #include "sim/text/excerpt.hpp"
+#include "tools/programs/hosted/refused_calls.hpp"
 
 namespace tools {
 namespace {
@@ -33,14 +35,39 @@ bool is_ascii(std::string_view text) {
 
 }  // namespace
 
-HostedObject::HostedObject(const bellwether::abi::Entry& entry, std::uint64_t seed, CrashGuard& guard)
-    : entry_{entry}, guard_{guard}, environment_{core::mix64(seed)}, object_{entry.make(seed, add_output, &outputs_)} {}
+HostedObject::HostedObject(CopyPool& copies, Role role, std::uint64_t seed, CrashGuard& guard)
+    : variables_{copies},
+      entry_{role == Role::node ? variables_.copy().node() : variables_.copy().monitor()->entry},
+      guard_{guard},
+      seed_{seed},
+      environment_{core::mix64(seed)} {}
+
+// What a thread of the node was refused may be why the node has crashed.
+template <class Work>
+std::optional<CrashGuard::Crash> HostedObject::call(Work work) {
+  std::optional<CrashGuard::Crash> crash = guard_.call(&entry_, work);
+  if (ThreadComplaint* const of_threads = variables_.runtime().of_threads.get())
+    if (std::optional<std::string> what = of_threads->take())
+      return CrashGuard::Crash{std::move(*what), crash && crash->is_endless};
+  return crash;
+}
+
+std::optional<CrashGuard::Crash> HostedObject::construct() {
+  const CoverageTurn turn{variables_.copy().writes_coverage()};
+  return call([this] {
+    variables_.construct();
+    object_ = entry_.make(seed_, add_output, &outputs_);
+  });
+}
 
 std::optional<std::string> HostedObject::step(core::Instant now, const Item& input) {
   outputs_.clear();
   environment_.now = now;
   const InEnvironment inside{environment_};
-  if (const auto crash = guard_.call(&entry_, [&] { next_timer_.ns = entry_.step(object_, now.ns, &input); })) {
+  const OwnVariables::InUse in_use{variables_};
+  std::optional<CrashGuard::Crash> crash = object_ == nullptr ? construct() : std::nullopt;
+  if (!crash) crash = call([&] { next_timer_.ns = entry_.step(object_, now.ns, &input); });
+  if (crash) {
     object_ = nullptr;
     if (crash->is_endless) outputs_.clear();  // their number depends on the machine
     return as_utf8(crash->what);
@@ -52,7 +79,12 @@ std::optional<std::string> HostedObject::destroy() {
   outputs_.clear();
   if (object_ == nullptr) return std::nullopt;
   const InEnvironment inside{environment_};
-  const auto crash = guard_.call(&entry_, [this] { entry_.destroy(std::exchange(object_, nullptr)); });
+  const OwnVariables::InUse in_use{variables_};
+  const CoverageTurn turn{variables_.copy().writes_coverage()};
+  const auto crash = call([this] {
+    entry_.destroy(std::exchange(object_, nullptr));
+    variables_.destroy();
+  });
   return crash ? std::optional{as_utf8(crash->what)} : failure_in(outputs_);
 }
 

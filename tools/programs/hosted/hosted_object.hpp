@@ -1,5 +1,5 @@
-// A node or a monitor of a shared object. Each call of it is guarded, and has the object's own clocks and random
-// numbers.
+// One start of a node or a monitor of a shared object. Each call of it is guarded, and has its own variables, clocks
+// and random numbers.
 #pragma once
 
 #include <bellwether/node.hpp>
@@ -8,6 +8,7 @@
 #include "core/trace/record.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
 #include "tools/programs/hosted/node_environment.hpp"
+#include "tools/programs/hosted/own_variables.hpp"
 
 namespace tools {
 
@@ -21,8 +22,10 @@ class HostedObject {
     core::Member peer;
   };
 
-  // REQUIRES: the entry and the guard outlive it.
-  HostedObject(const bellwether::abi::Entry& entry, std::uint64_t seed, CrashGuard& guard);
+  enum class Role : bool { node, monitor };
+
+  // Throws BadInput. REQUIRES: the copies and the guard outlive it, and one thread uses it.
+  HostedObject(CopyPool& copies, Role role, std::uint64_t seed, CrashGuard& guard);
   HostedObject(const HostedObject&) = delete;
   HostedObject& operator=(const HostedObject&) = delete;
 
@@ -37,10 +40,16 @@ class HostedObject {
   void set_date_ahead(core::Duration ahead) { environment_.date_ahead = ahead; }
 
  private:
+  template <class Work>
+  std::optional<CrashGuard::Crash> call(Work work);
+  std::optional<CrashGuard::Crash> construct();
+
+  OwnVariables variables_;
   const bellwether::abi::Entry& entry_;
   CrashGuard& guard_;
+  std::uint64_t seed_;
   NodeEnvironment environment_;
-  void* object_;  // null after a crash, which may have left it in any state
+  void* object_ = nullptr;  // null before the first step; and after a crash, which may have left it in any state
   std::vector<Output> outputs_;
   core::Instant next_timer_ = core::Instant::never();
 };

@@ -1,14 +1,16 @@
 #include "tools/programs/hosted/loaded_library.hpp"
 
 #include <dlfcn.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <filesystem>
+#include <cstring>
+#include <system_error>
+#include <utility>
 
-#include "sim/scenario/placeholders.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
 
 namespace tools {
@@ -21,7 +23,7 @@ void* thread_local_address(ThreadLocalIndex* index) asm("__tls_get_addr");
 
 namespace {
 
-using Bytes = std::span<const std::byte>;
+using Bytes = std::span<std::byte>;
 
 // 0 if the library's dynamic section has no such entry.
 Elf64_Xword dynamic_value(const link_map& library, Elf64_Sxword tag) {
@@ -38,7 +40,7 @@ const T* dynamic_table(const link_map& library, Elf64_Sxword tag) {
 }
 
 Bytes bytes_in(const link_map& library, Elf64_Addr offset, std::size_t size) {
-  return {std::bit_cast<const std::byte*>(library.l_addr + offset), size};
+  return {std::bit_cast<std::byte*>(library.l_addr + offset), size};
 }
 
 // The addresses of imported functions, which the loader may fill in at their first call.
@@ -53,9 +55,9 @@ Bytes lazy_bindings_of(const link_map& library) {
 std::vector<Bytes> without(const std::vector<Bytes>& parts, Bytes hole) {
   std::vector<Bytes> rest;
   for (const Bytes part : parts) {
-    const std::byte* const end = part.data() + part.size();
-    const std::byte* const from = std::clamp(hole.data(), part.data(), end, std::less{});
-    const std::byte* const to = std::clamp(hole.data() + hole.size(), part.data(), end, std::less{});
+    std::byte* const end = part.data() + part.size();
+    std::byte* const from = std::clamp(hole.data(), part.data(), end, std::less{});
+    std::byte* const to = std::clamp(hole.data() + hole.size(), part.data(), end, std::less{});
     if (from != part.data()) rest.emplace_back(part.data(), from);
     if (to != end) rest.emplace_back(to, end);
   }
@@ -75,16 +77,16 @@ dl_phdr_info headers_of(const link_map& library) {
   return headers;
 }
 
-// Where the loader looks for what the library opens, in this order.
-std::vector<std::string> search_path_of(link_map& library) {
-  Dl_serinfo size{};
-  if (dlinfo(&library, RTLD_DI_SERINFOSIZE, &size) != 0) return {};
-  std::vector<Dl_serinfo> room((size.dls_size / sizeof(Dl_serinfo)) + 1, size);
-  if (dlinfo(&library, RTLD_DI_SERINFO, room.data()) != 0) return {};
-  std::vector<std::string> directories;
-  for (const Dl_serpath& one : std::span{&room.front().dls_serpath[0], size.dls_cnt})
-    directories.emplace_back(one.dls_name);
-  return directories;
+// The loader makes these whole pages read-only once it has relocated them.
+void protect_relocated(const link_map& library, int protection) {
+  const dl_phdr_info headers = headers_of(library);
+  const auto page = static_cast<Elf64_Addr>(getpagesize());
+  for (const Elf64_Phdr& segment : std::span{headers.dlpi_phdr, headers.dlpi_phnum}) {
+    if (segment.p_type != PT_GNU_RELRO) continue;
+    const Elf64_Addr begin = segment.p_vaddr / page * page, end = (segment.p_vaddr + segment.p_memsz) / page * page;
+    if (mprotect(bytes_in(library, begin, 0).data(), end - begin, protection) != 0)
+      throw std::system_error(errno, std::generic_category(), "mprotect");
+  }
 }
 
 }  // namespace
@@ -102,12 +104,6 @@ link_map* library_at(const void* address) {
   return static_cast<link_map*>(library);
 }
 
-link_map* this_program() {
-  static constexpr char kAnyConstant = 0;
-  static link_map* const program = library_at(&kAnyConstant);
-  return program;
-}
-
 bool is_runtime_library(std::string_view path) {
   constexpr auto kNames = std::to_array<std::string_view>(
       {"ld-linux", "libc.so", "libm.so", "libmvec.so", "libdl.so", "libpthread.so", "librt.so", "libgcc_s.so",
@@ -117,32 +113,39 @@ bool is_runtime_library(std::string_view path) {
          std::ranges::any_of(kNames, [&](std::string_view known) { return name.starts_with(known); });
 }
 
-std::vector<std::string> needs_of(const link_map& library) {
-  const char* const texts = dynamic_table<char>(library, DT_STRTAB);
-  std::vector<std::string> names;
-  for (const Elf64_Dyn* entry = library.l_ld; entry->d_tag != DT_NULL; ++entry)
-    if (entry->d_tag == DT_NEEDED) names.emplace_back(texts + entry->d_un.d_val);
-  return names;
+std::vector<std::string> search_path_of(link_map& library) {
+  Dl_serinfo size{};
+  if (dlinfo(&library, RTLD_DI_SERINFOSIZE, &size) != 0) return {};
+  std::vector<Dl_serinfo> room((size.dls_size / sizeof(Dl_serinfo)) + 1, size);
+  if (dlinfo(&library, RTLD_DI_SERINFO, room.data()) != 0) return {};
+  std::vector<std::string> directories;
+  for (const Dl_serpath& one : std::span{&room.front().dls_serpath[0], size.dls_cnt})
+    directories.emplace_back(one.dls_name);
+  return directories;
 }
 
-std::string name_as_meant_by(link_map& caller, const std::string& name) {
-  if (name.find('/') != std::string::npos) {
-    const std::string origin = std::filesystem::path{caller.l_name}.parent_path();
-    return origin.empty() ? name : sim::replaced(sim::replaced(name, "${ORIGIN}", origin), "$ORIGIN", origin);
+void rebind(const link_map& library, const std::function<const void*(const char* name)>& address_for) {
+  const auto* const symbols = dynamic_table<Elf64_Sym>(library, DT_SYMTAB);
+  const char* const texts = dynamic_table<char>(library, DT_STRTAB);
+  protect_relocated(library, PROT_READ | PROT_WRITE);
+  for (const auto& [table, size] : {std::pair{DT_RELA, DT_RELASZ}, std::pair{DT_JMPREL, DT_PLTRELSZ}}) {
+    const std::size_t count = dynamic_value(library, size) / sizeof(Elf64_Rela);
+    for (const Elf64_Rela& relocation : std::span{dynamic_table<Elf64_Rela>(library, table), count}) {
+      const Elf64_Sym& symbol = symbols[ELF64_R_SYM(relocation.r_info)];
+      if (symbol.st_name == 0 || ELF64_ST_TYPE(symbol.st_info) == STT_TLS) continue;
+      const auto* address = static_cast<const std::byte*>(address_for(texts + symbol.st_name));
+      if (address == nullptr) continue;
+      address += relocation.r_addend;
+      std::memcpy(bytes_in(library, relocation.r_offset, 0).data(), static_cast<void*>(&address), sizeof address);
+    }
   }
-  if (name.empty()) return name;
-  const std::vector<std::string> common = search_path_of(*this_program());
-  for (const std::string& directory : search_path_of(caller)) {
-    const std::filesystem::path file = std::filesystem::path{directory} / name;
-    if (access(file.c_str(), F_OK) == 0) return std::ranges::count(common, directory) > 0 ? name : file.native();
-  }
-  return name;
+  protect_relocated(library, PROT_READ);
 }
 
 Bytes VariableMemory::of_this_thread() const {
   if (thread_size == 0) return {};
   ThreadLocalIndex start{thread_module, 0};
-  return {static_cast<const std::byte*>(thread_local_address(&start)), thread_size};
+  return {static_cast<std::byte*>(thread_local_address(&start)), thread_size};
 }
 
 VariableMemory variable_memory_of(const link_map& library) {
@@ -151,14 +154,18 @@ VariableMemory variable_memory_of(const link_map& library) {
   Bytes read_only;  // once it is relocated
   for (const Elf64_Phdr& segment : std::span{headers.dlpi_phdr, headers.dlpi_phnum}) {
     const Bytes bytes = bytes_in(library, segment.p_vaddr, segment.p_memsz);
-    if (segment.p_type == PT_LOAD && (segment.p_flags & PF_W) != 0) memory.shared.push_back(bytes);
+    if (segment.p_type == PT_LOAD && (segment.p_flags & PF_W) != 0) {
+      memory.initialised.push_back(bytes.first(segment.p_filesz));
+      memory.zeroed.push_back(bytes.subspan(segment.p_filesz));
+    }
     if (segment.p_type == PT_GNU_RELRO) read_only = bytes;
     if (segment.p_type != PT_TLS) continue;
     memory.thread_template = bytes.first(segment.p_filesz);
     memory.thread_size = segment.p_memsz;
   }
   memory.thread_module = headers.dlpi_tls_modid;
-  memory.shared = without(without(memory.shared, read_only), lazy_bindings_of(library));
+  memory.initialised = without(without(memory.initialised, read_only), lazy_bindings_of(library));
+  memory.zeroed = without(memory.zeroed, read_only);
   return memory;
 }
 

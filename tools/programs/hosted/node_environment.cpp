@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <ctime>
 #include <span>
+#include <utility>
 
 #include "tools/programs/hosted/hidden_functions.hpp"
 
@@ -45,13 +46,12 @@ void fill_with_entropy(void* buffer, std::size_t size) {
 
 }  // namespace
 
-InEnvironment::InEnvironment(NodeEnvironment& environment) {
+InEnvironment::InEnvironment(NodeEnvironment& environment) : outer_{std::exchange(present, &environment)} {
   environment.has_read_clock = false;
-  present = &environment;
 }
 
 InEnvironment::~InEnvironment() {
-  present = nullptr;
+  present = outer_;
 }
 
 }  // namespace tools

@@ -25,6 +25,9 @@ class InEnvironment {
   ~InEnvironment();
   InEnvironment(const InEnvironment&) = delete;
   InEnvironment& operator=(const InEnvironment&) = delete;
+
+ private:
+  NodeEnvironment* outer_;
 };
 
 }  // namespace tools

@@ -1,20 +1,16 @@
-// Loads the shared objects of nodes into this process, so that each runs its own code.
+// Loads the shared objects of nodes into this process, and says what is wrong with one.
 #pragma once
 
 #include <string>
 #include <vector>
 
-namespace bellwether::abi {
-struct Entry;
-struct MonitorEntry;
-}  // namespace bellwether::abi
+#include "tools/programs/hosted/copy_pool.hpp"
 
 namespace tools {
 
 struct LoadedNode {
-  const bellwether::abi::Entry* node;
-  const bellwether::abi::MonitorEntry* monitor;  // or null
-  void* object;                                  // the handle of dlopen()
+  CopyPool* copies;
+  const bellwether::abi::MonitorEntry* monitor;  // of any copy, or null
   std::vector<std::string> warnings;             // about its imports
 };
 

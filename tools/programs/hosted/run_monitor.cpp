@@ -1,7 +1,5 @@
 #include "tools/programs/hosted/run_monitor.hpp"
 
-#include <bellwether/monitor.hpp>
-
 #include "sim/check/verdict.hpp"
 #include "sim/history/wire.hpp"
 #include "sim/record/recorder.hpp"
@@ -40,9 +38,9 @@ RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
   if (!run.scenario.test->has_monitor) return;
   for (const std::string& program : run.scenario.test->program) {
     const std::vector<std::string> words = sim::parse_command(program).value.value();
-    const bellwether::abi::MonitorEntry* const entry = load_node(words.front()).monitor;
-    if (entry == nullptr) continue;
-    monitor_.emplace(entry->entry, run.seed, guard);
+    const LoadedNode& loaded = load_node(words.front());
+    if (loaded.monitor == nullptr) continue;
+    monitor_.emplace(*loaded.copies, HostedObject::Role::monitor, run.seed, guard);
     for (const std::string& argument : std::span{words}.subspan(1)) step({HostedObject::Kind::argument, argument});
     for (const core::MemberInfo& member : run.scenario.group.members) step({HostedObject::Kind::node, member.name});
     run.parts.recorder.add_sink(troubled_);

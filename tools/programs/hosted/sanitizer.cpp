@@ -8,9 +8,11 @@
 #include <cstring>
 #include <fstream>
 #include <iostream>
+#include <sstream>
 #include <vector>
 
 #include "core/base/bad_input.hpp"
+#include "tools/programs/hosted/copy_names.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
 #include "tools/programs/hosted/sanitizer_report.hpp"
 
@@ -36,8 +38,27 @@ Function* of_runtime(const char* name) {
   return reinterpret_cast<Function*>(dlsym(RTLD_DEFAULT, name));
 }
 
+// The symbolizer of g++ knows only the libraries that were loaded before its first report. For a later copy, a frame is
+// "#0 0x7f12  (COPY+0x2a1f)". This returns the lines that it would have in the first copy, one for each inlined call.
+std::string frames_in_first_copy(const std::string& line) {
+  const std::size_t name = line.find(" (/"), offset = line.find("+0x", name);
+  if (!line.starts_with("    #") || offset == std::string::npos) return line + "\n";
+  const std::byte* const base = base_of_first_copy(line.substr(0, offset).substr(name + std::strlen(" (")));
+  if (base == nullptr) return line + "\n";
+  const std::byte* const after = base + std::stoull(line.substr(offset), nullptr, 16) + 1;  // like a return address
+  std::vector<char> texts(32 << 10);                                                        // each ends with a zero
+  of_runtime<void(const void*, const char*, char*, std::size_t)>("__sanitizer_symbolize_pc")(
+      after, "    #0 %p %F %L", texts.data(), texts.size() - 2);
+  std::string frames;
+  for (const char* text = texts.data(); *text != '\0'; text += std::strlen(text) + 1) frames.append(text).append("\n");
+  return frames;
+}
+
 [[maybe_unused]] void on_report(const char* report) {
-  complain(summary_of_report(report));
+  std::istringstream lines{report};
+  std::string complete;
+  for (std::string line; std::getline(lines, line);) complete += frames_in_first_copy(line);
+  complain(summary_of_report(with_original_paths(complete)));
   [[maybe_unused]] const int failed = ftruncate(sanitizer_output(), 0);
 }
 

@@ -3,8 +3,12 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 namespace tools {
+
+constexpr std::string_view kClangFlags =
+    "-shared-libsan -Wl,-rpath,$(dirname $(clang++ -print-file-name=libclang_rt.asan-x86_64.so))";
 
 bool has_sanitizer_runtime();
 

@@ -5,17 +5,17 @@
 #include <string_view>
 #include <utility>
 
-#include "tools/programs/hosted/own_symbols.hpp"
+#include "tools/programs/hosted/image_imports.hpp"
 
 namespace tools {
 namespace {
 
 // clang-format off
 constexpr auto kFunctions = std::to_array<std::string_view>({
-    "pthread_create", "thrd_create", "fork", "system", "popen", "posix_spawn",  // other threads and processes
+    "pthread_create", "thrd_create",
     "getpid", "gettid", "getppid", "gethostname", "getrusage", "times", "sysinfo", "syscall",
     "sleep", "usleep", "nanosleep", "clock_nanosleep", "thrd_sleep", "timer_create", "timerfd_create", "setitimer",
-    "socket", "getaddrinfo", "fopen", "fopen64", "opendir", "mkstemp", "mkstemp64", "tmpfile", "tmpfile64",
+    "socket", "getaddrinfo", "fopen", "fopen64", "opendir",
     "RAND_bytes", "RAND_priv_bytes", "randombytes_buf", "uuid_generate", "uuid_generate_random", "uuid_generate_time"});
 
 // A part of a mangled name, and what it belongs to.

@@ -13,7 +13,7 @@ namespace tools {
 
 constexpr const char* kCannotRepeat =
     "the same run does not always fail in the same way, so it cannot be shrunk. The nodes depend on something that is "
-    "not simulated, such as a global variable or an address; `run --twice` shows where two runs part";
+    "not simulated, such as a process id or an address; `run --twice` shows where two runs part";
 
 constexpr unsigned kTriedSeeds = 10;
 
