@@ -47,7 +47,8 @@ if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # a node cannot bring a second sanitiz
   set(sanitized_nodes Sanitizers)
 endif()
 suite(own programs 50 PORTS ${with_ptrace} ${tests}/own/run ${program} Commands Leaders Shrunk Nodes Monitors Ordinary Released
-  ReleasedMonitor Variables Files Variants LaterSaves ${sanitized_nodes})
+  ReleasedMonitor Variants LaterSaves ${sanitized_nodes})
+suite(own_objects programs 40 ${with_ptrace} ${tests}/own/run ${program} Variables Files)
 suite(own_examples rest 200 ${with_ptrace} ${tests}/own/run ${program} Examples LaterRaft)
 suite(servers rest 400 ${tests}/servers/run ${program} -k "[a-k]*")
 suite(servers_2 rest 400 ${tests}/servers/run ${program} -k "[!a-k]*")

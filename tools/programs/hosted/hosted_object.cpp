@@ -54,7 +54,7 @@ std::optional<CrashGuard::Crash> HostedObject::call(Work work) {
 
 std::optional<CrashGuard::Crash> HostedObject::construct() {
   const CoverageTurn turn{variables_.copy().writes_coverage()};
-  return call([this] {
+  return call([this]() noexcept {
     variables_.construct();
     object_ = entry_.make(seed_, add_output, &outputs_);
   });
@@ -81,7 +81,7 @@ std::optional<std::string> HostedObject::destroy() {
   const InEnvironment inside{environment_};
   const OwnVariables::InUse in_use{variables_};
   const CoverageTurn turn{variables_.copy().writes_coverage()};
-  const auto crash = call([this] {
+  const auto crash = call([this]() noexcept {
     entry_.destroy(std::exchange(object_, nullptr));
     variables_.destroy();
   });

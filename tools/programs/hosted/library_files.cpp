@@ -78,14 +78,15 @@ const LibraryFile& LibraryFiles::add(const std::string& path) {
   std::error_code error;
   const std::string canonical = std::filesystem::canonical(path, error);
   if (error) throw BadInput(path + " cannot be loaded: " + error.message());
+  if (problems_.contains(canonical)) throw BadInput(problems_.at(canonical));
   if (files_.contains(canonical)) return files_.at(canonical);
   LibraryFile& file = files_.emplace(canonical, LibraryFile{path, bytes_of_file(path)}).first->second;
   file.writes_coverage =
       file.image.find("GCOV_PREFIX") != std::string::npos || file.image.find("LLVM_PROFILE_FILE") != std::string::npos;
   try {
     read_needs(file);
-  } catch (const BadInput&) {
-    file.image.clear();  // so that no copy is ever loaded without its needs
+  } catch (const BadInput& problem) {
+    problems_[canonical] = problem.what();
     throw;
   }
   return file;

@@ -38,8 +38,9 @@ class LibraryFiles {
  private:
   void read_needs(LibraryFile& file);
 
-  std::map<std::string, LibraryFile> files_;  // by canonical path
-  std::map<std::string, std::string> paths_;  // by name
+  std::map<std::string, LibraryFile> files_;     // by canonical path
+  std::map<std::string, std::string> problems_;  // of those whose needs are not all there
+  std::map<std::string, std::string> paths_;     // by name
 };
 
 }  // namespace tools

@@ -3,9 +3,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <bit>
 #include <cstdint>
+#include <cstring>
 
 #include "tools/programs/hosted/sanitizer.hpp"
 
@@ -27,12 +27,12 @@ const bool kHasGaps = has_sanitizer_runtime();
 
 void copy_bytes(std::span<const std::byte> from, std::byte* to) {
   if (kHasGaps) return copy_by_hand(from.data(), from.size(), to);
-  std::ranges::copy(from, to);
+  if (!from.empty()) std::memcpy(to, from.data(), from.size());
 }
 
 void zero_bytes(std::span<std::byte> bytes) {
   if (kHasGaps) return zero_by_hand(bytes.data(), bytes.size());
-  std::ranges::fill(bytes, std::byte{});
+  if (!bytes.empty()) std::memset(bytes.data(), 0, bytes.size());
 }
 
 // Of a large array, a node mostly touches little. So the kernel drops its pages, which no file backs.

@@ -98,10 +98,8 @@ link_map* library_of(void* handle) {
 }
 
 link_map* library_at(const void* address) {
-  Dl_info unused{};
-  void* library = nullptr;
-  dladdr1(address, &unused, &library, RTLD_DL_LINKMAP);
-  return static_cast<link_map*>(library);
+  dl_find_object found{};
+  return _dl_find_object(const_cast<void*>(address), &found) == 0 ? found.dlfo_link_map : nullptr;
 }
 
 bool is_runtime_library(std::string_view path) {

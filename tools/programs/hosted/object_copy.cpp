@@ -34,8 +34,9 @@ std::vector<Function> functions_of(const ElfImage& elf, Elf64_Addr base, Elf64_S
                                    Elf64_Sxword size) {
   std::vector<Function> functions;
   if (elf.has(single)) functions.push_back(std::bit_cast<Function>(base + elf.value_of(single)));
-  const auto* const first = std::bit_cast<const Function*>(base + elf.value_of(array));
-  functions.insert(functions.end(), first, first + elf.value_of(size) / sizeof(Function));
+  const std::span listed{std::bit_cast<const Function*>(base + elf.value_of(array)),
+                         elf.value_of(size) / sizeof(Function)};
+  functions.insert(functions.end(), listed.begin(), listed.end());
   return functions;
 }
 
