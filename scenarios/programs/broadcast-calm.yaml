@@ -8,7 +8,7 @@ name: broadcast-calm
 description: Where no message is lost, a program may send each value once.
 duration: 20s
 
-nodes: 3
+nodes: [n0, n1, n2]   # as `maelstrom test --node-count 3` names them
 program: python3 broadcast_once.py
 network: {default: {loss: 0%}}
 

@@ -9,11 +9,11 @@ name: broadcast
 description: A program that repeats each value until it is confirmed loses none when a node is cut off.
 duration: 30s
 
-nodes: 3
+nodes: [n0, n1, n2]   # as `maelstrom test --node-count 3` names them
 program: python3 broadcast.py
 
 workload:
   - {test: broadcast, rate: 10/s}
 
 faults:
-  - {at: 5s, isolate: n1, for: 5s}
+  - {at: 5s, isolate: n0, for: 5s}
