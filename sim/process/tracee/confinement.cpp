@@ -12,6 +12,43 @@
 #include "sim/process/tracee/descriptor.hpp"
 
 namespace tools::program {
+namespace {
+
+// The numbers are those of <linux/landlock.h>, which older systems lack.
+constexpr long kCreateRuleset = 444, kAddRule = 445, kRestrictSelf = 446, kAskVersion = 1, kPathBeneath = 1;
+constexpr std::uint64_t kWriteFile = 1 << 1, kReadFile = 1 << 2, kChangeNames = 0x3ff0, kTruncate = 1 << 14;
+constexpr std::uint64_t kScopeOfSignals = 1 << 1;
+
+long landlock_version() {
+  return syscall(kCreateRuleset, nullptr, 0, kAskVersion);
+}
+
+// Forbids all changes of files, and the `further` rights, outside the `writable` directories.
+class Ruleset {
+ public:
+  Ruleset(const std::vector<std::string>& writable, std::uint64_t further, std::uint64_t scopes) {
+    const std::uint64_t contents = kWriteFile | (landlock_version() > 2 ? kTruncate : 0);
+    const std::uint64_t all = contents | kChangeNames | further;
+    const std::array<std::uint64_t, 3> handled{all, 0, scopes};
+    rules_ = Descriptor{static_cast<int>(syscall(kCreateRuleset, handled.data(), sizeof handled, 0))};
+    for (const std::string& directory : writable) allow(directory.c_str(), all);
+    for (const char* device : {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
+      allow(device, contents);
+  }
+
+  void allow(const char* path, std::uint64_t rights) const {
+    const Descriptor file{open(path, O_PATH | O_CLOEXEC)};
+    const std::array<std::uint64_t, 2> rule{rights, static_cast<std::uint64_t>(file.get())};
+    syscall(kAddRule, rules_.get(), kPathBeneath, rule.data(), 0);
+  }
+
+  [[nodiscard]] bool enforce() const { return syscall(kRestrictSelf, rules_.get(), 0) == 0; }
+
+ private:
+  Descriptor rules_;
+};
+
+}  // namespace
 
 rlimit usual_limit(int resource) {
   switch (resource) {
@@ -50,23 +87,20 @@ void drop_capabilities() {
   syscall(SYS_capset, &header, sets.data());
 }
 
-// The numbers are those of <linux/landlock.h>, which older systems lack.
+bool has_landlock() {
+  return landlock_version() >= 2;  // the first forbids to move a file to another directory
+}
+
 void restrict_writes(const std::vector<std::string>& directories) {
-  constexpr long kCreateRuleset = 444, kAddRule = 445, kRestrictSelf = 446, kVersion = 1, kPathBeneath = 1;
-  constexpr std::uint64_t kWriteFile = 1 << 1, kChangeNames = 0x3ff0, kTruncate = 1 << 14;
-  const long version = syscall(kCreateRuleset, nullptr, 0, kVersion);
-  if (version < 2) return;  // the first forbids to move a file to another directory
-  const std::uint64_t contents = kWriteFile | (version > 2 ? kTruncate : 0), all = contents | kChangeNames;
-  const Descriptor rules{static_cast<int>(syscall(kCreateRuleset, &all, sizeof all, 0))};
-  const auto allow = [&](const char* path, std::uint64_t rights) {
-    const Descriptor file{open(path, O_PATH | O_CLOEXEC)};
-    const std::array<std::uint64_t, 2> rule{rights, static_cast<std::uint64_t>(file.get())};
-    syscall(kAddRule, rules.get(), kPathBeneath, rule.data(), 0);
-  };
-  for (const std::string& directory : directories) allow(directory.c_str(), all);
-  for (const char* device : {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
-    allow(device, contents);
-  syscall(kRestrictSelf, rules.get(), 0);
+  if (!has_landlock()) return;
+  const Ruleset rules{directories, 0, 0};
+  static_cast<void>(rules.enforce());
+}
+
+bool confine_thread(const std::vector<std::string>& writable, const std::vector<std::string>& readable) {
+  const Ruleset rules{writable, kReadFile, landlock_version() >= 6 ? kScopeOfSignals : 0};
+  for (const std::string& path : readable) rules.allow(path.c_str(), kReadFile);
+  return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && rules.enforce();
 }
 
 }  // namespace tools::program

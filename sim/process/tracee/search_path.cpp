@@ -50,10 +50,17 @@ std::string behind_shims(const std::filesystem::path& directory) {
   return found;
 }
 
+std::string adopted_path;
+
 }  // namespace
+
+void adopt_programs_path(std::string path) {
+  adopted_path = std::move(path);
+}
 
 const std::string& programs_path() {
   static const std::string kPath = [] {
+    if (!adopted_path.empty()) return adopted_path;
     const char* const given = std::getenv("PATH");
     std::istringstream directories{given != nullptr && *given != '\0' ? given : "/usr/bin:/bin"};
     std::string path;

@@ -9,4 +9,7 @@ namespace tools::program {
 // times as long as the program's own start. So the directory of the version that they would choose comes before them.
 const std::string& programs_path();
 
+// That of the parent process, since it is slow to find out. REQUIRES: programs_path() has not been called.
+void adopt_programs_path(std::string path);
+
 }  // namespace tools::program
