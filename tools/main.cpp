@@ -1,6 +1,7 @@
 // bellwether, the whole program.
 #include "tools/cli/base/run_program.hpp"
 #include "tools/cli/later_commands.hpp"
+#include "tools/programs/grade/graded_run.hpp"
 #include "tools/programs/launch/other_model.hpp"
 #include "tools/programs/launch/second_run.hpp"
 #include "tools/programs/launch/test_programs.hpp"
@@ -18,5 +19,6 @@ tools::Runner runner(bool twice) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (argc == 2 && argv[1] == tools::kGradedRunFlag) tools::serve_graded_run();
   return tools::run_program(argc, argv, {tools::kLaterCommands, attach, runner, tools::advice_on_model});
 }

@@ -6,37 +6,12 @@ import json
 import os
 import re
 import resource
-import tarfile
-import zipfile
 from xml.etree import ElementTree
 
-from desk import ECHO, SANITIZED, DeskWithPrograms
+from classroom import BODY, WRONG, Classroom, tarred, zipped
+from desk import ECHO, SANITIZED, SCENARIOS
 
-BODY = ECHO.split("\n", 1)[1]
-WRONG = ECHO.replace('body.get("echo")', "0")
 X = 0o755
-
-
-def zipped(files):
-    out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-        for name, content in files.items():
-            archive.writestr(name, content)
-    return out.getvalue()
-
-
-def tarred(files, links=()):
-    out = io.BytesIO()
-    with tarfile.open(fileobj=out, mode="w:gz") as archive:
-        for name, target in links:
-            entry = tarfile.TarInfo(name)
-            entry.type, entry.linkname = tarfile.SYMTYPE, target
-            archive.addfile(entry)
-        for name, text in files.items():
-            entry = tarfile.TarInfo(name)
-            entry.size = len(text)
-            archive.addfile(entry, io.BytesIO(text.encode()))
-    return out.getvalue()
 
 
 # For each status, the files: path, content and perhaps the mode.
@@ -63,16 +38,7 @@ CLASS = {
 }
 
 
-class Class(DeskWithPrograms):
-    def grades(self, *flags, code=1, rubric="rubric.yml"):
-        graded = json.loads(self.call("grade", rubric, "class", "--json", *flags, code=code))
-        self.problems = {one["name"]: one["problem"] for one in graded["programs"]}
-        return {one["name"]: one["status"] for one in graded["programs"]}
-
-    def long_rubric(self, **keys):
-        keys = {"version": 1, "scenarios": [{"scenario": "echo.yaml", "points": 1}]} | keys
-        return self.save("rubric.json", json.dumps(keys))
-
+class Class(Classroom):
     def test_thirty_submissions_get_thirty_right_rows(self):
         expected = {}
         for status, files in CLASS.items():
@@ -150,3 +116,107 @@ class Class(DeskWithPrograms):
         answer = json.dumps({"src": "n1", "dest": "c0", "body": {"type": "init_ok", "in_reply_to": 1}})
         self.save("class/spins.sh", f"read init; echo '{answer}'; read request; while :; do :; done\n")
         self.assertEqual(self.grades("--timeout", "1s"), {"spins.sh": "too slow"})
+
+    def test_only_a_module_is_left_out(self):
+        self.save_all("class", {
+            "ann.py": "import node\nnode.run()\n", "node.py": "from course.loop import run\n",
+            "course/loop.py": "def run():\n    exec(open(__file__[:-14] + 'code.txt').read())\n", "code.txt": BODY,
+            "bob.py": ECHO + 'NOTE = "Collaborators (required): cyd"\n', "cyd.py": "def f(:\n",
+            "dan.py": "import eve\n", "eve.py": WRONG, "__fay.py": ECHO,
+            "gus/main.py": "import sys\nsys.path.append(sys.path[0] + '/..')\nimport node\nnode.run()\n"})
+        self.assertEqual(self.grades(), {"ann.py": "passed", "bob.py": "passed", "code.txt": "did not start",
+                                         "cyd.py": "did not start", "dan.py": "wrong", "eve.py": "wrong",
+                                         "gus": "passed"})
+        self.assertEqual(self.left_out, ["__fay.py", "course", "node.py"])
+        self.assertIn("not graded: node.py", self.stderr)
+
+    def test_a_class_in_one_archive_gets_the_rows_of_its_directory(self):
+        moodle = {"ann_file/main.py": ECHO, "bob_file/echo.py": WRONG, "cyd_file/lab.zip": zipped({"main.py": WRONG})}
+        classes = {"moodle": moodle, "wrapped": {"lab 1/" + name: text for name, text in moodle.items()},
+                   "canvas": {"ann_1_main.py": ECHO, "bob_2_lab.zip": zipped({"a.py": ECHO}), "cyd_3_x.py": WRONG},
+                   "starter": {"main.py": ECHO, "ann.py": WRONG, "bob.py": WRONG},
+                   "broken": {"ann/main.py": ECHO, "bob/main.py": "def f(:\n"}}
+        for kind, files in classes.items():
+            with self.subTest(kind):
+                self.save_all(kind, {name.removeprefix("lab 1/"): text for name, text in files.items()})
+                archive = self.save(f"downloads-{kind}/class.zip", zipped(files))
+                expected = self.grades(place=kind)
+                self.assertEqual(self.grades(place=f"downloads-{kind}"), expected)
+                self.assertEqual(self.grades(place=archive), expected)
+        self.assertIn("grade rubric.yml downloads-broken/class.zip", self.rows["bob"]["scenarios"][0]["failure"]["repeat"])
+        rubric = self.long_rubric(build="cp main.py node.py", program="python3 node.py")
+        self.assertEqual(self.grades(rubric=rubric, place=archive), {"ann": "passed", "bob": "did not start"})
+
+    def test_the_archive_of_one_student_is_one_submission(self):
+        for files in ({"main.py": ECHO, "old.py": WRONG}, {"src/main.py": ECHO, "test/main.py": "", "plots/a.py": ""},
+                      {"lab/echo.py": ECHO, "lab/run.sh": "./maelstrom test --bin echo.py\n"},
+                      {"echo.py": ECHO, "plot.py": "print(1)\n"}):
+            self.assertEqual(self.grades(place=self.save("ann.zip", zipped(files)), code=0), {"ann.zip": "passed"})
+        self.assertIn("if echo.py and plot.py are of different authors", self.stderr)
+
+    def test_an_archive_beside_other_files_is_opened(self):
+        lab = zipped({"lab/main.py": ECHO})
+        for name, other in ("ann", "results.csv"), ("bob", "Thumbs.db"), ("cyd", "plot.py"), ("dan", "broken.zip"):
+            self.save_all("class/" + name, {"lab.zip": lab, other: "1\n"})
+        for rubric in "rubric.yml", self.long_rubric(program="python3 main.py"):
+            self.assertEqual(set(self.grades(rubric=rubric, code=0).values()), {"passed"})
+            self.assertEqual(set(self.files.values()), {"lab.zip/lab/main.py"})
+
+    def test_the_program_is_main_or_the_file_that_answers(self):
+        self.save("class/bit/plot.py", "#!/usr/bin/env python3\nprint(1)\n", X)
+        self.save("class/drive/Dockerfile", "FROM python\n", X)
+        self.save("class/backup/echo.py.orig", WRONG, X)
+        self.save_all("class", {
+            "bit/echo.py": ECHO, "drive/src/main.py": ECHO, "backup/echo.py": ECHO, "deep/plot.py": "",
+            "deep/a/b/echo.py": ECHO, "tested/echo.py": ECHO, "tested/check.py": "exit()\nimport echo\n",
+            "named/main.py": "def f(:\n", "named/sample.py": ECHO, "two/a.py": ECHO, "two/b.py": WRONG,
+            "none/a.py": "", "none/b.py": "def f(:\n"})
+        grades = self.grades()
+        self.assertEqual({name: self.files[name] for name in grades if grades[name] == "passed"},
+                         {"bit": "echo.py", "drive": "src/main.py", "backup": "echo.py", "deep": "a/b/echo.py",
+                          "tested": "echo.py"})
+        self.assertEqual([grades["named"], self.files["named"]], ["did not start", "main.py"])
+        self.assertIn("any of a.py and b.py may be the program; name it main", self.problems["two"])
+        self.assertRegex(self.problems["none"], "(?s)any of a.py and b.py may be the program.*SyntaxError")
+
+    def test_each_report_names_the_file_that_ran(self):
+        self.save_all("class", {"ann/lab/mine.py": ECHO, "bob.py": ECHO})
+        table = self.call("grade", "rubric.yml", "class", "--csv", "a.csv", "--junit", "a.xml", "--report", "a.html")
+        for report in table, *map(self.read, ("a.csv", "a.xml", "a.html")):
+            self.assertIn("lab/mine.py", report)
+
+    def test_links_within_an_archive_are_kept(self):
+        plain = tarred({"main.py": ECHO}, mode="w")
+        self.save_all("class", {
+            "file.tgz": tarred({"main.py": "import node\n", "lib/node.py": BODY}, links=[("node.py", "lib/node.py")]),
+            "folder.tgz": tarred({"main.py": "import a.node\n", "c/node.py": BODY}, links=[("a", "b"), ("b", "c")]),
+            "hard.tgz": tarred({"main.py": "import node\n", "lib/a.py": BODY}, hard_links=[("node.py", "lib/a.py")]),
+            "out.tgz": tarred({"main.py": ECHO}, links=[("here", "."), ("up", "here/.."), ("up/x", "y")]),
+            "stored.tar.zst": b"\x28\xb5\x2f\xfd\x00\x58" + (len(plain) << 3 | 1).to_bytes(3, "little") + plain})
+        self.assertEqual(set(self.grades("--keep", "kept", code=0).values()), {"passed"})
+        self.assertEqual(sorted(os.listdir(self.directory / "kept/out.tgz")), ["here", "main.py"])
+
+    def test_the_shipped_rubric_suits_a_program_that_counts_from_n0(self):
+        samples = SCENARIOS / "programs"
+        library = (samples / "node.py").read_text()
+        self.save("class/node.py", library.replace('body["node_ids"]', '[f"n{i}" for i in range(len(body["node_ids"]))]'))
+        self.assertNotEqual(self.read("class/node.py"), library)
+        self.save("class/ann.py", (samples / "broadcast.py").read_text())
+        self.assertEqual(self.grades(rubric=samples / "rubric.yml", code=0), {"ann.py": "passed"})
+
+    def test_no_output_replaces_what_is_read(self):
+        files = {"class/ann/main.py": ECHO, "class/ann/results.csv": "seed,ms\n", "class/bob.py": ECHO,
+                 "class/settings.json": "{}", "class/cyd-runs/main.py": ECHO, "mine.py": ECHO, "check.py": "",
+                 "notes-runs/ann-1.html": "mine"}
+        self.save_all(".", files)
+        (self.directory / "class/dan").mkdir()
+        (self.directory / "class/dan/main.py").symlink_to("../../mine.py")
+        self.save("echo.yaml", self.read("echo.yaml") + "expect: {command: python3 check.py}\n")
+        for flag, name in (("--csv", "class/ann/results.csv"), ("--junit", "class/bob.py"), ("--csv", "check.py"),
+                           ("--report", "class/settings.json"), ("--csv", "mine.py"), ("--report", "class/cyd.html"),
+                           ("--report", "notes.html")):
+            self.assertIn(flag, self.call("grade", "rubric.yml", "class", flag, name, code=2))
+        self.assertEqual({name: self.read(name) for name in files}, files)
+        self.save("class/eve.py", WRONG)
+        for _ in "first", "again":
+            self.assertEqual(len(self.grades("--csv", "class/a.csv", "--junit", "class/a.xml", "--report", "class/a.html")), 5)

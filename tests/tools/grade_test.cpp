@@ -8,6 +8,7 @@
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/programs/grade/imports.hpp"
 #include "tools/programs/grade/prepare.hpp"
 #include "tools/programs/grade/rubric.hpp"
 #include "tools/programs/grade/submissions.hpp"
@@ -125,15 +126,16 @@ TEST_CASE("what was handed in: executable files, and folders with one", "[progra
   const tools::Submissions found = prepared(place, "");
   REQUIRE(found.programs.size() == 4);
   CHECK(found.programs[0].name == "bob.py");
-  CHECK(found.programs[0].command == "python3 " + place + "/bob.py");
-  CHECK(found.programs[1].command == "'" + place + "/cat/it'\\''s'");
-  CHECK(found.programs[2].command == "python3 " + place + "/dan/node.py");
-  CHECK(has(found.programs[3].problem, "any of a and b may be the program"));
+  CHECK(found.programs[0].program.command == "python3 " + place + "/bob.py");
+  CHECK(found.programs[1].program.command == "'" + place + "/cat/it'\\''s'");
+  CHECK(found.programs[2].program.command == "python3 " + place + "/dan/node.py");
+  REQUIRE(found.programs[3].candidates.size() == 2);
+  CHECK(found.programs[3].candidates[0].rank == found.programs[3].candidates[1].rank);
   CHECK(found.left_out == std::vector<std::string>{"README"});
 
   const tools::Submissions started = prepared(place, "python3 node.py");
   CHECK(has(started.programs[1].problem, "lacks the file that the rubric starts: python3 node.py"));
-  CHECK(started.programs[2].command == "python3 " + place + "/dan/node.py");
+  CHECK(started.programs[2].program.command == "python3 " + place + "/dan/node.py");
   const tools::Submissions own = prepared(place + "/dan/", "python3 ./node.py");
   REQUIRE(own.programs.size() == 1);
   CHECK(own.programs[0].name == "dan");
@@ -143,9 +145,36 @@ TEST_CASE("what was handed in: executable files, and folders with one", "[progra
   fs::create_directories(folder.path / "fay/lab/out/pkg");
   folder.write("fay/lab/out/pkg/Main.class", "");
   const std::string lab = place + "/fay/lab";
-  CHECK(prepared(place, "java -cp out:lib/* pkg.Main").programs[4].command ==
+  CHECK(prepared(place, "java -cp out:lib/* pkg.Main").programs[4].program.command ==
         "java -cp '" + lab + "/out:" + lab + "/lib/*' pkg.Main");
-  CHECK(prepared(place, "java pkg.Main").programs[4].command == "env CLASSPATH=" + lab + "/out/ java pkg.Main");
+  CHECK(prepared(place, "java -cp out:lib/* pkg.Main").programs[4].program.file == "lab/out/pkg/Main.class");
+  CHECK(prepared(place, "java pkg.Main").programs[4].program.command == "env CLASSPATH=" + lab + "/out/ java pkg.Main");
+}
+
+TEST_CASE("only statements import a file", "[programs]") {
+  const tests::Folder folder{"imports"};
+  const auto imports = [&](const std::string& script, const std::string& line) {
+    folder.write(script, line + "\n");
+    const std::set<std::string> names = tools::imports_in(folder.path / script);
+    return names.contains("ann") || names.contains("ann.js") || names.contains("ann.sh");
+  };
+  for (const char* line : {"import ann", "  import os, ann.net as net  # ours", "from ann import (",
+                           "from . import ann", "import sys; import ann", "sys.path.append(here + '/../ann')"}) {
+    INFO(line);
+    CHECK(imports("a.py", line));
+  }
+  for (const char* line : {"NOTE = 'Collaborators (required): ann'", "from ann we have learned much", "# import ann",
+                           "import ann as she said it", "print('import ann')", "json.load(open('../ann/x.json'))"}) {
+    INFO(line);
+    CHECK_FALSE(imports("a.py", line));
+  }
+  for (const char* line : {"const a = require('./ann');", "} from \"./ann.js\"", "require(__dirname + '/ann.js')"}) {
+    INFO(line);
+    CHECK(imports("a.js", line));
+  }
+  CHECK_FALSE(imports("a.js", "// require('./ann')"));
+  CHECK(imports("a.sh", ". \"$(dirname \"$0\")/ann.sh\""));
+  CHECK_FALSE(imports("a.sh", "echo thanks to ann.sh"));
 }
 
 TEST_CASE("programs get the points that they deserve, and a reason for each lost one", "[programs]") {

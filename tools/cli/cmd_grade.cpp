@@ -20,8 +20,10 @@ constexpr const char* kHelp =
     "  build: javac Main.java\n"
     "  program: java -cp . Main\n"
     "  scenarios: [...]\n"
-    "A single program can stand in place of DIR. Names that begin with . or __ are skipped.\n"
-    "Programs run as you, without a sandbox: grade those that you do not trust in a container.\n"
+    "A single program, or an archive of the class, can stand in place of DIR. Names that begin with . or __ are "
+    "skipped.\n"
+    "A submission writes only its own directories, and reads neither the others nor the rubric or the results.\n"
+    "That stops careless programs, not hostile ones: grade those that you do not trust in a container.\n"
     "Examples:\n"
     "  bellwether grade scenarios/programs/rubric.yml scenarios/programs\n"
     "  bellwether grade rubric.yaml submissions --report grades.html    explains each lost point by a run\n"
@@ -49,6 +51,8 @@ void add_grade(CLI::App& command, Invocation& invocation) {
   add_number(command, "--memory", options->grading.memory_mb, {0, 1'000'000},
              "Stop a program when one of its processes uses more memory; 0: no limit (default: 2048)")
       ->type_name("MB");
+  command.add_flag("--allow-unconfined", options->grading.allow_unconfined,
+                   "Without Landlock (Linux 5.19), run builds and shared objects though they can change your files");
   command.add_flag("--json", options->json, "Print the grades as one JSON document");
   add_threads(command, options->grading.threads);
   add_duration(command, "--timeout", options->grading.time_limit,

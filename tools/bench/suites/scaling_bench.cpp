@@ -82,10 +82,10 @@ void read_records(benchmark::State& state) {
 // They end at once, so that the work of `grade` itself shows.
 void grade_submissions(benchmark::State& state) {
   const tools::RunFolder folder{"bench"};
-  const tools::Rubric rubric{
-      .file = "bench",
-      .program = "",
-      .items = {{scenario("nodes: 1\nduration: 2s\nworkload: [{test: echo, stop: 1s}]\n"), {1, 1}, {100}}}};
+  std::ofstream{folder.path() / "echo.yaml"}
+      << "{version: 1, nodes: 1, duration: 2s, workload: [{test: echo, stop: 1s}]}";
+  std::ofstream{folder.path() / "rubric.yml"} << "[{scenario: echo.yaml, points: 1}]";
+  const tools::Rubric rubric = tools::load_rubric(folder.path() / "rubric.yml");
   measure_tenfold(state, "submission graded", 20, [&](std::size_t count) {
     const std::filesystem::path place = folder.path() / std::to_string(count);
     for (std::size_t i = 0; i < count; ++i) {
@@ -96,8 +96,9 @@ void grade_submissions(benchmark::State& state) {
       std::size_t graded = 0;
       tools::GradingOptions options;
       options.threads = 1;
-      tools::grade_all(rubric, tools::find_submissions(place, rubric).programs, options,
-                       [&](const auto&) { ++graded; });
+      tools::Roster roster{rubric, options};
+      if (roster.prepare(tools::find_submissions(place, rubric)))
+        tools::grade_all(rubric, roster, options, [&](const auto&) { ++graded; });
       return graded;
     };
   });

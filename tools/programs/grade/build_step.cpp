@@ -1,79 +1,69 @@
 #include "tools/programs/grade/build_step.hpp"
 
-#include <fcntl.h>
-#include <poll.h>
-#include <spawn.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <array>
-#include <csignal>
-
-#include "sim/history/wire.hpp"
-#include "sim/process/tracee/descriptor.hpp"
 #include "sim/scenario/units.hpp"
-#include "tools/base/exit_code.hpp"
-#include "tools/base/interrupt.hpp"
+#include "tools/base/terminal.hpp"
+#include "tools/programs/grade/child_process.hpp"
 #include "tools/programs/grade/not_started.hpp"
+#include "tools/programs/grade/remove_tree.hpp"
 
 namespace tools {
 namespace {
 
-pid_t spawn_build(std::string command, const std::filesystem::path& folder, int output) {
-  posix_spawn_file_actions_t files{};
-  posix_spawn_file_actions_init(&files);
-  posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-  for (const int stream : {STDOUT_FILENO, STDERR_FILENO}) posix_spawn_file_actions_adddup2(&files, output, stream);
-  posix_spawn_file_actions_addchdir_np(&files, folder.c_str());
-  posix_spawnattr_t own_group{};
-  posix_spawnattr_init(&own_group);
-  posix_spawnattr_setflags(&own_group, POSIX_SPAWN_SETPGROUP);
-  std::string shell = "/bin/sh", flag = "-c";
-  const std::array<char*, 4> words{shell.data(), flag.data(), command.data(), nullptr};
-  pid_t child = 0;
-  const int failed = posix_spawn(&child, words[0], &files, &own_group, words.data(), environ);
-  posix_spawn_file_actions_destroy(&files);
-  posix_spawnattr_destroy(&own_group);
-  if (failed != 0) throw BadInput("bellwether: /bin/sh cannot be started for the rubric's `build`");
-  return child;
+namespace fs = std::filesystem;
+
+// $1 is the new HOME, $2 the build. Tools that are told no other place keep their caches in HOME; Java does not look at
+// that variable. Go fills its own cache from the modules that the user has downloaded, so it needs no network for them.
+constexpr const char* kBuildScript = R"sh(
+if command -v go > /dev/null; then
+  export GOPROXY="file://$(go env GOMODCACHE)/cache/download,$(go env GOPROXY)" GOPATH="$1/.cache/go:$(go env GOPATH)"
+  export GOMODCACHE="$1/.cache/go/pkg/mod" GOCACHE="$1/.cache/go-build" GOTMPDIR="$TMPDIR"
+fi 2> /dev/null
+export HOME="$1" npm_config_cache="$1/.npm"
+export JAVA_TOOL_OPTIONS="$JAVA_TOOL_OPTIONS \"-Duser.home=$1\" \"-Djava.io.tmpdir=$TMPDIR\""
+unset XDG_CACHE_HOME XDG_RUNTIME_DIR CARGO_HOME CARGO_TARGET_DIR CCACHE_DIR GRADLE_USER_HOME
+exec /bin/sh -c "$2"
+)sh";
+
+// Links to the user's files, settings and compilers. Other hidden folders are left out: tools keep their caches there,
+// and a shared cache would let one build spoil another.
+void furnish_home(const fs::path& home) {
+  const fs::path real{environment_variable("HOME")};
+  fs::create_directories(home);
+  std::error_code ignored;
+  for (const fs::directory_entry& entry : fs::directory_iterator{real, ignored})
+    if (!entry.path().filename().native().starts_with('.') || !entry.is_directory(ignored))
+      fs::create_symlink(entry.path(), home / entry.path().filename());
+  for (const char* name : {".config", ".local", ".asdf", ".rustup", ".cargo/bin", ".cargo/config.toml", ".cargo/env",
+                           ".m2/settings.xml", ".gradle/gradle.properties", ".gradle/init.d"}) {
+    if (real.empty() || !fs::exists(real / name, ignored)) continue;
+    fs::create_directories((home / name).parent_path());
+    fs::create_symlink(real / name, home / name);
+  }
 }
 
-// It is not reaped, so that its number still stands for its group.
-bool has_exited(pid_t child) {
-  siginfo_t about{};
-  return waitid(P_PID, static_cast<id_t>(child), &about, WEXITED | WNOHANG | WNOWAIT) != 0 || about.si_pid != 0;
-}
-
-// False: there was nothing to read.
-bool read_more(int output, int wait_ms, std::string& end_of_output) {
-  constexpr std::size_t kKept = 1'500;
-  std::array<char, 1 << 16> piece{};
-  pollfd ready{output, POLLIN, 0};
-  const ssize_t size = poll(&ready, 1, wait_ms) > 0 ? read(output, piece.data(), piece.size()) : 0;
-  if (size > 0) end_of_output.append(piece.data(), static_cast<std::size_t>(size));
-  if (end_of_output.size() > kKept) end_of_output.replace(0, end_of_output.size() - kKept + 3, "...");
-  return size > 0;
+// Each start of Java repeats the variable.
+void erase_java_options(std::string& output) {
+  for (std::size_t at = 0; (at = output.find("Picked up JAVA_TOOL_OPTIONS:", at)) != std::string::npos;)
+    output.erase(at, std::min(output.find('\n', at), output.size() - 1) + 1 - at);
 }
 
 }  // namespace
 
-void run_build(const std::string& command, const std::filesystem::path& folder, core::Duration limit) {
-  std::array<int, 2> ends{};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw BadInput("bellwether: there are too many open files to build");
-  const program::Descriptor output{ends[0]}, of_child{ends[1]};
-  const pid_t child = spawn_build(command, folder, of_child.get());
-  const TimeLimit clock{limit};
-  std::string said;
-  while (!has_exited(child) && !interrupted()) read_more(output.get(), 20, said);
-  const bool ended = has_exited(child);
-  kill(-child, SIGKILL);
-  int status = 0;
-  waitpid(child, &status, 0);
-  if (ended && status == 0) return;
-  read_more(output.get(), 0, said);
-  said.erase(said.find_last_not_of('\n') + 1);
-  throw NotStarted("`" + command + (ended ? "` failed" : "` took more than " + sim::show(limit)) +
-                   (said.empty() ? "" : ":\n" + as_utf8(said)));
+void run_build(const Rubric& rubric, const fs::path& folder, const fs::path& scratch) {
+  const fs::path home = scratch / "home", temporary = scratch / "tmp";
+  furnish_home(home);
+  fs::create_directories(temporary);
+  ChildEnd end = run_child({.words = {"/bin/sh", "-c", kBuildScript, "sh", home, rubric.build},
+                            .variables = {"TMPDIR=" + temporary.string()},
+                            .folder = folder},
+                           rubric.build_timeout);
+  remove_tree(temporary);
+  remove_tree(home / ".cache");  // the rest stays, since a class path may lead there
+  if (end.by_itself && end.status == 0) return;
+  erase_java_options(end.output);
+  throw NotStarted("`" + rubric.build +
+                   (end.by_itself ? "` failed" : "` took more than " + sim::show(rubric.build_timeout)) +
+                   last_words(end));
 }
 
 }  // namespace tools

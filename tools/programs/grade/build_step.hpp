@@ -2,13 +2,13 @@
 #pragma once
 
 #include <filesystem>
-#include <string>
 
-#include "core/base/time.hpp"
+#include "tools/programs/grade/rubric.hpp"
 
 namespace tools {
 
-// By `sh`, in this folder. All its processes end with it. Throws NotStarted with the end of its output.
-void run_build(const std::string& command, const std::filesystem::path& folder, core::Duration limit);
+// By `sh`, in this folder. Its HOME and TMPDIR are made in `scratch`. All its processes end with it. Throws NotStarted
+// with the end of its output.
+void run_build(const Rubric& rubric, const std::filesystem::path& folder, const std::filesystem::path& scratch);
 
 }  // namespace tools

@@ -1,16 +1,32 @@
-// Which file of a submission is its program, if the rubric does not say.
+// Which files of a submission may be its program, if the rubric does not say. A trial decides among them (trial.hpp).
 #pragma once
 
+#include <compare>
 #include <filesystem>
-
-#include "tools/programs/grade/handed_in.hpp"
+#include <vector>
 
 namespace tools {
 
-// Among the least deeply nested ones. Throws NotStarted if there is none, or if several are equally likely.
-std::filesystem::path choose_program(const std::filesystem::path& folder);
+// The lower, the more likely.
+struct Rank {
+  bool is_packed = false;  // in an archive within the submission
+  bool is_not_main = false;
+  bool is_imported = false;
+  bool has_odd_extension = false;  // as in node.py.orig
+  std::size_t depth = 0;
 
-// Those of the files that another one of them imports or starts.
-Paths used_by_others(const Paths& files);
+  auto operator<=>(const Rank&) const = default;
+};
+
+struct PossibleProgram {
+  std::filesystem::path file;
+  Rank rank;
+};
+
+// The most likely come first. Throws NotStarted if the folder has too many others in it.
+std::vector<PossibleProgram> possible_programs(const std::filesystem::path& folder);
+
+// By its name.
+bool is_main(const std::filesystem::path& file);
 
 }  // namespace tools

@@ -35,7 +35,9 @@ Json grade_json(const Rubric& rubric, const Grade& grade) {
   for (std::size_t i = 0; i < rubric.items.size(); ++i)
     scenarios.push_back(score_json(rubric.items[i], grade.scores[i]));
   const std::string& problem = grade.submission.problem;
+  const std::string& file = grade.submission.program.file;
   return {{"name", grade.submission.name},
+          {"file", file.empty() ? Json() : Json(file)},
           {"points", number(grade.points)},
           {"status", grade.status()},
           {"problem", problem.empty() ? Json() : Json(problem)},
@@ -46,6 +48,7 @@ JunitCase case_of(const RubricItem& item, const Grade& grade, const Score& score
   JunitCase one = junit_case(grade.submission.name, item.scenario, score.results);
   const std::string& problem = grade.submission.problem;
   if (!problem.empty()) one.failure = {"no-program", problem.substr(0, problem.find('\n')), problem};
+  if (problem.empty()) one.output.insert(0, "file: " + grade.submission.program.file + "\n");
   if (one.failure && grade.status() == "did not start") one.failure->message.insert(0, "did not start: ");
   return one;
 }
@@ -66,7 +69,7 @@ std::string grades_csv(const Rubric& rubric, const std::vector<Grade>& grades) {
   std::vector<std::string> head{"name", "points", "of", "status"};
   for (const RubricItem& item : rubric.items)
     head.push_back(std::to_string(head.size() - 3) + " " + item.scenario.name);
-  head.emplace_back("reason");
+  head.insert(head.end(), {"reason", "file"});
   std::string text = csv_row(head);
   for (const Grade& grade : grades) {
     std::vector<std::string> cells{grade.submission.name, show(grade.points), show(rubric.points()), grade.status()};
@@ -76,6 +79,7 @@ std::string grades_csv(const Rubric& rubric, const std::vector<Grade>& grades) {
       if (const auto& failed = score.results.first_failed; failed && reason.empty()) reason = failed->violated;
     }
     cells.push_back(inert_text(reason.substr(0, reason.find('\n'))));
+    cells.push_back(grade.submission.program.file);
     text += csv_row(cells);
   }
   return text;

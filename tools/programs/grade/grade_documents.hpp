@@ -9,10 +9,10 @@
 
 namespace tools {
 
-// {"rubric", "points", "programs": [{"name", "points", "status", "problem", "scenarios": [{"scenario", "file",
+// {"rubric", "points", "programs": [{"name", "file", "points", "status", "problem", "scenarios": [{"scenario", "file",
 // "points", "of", "runs", "passed", "failure": {"seed", "invariant", "rule", "detail", "repeat"}}]}], "left_out"}.
-// "problem": why the program could not be run at all, "failure": the first run that failed; null if there is none. Not
-// complete: adds "interrupted": true.
+// "file": the one that ran, "problem": why the program could not be run at all, "failure": the first run that failed;
+// null if there is none. Not complete: adds "interrupted": true.
 Json grades_json(const Rubric& rubric, const std::vector<Grade>& grades, const std::vector<std::string>& left_out,
                  bool complete);
 

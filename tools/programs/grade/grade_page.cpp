@@ -37,7 +37,11 @@ std::string table(const Rubric& rubric, const std::vector<Grade>& grades) {
     const bool all = grades[i].points == rubric.points();
     const std::string name = markup_text(grades[i].submission.name);
     const std::string why = "<br>" + element("small class=quiet", grades[i].status());
-    std::string row = element("th scope=row", all ? name : element("a href=#p" + std::to_string(i + 1), name) + why) +
+    const std::string& file = grades[i].submission.program.file;
+    const bool has_file = !file.empty() && file != grades[i].submission.name;
+    const std::string title = (all ? name : element("a href=#p" + std::to_string(i + 1), name)) +
+                              (has_file ? "<br>" + element("small class=quiet", markup_text(file)) : "");
+    std::string row = element("th scope=row", all ? title : title + why) +
                       element(all ? "td class=all" : "td", show(grades[i].points));
     for (const Score& score : grades[i].scores) row += element("td", show(score.points));
     rows += element("tr", row) + "\n";

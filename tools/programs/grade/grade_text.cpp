@@ -9,7 +9,7 @@
 namespace tools {
 namespace {
 
-constexpr std::size_t kColumn = 8;  // "10000.25"
+constexpr std::size_t kColumn = 8;       // "10000.25"
 constexpr std::size_t kWidestName = 40;  // a longer one moves only its own row
 
 std::string seeds_text(const SeedRange& seeds) {
@@ -48,6 +48,16 @@ std::string GradeTable::row(const Grade& grade) const {
   const std::string total = cell(show(grade.points));
   return out + (grade.points == rubric_.points() ? style_.green(total) : style_.bold(total) + "  " + grade.status()) +
          "\n";
+}
+
+std::string GradeTable::files(const std::vector<Grade>& grades) const {
+  std::string out;
+  for (const Grade& grade : grades) {
+    const std::string &name = grade.submission.name, &file = grade.submission.program.file;
+    if (file.empty() || file == name) continue;
+    out += "  " + padded(inert_text(name, Keep::nothing), width_) + "  " + inert_text(file, Keep::nothing) + "\n";
+  }
+  return out.empty() ? "" : "\n" + style_.faint("The files that ran:") + "\n" + out;
 }
 
 std::string lost_points_text(const Rubric& rubric, const Grade& grade, const Style& style) {

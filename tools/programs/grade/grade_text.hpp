@@ -16,6 +16,8 @@ class GradeTable {
   // The scenarios with their points, and the names of the columns.
   [[nodiscard]] std::string head() const;
   [[nodiscard]] std::string row(const Grade& grade) const;
+  // Which file of each directory and archive has run; "" if there is none.
+  [[nodiscard]] std::string files(const std::vector<Grade>& grades) const;
 
  private:
   const Rubric& rubric_;

@@ -1,5 +1,7 @@
 #include "tools/programs/grade/handed_in.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <cctype>
 #include <fstream>
@@ -11,13 +13,16 @@ namespace tools {
 
 namespace fs = std::filesystem;
 
+bool is_hidden(const fs::path& entry) {
+  const std::string name = entry.filename();
+  return name.starts_with('.') || (name.starts_with("__") && name != "__main__.py");
+}
+
 Paths entries_of(const fs::path& folder) {
   Paths entries;
   std::error_code unreadable;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, unreadable)) {
-    const std::string name = entry.path().filename();
-    if (!name.starts_with('.') && (!name.starts_with("__") || name == "__main__.py")) entries.push_back(entry.path());
-  }
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, unreadable))
+    if (!is_hidden(entry)) entries.push_back(entry.path());
   std::sort(entries.begin(), entries.end());
   return entries;
 }
@@ -47,6 +52,26 @@ Paths files_in(const Paths& folders) {
     for (const fs::path& entry : entries_of(folder))
       if (fs::is_regular_file(entry, ignored)) files.push_back(entry);
   return files;
+}
+
+Paths files_below(const fs::path& folder) {
+  Paths files;
+  for (const Paths& level : levels_of(folder))
+    for (fs::path& file : files_in(level)) files.push_back(std::move(file));
+  return files;
+}
+
+bool lies_within(const fs::path& path, const fs::path& folder) {
+  return path == folder || path.native().starts_with((folder / "").native());
+}
+
+bool is_withheld(const fs::path& file) {
+  return access(file.c_str(), R_OK) == 0 && !std::ifstream{file}.is_open();
+}
+
+bool is_part_of_project(const fs::path& entry) {
+  return is_among(sim::lower(entry.filename().string()),
+                  " src lib bin build out target dist test tests doc docs node_modules venv store ");
 }
 
 bool is_document(const fs::path& file) {

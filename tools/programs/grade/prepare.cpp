@@ -20,35 +20,31 @@ namespace fs = std::filesystem;
 struct Start {
   fs::path home;  // where its author would start it; empty: it is a single file
   RubricCommand command;
+  Rank rank{};
 };
+using Starts = std::vector<Start>;
 
-Paths files_below(const fs::path& folder) {
-  Paths files;
-  for (const Paths& level : levels_of(folder))
-    for (fs::path& file : files_in(level)) files.push_back(std::move(file));
-  return files;
-}
+// An archive in a copy is unpacked beside itself, under a name that the search for programs skips.
+constexpr std::string_view kUnpacked = "__";
 
 void mend_all(const fs::path& folder) {
   for (const fs::path& file : files_below(folder))
     if (const ProgramFile one{file}; one.is_program()) one.mend();
 }
 
-Start start_of_file(const fs::path& file, const fs::path& home) {
-  return {home, {ProgramFile{file}.command(), {file}}};
+Start start_of_file(const fs::path& file, const fs::path& home, Rank rank = {}) {
+  return {home, {ProgramFile{file}.command(), {file}, file}, rank};
 }
 
-Start start_by_rubric(const fs::path& folder, const Rubric& rubric) {
-  const std::optional<fs::path> home = home_in(folder, rubric);
-  const std::optional<RubricCommand> command = home ? command_in(*home, rubric.program) : std::nullopt;
-  if (!command) throw NotStarted("the folder lacks the file that the rubric starts: " + rubric.program);
-  return {*home, *command};
-}
-
-Start start_in(const fs::path& folder, const Rubric& rubric) {
-  if (!rubric.program.empty()) return start_by_rubric(folder, rubric);
-  const fs::path file = choose_program(folder);
-  return start_of_file(file, file.parent_path());
+Starts starts_in(const fs::path& folder, const Rubric& rubric) {
+  Starts starts;
+  if (rubric.program.empty()) {
+    for (const auto& [file, rank] : possible_programs(folder))
+      starts.push_back(start_of_file(file, file.parent_path(), rank));
+  } else if (const std::optional<fs::path> home = home_in(folder, rubric)) {
+    if (const auto command = command_in(*home, rubric.program)) starts.push_back({*home, *command});
+  }
+  return starts;
 }
 
 Start start_of_single(const fs::path& file) {
@@ -57,47 +53,110 @@ Start start_of_single(const fs::path& file) {
   return start_of_file(file, {});
 }
 
-// Learning platforms put the archive of each student into a folder.
-std::optional<fs::path> only_archive_in(const fs::path& folder) {
-  Paths files = files_below(folder);
-  std::erase_if(files, [](const fs::path& file) { return is_document(file) || file.extension() == ".txt"; });
-  return files.size() == 1 && is_archive(files.front()) ? std::optional{files.front()} : std::nullopt;
+// Learning platforms put the archive of each student into a folder, with whatever else was uploaded. None if the folder
+// itself has what the rubric starts, or a file named main.
+Paths archives_to_open(const fs::path& folder, const Rubric& rubric) {
+  Paths archives = files_below(folder);
+  std::erase_if(archives, [](const fs::path& file) { return !is_archive(file); });
+  if (archives.empty()) return {};
+  if (!rubric.program.empty()) return home_in(folder, rubric) ? Paths{} : archives;
+  const std::vector<PossibleProgram> programs = possible_programs(folder);
+  return !programs.empty() && is_main(programs.front().file) ? Paths{} : archives;
 }
 
-// No value: it needs a copy.
-std::optional<Start> start_in_place(const fs::path& place, const Rubric& rubric) {
-  const bool single = !fs::is_directory(place);
-  if (!rubric.build.empty() || (single ? is_archive(place) : only_archive_in(place).has_value())) return std::nullopt;
-  Start start = single ? start_of_single(place) : start_in(place, rubric);
+bool must_be_mended(const Start& start) {
   const auto needs_mending = [](const fs::path& file) { return ProgramFile{file}.needs_mending(); };
   const auto is_script = [](const fs::path& file) { return ProgramFile{file}.is_shell_script(); };
   // A shell script may start any other file.
-  const bool wraps = !single && std::ranges::any_of(start.command.files, is_script);
+  const bool wraps = !start.home.empty() && std::ranges::any_of(start.command.files, is_script);
   const auto cannot_start = [](const fs::path& file) {
     const ProgramFile one{file};
     return one.needs_mending() || (one.has_shebang() && one.command().size() > 1);
   };
-  if (std::ranges::any_of(start.command.files, needs_mending)) return std::nullopt;
-  if (wraps && std::ranges::any_of(files_in({start.home}), cannot_start)) return std::nullopt;
-  return start;
+  return std::ranges::any_of(start.command.files, needs_mending) ||
+         (wraps && std::ranges::any_of(files_in({start.home}), cannot_start));
 }
 
-Start start_in_copy(const fs::path& place, const Rubric& rubric, fs::path copy) {
-  const bool folder = fs::is_directory(place);
-  copy_submission(folder ? only_archive_in(place).value_or(place) : place, copy);
-  if (const auto inner = only_archive_in(copy)) {
-    copy /= "unpacked";
-    copy_submission(*inner, copy);
+// No value: it needs a copy.
+std::optional<Starts> starts_in_place(const fs::path& place, const Rubric& rubric) {
+  const bool single = !fs::is_directory(place);
+  if (!rubric.build.empty() || (single ? is_archive(place) : !archives_to_open(place, rubric).empty()))
+    return std::nullopt;
+  Starts starts = single ? Starts{start_of_single(place)} : starts_in(place, rubric);
+  if (std::ranges::any_of(starts, must_be_mended)) return std::nullopt;
+  return starts;
+}
+
+struct Unpacked {
+  Paths folders;        // the copy, and then one for each archive in it
+  std::string problem;  // of an archive that cannot be opened; "": there is none
+};
+
+Unpacked open_archives(const fs::path& copy, const Rubric& rubric) {
+  constexpr int kMostArchives = 5;
+  Unpacked unpacked{{copy}, ""};
+  int opened = 0;
+  for (std::size_t i = 0; i < unpacked.folders.size(); ++i)
+    for (const fs::path& archive : archives_to_open(unpacked.folders[i], rubric)) try {
+        if (++opened > kMostArchives) throw NotStarted("there are more than 5 archives; hand in only the program");
+        const fs::path folder = archive.parent_path() / std::string{kUnpacked}.append(archive.filename());
+        copy_submission(archive, folder);
+        unpacked.folders.push_back(folder);
+      } catch (const NotStarted& why) {
+        unpacked.problem = archive.filename().string() + ": " + why.what();
+      }
+  return unpacked;
+}
+
+// If several have what the rubric names, there is no telling which is meant.
+fs::path folder_for_rubric(const Unpacked& unpacked, const Rubric& rubric) {
+  Paths with_home = unpacked.folders;
+  std::erase_if(with_home, [&](const fs::path& folder) { return !home_in(folder, rubric); });
+  const auto name = [&](std::size_t i) { return with_home[i].filename().string().substr(kUnpacked.size()); };
+  if (with_home.size() > 1)
+    throw NotStarted("both " + name(0) + " and " + name(1) + " have the program; hand in only one");
+  if (with_home.empty() && !unpacked.problem.empty()) throw NotStarted(unpacked.problem);
+  return with_home.empty() ? unpacked.folders.back() : with_home.front();
+}
+
+Starts starts_in_copy(const Submission& submission, const Rubric& rubric) {
+  const fs::path &place = submission.place, &copy = submission.copy;
+  copy_submission(place, copy);
+  const Unpacked unpacked = open_archives(copy, rubric);
+  for (const fs::path& folder : unpacked.folders) mend_all(folder);
+  if (rubric.build.empty() && !fs::is_directory(place) && !is_archive(place))
+    return {start_of_file(copy / place.filename(), {})};
+  if (!rubric.program.empty()) {
+    const fs::path folder = folder_for_rubric(unpacked, rubric);
+    if (!rubric.build.empty()) run_build(rubric, home_in(folder, rubric).value_or(folder), submission.scratch);
+    return starts_in(folder, rubric);
   }
-  if (!rubric.build.empty()) {
-    mend_all(copy);
-    run_build(rubric.build, home_in(copy, rubric).value_or(copy), rubric.build_timeout);
-    return start_by_rubric(copy, rubric);
+  Starts starts;
+  for (const fs::path& folder : unpacked.folders)
+    for (Start& start : starts_in(folder, rubric)) {
+      start.rank.is_packed = folder != copy;
+      starts.push_back(std::move(start));
+    }
+  if (starts.empty() && !unpacked.problem.empty()) throw NotStarted(unpacked.problem);
+  std::ranges::stable_sort(starts, {}, &Start::rank);
+  return starts;
+}
+
+std::string why_no_start(const fs::path& folder, const Rubric& rubric) {
+  if (!rubric.program.empty()) return "the folder lacks the file that the rubric starts: " + rubric.program;
+  if (entries_of(folder).empty()) return "the folder is empty";
+  return "it has no script and no executable file; sources need `build` and `program` in the rubric";
+}
+
+// "lab.zip/src/main.py"
+std::string name_for_author(const Start& start, const fs::path& root) {
+  if (start.home.empty()) return start.command.started.filename();
+  fs::path name;
+  for (const fs::path& part : start.command.started.lexically_normal().lexically_relative(root.lexically_normal())) {
+    const bool is_unpacked = is_hidden(part) && part.native().starts_with(kUnpacked);
+    name /= part.native().substr(is_unpacked ? kUnpacked.size() : 0);
   }
-  const bool single = !folder && !is_archive(place);
-  const fs::path file = single ? copy / place.filename() : rubric.program.empty() ? choose_program(copy) : fs::path{};
-  mend_all(copy);  // after the choice, which looks at permissions
-  return file.empty() ? start_by_rubric(copy, rubric) : start_of_file(file, single ? fs::path{} : file.parent_path());
+  return name;
 }
 
 // The files that the program may open by a relative path: for a shell script all, else the data that its code names.
@@ -106,6 +165,7 @@ Paths files_to_bring(const Start& start) {
   Paths files = files_below(start.home);
   std::erase_if(files, [](const fs::path& file) { return is_document(file) || fs::file_size(file) > kLargestFile; });
   files.resize(std::min(files.size(), kMostFiles));
+  std::erase_if(files, is_withheld);
   const auto is_code = [](const fs::path& file) {
     return ProgramFile{file}.is_program() || is_among(file.extension(), " .class .c .cc .cpp .h .hpp .go .rs .o ");
   };
@@ -134,9 +194,18 @@ std::string command_of(Start start) {
 }  // namespace
 
 void prepare(Submission& submission, const Rubric& rubric, const fs::path& copy) try {
-  std::optional<Start> start = start_in_place(submission.place, rubric);
-  if (!start) submission.copy = copy;
-  submission.command = command_of(start ? *start : start_in_copy(submission.place, rubric, copy));
+  std::optional<Starts> starts = starts_in_place(submission.place, rubric);
+  if (!starts) {
+    submission.copy = copy;
+    starts = starts_in_copy(submission, rubric);
+  }
+  const fs::path& root = submission.copy.empty() ? submission.place : copy;
+  if (starts->empty()) throw NotStarted(why_no_start(root, rubric));
+  std::vector<Candidate> candidates;
+  for (const Start& start : *starts)
+    candidates.push_back({name_for_author(start, root), command_of(start), start.rank});
+  submission.program = candidates.front();
+  submission.candidates = std::move(candidates);
 } catch (const NotStarted& why) {
   submission.problem = why.what();
 } catch (const fs::filesystem_error& error) {

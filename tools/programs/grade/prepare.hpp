@@ -8,8 +8,8 @@
 
 namespace tools {
 
-// Sets its `command`, or else its `problem`. `copy`: a new folder, for the case that it must be unpacked, mended or
-// built.
+// Sets its `candidates`, and the first as its `program`; or else its `problem`. `copy`: an empty folder, for the case
+// that it must be unpacked, mended or built.
 void prepare(Submission& submission, const Rubric& rubric, const std::filesystem::path& copy);
 
 }  // namespace tools

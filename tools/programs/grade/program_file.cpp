@@ -72,6 +72,10 @@ bool ProgramFile::is_shell_script() const {
   return !words.empty() && is_among(words.front(), " sh bash dash zsh ");
 }
 
+bool ProgramFile::has_odd_extension() const {
+  return path_.has_extension() && interpreter_by_extension(path_).empty();
+}
+
 std::vector<std::string> ProgramFile::interpreter() const {
   std::vector<std::string> words = shebang_;
   if (!words.empty() && words.front().ends_with("/env"))

@@ -18,6 +18,8 @@ class ProgramFile {
   [[nodiscard]] bool is_binary() const { return binary_; }
   [[nodiscard]] bool has_shebang() const { return !shebang_.empty(); }
   [[nodiscard]] bool is_shell_script() const;
+  // It has an extension, but not that of a script.
+  [[nodiscard]] bool has_odd_extension() const;
 
   // The file alone if the system can start it as it is; else with its interpreter before it.
   [[nodiscard]] std::vector<std::string> command() const;

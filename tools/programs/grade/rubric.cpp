@@ -35,6 +35,8 @@ void read_scenario(sim::Fields& fields, const std::string& rubric_file, RubricIt
     return problems.add(fields.value("scenario"),
                         "scenario: there is no file " + file + "; paths count from the folder of the rubric");
   item.scenario = load_scenario(file);
+  item.texts.push_back(read_file(file));
+  for (const std::string& included : item.scenario.included) item.texts.push_back(read_file(included));
   item.seeds = {item.scenario.seed, item.scenario.seed};
   if (const std::string why = unfit(item.scenario); !why.empty())
     problems.add(fields.value("scenario"), "scenario: " + file + " " + why);

@@ -24,13 +24,14 @@ struct Points {
   friend bool operator==(const Points&, const Points&) = default;
 };
 
-std::string show(Points points);  // "6", "6.5", "6.66"
+std::string show(Points points);     // "6", "6.5", "6.66"
 std::string counted(Points points);  // "1 point", "2.5 points"
 
 struct RubricItem {
   sim::Scenario scenario;
   SeedRange seeds;
   Points points;
+  std::vector<std::string> texts{};  // of the scenario's file, and then of those that it includes
 
   // In proportion to the runs that passed, rounded down: only a program that always passes gets all points.
   [[nodiscard]] Points points_for(std::uint64_t passed) const { return {points.hundredths * passed / seeds.size()}; }

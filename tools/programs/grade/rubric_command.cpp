@@ -3,7 +3,6 @@
 #include <fnmatch.h>
 
 #include <algorithm>
-#include <array>
 #include <sstream>
 #include <utility>
 
@@ -25,48 +24,54 @@ std::string whole_path_in(const fs::path& folder, const std::string& word) {
   return fs::absolute(folder / word).lexically_normal();
 }
 
-// Of a class or a module: "a.b" is in a/b.
-bool has_unit(const fs::path& folder, std::string name, std::initializer_list<const char*> ends) {
+// The file of a class or a module: "a.b" is in a/b. Empty: there is none.
+fs::path file_of_unit(const fs::path& folder, std::string name, std::initializer_list<const char*> ends) {
   std::ranges::replace(name, '.', '/');
-  return !name.starts_with('/') &&
-         std::ranges::any_of(ends, [&](const char* end) { return is_file(folder / (name + end)); });
+  for (const char* end : ends)
+    if (!name.starts_with('/') && is_file(folder / (name + end))) return folder / (name + end);
+  return {};
 }
 
-// Gives each part its whole path. False: none has a class that the command names, and none is a jar.
-bool complete_class_path(const fs::path& folder, std::string& path, const std::vector<std::string>& words) {
-  bool found = false;
+// Gives each part its whole path. Returns the class that the command names, or else a jar; empty if there is neither.
+fs::path complete_class_path(const fs::path& folder, std::string& path, const std::vector<std::string>& words) {
+  fs::path named, jar;
   std::istringstream parts{std::exchange(path, {})};
   for (std::string part; std::getline(parts, part, ':');) {
-    const auto is_class = [&](const std::string& word) { return has_unit(folder / part, word, {".class"}); };
-    found = found || (!part.starts_with('/') && (is_file(folder / part) || std::ranges::any_of(words, is_class)));
+    if (!part.starts_with('/')) {
+      if (jar.empty() && is_file(folder / part)) jar = folder / part;
+      for (const std::string& word : words)
+        if (named.empty()) named = file_of_unit(folder / part, word, {".class"});
+    }
     path += (path.empty() ? "" : ":") + whole_path_in(folder, part);
   }
-  return found;
+  return named.empty() ? jar : named;
 }
 
-std::vector<std::string> with_variable(const std::string& name, const fs::path& folder,
-                                       std::vector<std::string> words) {
+void put_variable_first(const std::string& name, const fs::path& folder, std::vector<std::string>& words) {
   words.insert(words.begin(), {"env", name + "=" + whole_path_in(folder, ".")});
-  return words;
 }
 
-// For a command that names no file.
-std::optional<std::vector<std::string>> with_units(const fs::path& folder, std::vector<std::string> words) {
+// For a command that names no file. Returns the file that it starts; empty if there is none.
+fs::path complete_units(const fs::path& folder, std::vector<std::string>& words) {
   for (std::size_t i = 1; i < words.size(); ++i) {
     std::string& word = words[i];
-    if (is_among(words[i - 1], " -cp -classpath --class-path "))
-      return complete_class_path(folder, word, words) ? std::optional{words} : std::nullopt;
-    if (words[i - 1] == "-m" && has_unit(folder, word, {".py", "/__main__.py"}))
-      return with_variable("PYTHONPATH", folder, words);
-    if (has_unit(folder, word, {".class"})) return with_variable("CLASSPATH", folder, words);
-    const auto is_entry = [&](const char* name) { return is_file(folder / word / name); };
-    if (!word.starts_with('/') &&
-        std::ranges::any_of(std::array{"__main__.py", "package.json", "index.js"}, is_entry)) {
+    if (is_among(words[i - 1], " -cp -classpath --class-path ")) return complete_class_path(folder, word, words);
+    if (fs::path file = file_of_unit(folder, word, {".py", "/__main__.py"}); words[i - 1] == "-m" && !file.empty()) {
+      put_variable_first("PYTHONPATH", folder, words);
+      return file;
+    }
+    if (fs::path file = file_of_unit(folder, word, {".class"}); !file.empty()) {
+      put_variable_first("CLASSPATH", folder, words);
+      return file;
+    }
+    for (const char* entry : {"__main__.py", "package.json", "index.js"}) {
+      fs::path file = folder / word / entry;
+      if (word.starts_with('/') || !is_file(file)) continue;
       word = whole_path_in(folder, word);
-      return words;
+      return file;
     }
   }
-  return std::nullopt;
+  return {};
 }
 
 bool has_file_of_build(const fs::path& folder, const std::string& build) {
@@ -97,9 +102,10 @@ std::optional<RubricCommand> command_in(const fs::path& folder, const std::strin
     else
       command.words.push_back(file);
   }
-  if (!command.files.empty()) return command;
-  const auto words = with_units(folder, given);
-  return words ? std::optional{RubricCommand{*words, {}}} : std::nullopt;
+  const fs::path started = command.files.empty() ? complete_units(folder, command.words) : command.files.front();
+  if (started.empty()) return std::nullopt;
+  command.started = started.lexically_normal();
+  return command;
 }
 
 bool is_home(const fs::path& folder, const Rubric& rubric) {

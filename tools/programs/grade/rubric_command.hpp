@@ -14,7 +14,8 @@ namespace tools {
 
 struct RubricCommand {
   std::vector<std::string> words;
-  Paths files;  // of the submission, that they name
+  Paths files;                      // of the submission, that they name
+  std::filesystem::path started{};  // the first of them, or the file of the class, module or folder
 };
 
 // No value: the folder has nothing of what the command names.

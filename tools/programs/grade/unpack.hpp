@@ -1,5 +1,5 @@
 // Makes the copy of a submission that may be changed and built: of an archive, a folder or a file. Nothing is written
-// outside the new folder, no link is made, and the size is bounded.
+// outside the new folder, no link leads out of it, and the size is bounded.
 #pragma once
 
 #include <filesystem>

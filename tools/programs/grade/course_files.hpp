@@ -1,0 +1,15 @@
+// The files of the course that a grading reads.
+#pragma once
+
+#include "tools/programs/grade/handed_in.hpp"
+#include "tools/programs/grade/rubric.hpp"
+
+namespace tools {
+
+// The rubric, its scenarios, and what they include.
+Paths texts_of_course(const Rubric& rubric);
+
+// The files that their commands name, and the files and folders that servers copy.
+Paths tools_of_course(const Rubric& rubric);
+
+}  // namespace tools
