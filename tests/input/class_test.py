@@ -143,7 +143,7 @@ class Class(Classroom):
                 expected = self.grades(place=kind)
                 self.assertEqual(self.grades(place=f"downloads-{kind}"), expected)
                 self.assertEqual(self.grades(place=archive), expected)
-        self.assertIn("grade rubric.yml downloads-broken/class.zip", self.rows["bob"]["scenarios"][0]["failure"]["repeat"])
+        self.assertIn("grade rubric.yml downloads-broken/class.zip", self.failure("bob")["repeat"])
         rubric = self.long_rubric(build="cp main.py node.py", program="python3 node.py")
         self.assertEqual(self.grades(rubric=rubric, place=archive), {"ann": "passed", "bob": "did not start"})
 
@@ -153,6 +153,8 @@ class Class(Classroom):
                       {"echo.py": ECHO, "plot.py": "print(1)\n"}):
             self.assertEqual(self.grades(place=self.save("ann.zip", zipped(files)), code=0), {"ann.zip": "passed"})
         self.assertIn("if echo.py and plot.py are of different authors", self.stderr)
+        self.save_all("class/ann", {"a.py": ECHO, "b.py": WRONG})
+        self.assertEqual(self.grades(), {"ann": "did not start"})
 
     def test_an_archive_beside_other_files_is_opened(self):
         lab = zipped({"lab/main.py": ECHO})
@@ -199,7 +201,7 @@ class Class(Classroom):
     def test_the_shipped_rubric_suits_a_program_that_counts_from_n0(self):
         samples = SCENARIOS / "programs"
         library = (samples / "node.py").read_text()
-        self.save("class/node.py", library.replace('body["node_ids"]', '[f"n{i}" for i in range(len(body["node_ids"]))]'))
+        self.save("class/node.py", library.replace('body["node_ids"]', '["n0", "n1", "n2"]'))
         self.assertNotEqual(self.read("class/node.py"), library)
         self.save("class/ann.py", (samples / "broadcast.py").read_text())
         self.assertEqual(self.grades(rubric=samples / "rubric.yml", code=0), {"ann.py": "passed"})
@@ -219,4 +221,5 @@ class Class(Classroom):
         self.assertEqual({name: self.read(name) for name in files}, files)
         self.save("class/eve.py", WRONG)
         for _ in "first", "again":
-            self.assertEqual(len(self.grades("--csv", "class/a.csv", "--junit", "class/a.xml", "--report", "class/a.html")), 5)
+            grades = self.grades("--csv", "class/a.csv", "--junit", "class/a.xml", "--report", "class/a.html")
+            self.assertEqual(list(grades), ["ann", "bob.py", "cyd-runs", "dan", "eve.py"])

@@ -46,6 +46,9 @@ class Classroom(DeskWithPrograms):
         self.left_out = graded["left_out"]
         return {name: one["status"] for name, one in self.rows.items()}
 
+    def failure(self, name):
+        return self.rows[name]["scenarios"][0]["failure"]
+
     def long_rubric(self, **keys):
         keys = {"version": 1, "scenarios": [{"scenario": "echo.yaml", "points": 1}]} | keys
         return self.save("rubric.json", json.dumps(keys))

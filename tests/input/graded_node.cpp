@@ -27,7 +27,7 @@ struct Echo : bellwether::Node {
     if (has_habit('e')) std::exit(0);
     if (has_habit('r')) syscall(SYS_exit_group, 0);
     if (has_habit('s')) std::raise(SIGSTOP);
-    if (has_habit('p')) std::cout << "got a request" << std::endl;
+    if (has_habit('p')) std::cout << "got a request\n" << std::flush;
     if (has_habit('l') && is_unlucky) std::quick_exit(3);
     if (has_habit('o')) std::vector<int>(1).data()[habit_text[0] - 'g'] = 1;
     reply(request, "echo", request.get<bellwether::Json>("echo"));

@@ -36,20 +36,21 @@ class Files(Classroom):
 
     def test_a_program_changes_no_file_of_another(self):
         tidy = "import sys\ntry: open(sys.path[0] + '/../bob/settings.json', 'w').close()\nexcept OSError: pass\n"
-        self.save_all("class", {"ann/main.py": tidy + BODY, "bob/settings.json": "{}",
-                                "bob/main.py": "import json, sys\njson.load(open(sys.path[0] + '/settings.json'))\n" + BODY})
+        reads = "import json, sys\njson.load(open(sys.path[0] + '/settings.json'))\n"
+        self.save_all("class", {"ann/main.py": tidy + BODY, "bob/main.py": reads + BODY, "bob/settings.json": "{}"})
         self.assertEqual(self.grades("-j", 1, code=0), {"ann": "passed", "bob": "passed"})
         self.assertEqual(self.read("class/bob/settings.json"), "{}")
 
     def test_a_program_reads_neither_neighbours_nor_rubric_nor_results(self):
         self.save_all(".", {"class/ann/main.py": ECHO, "class/bob.py": ECHO, "book.csv": "old", "shown.txt": "",
                             "class/imports.py": "import bob\n"})
-        paths = ["class/ann/main.py", "class/bob.py", "rubric.yml", "echo.yaml", "book.csv", "shown.txt"]
+        self.grades("--csv", "earlier.csv")
+        paths = ["class/ann/main.py", "class/bob.py", "rubric.yml", "echo.yaml", "book.csv", "shown.txt", "earlier.csv"]
         for number, path in enumerate(paths):
             self.save(f"class/reads{number}.py", f"open({str(self.directory / path)!r}).read()\n" + BODY)
         grades = self.grades("--csv", "book.csv")
         self.assertEqual([name for name in grades if grades[name] == "passed"], ["ann", "bob.py", "reads5.py"])
-        self.assertIn("PermissionError", self.rows["reads0.py"]["scenarios"][0]["failure"]["detail"])
+        self.assertIn("PermissionError", self.failure("reads0.py")["detail"])
 
     def test_a_rubric_within_the_submission_is_withheld_too(self):
         self.save("main.py", "import os, sys\nassert not os.path.exists(sys.path[0] + '/echo.yaml')\n" + BODY)
@@ -103,10 +104,8 @@ class SharedObjects(Classroom):
         for habit in habits:
             code = (self.directory / "node.so").read_bytes().replace(b"habit: ", b"habit:" + habit[0].encode())
             self.save(f"class/{habit}/node.so", code)
-        return self.long_rubric(program="./node.so", scenarios=[{"scenario": "echo.yaml", "seeds": "1..8", "points": 8}])
-
-    def failure(self, name):
-        return self.rows[name]["scenarios"][0]["failure"]
+        scenario = {"scenario": "echo.yaml", "seeds": "1..8", "points": 8}
+        return self.long_rubric(program="./node.so", scenarios=[scenario])
 
     def test_the_end_of_a_process_costs_only_its_run(self):
         rubric = self.hand_in(["exits", "raw-exit", "luckless", "prints", "stops", "well"])

@@ -17,7 +17,7 @@
 #include "tools/programs/grade/grade_documents.hpp"
 #include "tools/programs/grade/grade_page.hpp"
 #include "tools/programs/grade/grade_text.hpp"
-#include "tools/programs/grade/kept_files.hpp"
+#include "tools/programs/grade/result_places.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {
@@ -40,11 +40,6 @@ std::unique_ptr<OutputFile> open_output(const std::string& path) {
 void write(const std::unique_ptr<OutputFile>& file, const std::string& text) {
   file->write(text);
   file->commit();
-}
-
-// "grades-runs" for "dir/grades.html", in the same folder.
-std::string folder_for_pages(const std::string& report) {
-  return std::filesystem::path(report).stem().string() + "-runs";
 }
 
 void make_folder(const std::filesystem::path& folder) {
@@ -102,6 +97,8 @@ Paths secrets_of(const GradeOptions& options, const Rubric& rubric) {
   secrets.insert(secrets.end(), {"/dev/stdout", "/dev/stderr"});
   for (const std::string& result : {options.junit, options.report, options.csv, options.grading.pages})
     if (!result.empty()) secrets.emplace_back(result);
+  for (const auto& folder : Paths{".", options.folder, std::filesystem::absolute(rubric.file).parent_path()})
+    std::ranges::copy(earlier_results_in(folder), std::back_inserter(secrets));
   return secrets;
 }
 

@@ -58,6 +58,7 @@ Submissions parts_of(const Submission& only, const Rubric& rubric, const fs::pat
 bool is_class(const std::vector<Submission>& parts) {
   const auto is_program = [](const Submission& part) {
     if (!may_be_of_own_author(part) || part.candidates.empty()) return false;
+    if (part.packed_in.empty() && !is_container(part.place)) return false;  // a folder of scripts is one author's
     return has_answered(part) || is_archive(part.place) ||
            (fs::is_directory(part.place) && !part.candidates.front().rank.is_not_main);
   };

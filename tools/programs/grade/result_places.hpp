@@ -1,4 +1,4 @@
-// Keeps the outputs of `grade` from replacing what it reads.
+// Where the results of `grade` may be written, and where those of earlier gradings lie.
 #pragma once
 
 #include <filesystem>
@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "tools/base/output_place.hpp"
+#include "tools/programs/grade/handed_in.hpp"
 #include "tools/programs/grade/rubric.hpp"
 
 namespace tools {
@@ -15,5 +16,11 @@ namespace tools {
 // nothing else in it that a page could replace; empty: there is none.
 void refuse_to_replace_inputs(const std::vector<OutputPlace>& outputs, const std::filesystem::path& pages,
                               const std::filesystem::path& place, const Rubric& rubric);
+
+// The documents directly in this folder, by their contents, and the folders with the pages of their runs.
+Paths earlier_results_in(const std::filesystem::path& folder);
+
+// "grades-runs" for "dir/grades.html", in the same folder.
+std::string folder_for_pages(const std::filesystem::path& report);
 
 }  // namespace tools

@@ -1,4 +1,4 @@
-#include "tools/programs/grade/kept_files.hpp"
+#include "tools/programs/grade/result_places.hpp"
 
 #include <algorithm>
 
@@ -15,9 +15,14 @@ namespace fs = std::filesystem;
 bool is_earlier_result(const fs::path& file) {
   const std::string begin = begin_of_file(file, 1 << 10);
   const auto has = [&](const char* text) { return begin.find(text) != std::string::npos; };
-  return begin.starts_with("name,points,of,status,") ||
+  return begin.starts_with("name,points,of,status,") || begin.starts_with("{\n  \"rubric\": ") ||
          (begin.starts_with("<?xml") && has("?>\n<testsuites>\n  <testsuite name=") && has("\" errors=\"0\" time=")) ||
          (begin.starts_with("<!doctype html>") && (has("<title>Grades</title>") || has("<title>bellwether</title>")));
+}
+
+bool would_be_lost(const std::string& output) {
+  std::error_code missing;
+  return !OutputFile::is_in_place(output) && fs::is_regular_file(output, missing) && !is_earlier_result(output);
 }
 
 // Under any name. The entries of `input` may be links to folders, as submissions often are.
@@ -43,15 +48,29 @@ void refuse_to_replace_inputs(const std::vector<OutputPlace>& outputs, const fs:
   const auto is_read = [&](const fs::path& file) {
     return std::ranges::any_of(inputs, [&](const fs::path& input) { return is_part_of(file, input); });
   };
-  for (const auto& [flag, path] : outputs)
-    if (!OutputFile::is_in_place(path) && fs::is_regular_file(path, error) && !is_earlier_result(path) && is_read(path))
-      throw BadInput(flag + ": " + path + " is a file of a submission or of the course, and would be overwritten; " +
-                     "name another file");
+  for (const OutputPlace& output : outputs)
+    if (would_be_lost(output.path) && is_read(output.path))
+      throw BadInput(output.flag + ": " + output.path +
+                     " is a file of a submission or of the course, and would be overwritten; name another file");
   const bool among_submissions = !pages.empty() && fs::exists(pages, error) && is_read(pages);
   for (const fs::path& entry : entries_of(pages))
     if ((among_submissions || entry.extension() == ".html") && !is_earlier_result(entry))
       throw BadInput("--report: the pages of runs would go into " + pages.string() + ", which has your " +
                      entry.filename().string() + "; give the report another name");
+}
+
+Paths earlier_results_in(const fs::path& folder) {
+  Paths results;
+  for (const fs::path& file : files_in({folder})) {
+    if (!is_among(file.extension(), " .csv .json .xml .html ") || !is_earlier_result(file)) continue;
+    results.push_back(file);
+    if (file.extension() == ".html") results.push_back(folder / folder_for_pages(file));
+  }
+  return results;
+}
+
+std::string folder_for_pages(const fs::path& report) {
+  return report.stem().string() + "-runs";
 }
 
 }  // namespace tools
