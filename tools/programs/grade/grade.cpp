@@ -85,7 +85,9 @@ void print(const Rubric& rubric, const std::vector<Grade>& grades, const Roster&
 void check_outputs(const GradeOptions& options, const Rubric& rubric) {
   const std::vector<OutputPlace> outputs{
       {"--junit", options.junit}, {"--report", options.report}, {"--csv", options.csv}};
-  Inputs inputs{"an input", {options.folder}};
+  Inputs inputs{"an input", {}};
+  if (std::error_code missing; std::filesystem::is_regular_file(options.folder, missing))
+    inputs.paths.push_back(options.folder);
   for (const std::filesystem::path& file : texts_of_course(rubric)) inputs.paths.push_back(file);
   prepare_outputs(outputs, inputs, options.json);
   refuse_to_replace_inputs(outputs, options.grading.pages, options.folder, rubric);
