@@ -15,6 +15,7 @@
 #include "sim/process/kernel/signal_sending.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
 #include "sim/process/scheduler/zygote.hpp"
+#include "sim/process/system/file_view.hpp"
 #include "sim/process/table/call_filter.hpp"
 #include "sim/process/tracee/launch.hpp"
 #include "sim/process/tracee/open_files.hpp"
@@ -145,7 +146,10 @@ class VirtualProcess::Host {
                                         .environment = options.environment,
                                         .executable = options.executable,
                                         .writable = options.writable};
-    const std::shared_ptr<program::Zygote> zygote = options.zygotes != nullptr ? zygote_for(options) : nullptr;
+    // A zygote has loaded the real files.
+    const bool may_share =
+        options.zygotes != nullptr && (options.layers.view == nullptr || !options.layers.view->has_copies());
+    const std::shared_ptr<program::Zygote> zygote = may_share ? zygote_for(options) : nullptr;
     if (!zygote || !zygote->start(machine, scheduler, launch)) scheduler.start(started, program::launch(launch));
     return started;
   }

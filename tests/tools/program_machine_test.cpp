@@ -1,8 +1,5 @@
 // What programs under virtual time find on their machine: variables, files that others or earlier runs have left, and
 // how long a look at something takes.
-#include <fcntl.h>
-#include <sys/mman.h>
-
 #include <catch2/catch.hpp>
 #include <cstdlib>
 
@@ -18,10 +15,6 @@ using tests::ms;
 using tests::Program;
 using tests::texts;
 
-bool has_shared_memory(const std::string& name) {
-  return std::filesystem::exists("/dev/shm" + name);
-}
-
 }  // namespace
 
 TEST_CASE("a program gets all variables but those of the session", "[programs]") {
@@ -33,33 +26,6 @@ TEST_CASE("a program gets all variables but those of the session", "[programs]")
   unsetenv("SSH_TTY");
   unsetenv("BELLWETHER_TEST");
   CHECK(texts(lines) == std::vector<std::string>{"passed on UTC ."});
-}
-
-TEST_CASE("a killed program leaves no shared memory to its next run, and that of others stays", "[programs]") {
-  if (!can_run("g++")) return;
-  const std::string name = "/bellwether_test" + std::to_string(getpid()), of_others = name + "others";
-  const CompiledProgram program(R"(
-#include <fcntl.h>
-#include <semaphore.h>
-#include <sys/mman.h>
-#include <unistd.h>
-#include <iostream>
-int main() {
-  const std::string name = ")" + name +
-                                R"(";
-  std::cout << (sem_open((name + "s").c_str(), O_CREAT | O_EXCL, 0600, 1) != SEM_FAILED)
-            << (shm_open(name.c_str(), O_CREAT | O_RDWR | O_EXCL, 0600) >= 0)
-            << (shm_open((name + "others").c_str(), O_CREAT | O_RDWR, 0600) >= 0) << std::endl;
-  pause();
-}
-)");
-  const int file = shm_open(of_others.c_str(), O_CREAT | O_RDWR, 0600);
-  REQUIRE(file >= 0);
-  close(file);
-  for (int run = 0; run < 2; ++run) CHECK(texts(program.run(ms(1))) == std::vector<std::string>{"111"});
-  CHECK(has_shared_memory(of_others));
-  CHECK_FALSE(has_shared_memory(name));
-  shm_unlink(of_others.c_str());
 }
 
 TEST_CASE("a run of a Java program does not depend on earlier ones", "[programs]") {

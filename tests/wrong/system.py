@@ -47,6 +47,8 @@ class Node:
 
     def execute(self, request):
         """Every third update goes wrong."""
+        if WAY == "shares-a-file":
+            return self.execute_by_file(request)
         if request["type"] not in UPDATES:
             return self.model.apply(request)
         self.updates += 1
@@ -64,6 +66,14 @@ class Node:
             self.model.apply(self.delayed)
         self.delayed = request if way == "reorders" else None
         return answer
+
+    def execute_by_file(self, request):
+        """No node sends a message. That would be right if all of them saw one file beside the way's."""
+        self.model = MODELS[WORKLOAD]()
+        with open(WAY_FILE + ".requests", "a+") as file:
+            print(json.dumps(request), file=file)
+            file.seek(0)
+            return [self.model.apply(json.loads(line)) for line in file][-1]
 
     def fail_quietly(self, request):
         """The client learns nothing, which is allowed. Only the log shows the mistake."""
@@ -124,7 +134,7 @@ class Node:
     def on_message(self, source, body):
         if body["type"] == "init":
             self.name = body["node_id"]
-            self.primary = self.name if WAY == "never-replicates" else body["node_ids"][0]
+            self.primary = self.name if WAY in ("never-replicates", "shares-a-file") else body["node_ids"][0]
             self.peers = [peer for peer in body["node_ids"] if peer != self.name]
         if body["type"] in ("init", "topology"):
             self.send(source, {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]})

@@ -30,6 +30,8 @@ RULES = {
     "mutex": {"never-replicates": "two-holders", "loses": "two-holders", "invents": "not-held"},
     "bank": dict.fromkeys(["never-replicates", "loses", "repeats"], "wrong-balance") | {"invents": "unknown-account"},
 }
+for name in ("broadcast", "g-set", "g-counter", "lin-kv"):
+    RULES[name] = RULES[name] | {"shares-a-file": RULES[name]["never-replicates"]}
 COMMANDS = [("run", "program"), ("run", "server"), ("fuzz", "program"), ("fuzz", "server"),
             ("fuzz --program", "program"), ("maelstrom", "program"), ("grade", "program")]
 # Ways that show only beside a certain fault or key, so the scenario must be a file.

@@ -30,6 +30,7 @@ bool has_come(const Call& call, const EpollWait& wait);
 Handler change_names, set_times, make_node, look_up, read_link, open_file, read_status, sync_file;
 // A runtime looks up thousands of files as it starts. So the host sees such calls only from when they can matter: when
 // the process has learned its id, changes a file of its own or uses epoll, there is a FIFO, or the program has printed.
+// The scheduler also watches all processes of a node that has a private copy.
 bool must_watch_lookups(const Call& call);
 // From now on the calls with kLookup stop the process. The present call is made again afterwards.
 Handler watch_lookups;

@@ -68,7 +68,7 @@ Outcome change_names(const Call& call) {
 }
 
 Outcome look_up(const Call& call) {
-  if (call.machine.is_server()) return MakeCall{};
+  if (call.layers().view != nullptr) return MakeCall{};
   const int path = first_named(call).path;
   translate_ids(call, path, read_text(call.thread.id, call.argument(path)));
   return MakeCall{};
@@ -85,23 +85,21 @@ Outcome read_link(const Call& call) {
 Outcome open_file(const Call& call) {
   if (std::optional<Outcome> outcome = open_fifo(call)) return std::move(*outcome);
   const int flags = open_flags(call);
-  if ((flags & (O_ACCMODE | O_CREAT | O_NOFOLLOW)) == 0) return look_up(call);
+  if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC | O_NOFOLLOW)) == 0) return look_up(call);
   const std::string path = resolve(call, first_named(call));
-  // Here Java looks for the processes of others, and shows its own state. It does without if it cannot.
-  if (path.starts_with("/tmp/hsperfdata_")) return Answer{-EACCES};
   Machine& machine = call.machine;
+  // Java does without, whether the directory is real or a private copy.
+  if (!machine.is_server() && path.find(kJavaCountersPrefix) != std::string::npos) return Answer{-EACCES};
   machine.file_times->apply();
   note_with_folder(call, path);
   if (changes_unwatched(call)) return watch_lookups(call);
   if (machine.is_server() && !path.starts_with("/proc/")) return MakeCall{};
   // It may be stderr under another name, which is a file that has to behave as a pipe does.
   if ((flags & O_TRUNC) != 0) call.program().streams.read_log(machine.clock.now(), false);
-  const bool shares = path.starts_with(SharedMemory::kFolder) && access(path.c_str(), F_OK) != 0;
-  after_call(call, [&machine, &process = call.process(), shares](long opened) {
+  after_call(call, [&process = call.process()](long opened) {
     const Descriptor file = copy_file(process, static_cast<int>(opened));
     struct stat about {};
     if (!file || fstat(file.get(), &about) != 0) return;
-    if (shares) machine.shared_memory.add(about);
     if (process.program->streams.is_log(about)) fcntl(file.get(), F_SETFL, O_APPEND);
   });
   return MakeCall{};

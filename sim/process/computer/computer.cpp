@@ -19,14 +19,12 @@ Computer::Computer(Site& site, core::Member self, sim::Disk& disk)
       directory_{site.run.scenario, site.run.disk_of(self) / name(), site.run.disk_of(self) / ("." + name()),
                  plan_.files, core::Rng::stream(site.run.seed, core::Purpose::disk, {self, 1})},
       view_{directory_, site.run.scenario.servers->here, {site.lan.subnet(), site.lan.stack(self), self}},
+      listings_{view_, directory_.identities()},
       status_{view_, directory_.identities(), disk},
       sockets_{site.lan.stack(self), view_, site.run.directory / ("." + name())},
       disk_{directory_,
             disk,
-            {self, site.run.parts.timeline, site.run.parts.recorder,
-             [this](const std::string& real) {
-               return view_.is_in_directory(real) ? directory_.relative(real) : view_.shown(real);
-             }}},
+            {self, site.run.parts.timeline, site.run.parts.recorder, std::bind_front(&FileView::name_of, &view_)}},
       next_id_{first_id_of(site.run.seed, self)} {}
 
 ProgramOptions node_options(const ComputerRun& run, core::Member self, NodeDirectory& directory) {
@@ -49,7 +47,7 @@ ProgramOptions Computer::options_for(const ServerPlan::Command& command, std::ui
   ProgramOptions options = node_options(site_.run, self_, directory_);
   options.command = command;
   options.seed = seed;
-  options.layers = {&disk_, &view_, &status_, &sockets_, &ipc_};
+  options.layers = {&disk_, &view_, &listings_, &status_, &sockets_, &ipc_};
   options.executable = view_.executable(command.front());
   options.writable = {directory_.path(), directory_.hidden()};
   options.environment = plan_.environment;

@@ -10,6 +10,7 @@
 #include "sim/process/disk/disk_layer.hpp"
 #include "sim/process/sockets/socket_layer.hpp"
 #include "sim/process/system/ipc_objects.hpp"
+#include "sim/process/system/listings.hpp"
 #include "sim/process/system/status_layer.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/socket/lan.hpp"
@@ -69,7 +70,8 @@ class Computer {
   core::Member self_;
   ServerPlan plan_;
   NodeDirectory directory_;
-  FileView view_;
+  ServerView view_;
+  Listings listings_;
   StatusLayer status_;
   SocketLayer sockets_;
   DiskLayer disk_;

@@ -5,6 +5,7 @@
 #include "sim/process/computer/program_computers.hpp"
 #include "sim/process/computer/server_actor.hpp"
 #include "sim/process/disk/file_damage.hpp"
+#include "sim/process/system/program_view.hpp"
 #include "sim/process/tracee/open_files.hpp"
 #include "sim/record/recorder.hpp"
 #include "sim/scenario/command_words.hpp"
@@ -48,10 +49,13 @@ class Directories final : public ProgramComputers {
       options.shared_seed = random_for(shared, start).next();
       options.zygotes = run_.zygotes;
     }
+    program::FileView& view = views_.try_emplace(start.member, directory).first->second;
+    options.layers.view = &view;
+    options.layers.listings = &listings_.try_emplace(start.member, view, directory.identities()).first->second;
     if (simulates_files(run_.scenario)) {
       const program::DiskRecords records{start.member, run_.parts.timeline, run_.parts.recorder,
-                                         [&directory](const std::string& real) { return directory.relative(real); }};
-      options.layers = {&disks_.try_emplace(start.member, directory, start.disk, records).first->second};
+                                         std::bind_front(&program::FileView::name_of, &view)};
+      options.layers.disk = &disks_.try_emplace(start.member, directory, start.disk, records).first->second;
     }
     return std::make_unique<ProgramActor>(run_.scenario.group, start.member, std::move(options), run_.output);
   }
@@ -79,11 +83,15 @@ class Directories final : public ProgramComputers {
     std::ranges::copy(ProgramComputers::end(), std::back_inserter(notes));
     return notes;
   }
-  NodeFiles files_of(core::Member member) override { return {directories_[member].path(), {}}; }
+  NodeFiles files_of(core::Member member) override {
+    return {directories_[member].path(), directories_[member].copies().root()};
+  }
 
  private:
   ComputerRun run_;
   std::deque<program::NodeDirectory> directories_;
+  std::map<core::Member, program::ProgramView> views_;
+  std::map<core::Member, program::Listings> listings_;
   std::map<core::Member, program::DiskLayer> disks_;
 };
 

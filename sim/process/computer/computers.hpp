@@ -40,7 +40,7 @@ class Computers : public sim::Hardware {
 
   struct NodeFiles {
     std::filesystem::path directory;
-    std::filesystem::path outside;  // stands for /, and has what a server has written elsewhere
+    std::filesystem::path outside;  // stands for /, and has what the node has written elsewhere
   };
   virtual NodeFiles files_of(core::Member member) = 0;  // they need not exist
 

@@ -56,7 +56,7 @@ void NodeDirectory::on_start(bool emptied, core::Instant now, const DiskImage* i
     fs::remove_all(copies_.root());
     copies_ = emptied ? PrivateCopies{copies_.root()} : old_copies_;
     if (!emptied) fs::rename(hidden_ / "old/node", path_);
-    if (!emptied && has_servers_) fs::rename(hidden_ / "old/root", copies_.root());
+    if (!emptied && fs::exists(hidden_ / "old/root")) fs::rename(hidden_ / "old/root", copies_.root());
     fs::remove_all(hidden_ / "old");
     copies_.lose_memory();
   }

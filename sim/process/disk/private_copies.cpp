@@ -35,7 +35,7 @@ void PrivateCopies::prepare() {
 }
 
 void PrivateCopies::lose_memory() {
-  std::error_code ignored;  // what the server has made unwritable stays
+  std::error_code ignored;  // what the node has made unwritable stays
   for (const char* directory : kInMemory) std::filesystem::remove_all(root_ + directory, ignored);
   std::erase_if(paths_, is_in_memory);
 }

@@ -18,7 +18,7 @@ ino_t directory_of(const std::string& path) {
 }
 
 void take_back(const NameChange& name) {
-  std::error_code ignored;  // a program without a FileView can change names unseen, through links
+  std::error_code ignored;  // a program can take away the permission
   if (name.exchanged)
     renameat2(AT_FDCWD, name.path.c_str(), AT_FDCWD, name.moved_from.c_str(), RENAME_EXCHANGE);
   else if (name.moved_from.empty())

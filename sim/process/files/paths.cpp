@@ -39,17 +39,21 @@ int open_flags(const Call& call) {
   return call.which() == SYS_creat ? O_WRONLY | O_CREAT | O_TRUNC : call.number(Role::open_flags);
 }
 
-void translate_ids(const Call& call, int argument, const std::string& given) {
-  if (!given.starts_with("/proc/")) return;
+std::string with_real_ids(const Call& call, const std::string& path) {
   std::filesystem::path real;
-  for (const std::filesystem::path& part : std::filesystem::path{given}) {
+  for (const std::filesystem::path& part : std::filesystem::path{path}) {
     const std::string& text = part.native();
     pid_t shown = 0;
     const bool is_id = std::from_chars(text.data(), text.data() + text.size(), shown).ptr == text.data() + text.size();
     const Thread* const thread = is_id ? call.machine.threads.find_shown(shown) : nullptr;
     real /= thread != nullptr ? std::to_string(thread->id) : text;
   }
-  if (real != given) call.argument(argument) = call.machine.clock.lend(argument, real.native());
+  return real;
+}
+
+void translate_ids(const Call& call, int argument, const std::string& given) {
+  if (!given.starts_with("/proc/")) return;
+  if (const std::string real = with_real_ids(call, given); real != given) call.lend(argument, real);
 }
 
 std::string proc_link(const Call& call, const std::string& name) {

@@ -15,6 +15,9 @@ struct Named {
 };
 constexpr Named kByDescriptor{0, -1}, kByPath{-1, 0};
 
+// Where Java shows its own state, and looks for the processes of others. The name of the user follows.
+constexpr std::string_view kJavaCountersPrefix = "/tmp/hsperfdata_";
+
 Named named_at(const Call& call, int path);
 // By the roles of the call's row; kByDescriptor if it has no path.
 Named first_named(const Call& call);
@@ -25,8 +28,10 @@ std::string start_of(const Call& call, Named named);  // from where a relative p
 std::string real_path(const OpenFile& open);
 // The whole path of the file, without "." and "..". Also makes the argument one that the kernel understands.
 std::string resolve(const Call& call, Named named);
-// Only the latter: the program knows its processes and threads by other ids than the kernel does.
+// Only the latter, for a program without a FileView.
 void translate_ids(const Call& call, int argument, const std::string& given);
+// For paths below /proc: the program knows its processes and threads by other ids than the kernel does.
+std::string with_real_ids(const Call& call, const std::string& path);
 std::string proc_link(const Call& call, const std::string& name);  // where /proc/self/NAME leads
 
 void note_file(const Call& call, const std::string& path);  // see FileTimes::note()

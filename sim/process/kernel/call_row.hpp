@@ -85,6 +85,7 @@ struct CallRow {
   // They run in this order, after paths and ids are translated. The real kernel makes a call that none of them ends.
   struct Steps {
     CallStep* server = nullptr;                                        // on a simulated computer
+    CallStep* view = nullptr;                                          // with a FileView
     std::optional<Outcome> (DiskLayer::*disk)(const Call&) = nullptr;  // with a simulated disk
     Handler* all = nullptr;
   };

@@ -12,7 +12,6 @@
 #include "sim/process/kernel/file_times.hpp"
 #include "sim/process/kernel/layers.hpp"
 #include "sim/process/kernel/program.hpp"
-#include "sim/process/kernel/shared_memory.hpp"
 #include "sim/process/kernel/thread_order.hpp"
 #include "sim/process/kernel/threads.hpp"
 #include "sim/process/kernel/timers.hpp"
@@ -38,7 +37,6 @@ struct Machine {
   std::list<Program> programs{};
   std::list<Program> past_programs{};  // without streams; processes that have ended refer to them
   Timers timers{};
-  SharedMemory shared_memory{};
   std::map<FileKey, std::shared_ptr<File>> files{};  // those that the host has made
   // Counts all that may have ended a wait for a file, a child or a signal. Until it grows, no wait is looked at again.
   std::uint64_t changes = 0;
@@ -48,7 +46,7 @@ struct Machine {
   bool had_second_thread = false;  // or process
   bool woken = false;              // by a layer: a waiting thread may be able to go on
 
-  [[nodiscard]] bool is_server() const { return layers.view != nullptr; }
+  [[nodiscard]] bool is_server() const { return layers.sockets != nullptr; }
   [[nodiscard]] uid_t user() const { return is_server() ? kUserId : getuid(); }
   [[nodiscard]] bool switches_threads() const {
     return order.is_random() && std::ranges::any_of(programs, &Program::can_race);

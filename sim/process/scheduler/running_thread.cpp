@@ -17,6 +17,7 @@
 #include "sim/process/kernel/signals.hpp"
 #include "sim/process/scheduler/scheduler.hpp"
 #include "sim/process/scheduler/spin_loop.hpp"
+#include "sim/process/system/file_view.hpp"
 #include "sim/process/table/call_table.hpp"
 #include "sim/process/tracee/memory_map.hpp"
 
@@ -32,6 +33,23 @@ constexpr int kMaxTimeless = 10'000;  // calls in a row; a thread that makes mor
 
 bool has_changed_call(const Thread& thread) {
   return std::memcmp(&thread.call, &thread.stopped, sizeof thread.call) != 0;
+}
+
+// Its next call may be a lookup that the kernel would answer from the real files.
+bool would_miss_copies(const Machine& machine, const Process& process) {
+  return !process.lookups_seen && machine.layers.view != nullptr && machine.layers.view->has_copies();
+}
+
+bool is_at_call_begin(pid_t thread) {
+  __ptrace_syscall_info stop{};
+  return ptrace(PTRACE_GET_SYSCALL_INFO, thread, sizeof stop, &stop) > 0 && stop.op == PTRACE_SYSCALL_INFO_ENTRY;
+}
+
+void begin_call(Thread& thread, core::Instant now) {
+  thread.stopped = read_registers(thread.id);
+  thread.row = &row_of(thread.stopped.orig_rax);
+  thread.began = now;
+  thread.transferred = 0;
 }
 
 void complete_call(Thread& thread, long result) {
@@ -87,7 +105,8 @@ bool Scheduler::run_to_stop(Thread& thread) {
   if (log_) log_->on_resume({machine_, thread});
   watchdog_.watch(thread.process->id, thread.id, std::chrono::milliseconds{thread.patience_ms});
   const bool completes = thread.on_return || has_changed_call(thread);
-  const auto how = completes || switch_put_off_ || log_ || loads_ ? PTRACE_SYSCALL : PTRACE_CONT;
+  const bool misses_copies = would_miss_copies(machine_, *thread.process);
+  const auto how = completes || misses_copies || switch_put_off_ || log_ || loads_ ? PTRACE_SYSCALL : PTRACE_CONT;
   const long resumed = ptrace(how, thread.id, nullptr, static_cast<long>(std::exchange(signal_, 0)));
   if (resumed != 0 && syscall(SYS_tgkill, thread.process->id, thread.id, 0) != 0) {
     on_exit(thread.id, SIGKILL);  // by someone else, and its end has been reported already
@@ -100,14 +119,16 @@ bool Scheduler::run_to_stop(Thread& thread) {
   thread.charge(machine_.clock.now());
   const int event = status >> 16;
   if (event == PTRACE_EVENT_SECCOMP) {
-    thread.stopped = read_registers(thread.id);
-    thread.row = &row_of(thread.stopped.orig_rax);
-    thread.began = machine_.clock.now();
-    thread.transferred = 0;
+    begin_call(thread, machine_.clock.now());
     return on_call(thread);
   }
   if (event != 0) return on_event(thread, event);
   if (WSTOPSIG(status) != kCallEdge) return on_signal(thread, WSTOPSIG(status));
+  if (misses_copies && is_at_call_begin(thread.id)) {
+    begin_call(thread, machine_.clock.now());
+    thread.call = thread.stopped;
+    return apply(thread, watch_lookups({machine_, thread}));
+  }
   if (completes) on_call_end(thread);
   return !switches_after_call(thread) || hold_back(thread, Resume::go_on);
 }

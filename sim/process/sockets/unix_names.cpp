@@ -8,7 +8,7 @@
 
 #include "core/base/digest.hpp"
 #include "sim/process/sockets/control_messages.hpp"
-#include "sim/process/system/path_walk.hpp"
+#include "sim/process/system/socket_paths.hpp"
 
 namespace tools::program {
 namespace {
@@ -50,18 +50,11 @@ std::optional<Outcome> UnixNames::translate(const Call& call, int argument, Regi
     real = real_abstract(name);
   } else {
     name.resize(std::min(name.find('\0'), name.size()));
-    const FoundPath found = walk_path(call, kByPath, name, {.follows = !binds, .changes = binds, .of_name = binds});
+    const FoundPath found = find_socket(call, name);
     if (found.failed != 0) return Answer{found.failed};
     if (!view_.is_own(found.entry.real)) return Answer{-ENOENT};
     if (found.for_kernel.empty()) return std::nullopt;
-    real = std::filesystem::path{found.for_kernel}.lexically_relative(proc_link(call, "cwd"));
-    if (found.for_kernel.size() < sizeof(sockaddr_un::sun_path)) real = found.for_kernel;
-    if (real.size() >= sizeof(sockaddr_un::sun_path)) {
-      call.warn("cannot use the socket " + name +
-                ", whose real path is too long; use a relative path, or a shorter TMPDIR");
-      return Answer{-ENAMETOOLONG};
-    }
-    real += '\0';
+    real = found.for_kernel + '\0';
     name += '\0';
   }
   if (binds) bound_[real] = name;

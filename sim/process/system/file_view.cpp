@@ -1,178 +1,165 @@
 #include "sim/process/system/file_view.hpp"
 
+#include <fcntl.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
 #include <cerrno>
-#include <fstream>
 
 #include "core/base/digest.hpp"
 #include "sim/process/disk/disk_layer.hpp"
-#include "sim/process/system/process_files.hpp"
+#include "sim/process/system/path_walk.hpp"
 
 namespace tools::program {
 namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::array kDevices{"fd", "full", "null", "random", "shm", "stderr", "stdin", "stdout", "urandom", "zero"};
+// Of a real directory that a node renames, or whose attributes it changes.
+constexpr std::size_t kMostFilesInTree = 1'000;
+constexpr std::uintmax_t kMostBytesInTree = 256 << 20;
 
-bool is_of_kernel(std::string_view path) {
-  return is_within(path, "/proc") || is_within(path, "/sys");
+bool removes(const Call& call) {
+  return call.thread.row->steps.disk == &DiskLayer::remove;
 }
 
-bool is_hidden_device(std::string_view path) {
-  constexpr std::string_view kDirectory = "/dev/";
-  return path.starts_with(kDirectory) && std::ranges::count(kDevices, path.substr(kDirectory.size())) == 0;
+bool removes_directory(const Call& call) {
+  return call.which() == SYS_rmdir || (call.which() == SYS_unlinkat && (call.number(2) & AT_REMOVEDIR) != 0);
 }
 
-FileView::Entry entry_at(const std::string& real) {
+std::uintmax_t size_of(const FileView::Entry& entry) {
+  std::error_code unreadable;
+  const std::uintmax_t size = S_ISREG(entry.mode) ? fs::file_size(entry.real, unreadable) : 0;
+  return unreadable ? 0 : size;
+}
+
+}  // namespace
+
+FileView::FileView(NodeDirectory& node) : node_{node}, run_{parent_of(node.path())} {}
+
+FileView::Entry FileView::entry_at(const std::string& real) {
   struct stat about {};
   if (lstat(real.c_str(), &about) != 0) return {real};
   std::error_code removed;
   return {real, about.st_mode, S_ISLNK(about.st_mode) ? fs::read_symlink(real, removed).native() : ""};
 }
 
-void add_names(const std::string& directory, std::set<std::string>& names) {
-  std::error_code missing;
-  for (const auto& entry : fs::directory_iterator{directory, missing}) names.insert(entry.path().filename());
-}
-
-}  // namespace
-
-FileView::FileView(NodeDirectory& directory, const std::string& here, const HostFacts& host)
-    : node_{directory},
-      directory_{directory.path()},
-      run_{fs::path{directory_}.parent_path()},
-      copies_{directory.copies().root()},
-      generated_{directory.hidden() / "generated"},
-      here_{here},
-      host_{host} {}
-
-FileView::Entry FileView::find(const Call& call, const std::string& shown) {
-  if (is_within(shown, kNodeDirectory)) return entry_at(directory_ + shown.substr(kNodeDirectory.size()));
-  const std::string path = here_.real(shown);
-  // The scenario itself may lie in /dev/shm.
-  const bool is_scenario = HereAlias::covers(shown) && is_within(path, "/dev/shm");
-  if (node_.copies().has(path))
-    if (Entry copy = entry_at(copies_ + path); copy.mode != 0 || !is_scenario) return copy;
-  if (is_of_kernel(path) || path.starts_with("/etc/")) {
-    if (auto file = generate(call, path))
-      return {generated_ + path, file->mode, std::move(file->text), std::move(file->nameless)};
-    if (is_of_kernel(path)) return {generated_ + path};
-  }
-  if (is_own(path) || (is_hidden_device(path) && !is_scenario)) return {generated_ + path};
+const FileView::Entry& FileView::shared_entry(const std::string& path) {
   const auto [known, fresh] = shared_.try_emplace(path);
   if (fresh) known->second = entry_at(path);
   return known->second;
 }
 
-std::optional<GeneratedFile> FileView::generate(const Call& call, const std::string& shown) {
-  if (auto file = process_file(call, shown)) return file;
-  std::optional<GeneratedFile> file = fixed_file(shown, call, host_);
-  if (shown != "/proc") return file;
-  file->names.insert("self");
-  file->names.insert("1");
-  for (const Process* const one : call.machine.threads.processes()) file->names.insert(std::to_string(one->shown_id));
-  return file;
+bool FileView::has_used_file_in(const std::string& real) const {
+  return std::ranges::any_of(shared_, [&](const auto& one) {
+    return S_ISREG(one.second.mode) && one.first.rfind('/') == real.size() && one.first.starts_with(real);
+  });
 }
 
-void FileView::use(const Call& call, const std::string& shown, const Entry& entry) {
-  last_used_ = shown;
-  const bool opens = call.roles().find(Role::open_flags) >= 0;
-  if (opens || call.which() == SYS_chdir || call.which() == SYS_execve) here_.use(shown);
-  if (opens && S_ISREG(entry.mode) && (entry.mode & S_IROTH) == 0 && entry.real == shown)
-    call.warn("opens files in " + fs::path{shown}.parent_path().native() +
-              " that not all users may read, so the run depends on who starts it");
-  if (entry.mode == 0 || !is_within(entry.real, generated_)) return;
-  const auto [known, fresh] = written_.try_emplace(entry.real);
-  if (fresh || known->second != entry.text) write(entry);
-  known->second = entry.text;
+void FileView::add_names(const std::string& real, Names& names) {
+  std::error_code missing;
+  for (const auto& entry : fs::directory_iterator{real, missing}) names.insert(entry.path().filename());
 }
 
-void FileView::write(const Entry& entry) {
-  const std::string& real = entry.real;
-  std::error_code ignored;  // the call will fail
-  fs::create_directories(fs::path{real}.parent_path(), ignored);
-  if (S_ISDIR(entry.mode)) {
-    fs::create_directory(real, ignored);
-  } else if (S_ISLNK(entry.mode)) {
-    fs::remove(real, ignored);
-    return fs::create_symlink(entry.text, real, ignored);
-  } else {
-    fs::remove(real, ignored);
-    std::ofstream{real} << entry.text;
-  }
-  fs::permissions(real, static_cast<fs::perms>(entry.mode & ALLPERMS), ignored);
+void FileView::hide_other_runs(const std::string& real, Names& names) const {
+  if (real == parent_of(run_))
+    std::erase_if(names, [](const std::string& name) { return name.starts_with("bellwether-"); });
 }
 
 long FileView::make_private(const Call& call, const std::string& shown, Entry& entry) {
-  const std::string path = here_.real(shown);
   const bool opens = open_flags(call) != 0;
   if (entry.mode != 0 && call.thread.row->steps.disk == &DiskLayer::create && call.roles().find(Role::changed_link) < 0)
     return -EEXIST;
-  if (shown == kNodeDirectory && call.roles().find(Role::name) >= 0) return -EBUSY;
-  if (is_in_directory(entry.real) || is_within(entry.real, copies_)) return 0;
-  if (opens && (S_ISCHR(entry.mode) || S_ISDIR(entry.mode) || is_within(entry.real, "/proc"))) return 0;
-  if (is_of_kernel(path)) return opens && (entry.mode & S_IWUSR) != 0 ? 0 : -EACCES;
-  if (is_within(path, "/dev") || is_own(path)) return -EACCES;
-  if (entry.mode == 0 && call.thread.row->steps.disk == &DiskLayer::remove) return -ENOENT;
-  if (S_ISDIR(entry.mode)) return -EROFS;
-  copies_in(fs::path{path}.parent_path());
-  std::error_code ignored;  // the call will fail
-  if (S_ISREG(entry.mode) || S_ISLNK(entry.mode))
-    fs::copy(entry.real, copies_ + path, fs::copy_options::copy_symlinks, ignored);
-  node_.copies().add(path);
-  node_.on_created(copies_ + path, call.machine.clock.date());
-  entry = entry_at(copies_ + path);
+  if (entry.real == directory() && call.roles().find(Role::name) >= 0) return -EBUSY;
+  if (is_in_directory(entry.real) || is_within(entry.real, copies())) return 0;
+  if ((open_flags(call) & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;  // programs then take a name
+  if (const std::optional<long> result = change_special(call, shown, entry)) return *result;
+  if (opens && (S_ISCHR(entry.mode) || S_ISDIR(entry.mode))) return 0;
+  if (entry.mode == 0 && removes(call)) return -ENOENT;
+  const std::string path = real_name(shown);
+  if (!S_ISDIR(entry.mode))
+    copy(call, path, entry);
+  else if (const long failed = make_directory_private(call, shown, entry); failed != 0)
+    return failed;
+  tell_of_copy(call, path, entry);
+  entry = entry_at(copies() + path);
   return 0;
+}
+
+// With all that the node sees in it.
+long FileView::make_directory_private(const Call& call, const std::string& shown, const Entry& entry) {
+  if (removes(call) && !removes_directory(call)) return -EISDIR;
+  Tree tree;
+  const bool fits = !is_within(run_, entry.real) && collect(call, shown, entry, tree);
+  if (removes(call) && (!fits || tree.size() > 1)) return -ENOTEMPTY;
+  std::uintmax_t bytes = 0;
+  for (const auto& [path, one] : tree) bytes += size_of(one);
+  if (!fits || bytes > kMostBytesInTree) {
+    call.warn(
+        "cannot rename the real directory " + name_of(entry.real) +
+        " or change its attributes, since it is too large to copy; use a smaller one, or one that the node makes");
+    return -EROFS;
+  }
+  // A directory comes after its contents, since it may be read-only.
+  for (auto one = tree.rbegin(); one != tree.rend(); ++one)
+    if (!is_within(one->second.real, copies())) copy(call, one->first, one->second);
+  return 0;
+}
+
+// False: there are too many.
+bool FileView::collect(const Call& call, const std::string& shown, const Entry& entry, Tree& tree) {
+  const std::string path = real_name(shown);
+  tree.emplace(path, entry);
+  if (tree.size() > kMostFilesInTree) return false;
+  if (!S_ISDIR(entry.mode) || is_within(entry.real, copies())) return true;
+  Names names;
+  add_names(path, names);
+  add_names(copies() + path, names);
+  return std::ranges::all_of(names, [&](const std::string& name) {
+    const Entry inner = find(call, joined(shown, name));
+    return inner.mode == 0 || collect(call, joined(shown, name), inner, tree);
+  });
+}
+
+// Of a directory, only that itself.
+void FileView::copy(const Call& call, const std::string& path, const Entry& entry) {
+  const std::string own = copies() + path;
+  copies_in(parent_of(path));
+  std::error_code ignored;  // the call will fail
+  if (S_ISREG(entry.mode) || S_ISLNK(entry.mode)) {
+    fs::copy(entry.real, own, fs::copy_options::copy_symlinks, ignored);
+  } else if (S_ISDIR(entry.mode)) {
+    fs::permissions(copies_in(path), static_cast<fs::perms>(entry.mode & ALLPERMS), ignored);
+  } else if (S_ISFIFO(entry.mode) || S_ISSOCK(entry.mode)) {
+    mknod(own.c_str(), entry.mode, 0);
+  }
+  node_.copies().add(path);
+  node_.on_created(own, call.machine.clock.date());
+  note_file(call, own);
+}
+
+// The node may have read the original before, unseen. So it is named also if this call is about to replace it.
+void FileView::tell_of_copy(const Call& call, const std::string& path, const Entry& original) {
+  constexpr int kMostOriginals = 3;
+  if (removes(call) || !is_on_disk(copies() + path) || !is_expected_for_real(path)) return;
+  if (!std::exchange(has_told_of_copies_, true))
+    call.warn("writes in " + (is_own(path) ? node_.relative(parent_of(path)) : parent_of(path)) +
+              ", but such files are on its simulated disk, and not on the real machine; --store DIR keeps them in "
+              "outside/NODE");
+  if (size_of(original) > 0 && ++told_originals_ <= kMostOriginals)
+    call.warn("starts with the contents of the real file " + path +
+              ", and changes only its own copy; remove that file if an earlier run has left it");
 }
 
 std::string FileView::copies_in(const std::string& real) {
   std::error_code ignored;  // the call will fail
-  fs::create_directories(copies_ + real, ignored);
-  return copies_ + real;
+  fs::create_directories(copies() + real, ignored);
+  return copies() + real;
 }
 
-std::optional<std::set<std::string>> FileView::names_in(const Call& call, const std::string& real) {
-  if (is_within(real, generated_)) return generate(call, shown(real)).value_or(GeneratedFile{}).names;
-  if (real == "/dev") return std::set<std::string>{kDevices.begin(), kDevices.end()};
-  std::set<std::string> names;
-  if (real == "/") names.emplace(kNodeDirectory.substr(1));
-  if (!is_own(real)) {
-    add_names(copies_ + real, names);
-    if (is_temporary(shown(real)) && !has_used_file_in(real)) return names;
-    if (shown(real) == real && names.empty() && !is_temporary(real)) return std::nullopt;
-  }
-  add_names(real, names);
-  if (real == fs::path{run_}.parent_path())  // where other runs come and go
-    std::erase_if(names, [](const std::string& name) { return name.starts_with("bellwether-"); });
-  return names;
-}
-
-// Then its neighbours may matter too, as the modules beside a script do.
-bool FileView::has_used_file_in(const std::string& directory) const {
-  return std::ranges::any_of(shared_, [&](const auto& one) {
-    return S_ISREG(one.second.mode) && one.first.rfind('/') == directory.size() && one.first.starts_with(directory);
-  });
-}
-
-std::string FileView::shown(const std::string& real) {
-  if (is_in_directory(real)) return std::string{kNodeDirectory} + real.substr(directory_.size());
-  for (const std::string* root : {&copies_, &generated_})
-    if (is_within(real, *root)) return here_.shown(real.substr(root->size()));
-  for (const std::string_view kind : {"pipe:[", "socket:["})
-    if (real.starts_with(kind))
-      return std::string{kind} + std::to_string(number_of(std::strtoul(&real[kind.size()], nullptr, 10))) + "]";
-  return here_.shown(real);
-}
-
-std::string FileView::executable(const std::string& shown) {
-  if (is_within(shown, kNodeDirectory)) return directory_ + shown.substr(kNodeDirectory.size());
-  if (!HereAlias::covers(shown)) return shown;
-  const std::string normal = fs::path{shown}.lexically_normal();
-  here_.use(normal);
-  return here_.real(normal);
+std::string FileView::name_of(const std::string& real) {
+  const std::string name = is_in_directory(real) ? real : shown(real);
+  return is_own(name) ? node_.relative(name) : name;
 }
 
 std::uint32_t FileView::number_of(ino_t real) {
@@ -186,20 +173,8 @@ bool FileView::is_shared(const std::string& real) const {
 
 std::uint64_t FileView::unique() const {
   core::Hasher hasher;
-  hasher.text(directory_);
+  hasher.text(directory());
   return hasher.digest().low;
-}
-
-void FileView::advise_on_missing(const Call& call, const std::string& given) const {
-  std::error_code any_text;
-  const fs::path name = fs::path{given}.lexically_normal();
-  const fs::path beside = here_.real(std::string{HereAlias::kName}) / name;
-  if (!(given.ends_with('/') ? fs::is_directory(beside, any_text) : fs::is_regular_file(beside, any_text)) ||
-      fs::exists(directory_ / name, any_text))
-    return;
-  call.warn("does not find " + name.native() +
-            ", which is beside the scenario but not in the node's directory; if it needs that, add `copy: [" +
-            name.native() + "]`, or `copy: .` for the whole project");
 }
 
 }  // namespace tools::program

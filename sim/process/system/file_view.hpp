@@ -1,18 +1,17 @@
-// The file system as the programs of one computer see it: their directory is /node, /proc and /sys are generated, and
-// the rest is that of the real machine. Of what they change there, they get a private copy.
+// The file system as the programs of one node see it. Of what they change outside their directory, they get a private
+// copy. ProgramView and ServerView say what else differs from the real machine.
 //
 // A shown path here is whole, and has no ".", ".." or link before its last name.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "sim/process/disk/node_directory.hpp"
 #include "sim/process/files/descriptors.hpp"
 #include "sim/process/files/paths.hpp"
-#include "sim/process/system/fixed_files.hpp"
-#include "sim/process/system/here_alias.hpp"
 
 namespace tools::program {
 
@@ -24,53 +23,75 @@ class FileView {
     std::string text{};      // of a link, or of a generated file
     std::string nameless{};  // see GeneratedFile
   };
+  using Names = std::set<std::string>;
 
-  // `here`: the scenario's directory. REQUIRES: the directory and the parts of `host` outlive this.
-  FileView(NodeDirectory& directory, const std::string& here, const HostFacts& host);
+  virtual ~FileView() = default;
+  FileView(const FileView&) = delete;
+  FileView& operator=(const FileView&) = delete;
 
-  Entry find(const Call& call, const std::string& shown);
+  virtual Entry find(const Call& call, const std::string& shown) = 0;
   // A call is about to use this file.
-  void use(const Call& call, const std::string& shown, const Entry& entry);
-  [[nodiscard]] const std::string& last_used() const { return last_used_; }
-  // A call has not found this relative path.
-  void advise_on_missing(const Call& call, const std::string& given) const;
+  virtual void use(const Call& /*call*/, const std::string& /*shown*/, const Entry& /*entry*/) {}
+  // A call has not found this path, as the program has given it. `creates`: it has not found the directory.
+  virtual void advise_on_missing(const Call& /*call*/, const std::string& /*given*/, bool /*creates*/) const {}
   // A call is about to change it. Returns 0 or -errno.
   long make_private(const Call& call, const std::string& shown, Entry& entry);
-  // They may include names that find() does not have. No value: it is a directory of the real machine, as it is.
-  std::optional<std::set<std::string>> names_in(const Call& call, const std::string& real);
+  // They may include names that find() does not have. No value: the real kernel lists it rightly.
+  virtual std::optional<Names> names_in(const Call& call, const std::string& real) = 0;
 
   // What programs call a real file, or "pipe:[12]" and the like.
-  [[nodiscard]] std::string shown(const std::string& real);
-  [[nodiscard]] std::string executable(const std::string& shown);  // where it really is
-  // The inode number that programs see of a pipe, a socket or another file without a name.
+  [[nodiscard]] virtual std::string shown(const std::string& real) = 0;
+  // What records call it: the same in each run.
+  [[nodiscard]] std::string name_of(const std::string& real);
+  // The inode number that servers see of a pipe, a socket or another file without a name.
   std::uint32_t number_of(ino_t real);
   // Where the private copies of the files in a real directory are.
   std::string copies_in(const std::string& real);
 
-  [[nodiscard]] bool is_in_directory(const std::string& real) const { return is_within(real, directory_); }
+  [[nodiscard]] bool has_copies() const { return !node_.copies().empty(); }
+  [[nodiscard]] bool is_in_directory(const std::string& real) const { return is_within(real, directory()); }
   [[nodiscard]] bool is_on_disk(const std::string& real) const { return node_.is_on_disk(real); }
   [[nodiscard]] bool is_own(const std::string& real) const { return is_within(real, run_); }
-  // It has a name, and all computers see it.
+  // It has a name, and all nodes see it.
   [[nodiscard]] bool is_shared(const std::string& real) const;
-  // Its contents on the real machine change all the time.
-  [[nodiscard]] static bool is_temporary(std::string_view shown) {
-    return shown == "/tmp" || shown == "/var/tmp" || shown == "/run";
-  }
-  [[nodiscard]] std::uint64_t unique() const;  // among all computers on the real machine
+  [[nodiscard]] std::uint64_t unique() const;  // among all nodes on the real machine
+
+ protected:
+  explicit FileView(NodeDirectory& node);  // REQUIRES: it outlives this
+
+  // The path that the file would have on the real machine.
+  [[nodiscard]] virtual std::string real_name(const std::string& shown) const { return shown; }
+  // What make_private() returns for a file that gets no copy, such as one of the kernel. No value: it is none of them.
+  [[nodiscard]] virtual std::optional<long> change_special(const Call& call, const std::string& shown,
+                                                           const Entry& entry) const = 0;
+  // The user may look on the real machine for what the node writes at this path.
+  [[nodiscard]] virtual bool is_expected_for_real(const std::string& path) const = 0;
+
+  static Entry entry_at(const std::string& real);
+  static void add_names(const std::string& real, Names& names);  // none if that is no directory
+  void hide_other_runs(const std::string& real, Names& names) const;
+  const Entry& shared_entry(const std::string& path);
+  [[nodiscard]] bool has_used_file_in(const std::string& real) const;
+
+  [[nodiscard]] NodeDirectory& node() const { return node_; }
+  [[nodiscard]] const std::string& directory() const { return node_.path(); }
+  [[nodiscard]] const std::string& run_directory() const { return run_; }  // has those of all nodes
+  [[nodiscard]] const std::string& copies() const { return node_.copies().root(); }
 
  private:
-  std::optional<GeneratedFile> generate(const Call& call, const std::string& shown);
-  static void write(const Entry& entry);
-  [[nodiscard]] bool has_used_file_in(const std::string& directory) const;
+  using Tree = std::map<std::string, Entry>;  // by real name
+
+  long make_directory_private(const Call& call, const std::string& shown, const Entry& entry);
+  bool collect(const Call& call, const std::string& shown, const Entry& entry, Tree& tree);
+  void copy(const Call& call, const std::string& path, const Entry& entry);
+  void tell_of_copy(const Call& call, const std::string& path, const Entry& original);
 
   NodeDirectory& node_;
-  std::string directory_, run_, copies_, generated_;
-  HereAlias here_;
-  HostFacts host_;
-  std::map<std::string, Entry> shared_;         // by their real paths; they are taken not to change
-  std::map<std::string, std::string> written_;  // the texts of generated files, by their real paths
+  std::string run_;
+  std::map<std::string, Entry> shared_;  // by their real paths; they are taken not to change
   std::map<ino_t, std::uint32_t> numbers_;
-  std::string last_used_;
+  bool has_told_of_copies_ = false;
+  int told_originals_ = 0;
 };
 
 }  // namespace tools::program

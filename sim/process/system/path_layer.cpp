@@ -47,17 +47,14 @@ long translate(const Call& call, Named named) {
   real.clear();
   if (given.empty()) return use.changes && named.descriptor >= 0 ? change_by_descriptor(call, named) : 0;
   const FoundPath found = walk_path(call, named, given, use);
-  if (found.entry.mode == 0 && (!use.changes || (use.creates && found.failed == -ENOENT))) {
-    const std::string inside = std::string{kNodeDirectory} + "/";
-    const std::string relative = given.starts_with(inside) ? given.substr(inside.size()) : given;
-    if (!relative.starts_with('/'))
-      call.layers().view->advise_on_missing(
-          call, use.creates ? std::filesystem::path{relative}.parent_path().native() + "/" : relative);
-  }
+  if (found.entry.mode == 0 && (!use.changes || (use.creates && found.failed == -ENOENT)))
+    call.layers().view->advise_on_missing(call, given, use.creates);
   if (found.failed != 0) return found.failed;
-  if (!may_open(call, found.entry)) return -EACCES;
+  const bool is_server = call.machine.is_server();
+  if (is_server && !may_open(call, found.entry)) return -EACCES;
   real = found.entry.real;
-  if (S_ISFIFO(found.entry.mode)) call.machine.has_fifo = true;
+  // A program shares a real FIFO with the real machine, where its other end may be.
+  if (S_ISFIFO(found.entry.mode) && (is_server || call.layers().view->is_own(real))) call.machine.has_fifo = true;
   const bool executes = call.which() == SYS_execve || call.which() == SYS_execveat;
   if (executes && call.layers().view->is_own(real) && is_on_noexec(real))
     call.warn("cannot start " + given + ": " + kNoexecAdvice);
@@ -70,12 +67,17 @@ long translate(const Call& call, Named named) {
 }  // namespace
 
 std::optional<Outcome> translate_paths(const Call& call) {
-  if ((open_flags(call) & O_TMPFILE) == O_TMPFILE) return std::nullopt;  // the disk refuses that
   if (call.which() == SYS_inotify_add_watch && !file_of(call).file) return Answer{-EBADF};
   long failed = call.roles()[0] == Role::changed_descriptor ? change_by_descriptor(call, kByDescriptor) : 0;
   for (int argument = 0; argument < Roles::kArguments && failed == 0; ++argument)
     if (call.roles().is_path(argument)) failed = translate(call, named_at(call, argument));
   if (failed != 0) return Answer{failed};
+  return std::nullopt;
+}
+
+// chown() has no effect on a real file.
+std::optional<Outcome> keep_real_owner(const Call& call) {
+  if (call.layers().view->is_shared(resolve(call, first_named(call)))) return Answer{};
   return std::nullopt;
 }
 

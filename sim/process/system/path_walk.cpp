@@ -13,7 +13,7 @@ class PathWalk {
     if (!real_start.starts_with('/')) return {real_start.empty() ? -EBADF : -ENOTDIR};
     go_to(view_.shown(real_start), real_start);
     // In a removed directory, nothing can be found or made.
-    if (entry_.mode == 0) return {rest_.find("..") == std::string::npos ? 0 : -ENOENT};
+    if (entry_.mode == 0) return {rest_.find("..") == std::string::npos && !view_.is_shared(real_start) ? 0 : -ENOENT};
     while (has_names())
       if (const long failed = take_name(); failed != 0) return {failed};
     if (const long failed = finish(); failed != 0) return {failed};
@@ -24,8 +24,10 @@ class PathWalk {
   static constexpr int kMostLinks = 40;
 
   [[nodiscard]] bool has_names() const { return rest_.find_first_not_of('/') != std::string::npos; }
-  // Root would pass these checks of the real kernel.
-  [[nodiscard]] bool permits(mode_t right) const { return (entry_.mode & right) != 0 || !view_.is_own(entry_.real); }
+  // Root would pass these checks of the real kernel, and a server is never root.
+  [[nodiscard]] bool permits(mode_t right) const {
+    return (entry_.mode & right) != 0 || !view_.is_own(entry_.real) || !call_.machine.is_server();
+  }
 
   // `by_kernel`: where the real kernel would be now.
   void go_to(std::string shown, const std::string& by_kernel) {

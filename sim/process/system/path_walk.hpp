@@ -1,4 +1,4 @@
-// Resolves a path name by name in a server's FileView, as the kernel would: no link or ".." leads out of the view.
+// Resolves a path name by name in a node's FileView, as the kernel would: no link or ".." leads out of the view.
 #pragma once
 
 #include "sim/process/system/file_view.hpp"

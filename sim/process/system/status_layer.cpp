@@ -1,18 +1,14 @@
 #include "sim/process/system/status_layer.hpp"
 
-#include <dirent.h>
 #include <linux/magic.h>
 #include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
 
 #include <cerrno>
-#include <charconv>
-#include <cstring>
 
-#include "core/base/digest.hpp"
 #include "sim/process/disk/disk_layer.hpp"
-#include "sim/process/system/path_walk.hpp"
+#include "sim/process/system/listings.hpp"
 
 namespace tools::program {
 namespace {
@@ -70,17 +66,6 @@ void show(struct statx& file, const ShownStatus& shown) {
   if (shown.terminal) file.stx_mode = S_IFCHR | 0620, file.stx_rdev_major = kTerminalMajor;
 }
 
-// As in ext4, it is a hash of the name: so it stays valid while a program removes what it has listed.
-off_t place_of(std::string_view name) {
-  constexpr off_t kNumbers = 1 << 16;  // these come in order, as in /proc
-  off_t number = 0;
-  std::from_chars(name.begin(), name.end(), number);
-  if (number >= 0 && number < kNumbers && std::to_string(number) == name) return number + 3;
-  core::Hasher hasher;
-  hasher.text(name);
-  return static_cast<off_t>(hasher.digest().low >> 34) + kNumbers + 3;
-}
-
 // Landlock keeps a process from the descriptors of another command.
 Answer status_by_host(const Call& call, const std::string& path) {
   const int result = call.roles().find(Role::status);
@@ -108,7 +93,7 @@ std::optional<Outcome> StatusLayer::read_status(const Call& call) {
   const int argument = first_named(call).path;
   const bool by_path = argument >= 0 && !call.thread.paths[static_cast<std::size_t>(argument)].empty();
   const std::string shown = by_path ? view_.last_used() : view_.shown(path);
-  if (shared && shown == path && !FileView::is_temporary(shown)) return MakeCall{};
+  if (shared && shown == path && !ServerView::is_temporary(shown)) return MakeCall{};
   change_status(call, [this, call, path, shown, shared](auto& status) {
     const RealStatus real = real_of(status);
     const auto object = call.machine.files.find(real.key);
@@ -133,42 +118,6 @@ std::optional<Outcome> StatusLayer::read_free_space(const Call& call) {
   disk.f_bfree = disk.f_bavail = disk.f_ffree = disk_.full() ? 0 : 1 << 23;
   write_value(call.thread.id, call.argument(1), disk);
   return CallMade{};
-}
-
-std::optional<Outcome> StatusLayer::list_directory(const Call& call) {
-  const Watchers::Hidden hidden{call.machine.file_times->watchers(), IN_OPEN | IN_CLOSE_NOWRITE};
-  const std::string path = resolve(call, kByDescriptor);
-  const auto listed = S_ISDIR(file_of(call).about.st_mode) ? view_.names_in(call, path) : std::nullopt;
-  if (!listed) return std::nullopt;
-  std::set<std::pair<off_t, std::string>> names{{1, "."}, {2, ".."}};
-  for (const std::string& name : *listed) names.emplace(place_of(name), name);
-
-  const std::string shown = view_.shown(path);
-  const int file = file_of(call).file.get();
-  off_t done = lseek(file, 0, SEEK_CUR);
-  std::string bytes;
-  for (auto next = names.lower_bound({done + 1, ""}); next != names.end(); ++next) {
-    const FileView::Entry found = view_.find(call, next->first > 2 ? joined(shown, next->second) : shown);
-    if (found.mode == 0) continue;
-    const auto size = static_cast<unsigned short>((offsetof(dirent64, d_name) + next->second.size() + 8) / 8 * 8);
-    if (bytes.size() + size > static_cast<unsigned>(call.number(2))) {
-      if (bytes.empty()) return Answer{-EINVAL};
-      break;
-    }
-    dirent64 entry{view_.is_on_disk(found.real) ? identities_.of(found.real).number
-                                                : static_cast<ino_t>(place_of(joined(shown, next->second))),
-                   done = next->first,
-                   size,
-                   static_cast<unsigned char>(IFTODT(found.mode)),
-                   {}};
-    next->second.copy(entry.d_name, NAME_MAX);
-    bytes.append(reinterpret_cast<const char*>(&entry), size);
-    const auto type = bytes.end() - size + offsetof(dirent64, d_type);
-    if (call.which() == SYS_getdents) std::rotate(type, type + 1, bytes.end());  // the older call has it last
-  }
-  lseek(file, done, SEEK_SET);
-  return Answer{write_memory(call.thread.id, call.argument(1), bytes.data(), bytes.size()) ? std::ssize(bytes)
-                                                                                           : -EFAULT};
 }
 
 }  // namespace tools::program

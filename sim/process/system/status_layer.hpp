@@ -1,23 +1,22 @@
-// What a server learns about its files: inodes, owners, free space and the order in directories are the same in each
-// run.
+// What a server learns about its files: inodes, owners and free space are the same in each run.
 #pragma once
 
-#include "sim/process/system/file_view.hpp"
+#include "sim/process/system/server_view.hpp"
 
 namespace tools::program {
 
 class StatusLayer {
  public:
   // REQUIRES: all outlive this.
-  StatusLayer(FileView& view, FileIdentities& identities, const sim::Disk& disk)
+  StatusLayer(ServerView& view, FileIdentities& identities, const sim::Disk& disk)
       : view_{view}, identities_{identities}, disk_{disk} {}
 
-  CallStep read_status, read_free_space, list_directory;
+  CallStep read_status, read_free_space;
 
  private:
   FileIdentities::Identity identity_of(const std::string& real, const std::string& shown, ino_t inode, mode_t mode);
 
-  FileView& view_;
+  ServerView& view_;
   FileIdentities& identities_;
   const sim::Disk& disk_;
 };

@@ -63,7 +63,7 @@ void allow_for_programs(FilterBuilder& filter, bool debugged) {
   for (const CallRow& row : all_calls()) {
     if (!row.has(kLookup)) continue;
     if (const int flags = row.roles.find(Role::open_flags); flags >= 0)
-      filter.add(SCMP_ACT_ALLOW, row.number, {has_none(flags, O_ACCMODE | O_CREAT | O_NOFOLLOW)});
+      filter.add(SCMP_ACT_ALLOW, row.number, {has_none(flags, O_ACCMODE | O_CREAT | O_TRUNC | O_NOFOLLOW)});
     else
       filter.add(SCMP_ACT_ALLOW, row.number);
   }

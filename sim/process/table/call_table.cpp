@@ -8,7 +8,9 @@
 #include "sim/process/sockets/poll_results.hpp"
 #include "sim/process/sockets/socket_layer.hpp"
 #include "sim/process/system/ipc_objects.hpp"
+#include "sim/process/system/listings.hpp"
 #include "sim/process/system/path_layer.hpp"
+#include "sim/process/system/socket_paths.hpp"
 #include "sim/process/system/status_layer.hpp"
 #include "sim/process/system/system_layer.hpp"
 
@@ -16,7 +18,7 @@ namespace tools::program {
 namespace {
 
 // Refused calls need no roles. io_uring would bypass all other calls; by rseq, the kernel would tell the number of the
-// real processor. Without the newer calls for futexes and attributes, programs fall back to the older ones.
+// real processor. Without the newer calls for futexes, attributes and opening, programs fall back to the older ones.
 constexpr CallRow kCalls[] = {
     {0, "read", "fd ptr size", {.all = read_file}, kTimed | kRestarts},
     {1, "write", "fd bytes size", {.disk = &DiskLayer::write, .all = write_file}, kTimed | kRestarts},
@@ -67,7 +69,7 @@ constexpr CallRow kCalls[] = {
     {42,
      "connect",
      "fd ptr int",
-     {.server = on_socket<connect_to, &UnixNames::use_name>, .all = connect_socket},
+     {.server = on_socket<connect_to, &UnixNames::use_name>, .view = translate_socket_path, .all = connect_socket},
      kTimed | kRestarts},
     {43,
      "accept",
@@ -77,7 +79,7 @@ constexpr CallRow kCalls[] = {
     {44,
      "sendto",
      "fd bytes size flags ptr int",
-     {.server = on_unix<&UnixNames::send_to>, .all = send_message},
+     {.server = on_unix<&UnixNames::send_to>, .view = translate_socket_path, .all = send_message},
      kTimed | kRestarts},
     {45,
      "recvfrom",
@@ -87,7 +89,7 @@ constexpr CallRow kCalls[] = {
     {46,
      "sendmsg",
      "fd ptr flags",
-     {.server = on_unix<&UnixNames::translate_header>, .all = send_message},
+     {.server = on_unix<&UnixNames::translate_header>, .view = translate_socket_path, .all = send_message},
      kTimed | kRestarts},
     {47,
      "recvmsg",
@@ -95,7 +97,11 @@ constexpr CallRow kCalls[] = {
      {.server = on_unix<&UnixNames::tell_sender>, .all = read_socket},
      kTimed | kRestarts},
     {48, "shutdown", "fd int", {.server = on_socket<shut_down>}, kTimed},
-    {49, "bind", "fd ptr int", {.server = on_socket<bind_socket, &UnixNames::use_name>}, kTimed},
+    {49,
+     "bind",
+     "fd ptr int",
+     {.server = on_socket<bind_socket, &UnixNames::use_name>, .view = translate_socket_path},
+     kTimed},
     {50, "listen", "fd int", {.server = on_socket<listen_at>}, kTimed},
     {51, "getsockname", "fd ptr ptr", {.server = on_socket<own_address, &UnixNames::tell_name>}, kTimed},
     {52, "getpeername", "fd ptr ptr", {.server = on_socket<peer_address, &UnixNames::tell_name>}, kTimed},
@@ -123,13 +129,13 @@ constexpr CallRow kCalls[] = {
     {70, "msgrcv", "int ptr size size flags", {.server = on_ipc<&IpcObjects::use>, .all = pass_message}, kTimed},
     {71, "msgctl", "int int ptr", {.server = on_ipc<&IpcObjects::control>}},
     {72, "fcntl", "fd int ptr", {.disk = &DiskLayer::set_flags, .all = control_descriptor}, kRestarts},
-    {73, "flock", "fd flags", {.server = lock_shared_file, .all = lock_file}, kRestarts},
+    {73, "flock", "fd flags", {.view = lock_shared_file, .all = lock_file}, kRestarts},
     {74, "fsync", "fd", {.disk = &DiskLayer::sync, .all = sync_file}},
     {75, "fdatasync", "fd", {.disk = &DiskLayer::sync, .all = sync_file}},
     {76, "truncate", "path! size", {.disk = &DiskLayer::truncate, .all = change_names}},
     {77, "ftruncate", "fd size", {.disk = &DiskLayer::truncate, .all = change_file}},
-    {78, "getdents", "fd ptr int", {.server = on_status<&StatusLayer::list_directory>}},
-    {79, "getcwd", "ptr size", {.server = working_directory}},
+    {78, "getdents", "fd ptr int", {.view = list_directory}, kLookup},
+    {79, "getcwd", "ptr size", {.view = working_directory}, kLookup},
     {80, "chdir", "path", {.all = look_up}, kLookup},
     {81, "fchdir", "fd"},
     {82, "rename", "name name", {.disk = &DiskLayer::rename, .all = change_names}},
@@ -142,9 +148,9 @@ constexpr CallRow kCalls[] = {
     {89, "readlink", "link ptr int", {.all = read_link}, kLookup},
     {90, "chmod", "path! flags"},
     {91, "fchmod", "fd! flags"},
-    {92, "chown", "path int int", {.server = keep_ids}},
-    {93, "fchown", "fd int int", {.server = keep_ids}},
-    {94, "lchown", "link int int", {.server = keep_ids}},
+    {92, "chown", "path int int", {.server = keep_ids, .view = keep_real_owner}},
+    {93, "fchown", "fd int int", {.server = keep_ids, .view = keep_real_owner}},
+    {94, "lchown", "link int int", {.server = keep_ids, .view = keep_real_owner}},
     {95, "umask", "flags"},
     {96, "gettimeofday", "ptr ptr", {.all = read_time_of_day}, kTimed | kQuiet},
     {97, "getrlimit", "int ptr", {.server = change_limit}},
@@ -267,7 +273,7 @@ constexpr CallRow kCalls[] = {
     {214, "epoll_ctl_old", "", {.all = refuse}},
     {215, "epoll_wait_old", "", {.all = refuse}},
     {216, "remap_file_pages", "ptr size flags size flags"},
-    {217, "getdents64", "fd ptr int", {.server = on_status<&StatusLayer::list_directory>}},
+    {217, "getdents64", "fd ptr int", {.view = list_directory}, kLookup},
     {218, "set_tid_address", "ptr", {.all = note_end_word}, kTimed},
     {219, "restart_syscall", ""},
     {220,
@@ -312,13 +318,13 @@ constexpr CallRow kCalls[] = {
     {251, "ioprio_set", "int pid int", {.server = succeed}},
     {252, "ioprio_get", "int pid", {.server = succeed}},
     {253, "inotify_init", "", {.all = open_inotify}},
-    {254, "inotify_add_watch", "fd path flags", {.server = watch_own, .all = change_watch}},
+    {254, "inotify_add_watch", "fd path flags", {.view = watch_own, .all = change_watch}},
     {255, "inotify_rm_watch", "fd int", {.all = change_watch}},
     {256, "migrate_pages", "pid", {.server = forbid}},
     {257, "openat", "dir path open flags", {.disk = &DiskLayer::open, .all = open_file}, kLookup | kRestarts},
     {258, "mkdirat", "dir name flags", {.disk = &DiskLayer::create, .all = change_names}},
     {259, "mknodat", "dir name flags flags", {.disk = &DiskLayer::create, .all = make_node}},
-    {260, "fchownat", "dir path int int at", {.server = keep_ids}},
+    {260, "fchownat", "dir path int int at", {.server = keep_ids, .view = keep_real_owner}},
     {261, "futimesat", "dir path! ptr"},
     {262,
      "newfstatat",
@@ -432,7 +438,7 @@ constexpr CallRow kCalls[] = {
     {434, "pidfd_open", "pid flags", {}, kTimed},
     {435, "clone3", "ptr size"},
     {436, "close_range", "int int flags", {.all = close_between}, kLookup},
-    {437, "openat2", "dir text ptr size", {.disk = &DiskLayer::unsupported}},
+    {437, "openat2", "", {.all = refuse}},
     {438, "pidfd_getfd", "fd int flags"},
     {439, "faccessat2", "dir path flags at", {.server = check_access, .all = look_up}, kLookup},
     {440, "process_madvise", "fd ptr int int flags"},

@@ -14,10 +14,14 @@ Outcome refuse_unknown(const Call& call) {
   return Answer{-ENOSYS};
 }
 
-std::optional<Outcome> handle_for_server(const Call& call, const CallRow& row) {
-  if (row.has(kTimed) && std::exchange(call.machine.files_closed, false)) call.layers().sockets->bells().close_unused();
+std::optional<Outcome> handle_in_view(const Call& call, const CallRow& row) {
+  const bool is_server = call.machine.is_server();
+  if (is_server && row.has(kTimed) && std::exchange(call.machine.files_closed, false))
+    call.layers().sockets->bells().close_unused();
   if (std::optional<Outcome> failed = translate_paths(call)) return failed;
-  return row.steps.server != nullptr ? row.steps.server(call) : std::nullopt;
+  if (is_server && row.steps.server != nullptr)
+    if (std::optional<Outcome> outcome = row.steps.server(call)) return outcome;
+  return row.steps.view != nullptr ? row.steps.view(call) : std::nullopt;
 }
 
 }  // namespace
@@ -29,7 +33,7 @@ const CallRow& row_of(std::uint64_t number) {
 }
 
 Scope scope_of(const Layers& layers) {
-  if (layers.view != nullptr) return Scope::server;
+  if (layers.sockets != nullptr) return Scope::server;
   return layers.disk != nullptr ? Scope::disk : Scope::program;
 }
 
@@ -38,8 +42,8 @@ Treatment treatment_of(const CallRow& row, Scope scope) {
   const auto disk = scope != Scope::program ? row.steps.disk : nullptr;
   if (row.steps.all == refuse || server == forbid || disk == &DiskLayer::unsupported) return Treatment::refused;
   const bool names_file = row.roles.any_path() || row.roles.find(Role::changed_descriptor) >= 0;
-  const bool translated = row.roles.find(Role::process) >= 0 || (scope == Scope::server && names_file);
-  const bool handled = server != nullptr || disk != nullptr || row.steps.all != nullptr;
+  const bool translated = row.roles.find(Role::process) >= 0 || names_file;
+  const bool handled = server != nullptr || row.steps.view != nullptr || disk != nullptr || row.steps.all != nullptr;
   return translated || handled ? Treatment::simulated : Treatment::native;
 }
 
@@ -48,8 +52,8 @@ Outcome handle_call(const Call& call) {
   for (int argument = 0; argument < Roles::kArguments; ++argument)
     if (row.roles[argument] == Role::process && !translate_process(call, argument) && call.machine.is_server())
       return Answer{call.number(argument) == 1 ? -EPERM : -ESRCH};  // the first process is root's
-  if (call.machine.is_server())
-    if (std::optional<Outcome> outcome = handle_for_server(call, row)) return std::move(*outcome);
+  if (call.layers().view != nullptr)
+    if (std::optional<Outcome> outcome = handle_in_view(call, row)) return std::move(*outcome);
   if (DiskLayer* const disk = call.layers().disk; disk != nullptr && row.steps.disk != nullptr)
     if (std::optional<Outcome> outcome = (disk->*row.steps.disk)(call)) return std::move(*outcome);
   return row.steps.all != nullptr ? row.steps.all(call) : MakeCall{};
