@@ -150,8 +150,10 @@ TEST_CASE("the command writes a file that fails, says so, and replaces none that
   CHECK(has(file, "invariants: all"));
   CHECK(folder.call("run split-min.yaml") == 1);
 
-  CHECK(folder.call("shrink split.yaml") == 2);
-  CHECK(has(folder.read("err"), "split-min.yaml is there already"));
+  folder.write("split-min.yaml", file + "# my notes\n");
+  CHECK(folder.call("shrink split.yaml") == 1);
+  CHECK(has(folder.read("out"), "run split-min-2.yaml"));
+  CHECK(folder.read("split-min.yaml") == file + "# my notes\n");
   CHECK(folder.call("shrink split.yaml -o split.yaml") == 2);
   CHECK(folder.call("shrink split.yaml -o split-min.yaml -j 2") == 1);
   CHECK(folder.read("split-min.yaml") == file);

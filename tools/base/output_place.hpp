@@ -12,12 +12,12 @@ struct OutputPlace {
 };
 
 struct Inputs {
-  std::string what;  // for messages: "the scenario"
-  std::vector<std::string> paths;
+  std::string what;                // for messages: "the scenario"
+  std::vector<std::string> paths;  // a directory stands for the files in it, except for earlier results
 };
 
-// Throws BadInput if an output cannot be written, or if it is an input or another output, under whatever name. `json`:
-// stdout is taken by --json. If an output is stdout, all that std::cout gets from now on goes to stderr.
+// Throws BadInput if an output cannot be written, or if it is an input, a program or another output, under whatever
+// name. `json`: stdout is taken by --json. If an output is stdout, all that std::cout gets from now on goes to stderr.
 void prepare_outputs(std::vector<OutputPlace> outputs, const Inputs& inputs, bool json = false);
 
 // Throws BadInput if no file can be written at `path`. One that is there stays as it is.

@@ -85,15 +85,6 @@ sim::Scenario load_scenario(const std::string& file, const std::vector<std::stri
       set_flags(variants.front()));
 }
 
-std::vector<std::string> files_of(const std::vector<sim::Scenario>& scenarios) {
-  std::vector<std::string> files;
-  for (const sim::Scenario& scenario : scenarios) {
-    files.push_back(scenario.file);
-    files.insert(files.end(), scenario.included.begin(), scenario.included.end());
-  }
-  return files;
-}
-
 void refuse_tests(const std::vector<sim::Scenario>& scenarios, const std::string& command) {
   for (const sim::Scenario& scenario : scenarios)
     if (scenario.test)

@@ -20,7 +20,8 @@ std::vector<sim::Scenario> load_scenarios(const std::vector<std::string>& files,
 // For commands that take one scenario. Throws BadInput also if the file has several variants.
 sim::Scenario load_scenario(const std::string& file, const std::vector<std::string>& overrides = {});
 
-// The files that they were read from.
+// Their inputs: the files that they were read from, the programs and other files that their commands name, and the
+// files and directories that their nodes get a copy of.
 std::vector<std::string> files_of(const std::vector<sim::Scenario>& scenarios);
 
 // Throws BadInput if one of them tests programs, which this command does not do.

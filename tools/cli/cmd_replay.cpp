@@ -12,7 +12,8 @@ void add_replay(CLI::App& command, Invocation& invocation) {
   options->program = invocation.program;
   command.add_option("RECORDING", options->recordings, "A directory of recordings, or some of its files")->required();
   command
-      .add_option("-o,--out", options->out, "The file for the group's scenario (default: replay.yaml in the directory)")
+      .add_option("-o,--out", options->out,
+                  "The file for the group's scenario (default: replay.yaml in the directory, or the next free name)")
       ->type_name("OUT");
   command.add_flag("--node-only", options->node_only, "Do not replay the group");
   command.add_flag("--json", options->json, "Print the result as one JSON document");

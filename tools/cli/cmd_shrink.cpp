@@ -15,7 +15,7 @@ void add_shrink(CLI::App& command, Invocation& invocation) {
   command.add_option("FILE", options->file, "A scenario file that fails")->required();
   command
       .add_option("-o,--out", options->out,
-                  "The file to write (default: NAME-min.yaml beside FILE, unless that exists)")
+                  "The file to write (default: NAME-min.yaml beside FILE, or the next free name)")
       ->type_name("OUT");
   add_number(command, "--seed", options->seed, {}, "Override the file's seed");
   add_duration(command, "--time", options->time,

@@ -7,6 +7,7 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/flag_values.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/output_place.hpp"
@@ -84,18 +85,26 @@ std::string comment_on(const std::vector<RecordedRun>& runs, bool has_messages) 
          (has_messages ? ": every message arrives when it did." : ".");
 }
 
-void replay_group(const std::vector<RecordedRun>& runs, const std::string& folder, const std::string& out,
-                  GroupReplay& group) {
-  const OriginalRun beside(folder);
+fs::path usual_place(const ReplayOptions& options) {
+  return fs::path(options.recordings.front()) / "replay.yaml";
+}
+
+std::string place_for(const ReplayOptions& options) {
+  return options.out.empty() ? free_name(usual_place(options)).string() : options.out;
+}
+
+void replay_group(const std::vector<RecordedRun>& runs, const ReplayOptions& options, GroupReplay& group) {
+  const OriginalRun beside(options.recordings.front());
   group.rebuilt =
       rebuild_scenario(runs, beside.scenario ? &*beside.scenario : nullptr, beside.faults ? &*beside.faults : nullptr);
   if (!group.rebuilt.impossible.empty()) return;
   sim::Scenario& scenario = group.rebuilt.scenario;
-  group.out = out;
-  scenario.file = group.out;
+  group.out = place_for(options);
   OutputFile file(group.out);
   file.write(scenario_yaml(scenario, comment_on(runs, group.rebuilt.has_messages)));
   file.commit();
+  if (options.out.empty()) group.out = drop_if_repeated(usual_place(options), group.out);
+  scenario.file = group.out;
   if (!scenario.expect.command.empty()) attach_command(scenario, Mode::sim);
   RunSummarySink summary(scenario.group.size());
   std::vector<core::RecordSink*> sinks{&summary};
@@ -119,10 +128,6 @@ void print(const std::vector<RecordedRun>& runs, const std::optional<GroupReplay
   if (group) print_text(std::cout, group_text(*group, style, options.program));
 }
 
-std::string place_for(const ReplayOptions& options) {
-  return options.out.empty() ? (fs::path(options.recordings.front()) / "replay.yaml").string() : options.out;
-}
-
 Inputs inputs_in(const std::string& folder) {
   Inputs inputs{"the recorded run", {folder + "/scenario.yaml", folder + "/trace.jsonl"}};
   for (const std::string& file : recordings_in(folder)) inputs.paths.insert(inputs.paths.end(), {file, file + ".tail"});
@@ -142,7 +147,7 @@ ExitCode replay_all(const ReplayOptions& options) {
   const bool equal =
       std::none_of(runs.begin(), runs.end(), [](const RecordedRun& run) { return run.replayed.difference; });
   std::optional<GroupReplay> group;
-  if (folder && equal && !options.node_only) replay_group(runs, first, place_for(options), group.emplace());
+  if (folder && equal && !options.node_only) replay_group(runs, options, group.emplace());
   print(runs, group, options);
   const bool fails = group && group->result && !group->result->outcome.judgement.passed;
   return equal && !fails ? ExitCode::held : ExitCode::failed;

@@ -10,6 +10,7 @@
 #include "sim/history/wire.hpp"
 #include "sim/process/computer/copied_files.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/style.hpp"
 #include "tools/programs/history/entries.hpp"
@@ -65,8 +66,12 @@ StoredRun::StoredRun(const std::string& store, const sim::Scenario& scenario, st
   folder_ = root / place;
   lock_ = std::unique_lock{mutex_of(folder_)};
   std::error_code ignored;  // some file systems have no links
-  for (const char* old : {"node-logs", "run.log", "nodes", "outside", "history.json", "history.txt"})
-    std::filesystem::remove_all(folder_ / old, ignored);
+  if (std::filesystem::exists(folder_, ignored)) {
+    earlier_ = name_for_earlier(folder_);
+    std::error_code error;
+    std::filesystem::rename(folder_, earlier_, error);
+    if (error) throw BadInput("--store: the earlier run " + folder_.string() + " cannot be moved: " + error.message());
+  }
   make_store(folder_ / "node-logs");
   for (const core::MemberInfo& member : group_.members) append_to(folder_ / "node-logs" / (member.name + ".log"), "");
   append_to(folder_ / "run.log", "");
@@ -74,6 +79,11 @@ StoredRun::StoredRun(const std::string& store, const sim::Scenario& scenario, st
   if (scenario.servers) append_to(root / program::kResultsMarker, "");
   if (std::filesystem::is_symlink(root / "latest", ignored)) std::filesystem::remove(root / "latest", ignored);
   std::filesystem::create_directory_symlink(place, root / "latest", ignored);
+}
+
+StoredRun::~StoredRun() {
+  std::error_code stays;
+  if (have_same_contents(folder_, earlier_)) std::filesystem::remove_all(earlier_, stays);
 }
 
 void StoredRun::add_line(core::Member node, core::Instant at, const std::string& text) const {

@@ -8,6 +8,7 @@
 #include "tools/base/inert_text.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/output_place.hpp"
+#include "tools/base/scenario_files.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/programs/launch/second_run.hpp"
 #include "tools/programs/launch/test_programs.hpp"
@@ -97,14 +98,13 @@ std::optional<Result> test_once(const MaelstromOptions& options, const Job& job,
 
 ExitCode run_maelstrom(const MaelstromOptions& options) {
   const RunOptions& run = options.run;
-  Inputs inputs{"the program", options.test.arguments};
-  inputs.paths.push_back(options.test.program);
+  const std::vector<sim::Scenario> scenarios = test_with(options, options.seeds.first, run.store);
   prepare_outputs({{"--trace", options.trace}, {"--report", run.report}, {"--junit", run.junit}, {"--csv", run.csv}},
-                  inputs, run.json);
+                  {"the program", files_of(scenarios)}, run.json);
   const auto runner = [&](const Job& job, std::span<core::RecordSink* const> sinks) {
     return test_once(options, job, {sinks.begin(), sinks.end()});
   };
-  return run_scenarios(test_with(options, options.seeds.first, run.store), run, runner, [&](const Result& result) {
+  return run_scenarios(scenarios, run, runner, [&](const Result& result) {
     if (run.json)
       std::cout << inert_json(json_text(json_of(result))) << '\n';
     else

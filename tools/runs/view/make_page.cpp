@@ -6,6 +6,7 @@
 #include "sim/check/names.hpp"
 #include "sim/check/verdict.hpp"
 #include "tools/base/flag_values.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/base/output_place.hpp"
 #include "tools/runs/figures/client_waits.hpp"
@@ -77,8 +78,10 @@ ExitCode make_page(const ViewOptions& options) {
   if (options.trace.empty() == options.compare.empty())
     wrong_usage("view: name a trace, or two as `--compare A B`; not both");
   const std::vector<std::string> traces = options.trace.empty() ? options.compare : std::vector{options.trace};
-  const std::string beside = is_stream(traces.front()) ? "-" : traces.front() + ".html";
-  const std::string out = options.out.empty() ? beside : options.out;
+  const bool chooses_name = options.out.empty() && !is_stream(traces.front());
+  const std::string beside = traces.front() + ".html";
+  std::string out = options.out.empty() ? "-" : options.out;
+  if (chooses_name) out = free_name(beside);
   prepare_outputs({{"-o", out}}, {"the trace", traces});
   ReportFile report(out);
   Json accounts = Json::array();
@@ -91,6 +94,7 @@ ExitCode make_page(const ViewOptions& options) {
     accounts.back()["name"] = std::filesystem::path(input_path(path)).filename().string();
   }
   report.end(std::move(accounts));
+  if (chooses_name) out = drop_if_repeated(beside, out);
   if (out != "-") std::cout << out << ": " << sim::counted(records, "record") << "; open it in a browser\n";
   return ExitCode::held;
 }

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
-#include <filesystem>
 #include <iostream>
 
 #include "core/base/check.hpp"
 #include "sim/explore/shrink_path.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_place.hpp"
@@ -23,8 +23,6 @@
 
 namespace tools {
 namespace {
-
-namespace fs = std::filesystem;
 
 using Clock = std::chrono::steady_clock;
 using Ended = CheckReport::Ended;
@@ -117,12 +115,7 @@ std::vector<CheckReport> explore(std::span<const Scope> scopes, const CheckOptio
 
 // Only a file that the user has named is replaced.
 std::string place_for(const CheckOptions& options, const std::string& signature) {
-  if (!options.out.empty()) return options.out;
-  std::error_code ignored;
-  std::string out = "check-" + signature + ".yaml";
-  for (int number = 2; fs::exists(out, ignored); ++number)
-    out = "check-" + signature + "-" + std::to_string(number) + ".yaml";
-  return out;
+  return options.out.empty() ? free_name("check-" + signature + ".yaml").string() : options.out;
 }
 
 ExitCode exit_code(Ended ended) {
@@ -134,8 +127,8 @@ ExitCode exit_code(Ended ended) {
 
 ExitCode check_groups(const CheckOptions& options) {
   const std::vector<Scope> scopes = scopes_of(options);
-  Inputs inputs{"the scenario", scopes.front().group.included};
-  inputs.paths.push_back(options.file);
+  Inputs inputs{"the scenario", files_of({scopes.front().group})};
+  inputs.paths.front() = options.file;
   prepare_outputs({{"-o", place_for(options, "result")}}, inputs, options.json);
   catch_interrupts();
   use_huge_pages();

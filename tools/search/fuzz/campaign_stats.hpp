@@ -10,7 +10,8 @@ namespace tools {
 // The scenario file of a failing run.
 struct SavedFailure {
   std::string file;
-  std::string size;  // in words, after shrinking: "3 nodes, 2 faults, 1 send; 1-minimal ..."
+  std::string size;     // in words, after shrinking: "3 nodes, 2 faults, 1 send; 1-minimal ..."
+  std::string drawn{};  // its text, until it is shrunk; not in the files of shards
 };
 
 // Runs that failed in the same way.

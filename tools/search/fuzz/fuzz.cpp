@@ -281,7 +281,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   if (search) add_aims(*search, plan, stats);
   SearchTime time{options.time};
   run_all(plan, shard, options, search ? &*search : nullptr, time, stats);
-  shrink_saved(plan, {options.out, options.program, options.threads, time.deadline()}, stats);
+  finish_saved(plan, {options.out, options.program, options.threads, time.deadline()}, stats);
   const bool complete = !interrupted();
   if (choice.shard && complete) write_shard(options.out, shard, plan, stats);
   print({plan, stats, options.out, options.program, complete}, options);

@@ -10,15 +10,16 @@
 namespace tools {
 
 struct SaveOptions {
-  std::string folder;    // created when there is something to write
-  std::string program;   // the command as the user typed it
-  unsigned threads = 0;  // 0: one for each core
+  std::string folder;                                               // created when there is something to write
+  std::string program;                                              // the command as the user typed it
+  unsigned threads = 0;                                             // 0: one for each core
   std::optional<std::chrono::steady_clock::time_point> deadline{};  // of shrinking
 };
 
 void make_folder(const std::string& folder);  // if it does not exist; throws BadInput
 
-// "bully-seed-17.yaml". Different for each failing run, so shards can share a folder.
+// "bully-seed-17.yaml". Different for each failing run, so shards can share a folder. If an earlier
+// search has taken it, the file gets the next free name.
 std::string failure_file_name(const std::string& signature, std::uint64_t seed);
 
 // Writes the scenario of a run as it was drawn, when it fails: the other runs may take hours. Does nothing if the
@@ -28,7 +29,8 @@ void save_drawn(const Plan& plan, const SaveOptions& options, const FuzzRun& run
 // Returns the path of its file. Throws BadInput.
 std::string save_unfinished(const SaveOptions& options, const sim::Scenario& scenario, std::uint64_t seed);
 
-// Puts a shrunk scenario in the place of each, if the plan says so, until the deadline or Ctrl-C. Throws BadInput.
-void shrink_saved(const Plan& plan, const SaveOptions& options, CampaignStats& stats);
+// Puts a shrunk scenario in the place of each, if the plan says so, until the deadline or Ctrl-C. A file that
+// only repeats one of an earlier search gives way to that. Throws BadInput.
+void finish_saved(const Plan& plan, const SaveOptions& options, CampaignStats& stats);
 
 }  // namespace tools

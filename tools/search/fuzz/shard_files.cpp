@@ -7,6 +7,7 @@
 #include "sim/text/json.hpp"
 #include "tools/base/commit.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/shard_set.hpp"
 #include "tools/base/text_file.hpp"
@@ -76,12 +77,16 @@ std::string shard_file_name(const Shard& shard) {
 }
 
 void write_shard(const std::string& folder, const Shard& shard, const Plan& plan, const CampaignStats& stats) {
-  OutputFile file((fs::path(folder) / shard_file_name(shard)).string());
+  const fs::path place = fs::path(folder) / shard_file_name(shard), earlier = name_for_earlier(place);
+  OutputFile file(place.string());
   const Json json{{"format", kFormat},       {"version", kVersion},  {"program", BELLWETHER_VERSION},
                   {"commit", commit_name()}, {"shard", shard.index}, {"of", shard.count},
                   {"plan", plan.json()},     {"tally", stats.json()}};
   file.write(json.dump_lossy(1) + "\n");
+  std::error_code none;
+  fs::rename(place, earlier, none);
   file.commit();
+  if (have_same_contents(place, earlier)) fs::remove(earlier, none);
 }
 
 Merged merge_shards(const std::string& folder, const std::string& program) {

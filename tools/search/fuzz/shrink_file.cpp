@@ -7,6 +7,7 @@
 #include "core/json/json.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/base/interrupt.hpp"
@@ -24,16 +25,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The file for the result. Only a file that the user has named is replaced.
-std::string place_for(const ShrinkOptions& options) {
-  std::error_code ignored;
-  if (!options.out.empty()) return options.out;
-  if (is_stream(options.file)) return "-";
-  const fs::path file(options.file);
-  const std::string out = (file.parent_path() / (file.stem().string() + "-min.yaml")).string();
-  if (fs::exists(out, ignored))
-    throw BadInput("bellwether: " + out + " is there already; name it with -o to replace it, or name another");
-  return out;
+// For the result of a command without -o.
+fs::path usual_place(const fs::path& file) {
+  return file.parent_path() / (file.stem().string() + "-min.yaml");
 }
 
 // "4.731 s"
@@ -110,7 +104,9 @@ ExitCode shrink(const ShrinkOptions& options) {
   std::vector<sim::Scenario> scenarios{load_scenario(options.file, options.overrides)};
   attach_programs(scenarios, options.tested);
   const sim::Scenario& scenario = scenarios.front();
-  const std::string out = place_for(options);
+  const bool chooses_name = options.out.empty() && !is_stream(options.file);
+  std::string out = options.out.empty() ? "-" : options.out;
+  if (chooses_name) out = free_name(usual_place(options.file));
   prepare_outputs({{"-o", out}}, {"the scenario", files_of(scenarios)}, options.json);
   catch_interrupts();
   const std::uint64_t seed = options.seed.value_or(scenario.seed);
@@ -122,6 +118,7 @@ ExitCode shrink(const ShrinkOptions& options) {
     throw BadInput("--time: it was over before the first runs had ended, and nothing is written; allow more");
   }
   if (!result) check_passes(scenario, seed);
+  if (result && chooses_name) out = drop_if_repeated(usual_place(options.file), out);
   if (options.json) {
     print_json(scenario, result, out);
   } else if (result) {
