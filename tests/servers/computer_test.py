@@ -74,7 +74,8 @@ class Computer(Lab):
         """, nodes=2)
         self.assertEqual((run.lines("n2"), shared.read_text()), (["real n2"], "real"))
         self.assertFalse((self.directory / "new").exists())
-        self.assertEqual(run.warnings, "")
+        self.assertEqual([line.split(",")[0] for line in run.warnings.splitlines()],
+                         [f"n1 writes in {self.directory}", f"n1 starts with the contents of the real file {shared}"])
 
     def test_a_directory_can_be_emptied_while_it_is_listed(self):
         run = self.simulate("""

@@ -194,6 +194,9 @@ class OwnFiles(Lab):
         self.assertEqual(pathlib.Path(f"{self.directory}/out/latest/outside/n2{self.directory}/home/n2.log").read_text(), "n2")
         self.assertEqual(self.call("run", "test.yaml", "--seeds", "1..3").count("writes in"), 1)
         self.assertEqual(self.program("def later(name): write('log', name)").warnings, "")
+        self.real("logs/old", "")
+        run = self.program("write('/tmp/scratch', ''), shutil.rmtree(HERE + '/logs'), os.mkdir(HERE + '/logs')")
+        self.assertIn(f"writes in {self.directory}/home, ", run.warnings)
         self.assertIn(f"writes in {self.directory}, ", self.simulate("open(__file__ + '.log', 'w')").warnings)
         self.assertEqual(self.simulate("open('/var/log/own.log', 'w')").warnings, "")
 

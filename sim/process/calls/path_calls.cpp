@@ -87,9 +87,8 @@ Outcome open_file(const Call& call) {
   const int flags = open_flags(call);
   if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC | O_NOFOLLOW)) == 0) return look_up(call);
   const std::string path = resolve(call, first_named(call));
+  if (path.starts_with(kJavaCountersPrefix)) return Answer{-EACCES};
   Machine& machine = call.machine;
-  // Java does without, whether the directory is real or a private copy.
-  if (!machine.is_server() && path.find(kJavaCountersPrefix) != std::string::npos) return Answer{-EACCES};
   machine.file_times->apply();
   note_with_folder(call, path);
   if (changes_unwatched(call)) return watch_lookups(call);

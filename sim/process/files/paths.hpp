@@ -15,7 +15,8 @@ struct Named {
 };
 constexpr Named kByDescriptor{0, -1}, kByPath{-1, 0};
 
-// Where Java shows its own state, and looks for the processes of others. The name of the user follows.
+// Where Java shows its own state, and looks for the processes of others; it does without if it cannot. The name of
+// the user follows.
 constexpr std::string_view kJavaCountersPrefix = "/tmp/hsperfdata_";
 
 Named named_at(const Call& call, int path);

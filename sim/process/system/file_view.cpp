@@ -71,7 +71,11 @@ long FileView::make_private(const Call& call, const std::string& shown, Entry& e
   if (entry.mode != 0 && call.thread.row->steps.disk == &DiskLayer::create && call.roles().find(Role::changed_link) < 0)
     return -EEXIST;
   if (entry.real == directory() && call.roles().find(Role::name) >= 0) return -EBUSY;
-  if (is_in_directory(entry.real) || is_within(entry.real, copies())) return 0;
+  if (is_in_directory(entry.real)) return 0;
+  if (is_within(entry.real, copies())) {
+    tell_of_copy(call, real_name(shown), {});  // it may lie in a directory that the node has removed and made again
+    return 0;
+  }
   if ((open_flags(call) & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;  // programs then take a name
   if (const std::optional<long> result = change_special(call, shown, entry)) return *result;
   if (opens && (S_ISCHR(entry.mode) || S_ISDIR(entry.mode))) return 0;
@@ -142,7 +146,8 @@ void FileView::copy(const Call& call, const std::string& path, const Entry& entr
 void FileView::tell_of_copy(const Call& call, const std::string& path, const Entry& original) {
   constexpr int kMostOriginals = 3;
   if (removes(call) || !is_on_disk(copies() + path) || !is_expected_for_real(path)) return;
-  if (!std::exchange(has_told_of_copies_, true))
+  // What a runtime puts into /tmp must not take the place of a log elsewhere.
+  if (!std::exchange(parent_of(path) == "/tmp" ? has_told_of_tmp_ : has_told_of_others_, true))
     call.warn("writes in " + (is_own(path) ? node_.relative(parent_of(path)) : parent_of(path)) +
               ", but such files are on its simulated disk, and not on the real machine; --store DIR keeps them in "
               "outside/NODE");

@@ -30,6 +30,8 @@ class FileView {
   FileView& operator=(const FileView&) = delete;
 
   virtual Entry find(const Call& call, const std::string& shown) = 0;
+  // The real kernel surely finds the right file by this path, as a program has given it. That saves a walk.
+  [[nodiscard]] virtual bool is_found_by_kernel(const std::string& /*given*/) const { return false; }
   // A call is about to use this file.
   virtual void use(const Call& /*call*/, const std::string& /*shown*/, const Entry& /*entry*/) {}
   // A call has not found this path, as the program has given it. `creates`: it has not found the directory.
@@ -65,7 +67,7 @@ class FileView {
   [[nodiscard]] virtual std::optional<long> change_special(const Call& call, const std::string& shown,
                                                            const Entry& entry) const = 0;
   // The user may look on the real machine for what the node writes at this path.
-  [[nodiscard]] virtual bool is_expected_for_real(const std::string& path) const = 0;
+  [[nodiscard]] virtual bool is_expected_for_real(const std::string& /*path*/) const { return true; }
 
   static Entry entry_at(const std::string& real);
   static void add_names(const std::string& real, Names& names);  // none if that is no directory
@@ -90,7 +92,7 @@ class FileView {
   std::string run_;
   std::map<std::string, Entry> shared_;  // by their real paths; they are taken not to change
   std::map<ino_t, std::uint32_t> numbers_;
-  bool has_told_of_copies_ = false;
+  bool has_told_of_tmp_ = false, has_told_of_others_ = false;
   int told_originals_ = 0;
 };
 

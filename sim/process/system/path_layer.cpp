@@ -46,6 +46,10 @@ long translate(const Call& call, Named named) {
   std::string& real = call.thread.paths[static_cast<std::size_t>(named.path)];
   real.clear();
   if (given.empty()) return use.changes && named.descriptor >= 0 ? change_by_descriptor(call, named) : 0;
+  if (!use.changes && call.layers().view->is_found_by_kernel(given)) {
+    real = given;
+    return 0;
+  }
   const FoundPath found = walk_path(call, named, given, use);
   if (found.entry.mode == 0 && (!use.changes || (use.creates && found.failed == -ENOENT)))
     call.layers().view->advise_on_missing(call, given, use.creates);

@@ -34,6 +34,13 @@ FileView::Entry ProgramView::find(const Call& call, const std::string& shown) {
   return shared_entry(shown);
 }
 
+// A whole path can lead to the directory of another node only by the name of the run's, or by a link in /proc.
+bool ProgramView::is_found_by_kernel(const std::string& given) const {
+  const std::string_view run = std::string_view{run_directory()}.substr(run_directory().rfind('/'));
+  const auto has = [&](std::string_view part) { return given.find(part) != std::string::npos; };
+  return !has_copies() && given.starts_with('/') && !has(run) && !has("/proc/") && !has("/dev/");
+}
+
 // The kernel will look at the path again, so here each name passes as a directory. Only links to files are followed.
 FileView::Entry ProgramView::find_in_proc(const Call& call, const std::string& path) {
   if (!may_lead_out_of_proc(path)) return {path, S_IFDIR};
@@ -47,12 +54,8 @@ FileView::Entry ProgramView::find_in_proc(const Call& call, const std::string& p
 std::optional<long> ProgramView::change_special(const Call& call, const std::string& shown, const Entry& entry) const {
   if (is_within(shown, "/sys") || is_within(shown, "/proc/sys")) return -EACCES;
   if (is_within(shown, "/proc") || (S_ISFIFO(entry.mode) && open_flags(call) != 0)) return 0;
-  if (is_within(shown, node().hidden().native())) return -EACCES;
+  if (is_within(shown, node().hidden().native()) || shown.starts_with(kJavaCountersPrefix)) return -EACCES;
   return std::nullopt;
-}
-
-bool ProgramView::is_expected_for_real(const std::string& path) const {
-  return !path.starts_with(kJavaCountersPrefix);
 }
 
 std::optional<FileView::Names> ProgramView::names_in(const Call& /*call*/, const std::string& real) {

@@ -11,13 +11,13 @@ class ProgramView final : public FileView {
   explicit ProgramView(NodeDirectory& node) : FileView{node} {}  // REQUIRES: it outlives this
 
   Entry find(const Call& call, const std::string& shown) override;
+  [[nodiscard]] bool is_found_by_kernel(const std::string& given) const override;
   std::optional<Names> names_in(const Call& call, const std::string& real) override;
   [[nodiscard]] std::string shown(const std::string& real) override;
 
  private:
   [[nodiscard]] std::optional<long> change_special(const Call& call, const std::string& shown,
                                                    const Entry& entry) const override;
-  [[nodiscard]] bool is_expected_for_real(const std::string& path) const override;
 
   Entry find_in_proc(const Call& call, const std::string& path);
 };
