@@ -63,7 +63,7 @@ class Campaign(Lab):
 
     def test_a_removal_waits_for_a_recovery_or_says_why_not(self):
         self.assertIn("n2 has no vote any more", self.remove_during_recovery("2Mbit"))
-        self.assertIn("or still recovering their state", self.remove_during_recovery("800kbit"))
+        self.assertIn("by themselves: n1 recovers its state", self.remove_during_recovery("800kbit"))
 
     def test_the_supervisor_restarts_a_node_only_after_its_removal(self):
         def supervised(words, exit_code, code):
