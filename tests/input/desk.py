@@ -25,7 +25,7 @@ def within_a_gigabyte():
     resource.setrlimit(resource.RLIMIT_AS, (1_000_000_000,) * 2)
 
 
-SANITIZED = b"__asan_init" in pathlib.Path(BELLWETHER).read_bytes()
+SANITIZED = b"__asan_version_mismatch_check" in pathlib.Path(BELLWETHER).read_bytes()
 
 
 class Desk(unittest.TestCase):

@@ -60,7 +60,7 @@ def files(folder):
 
 
 def is_sanitized(program):
-    return b"__asan_init" in pathlib.Path(program).read_bytes()
+    return b"__asan_version_mismatch_check" in pathlib.Path(program).read_bytes()
 
 
 def unpack(name):
