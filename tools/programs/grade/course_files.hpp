@@ -9,7 +9,7 @@ namespace tools {
 // The rubric, its scenarios, and what they include.
 Paths texts_of_course(const Rubric& rubric);
 
-// The files that their commands name, and the files and folders that servers copy.
-Paths tools_of_course(const Rubric& rubric);
+// Those, the files that their commands name, and the files and folders that servers copy.
+Paths inputs_of_course(const Rubric& rubric);
 
 }  // namespace tools

@@ -43,7 +43,7 @@ bool is_part_of(const fs::path& file, const fs::path& input) {
 void refuse_to_replace_inputs(const std::vector<OutputPlace>& outputs, const fs::path& pages, const fs::path& place,
                               const Rubric& rubric) {
   std::error_code error;
-  Paths inputs = tools_of_course(rubric);
+  Paths inputs = inputs_of_course(rubric);
   inputs.push_back(place);
   const auto is_read = [&](const fs::path& file) {
     return std::ranges::any_of(inputs, [&](const fs::path& input) { return is_part_of(file, input); });

@@ -92,9 +92,8 @@ void mark_imported_submissions(std::vector<Submission>& submissions) {
 void mark_parts_of_course(std::vector<Submission>& submissions, const fs::path& folder, const Rubric& rubric) {
   std::set<fs::path> entries;
   std::error_code missing;
-  for (const Paths& files : {texts_of_course(rubric), tools_of_course(rubric)})
-    for (const fs::path& file : files)
-      if (const fs::path inner = fs::relative(file, folder, missing); !inner.empty()) entries.insert(*inner.begin());
+  for (const fs::path& file : inputs_of_course(rubric))
+    if (const fs::path inner = fs::relative(file, folder, missing); !inner.empty()) entries.insert(*inner.begin());
   for (Submission& one : submissions)
     if (entries.contains(one.name) || (is_part_of_project(one.place) && fs::is_directory(one.place, missing)))
       one.is_used = true;
