@@ -63,7 +63,8 @@ class GivenNames(DeskWithPrograms):
     def check_refused(self, scenario, files, *flags):
         before = contents_of(self.directory)
         for file in files:
-            for command, flag in [*(("run", one) for one in ("--report", "--trace", "--csv", "--junit")), ("shrink", "-o")]:
+            for flag in "--report", "--trace", "--csv", "--junit", "-o":
+                command = "shrink" if flag == "-o" else "run"
                 self.assertIn("would be overwritten", self.call(command, scenario, *flags, flag, file, code=2))
         self.assertEqual(contents_of(self.directory), before)
 
@@ -71,10 +72,11 @@ class GivenNames(DeskWithPrograms):
         files = [self.save("node", ECHO.split("\n", 1)[1]), self.save("settings.json", "{}"),
                  self.save("more.ini", "[a]"), self.save("module.py", "x = 1"), self.save("judge", "exit 0")]
         self.save("echo.yaml", ECHO_TEST + "expect: {command: sh judge}\n")
-        self.check_refused("echo.yaml", files, "--program", f"python3 node settings.json --with={self.directory}/more.ini")
+        program = f"python3 node settings.json --with={self.directory}/more.ini"
+        self.check_refused("echo.yaml", files, "--program", program)
 
     def test_the_files_of_servers_are_refused(self):
-        files = [self.save(name, "mine") for name in ("lab/n2.conf", "lab/copied/deep/data", "lab/named", "lab/included")]
+        files = [self.save("lab/" + name, "mine") for name in ("n2.conf", "copied/deep/data", "named", "included")]
         self.save("lab/test.yaml", json.dumps({
             "version": 1, "duration": "1s", "nodes": 2, "server": "sh -c 'cat {here}/{name}.conf; sleep 9'",
             "copy": ["copied"], "env": {"FILE": "{here}/named"}, "files": {"conf": "include {here}/included"}}))

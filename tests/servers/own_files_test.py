@@ -62,7 +62,8 @@ class OwnFiles(Lab):
         for faults in None, None, POWER_OFF:
             run = self.program(source, nodes=3, faults=faults)
             self.assertEqual(run.lines("n2") + run.lines("n3"), ["n2"] * len(places) + ["n3"] * len(places))
-        self.assertEqual([one for place in ("/tmp", "/dev/shm", "/") for one in pathlib.Path(place).glob(name + "*")], [])
+        for place in "/tmp", "/dev/shm", "/":
+            self.assertEqual(list(pathlib.Path(place).glob(name + "*")), [])
 
     def test_a_killed_program_leaves_no_shared_memory_to_its_next_run_and_that_of_others_stays(self):
         name = f"/bellwether_test{os.getpid()}"
@@ -191,7 +192,8 @@ class OwnFiles(Lab):
         self.assertEqual(run.warnings.count(f"writes in {self.directory}/home, "), 1)
         self.assertIn("--store", run.warnings)
         self.assertNotIn("starts with", run.warnings)
-        self.assertEqual(pathlib.Path(f"{self.directory}/out/latest/outside/n2{self.directory}/home/n2.log").read_text(), "n2")
+        kept = self.directory / f"out/latest/outside/n2{self.directory}/home/n2.log"
+        self.assertEqual(kept.read_text(), "n2")
         self.assertEqual(self.call("run", "test.yaml", "--seeds", "1..3").count("writes in"), 1)
         self.assertEqual(self.program("def later(name): write('log', name)").warnings, "")
         self.real("logs/old", "")
@@ -202,7 +204,7 @@ class OwnFiles(Lab):
 
     def test_the_output_names_a_real_file_with_which_a_node_starts(self):
         state = self.real("state", "old")
-        for change in "write(state, 'x', 'a')", "write(state, read(state))", "write('new', ''), os.rename('new', state)":
+        for change in "write(state, 'x', 'a')", "write(state, read(state))", "write('a', ''), os.rename('a', state)":
             run = self.program(f"state = '{state}'\n{change}")
             self.assertIn(f"starts with the contents of the real file {state},", run.warnings)
         self.assertIn(f"the real file {state},", self.simulate(f"open('{state}', 'a')").warnings)

@@ -168,12 +168,12 @@ TEST_CASE("a trace names requests as the verdict does, and has what programs wri
 TEST_CASE("a program that answers otherwise in a second run is called not repeatable", "[programs]") {
   if (!tests::can_run("python3")) return;
   const tests::Folder folder{"maelstrom_counts"};
-  folder.write("node.py", "import json, os, sys\ntry: os.mkdir('" + (folder.path / "first").string() +
-                              "'); run = 1\nexcept FileExistsError: run = 2\n"
-                              "for n, line in enumerate(sys.stdin):\n  m = json.loads(line); b = m['body']\n"
-                              "  r = {'type': b['type'] + '_ok', 'in_reply_to': b['msg_id']}\n"
-                              "  if b['type'] == 'generate': r['id'] = f'{run}-{n}'\n"
-                              "  print(json.dumps({'src': m['dest'], 'dest': m['src'], 'body': r}), flush=True)\n");
+  folder.write("node.py",
+               "import json, sys\nrun = open('/proc/self/stat').read().split()[0]  # its real id\n"
+               "for n, line in enumerate(sys.stdin):\n  m = json.loads(line); b = m['body']\n"
+               "  r = {'type': b['type'] + '_ok', 'in_reply_to': b['msg_id']}\n"
+               "  if b['type'] == 'generate': r['id'] = f'{run}-{n}'\n"
+               "  print(json.dumps({'src': m['dest'], 'dest': m['src'], 'body': r}), flush=True)\n");
   CHECK(folder.call("maelstrom test --json -w unique-ids --node-count 1 --time-limit 3 --bin python3 -- node.py") == 0);
   const Json result = Json::parse_or_discard(folder.read("out"));
   CHECK(result["repeatable"] == false);
