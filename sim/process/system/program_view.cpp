@@ -59,17 +59,14 @@ std::optional<long> ProgramView::change_special(const Call& call, const std::str
 }
 
 std::optional<FileView::Names> ProgramView::names_in(const Call& /*call*/, const std::string& real) {
+  const bool is_changed = has_copies() && is_shared(real) && entry_at(copies() + real).mode != 0;
+  if (!is_changed && real != run_directory() && real != parent_of(run_directory())) return std::nullopt;
   Names names;
-  if (real == run_directory()) {
+  if (real == run_directory())
     names.insert(fs::path{directory()}.filename());
-  } else if (!is_shared(real)) {
-    return std::nullopt;
-  } else if (real == parent_of(run_directory()) || (has_copies() && entry_at(copies() + real).mode != 0)) {
+  else
     add_names(real, names);
-    hide_other_runs(real, names);
-  } else {
-    return std::nullopt;
-  }
+  hide_other_runs(real, names);
   add_names(copies() + real, names);
   return names;
 }
