@@ -10,6 +10,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/text/group_text.hpp"
+#include "tools/base/free_name.hpp"
 #include "tools/programs/hosted/hosted_actor.hpp"
 
 namespace tools {
@@ -19,7 +20,8 @@ FatalReport fatal_report_of(const ComputerRun& run, const std::string& folder) {
   sim::Scenario scenario = run.scenario;
   scenario.seed = run.seed;
   const std::string seed = std::to_string(run.seed);
-  const std::string path = (folder.empty() ? run.directory.native() : folder) + "/program-ended-seed-" + seed + ".yaml";
+  const std::string path =
+      free_name((folder.empty() ? run.directory.native() : folder) + "/program-ended-seed-" + seed + ".yaml");
   return {path, scenario_yaml(scenario, "A node has ended the simulator's process in this run."),
           ", with seed " + seed + ". The scenario is saved as " + path +
               ".\nTo shrink and explain this, build the node as a program, without -shared.\n"};
