@@ -37,9 +37,10 @@ const void* hidden_definition(const char* name, void* scope) {
 
 }  // namespace
 
-void bind_copy(const link_map& library, void* scope) {
+void bind_copy(const link_map& library, void* scope, const StandardStreams& streams) {
   rebind(library, [&](const char* name) {
     if (const void* const own = hidden_definition(name, scope)) return own;
+    if (const void* const stream = streams.address_of(name)) return stream;
     if (const void* const refusal = refusal_of(name)) return refusal;
     return start_function(name);
   });

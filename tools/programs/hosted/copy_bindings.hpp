@@ -8,11 +8,13 @@
 
 #include <string>
 
+#include "tools/programs/hosted/standard_streams.hpp"
+
 namespace tools {
 
-// Binds a loaded copy to the definitions in the copies of `scope`, a handle of dlopen(); and to the replacements in
-// refused_calls.hpp and start_functions.hpp.
-void bind_copy(const link_map& library, void* scope);
+// Binds a loaded copy to the definitions in the copies of `scope`, a handle of dlopen(); to these streams; and to the
+// replacements in refused_calls.hpp and start_functions.hpp.
+void bind_copy(const link_map& library, void* scope, const StandardStreams& streams);
 
 // The C++ library changes files for a node, so it gets the replacements in refused_calls.hpp. Other runtime libraries
 // stay as they are. REQUIRES: a LoaderLock.

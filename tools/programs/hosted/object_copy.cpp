@@ -116,7 +116,7 @@ ObjectCopy::Libraries ObjectCopy::load(const LibraryFile& root, int binding) {
   for (const LibraryFile* file : missing) {
     void* const handle = dlopen(names.at(file).c_str(), binding | RTLD_NOLOAD);
     note_loaded_copy(names.at(file), std::bit_cast<const std::byte*>(library_of(handle)->l_addr));
-    bind_copy(*library_of(handle), scope);
+    bind_copy(*library_of(handle), scope, streams_);
     for (const std::string& name : file->runtime_needs) bind_runtime_library(name);
     libraries_.emplace(file, describe_copy(*file, handle));
   }

@@ -8,6 +8,7 @@
 
 #include "tools/programs/hosted/library_files.hpp"
 #include "tools/programs/hosted/library_variables.hpp"
+#include "tools/programs/hosted/standard_streams.hpp"
 
 namespace bellwether::abi {
 struct Entry;
@@ -42,6 +43,7 @@ class ObjectCopy {
   [[nodiscard]] const Libraries& linked() const { return linked_; }
   [[nodiscard]] std::size_t size_of_variables() const;
   [[nodiscard]] bool writes_coverage() const;
+  [[nodiscard]] StandardStreams& streams() { return streams_; }  // unchanged, unless a start has the copy in use
 
   // For dlopen() by the code at `caller`; that library comes last. Empty: it is a runtime library, or there is no such
   // file. Throws BadInput.
@@ -53,6 +55,7 @@ class ObjectCopy {
   Libraries load(const LibraryFile& root, int binding);
 
   LibraryFiles& files_;
+  StandardStreams streams_;
   std::map<const LibraryFile*, LibraryCopy> libraries_;
   Libraries linked_;
   const bellwether::abi::Entry* node_ = nullptr;

@@ -23,12 +23,16 @@ void call_in_reverse(std::vector<std::function<void()>>& functions) {
 
 }  // namespace
 
-OwnVariables::InUse::InUse(OwnVariables& variables) {
+OwnVariables::InUse::InUse(OwnVariables& variables) : variables_{variables} {
   variables_in_use = &variables;
+  if (variables.streams_) variables.streams_->exchange(variables.copy_.streams());
   for (Library& library : variables.libraries_) library.copy.variables.resume(library.values);
 }
 
 OwnVariables::InUse::~InUse() {
+  StandardStreams& streams = variables_.copy_.streams();
+  if (!variables_.streams_ && streams.is_changed()) variables_.streams_ = std::make_unique<StandardStreams>();
+  if (variables_.streams_) variables_.streams_->exchange(streams);
   variables_in_use = nullptr;
 }
 

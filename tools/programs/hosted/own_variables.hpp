@@ -34,6 +34,9 @@ class OwnVariables {
     ~InUse();
     InUse(const InUse&) = delete;
     InUse& operator=(const InUse&) = delete;
+
+   private:
+    OwnVariables& variables_;
   };
 
   // Those that this thread has in use, or null.
@@ -67,6 +70,7 @@ class OwnVariables {
   ObjectCopy& copy_;
   std::list<Library> libraries_;
   RuntimeState runtime_;
+  std::unique_ptr<StandardStreams> streams_;  // null until it has changed them
 };
 
 }  // namespace tools
