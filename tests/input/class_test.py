@@ -147,6 +147,25 @@ class Class(Classroom):
         rubric = self.long_rubric(build="cp main.py node.py", program="python3 node.py")
         self.assertEqual(self.grades(rubric=rubric, place=archive), {"ann": "passed", "bob": "did not start"})
 
+    def test_the_uploads_of_one_student_to_canvas_are_one_submission(self):
+        files = {"ann_101_901_main.py": "import node\n", "ann_101_902_node.py": "open('a.json')\n" + BODY,
+                 "ann_101_903_a.json": "{}", "bob_LATE_102_904_lab.zip": zipped({"a.py": ECHO}),
+                 "bob_LATE_102_905_essay.pdf": "%PDF-1.4", "cyd_103_906_x.py": WRONG}
+        self.save_all("class", files)
+        for place in "class", self.save("all.zip", zipped(files)):
+            self.assertEqual(self.grades(place=place),
+                             {"ann_101": "passed", "bob_102": "passed", "cyd_103_906_x.py": "wrong"})
+            self.assertEqual([self.files["ann_101"], self.left_out], ["main.py", []])
+        self.save_all("other", {"lab_2026_101_ann.py": ECHO, "lab_2026_102_bob.py": WRONG})
+        self.assertEqual(len(self.grades(place="other")), 2)
+
+    def test_a_skeleton_named_main_costs_no_points(self):
+        self.save_all("class", {"ann/solution.py": ECHO, "ann/starter/main.py": WRONG,
+                                "bob/old.py": WRONG, "bob/src/main.py": ECHO,
+                                "cyd/solution.py": WRONG, "cyd/examples/echo.py": ECHO})
+        self.assertEqual(self.grades(), {"ann": "passed", "bob": "passed", "cyd": "wrong"})
+        self.assertEqual(self.files, {"ann": "solution.py", "bob": "src/main.py", "cyd": "solution.py"})
+
     def test_the_archive_of_one_student_is_one_submission(self):
         for files in ({"main.py": ECHO, "old.py": WRONG}, {"src/main.py": ECHO, "test/main.py": "", "plots/a.py": ""},
                       {"lab/echo.py": ECHO, "lab/run.sh": "./maelstrom test --bin echo.py\n"},

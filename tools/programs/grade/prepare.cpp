@@ -145,7 +145,9 @@ Starts starts_in_copy(const Submission& submission, const Rubric& rubric) {
 std::string why_no_start(const fs::path& folder, const Rubric& rubric) {
   if (!rubric.program.empty()) return "the folder lacks the file that the rubric starts: " + rubric.program;
   if (entries_of(folder).empty()) return "the folder is empty";
-  return "it has no script and no executable file; sources need `build` and `program` in the rubric";
+  const Paths files = files_below(folder);
+  const std::string example = files.empty() ? "" : ", only files such as " + files.front().filename().string();
+  return "it has no script and no executable file" + example + "; sources need `build` and `program` in the rubric";
 }
 
 // "lab.zip/src/main.py"

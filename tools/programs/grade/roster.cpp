@@ -9,6 +9,7 @@
 #include "tools/base/in_order.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/status_line.hpp"
+#include "tools/programs/grade/canvas_uploads.hpp"
 #include "tools/programs/grade/packed_class.hpp"
 #include "tools/programs/grade/prepare.hpp"
 #include "tools/programs/grade/program_file.hpp"
@@ -110,6 +111,7 @@ bool Roster::prepare_as_class(const Submission& only) {
 // What others use comes first, since its trial decides whether they may read it.
 void Roster::prepare_all(Submissions& found, Trial trial) {
   if (!program::has_landlock() && !options_.allow_unconfined) refuse_unconfined(rubric_, found.programs);
+  std::ranges::copy(gather_uploads(found, fs::absolute(copies_.path()) / "__uploads"), std::back_inserter(hidden_));
   std::vector<Submission*> used, others;
   for (Submission& one : found.programs) {
     one.scratch = fs::canonical(scratch_.path()) / std::to_string(scratch_folders_++);

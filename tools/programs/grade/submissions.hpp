@@ -23,7 +23,7 @@ struct Submission {
   std::string name;  // of its file or folder
   std::filesystem::path place;
   bool is_used = false;                 // by others or by the rubric, so it may be a module of the course
-  std::filesystem::path packed_in{};    // the archive of the class, if `place` is an unpacked part of that
+  std::filesystem::path packed_in{};    // the class, if `place` is a temporary copy of a part of that
   std::filesystem::path scratch{};      // a temporary folder for its build and its runs
   std::filesystem::path copy{};         // the folder in which it runs; empty: it runs where it is
   std::vector<Candidate> candidates{};  // the most likely first

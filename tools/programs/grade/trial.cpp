@@ -29,6 +29,13 @@ std::string failures_of(const Tried& tried) {
   return text;
 }
 
+// A `main` in a subdirectory may be the skeleton that the course has handed out.
+bool gives_a_chance_to(const Submission& answered, const Rank& other) {
+  const Rank& own = answered.program.rank;
+  return !own.is_not_main && answered.trial.results.passed == 0 && other.depth < own.depth &&
+         other.is_packed == own.is_packed && !other.is_imported && !other.has_odd_extension;
+}
+
 }  // namespace
 
 bool has_answered(const Submission& submission) {
@@ -40,10 +47,13 @@ void try_candidates(Submission& submission, const Rubric& rubric, const Seclusio
   const std::vector<Candidate> candidates = submission.candidates;
   Tried most_likely, answered;
   for (const Candidate& candidate : candidates) {
-    if (!answered.empty() && candidate.rank != answered.front().program.rank) break;
+    const bool is_less_likely = !answered.empty() && candidate.rank != answered.front().program.rank;
+    if (is_less_likely && !gives_a_chance_to(answered.front(), candidate.rank)) continue;
     Submission one = submission;
     one.program = candidate;
     one.trial = run_apart(one, rubric.items.front(), 1, {}, seclusion, options).value_or(Score{});
+    if (is_less_likely && one.trial.results.passed == 0) continue;
+    if (is_less_likely) answered.clear();
     if (candidate.rank == candidates.front().rank) most_likely.push_back(one);
     if (has_answered(one)) answered.push_back(std::move(one));
   }
