@@ -49,7 +49,7 @@ Paths gather_uploads(Submissions& found, const fs::path& into) try {
     found.programs.push_back(
         {.name = student, .place = into / student, .packed_in = first.packed_in.empty() ? folder : first.packed_in});
   }
-  if (!copied.empty()) std::ranges::stable_sort(found.programs, {}, &Submission::name);
+  if (!copied.empty()) std::ranges::sort(found.programs, {}, &Submission::name);
   return copied;
 } catch (const fs::filesystem_error& error) {
   throw BadInput(error.path1().string() + ": cannot be copied: " + error.code().message());

@@ -1,6 +1,7 @@
 #include "tools/programs/grade/choose_program.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/scenario/suggest.hpp"
 #include "tools/programs/grade/handed_in.hpp"
@@ -54,7 +55,7 @@ Programs possible_programs(const fs::path& folder) {
   if (programs.empty()) return {};
   const std::size_t top = programs.front().rank.depth;
   mark_imported(programs);
-  std::ranges::stable_sort(programs, {}, &PossibleProgram::rank);
+  std::ranges::sort(programs, {}, [](const PossibleProgram& one) { return std::tie(one.rank, one.file); });
   erase_further_names(programs);
   // The author has named it, so no older version stands in for it if it is broken.
   if (const Rank best = programs.front().rank; !best.is_not_main && best.depth == top)

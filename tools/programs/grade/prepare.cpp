@@ -1,6 +1,7 @@
 #include "tools/programs/grade/prepare.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/scenario/suggest.hpp"
 #include "tools/base/style.hpp"
@@ -138,7 +139,7 @@ Starts starts_in_copy(const Submission& submission, const Rubric& rubric) {
       starts.push_back(std::move(start));
     }
   if (starts.empty() && !unpacked.problem.empty()) throw NotStarted(unpacked.problem);
-  std::ranges::stable_sort(starts, {}, &Start::rank);
+  std::ranges::sort(starts, {}, [](const Start& one) { return std::tie(one.rank, one.command.started); });
   return starts;
 }
 
