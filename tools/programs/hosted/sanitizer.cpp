@@ -1,6 +1,7 @@
 #include "tools/programs/hosted/sanitizer.hpp"
 
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <bit>
@@ -89,9 +90,17 @@ void restart_with_sanitizer(const std::string& runtime) {
   throw BadInput("the command cannot start itself anew (" + error + "); run it with LD_PRELOAD=" + runtime);
 }
 
+// The first report of UndefinedBehaviorSanitizer closes it. Its number is high, so that no other file takes it then.
+void* descriptor_for_reports() {
+  constexpr int kLeastNumber = 500;
+  static const int number = fcntl(sanitizer_output(), F_DUPFD_CLOEXEC, kLeastNumber);
+  dup3(sanitizer_output(), number, O_CLOEXEC);
+  return std::bit_cast<void*>(std::intptr_t{number});
+}
+
 void catch_sanitizer_reports() {
 #ifndef WITH_SANITIZER  // then a report may be about this program
-  of_runtime<void(void*)>("__sanitizer_set_report_fd")(std::bit_cast<void*>(std::intptr_t{sanitizer_output()}));
+  of_runtime<void(void*)>("__sanitizer_set_report_fd")(descriptor_for_reports());
   of_runtime<void(void (*)(const char*))>("__asan_set_error_report_callback")(on_report);
 #endif
 }

@@ -18,4 +18,7 @@ bool has_sanitizer_runtime();
 // After each load of an object, which may reset the runtime. REQUIRES: has_sanitizer_runtime().
 void catch_sanitizer_reports();
 
+// A copy of sanitizer_output(), as __sanitizer_set_report_fd() takes it.
+void* descriptor_for_reports();
+
 }  // namespace tools

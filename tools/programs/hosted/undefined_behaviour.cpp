@@ -79,7 +79,7 @@ void on_runtime_report(const void* runtime) {
   if (!text.empty()) text.front() = static_cast<char>(std::tolower(text.front()));
   complain_of(text, place);
   has_reported = true;
-  seen_from<void(void*)>(runtime, "__sanitizer_set_report_fd")(std::bit_cast<void*>(std::intptr_t{sanitizer_output()}));
+  seen_from<void(void*)>(runtime, "__sanitizer_set_report_fd")(descriptor_for_reports());
   if (has_sanitizer_runtime()) catch_sanitizer_reports();  // the first report has reset that
 }
 
