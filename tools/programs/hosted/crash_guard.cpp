@@ -284,7 +284,8 @@ bool is_sanitizer_runtime(std::string_view library) {
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" [[gnu::used]] void _exit(int status) {
   tools::escape_from_exit();
-  for (;;) syscall(SYS_exit_group, status);
+  syscall(SYS_exit_group, status);
+  __builtin_trap();  // in a child whose tracer has died, even that call fails
 }
 
 extern "C" [[gnu::used]] void _Exit(int status) noexcept {
