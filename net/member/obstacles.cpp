@@ -24,13 +24,13 @@ std::string wait_for_voters(const core::Node& node, const core::Config& named) {
          ", since the whole group has started again";
 }
 
-// A member that recovers is heard, but says of nobody that it hears them.
+// A member that has lost its state sends only RECOVER. So it is heard, but its link does not count as two-way.
 std::string lack_of_quorum(const core::Node& node, const core::Config& config) {
   const core::PeerTable& peers = node.parts().peers;
   std::size_t recovering = 0;
   for (core::Member member = 0; member < config.size(); ++member)
     if (node.voters().has(member) && peers.links().hears(member) && !peers.links().two_way(member) &&
-        peers.view(member).not_a_candidate)
+        peers.view(member).not_a_candidate && !peers.view(member).has_followed)
       ++recovering;
   const std::size_t voters = node.voters().count();
   if (voters - recovering >= config.quorum_of(voters)) return "hears no quorum of the group";
