@@ -4,6 +4,14 @@
 #include "sim/check/troubled_members.hpp"
 
 namespace sim {
+namespace {
+
+// A node may refuse a type of request that it leaves to a leader.
+const Outages::Group& demanded(const Outages::OfType& type, const Outages::AtNode& node) {
+  return type.is_duty_of(node) ? node.service : node.answers;
+}
+
+}  // namespace
 
 void Availability::on(const core::Record& record) {
   if (!scenario_.expect.available_within || sets_up(record)) return;
@@ -11,15 +19,18 @@ void Availability::on(const core::Record& record) {
     outages_.on_answer(record);
     return;
   }
-  std::optional<Exemption> exemption;
-  if (excused_.has(record.node)) exemption = Exemption::bad_link;
-  if (!connectivity_.reaches_quorum(record.node)) exemption = Exemption::no_quorum;
-  outages_.on_request(record, Names{scenario_.group}.of(record.node), exemption);
+  outages_.on_request(record, exemption_of(record.node));
+}
+
+std::optional<Exemption> Availability::exemption_of(Member node) const {
+  if (!connectivity_.reaches_quorum(node)) return Exemption::no_quorum;
+  return excused_.has(node) ? std::optional{Exemption::bad_link} : std::nullopt;
 }
 
 void Availability::on_disturbance(const core::Record& record) {
   if (!scenario_.expect.available_within) return;
   outages_.excuse(time_excused_by(record, scenario_), record.at);
+  outages_.doubt();
   const auto troubled = troubled_members(electorate_, connectivity_, conditions_, kUsableLink);
   excused_ = troubled.value_or(BitSet{});
   if (!connectivity_.all_direct() || (!troubled && connectivity_.any_link_fault())) excused_ = ends_of_bad_links();
@@ -44,6 +55,20 @@ BitSet Availability::ends_of_bad_links() const {
   return ends;
 }
 
+Questions Availability::questions() const {
+  if (!scenario_.expect.available_within) return {};
+  if (const Expectation so_far = answer(); !so_far.held && so_far.judged > 0) return {};
+  Questions all;
+  for (const auto& [name, type] : outages_.types()) {
+    if (!type.service.served) continue;  // `nothing-answered` judges that
+    for (const auto& [member, node] : type.nodes) {
+      const bool is_well = outages_.nodes().at(member).is_well() && type.service.is_well();
+      if (!exemption_of(member) && !(is_well && demanded(type, node).is_well())) all.insert({member, name});
+    }
+  }
+  return all;
+}
+
 Expectation Availability::answer() const {
   const Duration limit = scenario_.expect.available_within.value();
   Expectation answer{.name = "available_within",
@@ -54,11 +79,19 @@ Expectation Availability::answer() const {
   if (answer.judged == 0) return answer;
   Duration longest;
   answer.detail = "no node failed two judged requests in a row";
-  for (const auto& [node, requests] : outages_.groups()) {
-    if (requests.longest.length() <= longest) continue;
-    longest = requests.longest.length();
-    answer.detail = node + " served no request for " + in_seconds(longest) + ", from " +
-                    in_seconds(requests.longest.from) + " on, though it was connected to a majority";
+  const auto consider = [&](const Outages::Group& group, const std::string& what) {
+    if (group.longest.length() <= longest) return;
+    longest = group.longest.length();
+    answer.detail = what + " for " + in_seconds(longest) + ", from " + in_seconds(group.longest.first) +
+                    " on, in a connected majority";
+  };
+  const Names names{scenario_.group};
+  for (const auto& [member, group] : outages_.nodes()) consider(group, names.of(member) + " served no request");
+  for (const auto& [name, type] : outages_.types()) {
+    if (!type.service.served) continue;
+    consider(type.service, "no node served a \"" + name + '"');
+    for (const auto& [member, node] : type.nodes)
+      consider(demanded(type, node), names.of(member) + " served no \"" + name + '"');
   }
   answer.held = longest <= limit;
   answer.detail += "; the limit is " + in_seconds(limit);

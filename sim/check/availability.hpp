@@ -1,7 +1,9 @@
-// For the expectation `available_within`: measures how long a node of a connected majority fails all its requests.
+// For the expectation `available_within`: measures how long a node of a connected majority fails all its requests, or
+// all of one type.
 #pragma once
 
 #include "sim/check/outages.hpp"
+#include "sim/check/undecided.hpp"
 #include "sim/check/verdict.hpp"
 
 namespace sim {
@@ -15,17 +17,20 @@ class Availability {
 
   void on(const core::Record& record);  // `request` or `answer`
   void on_disturbance(const core::Record& record);
+  void begin_overtime(core::Instant at) { outages_.begin_overtime(at); }
+  [[nodiscard]] Questions questions() const;
   [[nodiscard]] Expectation answer() const;
 
  private:
+  [[nodiscard]] std::optional<Exemption> exemption_of(Member node) const;
   [[nodiscard]] BitSet ends_of_bad_links() const;
 
   const Scenario& scenario_;
   const Electorate& electorate_;
   const Connectivity& connectivity_;
   Conditions& conditions_;
-  Outages outages_;  // by node
-  BitSet excused_;   // by bad links
+  Outages outages_;
+  BitSet excused_;  // by bad links
 };
 
 }  // namespace sim

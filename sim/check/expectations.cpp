@@ -29,19 +29,6 @@ Expectation named_invariant(const std::string& name, const RunFacts& run) {
   return {name, true, "judged " + counted(times, "time") + ", violated " + counted(findings.count(name), "time")};
 }
 
-Expectation violations(const std::vector<std::string>& names, const Findings& findings) {
-  bool held = true;
-  std::vector<std::string> parts, missing;
-  for (const std::string& name : names) {
-    const std::uint64_t count = findings.count(name);
-    held = held && count > 0;
-    if (count == 0) missing.push_back(name);
-    parts.push_back(name + (count == 0 ? " was not violated, though the scenario expects it"
-                                       : " violated " + counted(count, "time")));
-  }
-  return {"violations", held, joined(parts, "; "), joined(missing, " ")};
-}
-
 Expectation final_leader(const Expect::FinalLeader& wanted, const RunFacts& run) {
   const LeaderAnswer answer = ask_for_leader(wanted, run.scenario, run.connectivity, run.leadership);
   return {"final_leader", answer.held, answer.detail, answer.reason};
@@ -319,13 +306,26 @@ void demand_judged(const Expect& expect, Judgement& judgement) {
   judgement.expectations.push_back(std::move(answer));
 }
 
+Expectation expected_violations(const std::vector<std::string>& names, const Findings& findings) {
+  bool held = true;
+  std::vector<std::string> parts, missing;
+  for (const std::string& name : names) {
+    const std::uint64_t count = findings.count(name);
+    held = held && count > 0;
+    if (count == 0) missing.push_back(name);
+    parts.push_back(name + (count == 0 ? " was not violated, though the scenario expects it"
+                                       : " violated " + counted(count, "time")));
+  }
+  return {"violations", held, joined(parts, "; "), joined(missing, " ")};
+}
+
 std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::string>& fault_problems) {
   const Expect& expect = run.scenario.expect;
   std::vector<Expectation> answers;
   if (!expect.all_invariants) {
     for (const std::string& name : expect.invariants) answers.push_back(named_invariant(name, run));
   }
-  if (!expect.violations.empty()) answers.push_back(violations(expect.violations, run.findings));
+  if (!expect.violations.empty()) answers.push_back(expected_violations(expect.violations, run.findings));
   if (expect.final_leader) answers.push_back(final_leader(*expect.final_leader, run));
   if (!expect.leader_at.empty()) answers.push_back(run.leader_times.answer());
   if (expect.leader_within) answers.push_back(leader_within(*expect.leader_within, run));

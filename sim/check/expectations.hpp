@@ -47,6 +47,8 @@ struct RunFacts {
   core::Instant end;
 };
 
+Expectation expected_violations(const std::vector<std::string>& names, const Findings& findings);
+
 // The expectations that the scenario contains, and last whether its faults have struck.
 std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::string>& fault_problems);
 

@@ -11,7 +11,22 @@ namespace {
 Duration length_of(const Fault& fault) {
   const auto* clock = std::get_if<ClockFault>(&fault.action);
   const bool only_jumps = clock != nullptr && !clock->drift_ppm;
-  return fault.lasts.value_or(only_jumps ? std::max(clock->step, Duration{} - clock->step) : Duration::forever());
+  return fault.lasts.value_or(only_jumps ? jump_of(fault) : Duration::forever());
+}
+
+std::optional<int> error_code(const core::Record& answer) {
+  constexpr std::string_view kCode = "\"code\":";
+  if (answer.more->detail != "error") return std::nullopt;
+  const std::string& body = answer.more->fact;
+  int code = 0;
+  if (const std::size_t at = body.find(kCode); at != std::string::npos)
+    std::from_chars(body.data() + at + kCode.size(), body.data() + body.size(), code);
+  return code;
+}
+
+// With error 0, an adapter or a proxy says that it has got no answer itself.
+bool is_refusal(const core::Record& answer) {
+  return error_code(answer).value_or(0) != 0;
 }
 
 }  // namespace
@@ -21,15 +36,15 @@ bool sets_up(const core::Record& record) {
 }
 
 bool is_served(const core::Record& record) {
-  constexpr std::string_view kCode = "\"code\":";
   constexpr std::array kAboutData{20, 21, 22, 30};  // no such key, it exists, another value, a conflict
   if (record.kind != core::Kind::answer || record.more == nullptr || sets_up(record)) return false;
-  const std::string& body = record.more->fact;
-  if (record.more->detail != "error") return !body.empty();
-  int code = 0;
-  if (const std::size_t at = body.find(kCode); at != std::string::npos)
-    std::from_chars(body.data() + at + kCode.size(), body.data() + body.size(), code);
-  return std::ranges::find(kAboutData, code) != kAboutData.end();
+  const std::optional<int> code = error_code(record);
+  return code ? std::ranges::find(kAboutData, *code) != kAboutData.end() : !record.more->fact.empty();
+}
+
+Duration jump_of(const Fault& fault) {
+  const auto* clock = std::get_if<ClockFault>(&fault.action);
+  return clock == nullptr ? Duration{} : std::max(clock->step, Duration{} - clock->step);
 }
 
 Duration time_excused_by(const core::Record& disturbance, const Scenario& scenario) {
@@ -55,41 +70,94 @@ bool links_are_usable(const Connectivity& connectivity, Conditions& conditions) 
   return usable;
 }
 
-void Outages::on_request(const core::Record& record, const std::string& group, std::optional<Exemption> exemption) {
-  open_.insert_or_assign(record.id, Request{&groups_[group], record.at, exemption});
+void Outages::on_request(const core::Record& record, std::optional<Exemption> exemption) {
+  const auto [type, is_new_type] = types_.try_emplace(record.more->detail);
+  if (nodes_.try_emplace(record.node).second)
+    for (auto& named : types_) named.second.nodes.try_emplace(record.node);
+  if (is_new_type)
+    for (const auto& named : nodes_) type->second.nodes.try_emplace(named.first);
+  ++type->second.nodes.at(record.node).open;
+  open_.insert_or_assign(record.id, Request{&type->second, record.node, record.at, exemption});
 }
 
-bool Outages::on_answer(const core::Record& record) {
+void Outages::on_answer(const core::Record& record) {
+  constexpr std::uint32_t kTurnsOfPeers = 4;  // no leadership moves so often without a failed request
   const auto found = open_.extract(record.id);
-  if (found.empty()) return false;
+  if (found.empty()) return;
   const Request& request = found.mapped();
-  Group& group = *request.group;
-  const bool served = is_served(record);
+  if (request.exemption)
+    skipped_.add(*request.exemption);
+  else
+    ++judged_;
+  const auto served = is_served(record) ? std::optional{record.at} : std::nullopt;
+  OfType& type = *request.type;
+  AtNode& node = type.nodes.at(request.node);
+  --node.open;
+  add(nodes_.at(request.node), request, served, 1);
+  add(type.service, request, served, kLeastFailures);
+  add(node.service, request, served, kLeastFailures);
+  add(node.answers, request, is_refusal(record) ? std::optional{record.at} : served, kLeastFailures);
+  if (!served) {
+    type.turns = 0;
+    type.last_server = core::kNobody;
+    return;
+  }
+  if (type.last_server != core::kNobody && type.last_server != request.node) ++type.turns;
+  type.last_server = request.node;
+  type.is_shared = type.is_shared || type.turns >= kTurnsOfPeers;
+}
+
+void Outages::add(Group& group, const Request& request, std::optional<core::Instant> served,
+                  std::uint64_t least_failures) {
   if (served) {
-    group.served = record.at;
+    group.served = served;
+    group.is_confirmed = group.is_confirmed || !request.exemption;
     group.present.reset();
   }
-  if (request.exemption) {
-    skipped_.add(*request.exemption);
-    return false;
-  }
-  ++judged_;
-  if (served || request.begin < group.served.value_or(core::Instant{})) return true;
-  const Outage before = group.present.value_or(Outage{request.begin, request.begin});
-  const Outage now{std::min(before.from, request.begin), std::max(before.to, request.begin), before.failures + 1};
-  group.present = now;
-  if (now.length() > group.longest.length()) group.longest = now;
-  return true;
+  if (served || request.exemption || request.begin < group.served.value_or(core::Instant{})) return;
+  if (!group.present) group.present = Outage{request.begin, request.begin, request.begin};
+  Outage& outage = *group.present;
+  outage.first = std::min(outage.first, request.begin);
+  if (!overtime_) outage.from = std::min(outage.from, request.begin);
+  outage.to = std::max(outage.to, request.begin);
+  ++outage.failures;
+  if (overtime_) ++outage.in_overtime;
+  if (outage.failures >= least_failures && outage.length() > group.longest.length()) group.longest = outage;
 }
 
 void Outages::excuse(Duration time, core::Instant now) {
   if (time == Duration{}) return;
   for (auto& [id, request] : open_)
     if (!request.exemption && now - request.begin <= time) request.exemption = Exemption::settling;
-  for (auto& named : groups_) {
-    std::optional<Outage>& outage = named.second.present;
+  each_group([&](Group& group) {
+    std::optional<Outage>& outage = group.present;
     if (outage && now - outage->from <= time) outage.reset();
     if (outage) outage->from = outage->from + time;
+  });
+}
+
+void Outages::doubt() {
+  each_group([](Group& group) { group.is_confirmed = false; });
+}
+
+// Nobody knows what the nodes would have answered since the load has ended.
+void Outages::begin_overtime(core::Instant now) {
+  overtime_ = true;
+  each_group([&](Group& group) {
+    if (!group.present) return;
+    group.present->from = now - group.present->length();
+    group.present->to = now;
+  });
+}
+
+void Outages::each_group(const std::function<void(Group&)>& visit) {
+  for (auto& named : nodes_) visit(named.second);
+  for (auto& [name, type] : types_) {
+    visit(type.service);
+    for (auto& [member, node] : type.nodes) {
+      visit(node.service);
+      visit(node.answers);
+    }
   }
 }
 

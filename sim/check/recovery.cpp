@@ -4,44 +4,71 @@
 
 #include "sim/check/names.hpp"
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/workloads.hpp"
 
 namespace sim {
 namespace {
 
 constexpr const char* kNoRecovery = "no-recovery";
+constexpr std::uint64_t kLeastInOvertime = 5;  // failures; a node that does not retry has fewer by lost messages
+
+bool may_have_leader(const TestLoad& test) {
+  using enum DataModel;
+  const DataModel model = workload_named(test.test).model;
+  return model == registers || model == txn_lists || model == txn_registers || model == events || model == locks;
+}
+
+// `what`: `no "read" succeeded`.
+std::string text_of(const std::string& what, const Outages::Group& group) {
+  const Outages::Outage& outage = *group.present;
+  return what + (group.served ? " after " + in_seconds(*group.served) : "") + ", though " +
+         std::to_string(outage.failures) + " were made from " + in_seconds(outage.first) + " to " +
+         in_seconds(outage.to);
+}
+
+std::string quoted(const std::string& type) {
+  return '"' + type + '"';
+}
 
 }  // namespace
 
 void RecoveryChecker::on(const core::Record& record) {
   if (sets_up(record) || record.more == nullptr) return;
-  if (record.kind == core::Kind::request) {
-    outages_.on_request(record, record.more->detail, exemption());
-    at_nodes_.on_request(
-        record, Names{scenario_.group}.of(record.node) + " served no \"" + record.more->detail + '"',
-        connectivity_.reaches_quorum(record.node) ? std::nullopt : std::optional{Exemption::no_quorum});
+  if (record.kind == core::Kind::answer) {
+    outages_.on_answer(record);
+    in_majority_.on_answer(record);
     return;
   }
-  at_nodes_.on_answer(record);
-  if (outages_.on_answer(record) && is_served(record)) served_since_ = true;
+  outages_.on_request(record, exemption());
+  in_majority_.on_request(
+      record, connectivity_.reaches_quorum(record.node) ? std::nullopt : std::optional{Exemption::no_quorum});
 }
 
 void RecoveryChecker::on_disturbance(const core::Record& record) {
   constexpr Duration kSlowestSync = Duration::ms(100);
   if (!has_clients(scenario_)) return;
-  if (!is_overdue(last_outage())) outages_.excuse(time_excused_by(record, scenario_), record.at);
-  served_since_ = false;
+  if (!overdue_outage()) outages_.excuse(time_excused_by(record, scenario_), record.at);
+  outages_.doubt();
+  disturbed_ = record.at;
+  if (record.kind == core::Kind::fault && record.number < scenario_.faults.size())
+    longest_jump_ = std::max(longest_jump_, jump_of(scenario_.faults[record.number]));
   if (!trouble_) trouble_since_ = record.at;
   longest_trouble_ = std::max(longest_trouble_, record.at - trouble_since_);
   trouble_.reset();
+  has_bad_network_ = false;
   for (Member node = 0; node < scenario_.group.size(); ++node)
     if (conditions_.has_disk_fault(node) || conditions_.sync(node) > kSlowestSync) trouble_ = Exemption::slow_node;
   note_removals(record);
   if (connectivity_.live_nodes().minus(removed_).count() + removed_.count() < scenario_.group.size() ||
-      !connectivity_.all_open())
+      !connectivity_.all_open()) {
     trouble_ = Exemption::no_quorum;
-  else if (!links_are_usable(connectivity_, conditions_))
+  } else if (!links_are_usable(connectivity_, conditions_)) {
+    has_bad_network_ = !trouble_ && connectivity_.clean() && connectivity_.any_majority();
     trouble_ = Exemption::bad_link;
+  }
+  if (overtime_) end_trouble_of_network(record.at);
 }
 
 // A group may need all its members, but not one that it was told to remove.
@@ -51,59 +78,139 @@ void RecoveryChecker::note_removals(const core::Record& record) {
   for (const Member node : record.more->nodes) removed_.insert(node);
 }
 
+void RecoveryChecker::begin_overtime(core::Instant at) {
+  overtime_ = true;
+  outages_.begin_overtime(at);
+  end_trouble_of_network(at);
+}
+
+// The run makes the links good: see Undecided.
+void RecoveryChecker::end_trouble_of_network(core::Instant at) {
+  if (!has_bad_network_) return;
+  longest_trouble_ = std::max(longest_trouble_, at - trouble_since_);
+  trouble_.reset();
+}
+
 std::optional<Exemption> RecoveryChecker::exemption() const {
   return connectivity_.any_majority() ? trouble_ : Exemption::no_quorum;
 }
 
-// Retries that back off, as those of TCP, may stay silent for as long as the faults have lasted.
+// Retries that back off, as those of TCP, may stay silent for as long as the faults have lasted. And a node may wait
+// until its clock has made up for a jump.
 Duration RecoveryChecker::limit() const {
   const Duration restart = scenario_.servers ? scenario_.servers->restart_after.value_or(Duration{}) : Duration{};
-  return std::max(scenario_.expect.settle, Duration::s(15)) + std::min(longest_trouble_, Duration::s(120)) + restart;
+  const Duration faults = std::max(longest_trouble_, overtime_ ? longest_jump_ : Duration{});
+  return std::max(scenario_.expect.settle, Duration::s(15)) + std::min(faults, Duration::s(120)) + restart;
 }
 
-std::optional<RecoveryChecker::LastOutage> RecoveryChecker::last_outage() const {
-  constexpr std::uint64_t kLeastFailures = 3;
-  std::optional<LastOutage> longest;
-  for (const auto& named : outages_.groups()) {
-    const Outages::Group& requests = named.second;
-    if (!requests.served || !requests.present || requests.present->failures < kLeastFailures) continue;
-    const Outages::Outage& outage = *requests.present;
-    if (outage.length() <= (longest ? longest->length : Duration::s(1))) continue;
-    longest = {outage.length(), "no \"" + named.first + "\" succeeded after " + in_seconds(*requests.served) +
-                                    ", though " + std::to_string(outage.failures) + " were made from " +
-                                    in_seconds(outage.from) + " to " + in_seconds(outage.to) +
-                                    " with no fault in force"};
+bool RecoveryChecker::is_overdue(const Outages::Group& group) const {
+  const std::optional<Outages::Outage>& outage = group.present;
+  return outage && outage->length() > limit() &&
+         (overtime_ ? outage->in_overtime >= kLeastInOvertime : outage->failures >= kLeastFailures);
+}
+
+// Followers may ignore their clients, but then all of them do, and always have.
+bool RecoveryChecker::is_silent_by_design(const OfType& type) const {
+  const auto answers = [](const auto& node) { return node.second.answers.is_well(); };
+  return may_have_leader(*scenario_.test) && !type.is_shared && std::ranges::count_if(type.nodes, answers) <= 1;
+}
+
+// Without its final read, nothing shows what a node has lost. A server may refuse all the same, as one that is fenced.
+bool RecoveryChecker::must_serve(const std::string& name, const OfType& type, const Outages::AtNode& node) const {
+  const std::string& test = scenario_.test->test;
+  return name == kFinalRead && reads_at_end(test) && !node_traits(scenario_).use_sockets &&
+         (has_model(test, DataModel::broadcast) || type.is_duty_of(node));
+}
+
+// While one node fails a type, all are asked, since their answers tell whether that is by design.
+Questions RecoveryChecker::questions() const {
+  Questions all;
+  for (const auto& [name, type] : outages_.types()) {
+    if (!type.service.served) continue;  // `nothing-answered` judges that
+    const bool may_be_silent = is_silent_by_design(type);
+    const auto is_failing = [&](const auto& named) {
+      const Outages::AtNode& node = named.second;
+      if (removed_.has(named.first)) return false;
+      return must_serve(name, type, node) ? node.service.present.has_value() : node.answers.present && !may_be_silent;
+    };
+    const bool asks_all = !type.service.is_well() || std::ranges::any_of(type.nodes, is_failing);
+    for (const auto& [member, node] : type.nodes) {
+      const bool is_open = node.answers.is_untried() || (node.open > 0 && !node.answers.present);
+      if (!removed_.has(member) && (asks_all || is_open)) all.insert({member, name});
+    }
   }
-  return longest;
+  return all;
 }
 
-// A node may refuse by design, as a former leader does, and a group may need all its nodes.
-std::optional<std::string> RecoveryChecker::unjudged_outage() const {
-  for (const auto& named : at_nodes_.groups()) {
-    const Outages::Group& requests = named.second;
-    if (requests.served && requests.present && requests.present->length() > limit())
-      return named.first + " after " + in_seconds(*requests.served) + ", though it was asked until " +
-             in_seconds(requests.present->to) + " and reached a majority";
+Undecided RecoveryChecker::undecided() const {
+  const auto is_served = [](const auto& type) { return type.second.service.served.has_value(); };
+  if (std::ranges::none_of(outages_.types(), is_served) || overdue_outage()) return {};
+  if (std::ranges::count(scenario_.expect.tolerated, kNoRecovery) > 0) return {};
+  if (exemption() && !has_bad_network_) return {.questions = {}, .awaits_calm = true};
+  return {.questions = questions(), .needs_good_network = has_bad_network_};
+}
+
+// A single node is judged only in overtime, since the load may ask it too rarely.
+std::optional<std::string> RecoveryChecker::overdue_outage() const {
+  for (const auto& [name, type] : outages_.types())
+    if (type.service.served && is_overdue(type.service))
+      return text_of("no " + quoted(name) + " succeeded", type.service);
+  for (const auto& [name, type] : outages_.types()) {
+    if (!overtime_ || !type.service.is_well()) continue;
+    for (const auto& [member, node] : type.nodes) {
+      if (removed_.has(member)) continue;
+      if (is_overdue(node.answers) && !is_silent_by_design(type))
+        return text_of(Names{scenario_.group}.of(member) + " answered no " + quoted(name), node.answers);
+      if (is_overdue(node.service) && must_serve(name, type, node))
+        return text_of(Names{scenario_.group}.of(member) + " served no " + quoted(name), node.service);
+    }
   }
   return std::nullopt;
 }
 
-void RecoveryChecker::end(core::Instant at, Findings& findings) const {
-  if (const auto outage = last_outage(); outage && is_overdue(outage))
-    findings.add({kNoRecovery, at, outage->text + "; recovery may take " + in_seconds(limit())});
+void RecoveryChecker::end(core::Instant at, Findings& findings) {
+  const std::optional<std::string> outage = violated_ ? std::nullopt : overdue_outage();
+  if (!outage) return;
+  violated_ = true;
+  findings.add({kNoRecovery, at, *outage + " with no fault in force; recovery may take " + in_seconds(limit())});
+}
+
+// A node may refuse by design, and a group may need all its nodes. A former leader that refuses is not worth a note.
+std::optional<std::string> RecoveryChecker::allowed_outage() const {
+  const auto is_long = [&](const Outages::Group& group) { return group.present && group.present->length() > limit(); };
+  for (const auto& [name, type] : in_majority_.types()) {
+    for (const auto& [member, node] : type.nodes) {
+      if (removed_.has(member) || !type.service.served) continue;
+      const bool is_notable = is_long(node.answers) || type.is_duty_of(node) || is_long(type.service);
+      if (is_notable && is_long(node.service))
+        return text_of(Names{scenario_.group}.of(member) + " served no " + quoted(name), node.service);
+    }
+  }
+  return std::nullopt;
+}
+
+std::string RecoveryChecker::cause_of_exemption() const {
+  BitSet stopped;
+  for (Member node = 0; node < scenario_.group.size(); ++node)
+    if (!connectivity_.live_nodes().has(node) && !removed_.has(node)) stopped.insert(node);
+  if (stopped.count() > 0) return "the run ends without " + Names{scenario_.group}.of(stopped);
+  if (exemption() == Exemption::slow_node) return "a disk is slow or fails until the end of the run";
+  return connectivity_.all_open() ? "a link is bad until the end of the run" : "a link is cut until the end of the run";
 }
 
 void RecoveryChecker::add_to(Judgement& judgement) const {
-  const auto outage = last_outage();
-  if (!has_clients(scenario_) || is_overdue(outage)) return;
-  const bool recovered = served_since_ && !outage;
+  if (!has_clients(scenario_) || violated_) return;
+  const bool recovered = !exemption() && questions().empty() && outages_.judged() > 0 &&
+                         std::ranges::any_of(outages_.types(), [](auto& one) { return one.second.service.is_well(); });
+  if (!recovered && !judgement.passed) return;  // such a run has no overtime
   judgement.rules.push_back({kNoRecovery, recovered ? outages_.judged() : 0, false, outages_.skipped()});
-  if (!recovered && !exemption()) judgement.recovery_needs = limit();
-  if (outage)
-    judgement.notes.push_back(untested("whether the group recovers; " + outage->text +
-                                       ". The run fails if that lasts for " + in_seconds(limit())));
-  else if (const auto text = unjudged_outage())
-    judgement.notes.push_back(untested("whether each node recovers; " + *text));
+  if (!judgement.passed || scenario_.expect.available_within) return;
+  if (const std::optional<std::string> outage = allowed_outage())
+    judgement.notes.push_back(std::string{kStoppedNode} + "; " + *outage +
+                              " while it reached a majority. If that is not by design, set `expect.available_within`");
+  if (undecided().awaits_calm)
+    judgement.notes.push_back(untested(std::string{kNoRecovery} + "; " + cause_of_exemption() +
+                                       ". End that fault with `for`, or set `expect.available_within`"));
 }
 
 }  // namespace sim

@@ -1,9 +1,11 @@
 // Checks `no-recovery`, for programs and servers with clients: when all faults have ended, each type of request that
-// was ever served is served again at some node. Only an outage that lasts to the end of the run counts.
+// was ever served is served again at some node, and the other nodes at least refuse it. Only an outage that lasts to
+// the end of the run counts. If the load leaves that open, the checker has questions for the overtime.
 #pragma once
 
 #include "sim/check/findings.hpp"
 #include "sim/check/outages.hpp"
+#include "sim/check/undecided.hpp"
 
 namespace sim {
 
@@ -15,35 +17,43 @@ class RecoveryChecker {
 
   void on(const core::Record& record);  // `request` or `answer`
   void on_disturbance(const core::Record& record);
-  void end(core::Instant at, Findings& findings) const;
-  // Its account, a note if an outage could not be judged, and Judgement::recovery_needs.
+  // At the end of the run's time, and again after its overtime.
+  void end(core::Instant at, Findings& findings);
+  void begin_overtime(core::Instant at);
+
+  [[nodiscard]] Undecided undecided() const;
+  // How long a recovery may take.
+  [[nodiscard]] Duration limit() const;
+  [[nodiscard]] core::Instant last_disturbance() const { return disturbed_; }
+  // Its account, and notes on the outages that are no violation.
   void add_to(Judgement& judgement) const;
 
  private:
-  struct LastOutage {
-    Duration length;
-    std::string text;
-  };
+  using OfType = Outages::OfType;
 
   void note_removals(const core::Record& record);
+  void end_trouble_of_network(core::Instant at);
   [[nodiscard]] std::optional<Exemption> exemption() const;
-  [[nodiscard]] std::optional<LastOutage> last_outage() const;
-  [[nodiscard]] std::optional<std::string> unjudged_outage() const;
-  [[nodiscard]] Duration limit() const;
-  [[nodiscard]] bool is_overdue(const std::optional<LastOutage>& outage) const {
-    return outage && outage->length > limit();
-  }
+  [[nodiscard]] bool is_overdue(const Outages::Group& group) const;
+  [[nodiscard]] bool is_silent_by_design(const OfType& type) const;
+  [[nodiscard]] bool must_serve(const std::string& name, const OfType& type, const Outages::AtNode& node) const;
+  [[nodiscard]] Questions questions() const;
+  [[nodiscard]] std::optional<std::string> overdue_outage() const;
+  [[nodiscard]] std::optional<std::string> allowed_outage() const;
+  [[nodiscard]] std::string cause_of_exemption() const;
 
   const Scenario& scenario_;
   const Connectivity& connectivity_;
   Conditions& conditions_;
-  Outages outages_;                   // by type
-  Outages at_nodes_;                  // by type and node, under any faults that leave it a quorum; only for a note
+  Outages outages_;
+  Outages in_majority_;               // under any faults that leave the node a quorum; only for a note
   std::optional<Exemption> trouble_;  // the faults in force
+  bool has_bad_network_ = false;      // the only trouble is one of the scenario's `network`
   BitSet removed_;                    // since their last start
-  core::Instant trouble_since_;
-  Duration longest_trouble_;
-  bool served_since_ = false;  // the last disturbance
+  core::Instant trouble_since_, disturbed_;
+  Duration longest_trouble_, longest_jump_;
+  bool overtime_ = false;
+  bool violated_ = false;
 };
 
 }  // namespace sim

@@ -167,10 +167,6 @@ void plan_messages(Scenario& scenario, const std::vector<DecisionLog::Transmissi
 
 }  // namespace
 
-LinkModel plain_network() {
-  return {.latency = {Latency::Shape::fixed, Duration::ms(5), {}}, .loss_ppm = 0};
-}
-
 Scenario concrete(const Scenario& scenario, std::uint64_t seed, Concrete how) {
   DecisionLog decisions;
   replay(scenario, seed, {}, &decisions);

@@ -12,9 +12,6 @@ enum class Concrete : std::uint8_t {
   messages  // the same, and the fate of every message; the network itself loses nothing and has a fixed latency
 };
 
-// Every message takes 5 ms, and none is lost.
-LinkModel plain_network();
-
 // The same run as a scenario that depends on its seed as little as possible. (It still does: nodes draw from it how
 // long they wait before an election.) All records are the same and in the same order, except that messages and faults
 // may have other numbers, and that:

@@ -26,11 +26,14 @@ struct Fate {
 
 // A change of links as a value, so that it can be sent to another process that has a network like this one.
 struct LinkChange {
-  enum class Kind : std::uint8_t { close, patch, lift, lift_all, lift_among } kind = Kind::close;
+  enum class Kind : std::uint8_t { close, patch, lift, lift_all, lift_among, mend } kind = Kind::close;
   std::uint32_t number = 0;  // patch: index of the link fault in the scenario; lift: the handle
   Links links;               // close, patch
   Members members;           // lift_among: ascending
 };
+
+// Every message takes 5 ms, and none is lost.
+LinkModel plain_network();
 
 class Network {
  public:
@@ -66,6 +69,7 @@ class Network {
   void lift(Handle handle);                           // no effect if it was lifted already
   void lift_all();
   void lift_among(const Members& members);  // ascending; only for the links between two of them
+  void mend();                              // whatever `network` says, all links are plain from now on
   // Does one of the above. Two networks with the same history are in the same state and return the same handles.
   Handle apply(const LinkChange& change, const std::vector<Fault>& faults);
   // All links that are closed now, ascending.
@@ -103,6 +107,7 @@ class Network {
   std::uint64_t seed_;
   std::size_t size_;
   LinkModels models_;
+  std::uint32_t usual_model_ = 0;  // of a link without overlays
   PlannedFates fates_;
   std::vector<std::vector<LinkState>> links_;  // by sender, then receiver; empty until the sender sends
   std::vector<std::vector<bool>> closed_;      // by sender, then receiver; empty if nothing was ever closed

@@ -189,4 +189,16 @@ Outcome Recorder::end(std::uint64_t events, const std::vector<std::string>& faul
   return outcome;
 }
 
+void Recorder::end_overtime() {
+  judge_.end_overtime(timeline_.now(), violations_);
+  write_violations();
+}
+
+void Recorder::conclude(Outcome& outcome) {
+  judge_.conclude(outcome.judgement);
+  outcome.counts = counts_;
+  outcome.digest = hasher_.digest();
+  outcome.end = timeline_.now();
+}
+
 }  // namespace sim

@@ -106,6 +106,11 @@ class Recorder final : public core::RecordSink {
   // Ends the run. `events`: see Outcome; `fault_problems`, `planned`: see Judge::judgement.
   Outcome end(std::uint64_t events, const std::vector<std::string>& fault_problems,
               const std::vector<core::EventId>& planned = {});
+  // For a test with clients: see Judge. Outcome::sent stays that of end().
+  [[nodiscard]] const Judge& judge() const { return judge_; }
+  void begin_overtime() { judge_.begin_overtime(timeline_.now()); }
+  void end_overtime();
+  void conclude(Outcome& outcome);
 
  private:
   static constexpr std::uint64_t kTellTimeEvery = 1024;  // records of one kind

@@ -23,6 +23,12 @@ struct SentTotals {
   std::map<std::string, std::uint64_t, std::less<>> of_programs{};  // by the types that they give their messages
   std::vector<std::uint64_t> bytes{};                               // by sender
 
+  [[nodiscard]] std::uint64_t messages() const {
+    std::uint64_t sum = 0;
+    for (const Amount& amount : by_type) sum += amount.messages;
+    return sum;
+  }
+
   // REQUIRES: a `send` of a member.
   void add(const core::Record& send) {
     Amount& amount = by_type[static_cast<std::size_t>(send.type)];

@@ -42,8 +42,8 @@ inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
        "2s"});
   key("available_within", expect.available_within, Span{},
       {"For programs and servers: the longest time in which a node of a connected majority may serve none of its "
-       "requests. A crash or start of a node begins this time anew; the begin and the end of another fault each take "
-       "ten times its length off it.",
+       "requests, or none of one type that it does not leave to a leader. A crash or start of a node begins this time "
+       "anew; the begin and the end of another fault each take ten times its length off it.",
        "10s"});
   key("delivered", expect.delivered_all, kAll,
       {"Every event that is accepted early enough is delivered or rejected at every live node."});

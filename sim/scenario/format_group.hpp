@@ -11,7 +11,9 @@ inline constexpr auto head_keys = [](auto&& scenario, auto&& key) {
   key("description", scenario.description, Text{}, {"What this scenario shows.", "The leader dies."});
   key("seed", scenario.seed, Whole{}, {"The seed of all random numbers; the same seed gives the same run.", "7"});
   key("duration", scenario.duration, Span{},
-      About{"How long the run lasts, in virtual time."}.only_if(scenario.steps.empty()));
+      About{"How long the run lasts, in virtual time. A test of programs or servers goes on until `no-recovery` is "
+            "decided."}
+          .only_if(scenario.steps.empty()));
 };
 
 inline constexpr std::array kQuorums{Word{"majority", core::Quorum::majority}, Word{"none", core::Quorum::none}};

@@ -46,8 +46,9 @@ const std::vector<InvariantRule>& test_rules() {
       {"nothing-answered", "Some operation of each type succeeds.",
        kOmission | kNeedsWholeRun | kNeedsLoad | kMayBeUntested | kMayBeChance},
       {"no-recovery",
-       "When all faults have ended, each type of request succeeds again at some node. That may take `expect.settle`, "
-       "at least 15 s, and as long again as the faults have lasted without a break, up to 2 min.",
+       "When all faults have ended, each type of request succeeds again at some node, and the others at least refuse "
+       "it. That may take `expect.settle`, at least 15 s, and as long again as the faults have lasted without a break, "
+       "up to 2 min. The run goes on until that is decided.",
        kOmission | kNeedsLoad | kHasCases},
       {"wrong-delivery",
        "Nodes count their deliveries from 1. In total-order and causal-order, they deliver only events that clients "

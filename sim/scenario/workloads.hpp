@@ -60,6 +60,8 @@ struct TestWorkload {
   [[nodiscard]] bool reads_sets() const { return model == DataModel::broadcast || model == DataModel::set; }
 };
 
+constexpr std::string_view kFinalRead = "read";  // the type of request, where one shows all that a node has
+
 std::span<const std::string_view> workload_names();
 // Any other name has no model and no requests.
 const TestWorkload& workload_named(std::string_view name);

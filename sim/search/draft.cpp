@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "sim/hunt/concrete.hpp"
+#include "sim/network/network.hpp"
 #include "sim/scenario/mean_latency.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/world/resolved_fault.hpp"

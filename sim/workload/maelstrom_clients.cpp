@@ -95,12 +95,12 @@ void MaelstromClients::on_line(core::Instant now, core::Member from, std::string
   if (to_judge || services_.contains(message.dest)) return on_service_request(now, from, message, out);
   if (member_of(message.dest) != core::kNobody) return;  // it came here for what is wrong with it, and is on its way
   on_answer(now, from, std::move(message), out);
-  ask(now, out);
+  ask_due(now, out);
 }
 
 void MaelstromClients::on_timers(core::Instant now, Output& out) {
   while (const auto request = requests_.expire(now)) on_timeout(now, *request, out);
-  ask(now, out);
+  ask_due(now, out);
   if (now >= next_attempt_) ask_for_any_answer(now, out);
 }
 
@@ -111,7 +111,7 @@ core::Instant MaelstromClients::next_timer() const {
 
 // --- Clients ask.
 
-void MaelstromClients::ask(core::Instant now, Output& out) {
+void MaelstromClients::ask_due(core::Instant now, Output& out) {
   if (!begun_ && (setup_.complete() || now >= next_operation_)) {
     if (!servers_ready_()) {
       next_operation_ = now + kReadinessPoll;
@@ -148,7 +148,24 @@ void MaelstromClients::ask_for_any_answer(core::Instant now, Output& out) {
   if (begun_ && is_free(client)) start_operation(now, client, generator_->harmless(client.number, pace_), false, out);
 }
 
+// One request at a time for each node. Before the time is over, none may repair what the end of the run looks for.
+void MaelstromClients::ask(core::Instant now, const sim::Questions& questions, Output& out) {
+  const bool only_reads = !overtime_ && (plan_.has_final_reads() || plan_.judges_order());
+  if (!overtime_ && (!plan_.requests.empty() || (plan_.has_final_reads() && now >= plan_.first_final_read()))) return;
+  for (const sim::Question& question : further_.in_turn(questions)) {
+    Client& client = clients_[question.node];
+    const bool reads = question.type == sim::kFinalRead;
+    if (client.busy || !setup_.ready(client.node) || (only_reads && !reads)) continue;
+    const bool last = overtime_ && reads && plan_.has_final_reads() && overtime_->judged == history_.size();
+    start_operation(now, client, further_.make(question, client.number, history_), last, out);
+    if (!last) continue;
+    overtime_->judged = history_.size();
+    overtime_->judges_again = true;
+  }
+}
+
 core::Instant MaelstromClients::next_ask() const {
+  if (overtime_) return core::Instant::never();
   if (!begun_) return next_operation_;
   if (std::ranges::none_of(clients_, [this](const Client& client) { return is_free(client); }))
     return core::Instant::never();
@@ -311,7 +328,7 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   if (!plan_.keeps_answers && sim::workload_named(plan_.workload).reads_sets())
     pack_elements(operation, history_.size());
   Json next = generator_->on_result(operation);
-  if (waits && !next.is_null() && plan_.requests.empty() && may_write(now))
+  if (waits && !next.is_null() && plan_.requests.empty() && may_write(now) && !overtime_)
     start_operation(now, client, std::move(next), false, out);
 }
 
@@ -323,7 +340,7 @@ void MaelstromClients::on_service_request(core::Instant now, core::Member from, 
   Json answer = to_judge ? on_delivery(now, from, message.body, out)
                          : services_.at(message.dest)->handle(message.src, message.body);
   if (to_judge && !message.body.contains("msg_id")) return;  // the sender does not want to know
-  if (!to_judge) service_messages_ += 2;
+  if (!to_judge && !overtime_) service_messages_ += 2;
   answer["in_reply_to"] = message.body.value("msg_id", Json());
   const core::Member sender = member_of(message.src);
   send(sender == core::kNobody ? from : sender, message.dest, answer, plan_.latency * 2 + short_delay(), out);
@@ -374,21 +391,44 @@ void MaelstromClients::report(core::Instant now, core::Member node, const std::s
     problems_.push_back({rule, plan_.node_names[node] + " (" + sim::in_seconds(now) + ") " + detail, node, now});
 }
 
-std::vector<sim::Outside::Problem> MaelstromClients::end(core::Instant now) {
+// If no final read was answered, overtime may still bring one.
+std::vector<sim::Outside::Problem> MaelstromClients::end_time(core::Instant now) {
   for (core::Member node = 0; node < has_printed_.size(); ++node)
     if (setup_.waits(node) && !has_printed_[node]) report(now, node, "no-init-answer", std::string(kSilent));
-  if (!servers_ready_()) return std::move(problems_);
+  Overtime& overtime = overtime_.emplace();
+  overtime.judged = history_.size();
+  next_attempt_ = core::Instant::never();
+  if (!servers_ready_()) return std::exchange(problems_, {});
+  std::vector<Problem> found = judge_history();
+  const auto shows_all = [](const Operation& one) { return one.last && one.result == Operation::Result::ok; };
+  if (plan_.has_final_reads() && std::ranges::none_of(history_, shows_all))
+    overtime.judges_again = std::erase_if(found, [](const Problem& one) { return one.rule == "not-decided"; }) > 0;
+  for (Problem& problem : found) {
+    overtime.violated.insert(problem.rule);
+    problems_.push_back(std::move(problem));
+  }
+  return std::exchange(problems_, {});
+}
+
+std::vector<sim::Outside::Problem> MaelstromClients::end(core::Instant /*now*/) {
+  history_.resize(overtime_->judged);
+  if (!overtime_->judges_again) return std::move(problems_);
+  for (Problem& problem : judge_history())
+    if (!overtime_->violated.contains(problem.rule)) problems_.push_back(std::move(problem));
+  return std::move(problems_);
+}
+
+// A run is named after its first problem, and a wrong answer says more than a missing one.
+std::vector<sim::Outside::Problem> MaelstromClients::judge_history() {
+  std::vector<Problem> wrong;
   std::vector<Problem> unanswered = unanswered_types(history_, plan_).problems;
   if (unanswered.empty() && events_ && !history_.empty() && !events_->any_delivered())
-    problems_.push_back({"nothing-delivered", "no node has told the service `judge` of an event that it delivers"});
-  std::vector<Problem> wrong;
+    wrong.push_back({"nothing-delivered", "no node has told the service `judge` of an event that it delivers"});
   for (const Contradiction& contradiction : check_(plan_.workload, history_))
     (contradiction.operations.empty() || contradiction.rule == "not-available" ? unanswered : wrong)
         .push_back(problem_of(contradiction, history_));
-  // A run is named after its first problem, and a wrong answer says more than a missing one.
-  std::move(wrong.begin(), wrong.end(), std::back_inserter(problems_));
-  std::move(unanswered.begin(), unanswered.end(), std::back_inserter(problems_));
-  return std::move(problems_);
+  std::ranges::move(unanswered, std::back_inserter(wrong));
+  return wrong;
 }
 
 }  // namespace tools

@@ -20,6 +20,7 @@
 #include "sim/history/wire.hpp"
 #include "sim/record/role_tracker.hpp"
 #include "sim/workload/agreed_values.hpp"
+#include "sim/workload/further_requests.hpp"
 #include "sim/workload/node_setup.hpp"
 #include "sim/workload/open_requests.hpp"
 #include "sim/workload/ordered_events.hpp"
@@ -45,6 +46,8 @@ class MaelstromClients final : public sim::Outside {
   void on_line(core::Instant now, core::Member from, std::string_view line, Output& out) override;
   void on_timers(core::Instant now, Output& out) override;
   [[nodiscard]] core::Instant next_timer() const override;
+  void ask(core::Instant now, const sim::Questions& questions, Output& out) override;
+  [[nodiscard]] std::vector<Problem> end_time(core::Instant now) override;
   [[nodiscard]] std::vector<Problem> end(core::Instant now) override;
 
   // They also wait until this returns true.
@@ -77,7 +80,7 @@ class MaelstromClients final : public sim::Outside {
   };
 
   void replace(Client& client) const;
-  void ask(core::Instant now, Output& out);
+  void ask_due(core::Instant now, Output& out);
   void ask_once(core::Instant now, Output& out);
   void ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out);
   void ask_planned(core::Instant now, Output& out);
@@ -108,6 +111,7 @@ class MaelstromClients final : public sim::Outside {
   [[nodiscard]] core::Duration short_delay() {
     return core::Duration::us(static_cast<std::int64_t>(delays_.below(1000)));
   }
+  [[nodiscard]] std::vector<Problem> judge_history();
   void report(core::Instant now, core::Member node, const std::string& rule, const std::string& detail);
   [[nodiscard]] core::Member member_of(std::string_view name) const;
 
@@ -135,6 +139,14 @@ class MaelstromClients final : public sim::Outside {
   std::vector<bool> has_printed_;        // by node
   std::optional<OrderedEvents> events_;  // of the workloads that have events
   AgreedValues agreement_;               // in all others
+  FurtherRequests further_{plan_, *generator_, seed_};
+  // Only in overtime. The history is judged up to the first request that is no final read.
+  struct Overtime {
+    std::size_t judged = 0;
+    bool judges_again = false;
+    std::set<std::string> violated;  // before it began
+  };
+  std::optional<Overtime> overtime_;
   std::vector<Problem> problems_;
   std::set<std::pair<core::Member, std::string>> reported_;  // node, rule: each once
 };

@@ -1,5 +1,6 @@
 #include "sim/world/fault_injector.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/scenario/faults.hpp"
@@ -67,6 +68,7 @@ std::optional<Action> FaultInjector::present_action(std::uint32_t fault, const s
 }
 
 void FaultInjector::inject(std::uint32_t fault) {
+  if (stopped_) return;
   Progress& progress = progress_[fault];
   if (calm_ && !is_use(scenario_.faults[fault].action)) {
     progress.cancelled = true;
@@ -110,6 +112,7 @@ void FaultInjector::schedule_end(std::uint32_t fault, const core::Details& struc
   for (const Member member : struck.nodes) temporary.victims.push_back({member, machines_.incarnation(member)});
   timeline_.push({timeline_.now() + *lasts, Due::Kind::heal, 0, 0, static_cast<std::uint32_t>(temporary_.size())});
   temporary_.push_back(std::move(temporary));
+  last_end_ = std::max(last_end_, timeline_.now() + *lasts);
 }
 
 // Changes links, clocks and disks. Returns a handle by which the change can be undone.
@@ -213,6 +216,10 @@ void FaultInjector::record(core::Kind kind, std::uint32_t fault, core::Details d
   record.number = fault;
   record.more = &details;
   records_.on(record);
+}
+
+bool FaultInjector::end_within(Duration time) const {
+  return !calm_ && last_end_ > timeline_.now() && last_end_ - timeline_.now() <= time;
 }
 
 std::vector<std::string> FaultInjector::problems(const Recorder& recorder) const {

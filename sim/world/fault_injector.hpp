@@ -33,6 +33,11 @@ class FaultInjector {
   // Due::Kind::heal: the fault's `for` is over.
   void on_expired(const Due& due);
 
+  // The run's time is over, so no further fault begins.
+  void stop() { stopped_ = true; }
+  // Some fault in force has a `for`, and the last of these ends so soon.
+  [[nodiscard]] bool end_within(Duration time) const;
+
   // At the end of the run: one sentence for each fault that never found a target or was never triggered.
   [[nodiscard]] std::vector<std::string> problems(const Recorder& recorder) const;
 
@@ -87,6 +92,8 @@ class FaultInjector {
   std::vector<Progress> progress_;  // by fault
   std::vector<Temporary> temporary_;
   std::size_t injections_ = 0;
+  core::Instant last_end_;
+  bool stopped_ = false;
   bool calm_ = false;  // after `calm` no fault begins and none ends
 };
 

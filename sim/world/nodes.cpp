@@ -51,6 +51,11 @@ class ProgramNodes final : public Nodes {
   Hardware& hardware() override { return programs_->hardware(); }
   [[nodiscard]] bool done() const override { return programs_->done(); }
   [[nodiscard]] std::string directory() const override { return programs_->directory(); }
+  void ask(const Questions& questions) override { outside_.ask(questions); }
+  void end_time() override {
+    outside_.end_time();
+    programs_->end_time();
+  }
   void end() override {
     outside_.end();
     programs_->end();

@@ -43,7 +43,11 @@ class Nodes {
   [[nodiscard]] virtual std::string directory() const { return ""; }  // see CommandLauncher
   // Their test has nothing left to do, and the run may end before its time.
   [[nodiscard]] virtual bool done() const { return false; }
-  // The time is over: records what can be known only now.
+  // Their clients make these requests, as far as they are free to.
+  virtual void ask(const Questions& /*questions*/) {}
+  // The time is over: judges all that a further request could repair. Overtime may follow.
+  virtual void end_time() {}
+  // The run is over: records what can be known only now.
   virtual void end() {}
   // All processes are gone.
   virtual void add_report(Outcome& /*outcome*/) {}

@@ -11,6 +11,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/trace/record.hpp"
+#include "sim/check/undecided.hpp"
 
 namespace sim {
 
@@ -50,7 +51,11 @@ class Outside {
   // next_timer() has come.
   virtual void on_timers(core::Instant now, Output& out) = 0;
   [[nodiscard]] virtual core::Instant next_timer() const = 0;  // never(): none
-  // The run is over: what was wrong in it. To be called once.
+  // Makes these requests, as far as clients are free to.
+  virtual void ask(core::Instant /*now*/, const Questions& /*questions*/, Output& /*out*/) {}
+  // The run's time is over: what was wrong so far. From now on, only ask() makes requests.
+  [[nodiscard]] virtual std::vector<Problem> end_time(core::Instant /*now*/) { return {}; }
+  // The run is over: what else was wrong in it. To be called once.
   [[nodiscard]] virtual std::vector<Problem> end(core::Instant now) = 0;
 };
 

@@ -20,7 +20,8 @@ class Programs {
   virtual Hardware& hardware() = 0;             // likewise
   [[nodiscard]] virtual bool done() const = 0;  // see Nodes
   [[nodiscard]] virtual std::string directory() const { return ""; }  // likewise
-  // The time is over, and the outside has ended: records what can be known only now.
+  virtual void end_time() {}                                          // likewise
+  // The run is over, and the outside has ended: records what can be known only now.
   virtual void end() = 0;
   // The run is over, and all processes are gone.
   virtual ProgramReport report() = 0;

@@ -21,6 +21,7 @@ class SendLimit final : public core::RecordSink {
 
   void on(const core::Record& record) override;
   [[nodiscard]] bool exceeded() const { return sent_ > most_; }
+  void begin_anew() { sent_ = 0; }
   void report(const core::Config& group, core::RecordSink& records) const;  // REQUIRES: exceeded()
 
  private:

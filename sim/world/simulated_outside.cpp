@@ -27,8 +27,13 @@ std::string SimulatedOutside::take_report(const Due& due) {
   return std::exchange(under_way_[due.arg], {});
 }
 
-void SimulatedOutside::end() {
-  for (const Outside::Problem& problem : outside_.end(timeline_.now())) {
+void SimulatedOutside::ask(const Questions& questions) {
+  outside_.ask(timeline_.now(), questions, output_);
+  carry_out();
+}
+
+void SimulatedOutside::report(const std::vector<Outside::Problem>& problems) {
+  for (const Outside::Problem& problem : problems) {
     const core::Details details{
         .text = problem.rule, .detail = problem.detail, .happened = problem.at, .requests = problem.requests};
     core::Record record;

@@ -20,10 +20,13 @@ class SimulatedOutside final : public Devices {
   void apply(core::Member node, const core::DeviceCommand& command) override;
   void on_timer(const Due& due) override;
   std::string take_report(const Due& due) override;
-  // The run is over: writes a `violation` record for each problem.
-  void end();
+  void ask(const Questions& questions);
+  // Both write a `violation` record for each problem.
+  void end_time() { report(outside_.end_time(timeline_.now())); }
+  void end() { report(outside_.end(timeline_.now())); }
 
  private:
+  void report(const std::vector<Outside::Problem>& problems);
   void carry_out();
   void send(Outside::Line& line);
 

@@ -38,12 +38,11 @@ class Programs(Lab):
         return self.write(server=None, program=f"{sys.executable} -S node.py",
                           workload=[{"test": test, "rate": "5/s", "stop": f"{stop}s"}], **keys)
 
-    def test_a_dead_group_fails_or_is_named(self):
+    def test_a_dead_group_fails(self):
         self.assertEqual(self.replay(self.file(GIVES_UP), code=1).violated, {"no-recovery"})
         self.assertEqual(status(self.replay(self.file(GIVES_UP, stop=4)), "no-recovery"), "held")
         short = self.file(GIVES_UP, stop=10)
-        self.assertEqual(status(self.replay(short), "no-recovery"), "not tested")
-        self.assertRegex(self.call("run", short, "--seeds", "1..2"), r'no "generate" succeeded after 4\..* \(2 runs\)')
+        self.assertRegex(self.replay(short, code=1).details, r'no "generate" succeeded after 4\.')
         self.assertIn("no-recovery: 1 run", self.call("fuzz", short, "--first", "--no-shrink", code=1))
 
     def test_a_program_cannot_be_a_standby(self):
@@ -75,7 +74,11 @@ class Programs(Lab):
     def test_a_small_jump_of_a_clock_excuses_no_outage(self):
         faults = [{"every": "3s", "clock": {"node": "n1", "step": "1ms"}}]
         self.assertEqual(self.replay(self.file(GIVES_UP, faults=faults), code=1).violated, {"no-recovery"})
-        self.replay(self.file(GIVES_UP, faults=[{"at": "12s", "clock": {"node": "n1", "step": "20s"}}], stop=23))
+
+    def test_a_node_may_wait_as_long_as_its_clock_has_jumped(self):
+        faults = [{"at": "5s", "clock": {"node": "n1", "step": "-40s"}}]
+        self.replay(self.file(GIVES_UP.replace("age < 5", "not 5 < age < 45"), faults=faults, stop=10))
+        self.assertEqual(self.replay(self.file(GIVES_UP, faults=faults, stop=10), code=1).violated, {"no-recovery"})
 
     def test_a_server_that_ends_itself_excuses_no_outage(self):
         def run(source, code, **keys):
@@ -96,7 +99,7 @@ class Programs(Lab):
 
     def test_one_dead_node_is_named_in_each_report(self):
         file = self.file(GIVES_UP.replace("age < 5", "age < 5 or message['dest'] != 'n2'"), nodes=3)
-        note = "not tested: whether each node recovers; n2 served no"
+        note = "a node has stopped serving; n2 served no"
         self.assertIn(note, self.call("run", file, "--seeds", "1..2", "--junit", "junit.xml"))
         self.assertIn(note, (self.directory / "junit.xml").read_text())
 

@@ -73,12 +73,15 @@ class Directories final : public ProgramComputers {
     ProgramComputers::on_due(due);
   }
   void keep_old_copy(core::Member member) override { directories_[member].keep_old_copy(); }
-  std::vector<std::string> end() override {
+  std::vector<std::string> end_time() override {
     for (std::size_t i = 0; i < directories_.size() && !run_.scenario.expect.command.empty(); ++i) {
       std::error_code name_is_taken;
       std::filesystem::create_symlink(directories_[i].path(), run_.directory / run_.scenario.group.members[i].name,
                                       name_is_taken);
     }
+    return {};
+  }
+  std::vector<std::string> end() override {
     std::vector<std::string> notes = notes_on_errors(run_.scenario, disks_, std::identity{});
     std::ranges::copy(ProgramComputers::end(), std::back_inserter(notes));
     return notes;

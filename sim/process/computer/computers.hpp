@@ -32,7 +32,9 @@ class Computers : public sim::Hardware {
  public:
   virtual std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) = 0;
   virtual void on_uncounted_time(core::Duration /*time*/) {}  // see sim::Observer
-  // The time is over: records what can be known only now. Returns notes for the verdict.
+  // The time is over: judges what a further request could repair. Returns notes for the verdict.
+  virtual std::vector<std::string> end_time() { return {}; }
+  // The run is over: records what can be known only now. Likewise.
   virtual std::vector<std::string> end() { return {}; }
   [[nodiscard]] virtual std::vector<sim::RuleAccount> accounts() const { return {}; }  // of the patterns
   [[nodiscard]] virtual core::Instant ready_at() const { return {}; }                  // see sim::Readiness

@@ -73,10 +73,15 @@ class HostedNodes final : public ProgramComputers {
     report_destructor(member, std::exchange(nodes_.nodes[member].failed_destructor, std::nullopt));
   }
 
-  std::vector<std::string> end() override {
-    std::vector<std::string> notes = ProgramComputers::end();
+  std::vector<std::string> end_time() override {
+    std::vector<std::string> notes;
     monitor_.end(notes);
     if (std::optional<std::string> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
+    return notes;
+  }
+
+  std::vector<std::string> end() override {
+    std::vector<std::string> notes = ProgramComputers::end();
     for (core::Member member = 0; member < nodes_.nodes.size(); ++member)
       if (HostedObject* const object = nodes_.nodes[member].object) report_destructor(member, object->destroy());
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())

@@ -186,6 +186,8 @@ class TestPrograms final : public sim::Programs {
   [[nodiscard]] bool done() const override { return ends_with_reads_ && clients_->has_read_all(); }
   [[nodiscard]] std::string directory() const override { return folder_.path(); }
 
+  void end_time() override { std::ranges::copy(computers_->end_time(), std::back_inserter(notes_)); }
+
   void end() override {
     if (stop_for_debugger_) stop_for_debugger_();
     std::ranges::copy(computers_->end(), std::back_inserter(notes_));

@@ -61,7 +61,7 @@ Completion completion_of(const CausalGraph& graph, RecordIndex violation, const 
   if (found.more->happened < found.at) return {{violation}};
   if (sim::failure_is(found.more->text, sim::failure::kOfNoNode)) return of_whole_run;
   if (sim::failure_is(found.more->text, sim::failure::kOmission)) return of_no_record("something has not happened");
-  if (found.node == core::kNobody || happened_at(found) >= core::Instant{} + scenario.duration) return of_whole_run;
+  if (found.node == core::kNobody || happened_at(found) == core::Instant{} + scenario.duration) return of_whole_run;
   return {{violation}};
 }
 

@@ -13,7 +13,7 @@ void SeedResults::add(const Result& result, const std::string& program) {
   ++runs;
   add_accounts(rules, result.outcome.judgement.rules);
   for (const std::string& note : result.outcome.judgement.notes)
-    if (note.starts_with(sim::kUntested)) notes.try_emplace(sim::topic_of(note), note);
+    if (sim::is_in_each_report(note)) notes.try_emplace(sim::topic_of(note), note);
   wall_s += result.wall_s;
   if (result.outcome.judgement.passed) {
     ++passed;

@@ -246,7 +246,7 @@ constexpr std::array kFigureKinds{
     FigureKind{"bytes_per_node", "bytes sent", "per node", "bytes", kBytes, mean_bytes},
     FigureKind{"bytes_max_node", "bytes sent", "busiest node", "bytes", kBytes, most_bytes},
     FigureKind{"messages", "messages", "", "", "All that nodes have sent to each other, with those that were lost.",
-               [](const Result& result) { return count_if(true, result.outcome.count(core::Kind::send)); }},
+               [](const Result& result) { return count_if(true, result.outcome.sent.messages()); }},
     FigureKind{"stall_max_ms", "nobody served", "longest", "ms",
                "A time in which clients wait or are turned away, and none is served at any node.",
                of_clients<&ClientWaits::longest_stall>},

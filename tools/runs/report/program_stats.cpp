@@ -18,7 +18,7 @@ std::string one_decimal(double value) {
 
 // As Maelstrom counts them: all that involve no client.
 std::uint64_t message_count(const sim::Outcome& outcome) {
-  return outcome.count(core::Kind::send) + outcome.programs.service_messages;
+  return outcome.sent.messages() + outcome.programs.service_messages;
 }
 
 double messages_per_operation(const sim::Outcome& outcome) {

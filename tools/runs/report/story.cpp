@@ -201,7 +201,7 @@ std::string Story::verdict(const Result& result, const Style& style) const {
   out += untested_text(judgement, style);
   for (const std::string& note : judgement.notes)
     if (!note.starts_with(sim::kNotExercised) && !note.starts_with(kOnlyUnderPosix) && note != sim::kNeverSettled)
-      out += "  " + (note.starts_with(sim::kUntested) ? style.yellow("! " + note) : style.faint("· " + note)) + "\n";
+      out += "  " + (sim::is_in_each_report(note) ? style.yellow("! " + note) : style.faint("· " + note)) + "\n";
   const std::string word = judgement.passed ? style.green("passed") : style.red("failed");
   const std::vector<std::string> expected = expected_violations();
   const bool demonstrates = judgement.passed && !expected.empty();

@@ -6,6 +6,7 @@
 #include "core/group/voters.hpp"
 #include "core/json/json.hpp"
 #include "sim/check/names.hpp"
+#include "sim/check/outages.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/runs/figures/client_waits.hpp"
@@ -44,6 +45,8 @@ void StoryLines::on(const Record& record) {
       return on_event(record);
     case Kind::fate:
       return on_fate(record);
+    case Kind::answer:
+      return on_answer(record);
     case Kind::deliver:
       on_event(record);
       return on_deliver(record);
@@ -165,6 +168,13 @@ void StoryLines::on_fault(const Record& record) {
 
 void StoryLines::on_event(const Record& record) {
   if (std::optional<Line> line = events_.on(record)) add_line(record, std::move(line->text), line->minor);
+}
+
+// An overtime in which all requests succeed is not worth a line.
+void StoryLines::on_answer(const Record& record) {
+  const bool is_late = record.at > core::Instant{} + scenario_.duration;
+  if (is_late && !sim::is_served(record) && !std::exchange(told_overtime_, true))
+    add_line(record, "a request fails after the run's time; clients go on asking until recovery is decided");
 }
 
 void StoryLines::on_fate(const Record& record) {

@@ -52,6 +52,7 @@ class StoryLines : public core::RecordSink {
   [[nodiscard]] bool hears_quorum(core::Member node) const;
   void on_fault(const core::Record& record);
   void on_event(const core::Record& record);
+  void on_answer(const core::Record& record);
   void on_fate(const core::Record& record);
   void on_deliver(const core::Record& record);
   void on_refusal(const core::Record& record);
@@ -75,6 +76,7 @@ class StoryLines : public core::RecordSink {
   std::vector<core::Epoch> leads_;  // the epoch that each member leads; 0: none
   std::set<std::string> violated_;  // invariants
   core::Epoch newest_ = 0;          // highest epoch that had a leader
+  bool told_overtime_ = false;
   core::MemberSet voters_;
   std::set<core::EventId> voter_changes_;  // that have a line
   std::set<core::Member> recovering_;

@@ -75,7 +75,7 @@ Json verdict_json(const Result& result) {
             {"virtual_s", seconds(outcome.end)},
             {"wall_s", result.wall_s},
             {"events", outcome.events},
-            {"messages", outcome.count(Kind::send)},
+            {"messages", outcome.sent.messages()},
             {"delivered", outcome.count(Kind::deliver)},
             {"leader", leader},
             {"epoch", judgement.epoch},

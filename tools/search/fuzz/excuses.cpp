@@ -82,7 +82,8 @@ bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, co
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
   const bool unreachable =
       is(sim::failure::kNeedsLinksAtEnd) && (run.failure->reason == "no event" || !outcome.judgement.connected_at_end);
-  if (!too_early && !undecided && !unreachable && !is(sim::failure::kMayBeUntested)) return false;
+  const bool all_excused = run.failure->reason == "no request";  // of `available_within`
+  if (!too_early && !undecided && !unreachable && !all_excused && !is(sim::failure::kMayBeUntested)) return false;
   const std::uint64_t seeds = is(sim::failure::kMayBeChance) ? 3 : 1;
   for (std::uint64_t other = 0; other < seeds; ++other)
     if (passes_without_trouble(scenario, scenario.seed + other)) return true;
@@ -119,7 +120,7 @@ bool blame_failed_start(const sim::Outcome& outcome, FuzzRun& run) {
   if ((!never_served(scenario, outcome.programs) && !lacks_type) || struck_too_early(run, outcome.programs))
     return false;
   const core::Duration missing = missing_time_to_start(scenario);
-  run.recovery_needs = std::max(run.recovery_needs, missing);
+  run.start_needs = missing;
   if (missing > core::Duration{}) return false;
   run.failure->detail += "\n  The run passes without its faults. They have ended at " +
                          sim::in_seconds(sim::time_of_calm(scenario)) +
@@ -143,7 +144,6 @@ void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outco
   excuse_missing_follower(outcome, run);
   if (ends_before_long_fault(run)) {
     run.failure.reset();
-    run.recovery_needs = {};
     run.notes = {{sim::untested("long faults, since a server ends by itself before they do"), 1}};
   }
   if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run) || blame_failed_start(outcome, run))

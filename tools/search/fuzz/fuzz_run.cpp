@@ -95,7 +95,7 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
     run.tested["monitor"] = std::ranges::any_of(run.tested, is_of_monitor) ? 1 : 0;
   }
   for (const std::string& note : outcome.judgement.notes)
-    if (note.starts_with(sim::kUntested)) run.notes[sim::topic_of(note)] = 1;
+    if (sim::is_in_each_report(note)) run.notes[sim::topic_of(note)] = 1;
   if (run.scenario->file.empty()) run.notes.erase(sim::untested(std::string{sim::kStruckNothing}));  // drawn blindly
 }
 
@@ -158,7 +158,6 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    run.recovery_needs = outcome.judgement.recovery_needs;
     excuse_if_untested(scenario, outcome, run);
     const bool is_final = run.failure && !(drawn.may_be_lengthened &&
                                            sim::failure_is(run.failure->signature, sim::failure::kMayNeedTime));

@@ -31,7 +31,7 @@ struct FuzzRun {
   std::optional<sim::Failure> failure;
   std::optional<sim::Failure> excused;  // see excuses.hpp
   core::Duration simulated;
-  core::Duration recovery_needs;  // see sim::Judgement
+  core::Duration start_needs;     // if faults have kept the nodes from serving at all: so much more load would judge that
   std::uint64_t events = 0;
   bool repeated = false;   // it was run a second time, to compare the digests
   bool confirmed = false;  // a second run, with fresh starts, was the same

@@ -125,7 +125,7 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
 }
 
 // Retries that back off, as those of TCP, may stay silent for as long as the faults have lasted.
-std::optional<FuzzRun> TestRuns::run_with_second_chance(Drawn drawn, std::uint64_t seed, bool twice) {
+std::optional<FuzzRun> TestRuns::run_until_repaired(Drawn drawn, std::uint64_t seed, bool twice) {
   std::optional<FuzzRun> run = run_within_limit(drawn, seed, twice);
   if (!run || !run->failure) return run;
   const std::string rule = run->failure->signature;
@@ -139,18 +139,18 @@ std::optional<FuzzRun> TestRuns::run_with_second_chance(Drawn drawn, std::uint64
   return run;
 }
 
-// A longer load shows whether the group serves again. It has writes, so it comes only after a run that lost nothing.
+// If the nodes have not yet served at all, a longer load shows whether they ever do.
 std::optional<FuzzRun> TestRuns::run_long_enough(Drawn drawn, std::uint64_t seed, bool twice) {
   constexpr core::Duration kTimeouts = core::Duration::s(16);  // of the requests before and after the outage
   drawn.may_be_lengthened = true;
   const std::optional<Drawn> brief = without_idle_end(drawn, seed);
   std::optional<FuzzRun> run = brief ? run_within_limit(*brief, seed, twice) : std::nullopt;
-  if (!brief || (run && run->failure)) run = run_with_second_chance(drawn, seed, twice);
+  if (!brief || (run && run->failure)) run = run_until_repaired(drawn, seed, twice);
   const bool may_load_longer = drawn.scenario.events.empty() && !sim::writes_end_early(drawn.scenario);
-  if (!run || run->failure || run->recovery_needs <= core::Duration{} || !may_load_longer) return run;
+  if (!run || run->failure || run->start_needs <= core::Duration{} || !may_load_longer) return run;
   std::set<std::string> warnings = std::move(run->warnings);
   warnings.erase(kTooFewAnswers);
-  run = run_with_second_chance(with_more_load(drawn, run->recovery_needs + kTimeouts), seed, twice);
+  run = run_until_repaired(with_more_load(drawn, run->start_needs + kTimeouts), seed, twice);
   if (run) run->warnings.merge(warnings);
   return run;
 }

@@ -30,7 +30,7 @@ class TestRuns {
   enum class Siblings : bool { if_measured, measure };
 
   std::optional<FuzzRun> run_long_enough(Drawn drawn, std::uint64_t seed, bool twice);
-  std::optional<FuzzRun> run_with_second_chance(Drawn drawn, std::uint64_t seed, bool twice);
+  std::optional<FuzzRun> run_until_repaired(Drawn drawn, std::uint64_t seed, bool twice);
   std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice);
   std::uint64_t limit_for(const Drawn& drawn, Siblings siblings);
 
