@@ -101,9 +101,15 @@ class Node:
             return self.name == self.primary and os.path.exists("removed")
         return WAY == "stops" and time.monotonic() > self.began + 4
 
+    def ignores(self, request):
+        is_last, is_update = all(peer < self.name for peer in self.peers), request["type"] in UPDATES
+        stopped = {"goes-mute": True, "one-node-goes-mute": is_last, "stops-one-type": is_update,
+                   "one-node-stops-one-type": is_last and is_update}
+        return WAY == "never-answers" or (stopped.get(WAY) and time.monotonic() > self.began + 4)
+
     def on_request(self, client, request):
         key = f"{client}:{request['msg_id']}"
-        if WAY == "never-answers":
+        if self.ignores(request):
             return
         reads_copy = WAY == "loses-last-write" and request["type"] not in UPDATES
         if self.has_halted():

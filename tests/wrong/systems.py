@@ -12,6 +12,8 @@ COUNTER = dict.fromkeys(["never-replicates", "loses", "repeats", "invents"], "wr
 TRANSACTIONS = dict.fromkeys(["never-replicates", "loses", "reorders"], ANOMALY)
 TRANSACTIONS |= {"invents": "unwritten-value|internal"}
 EVERYWHERE = {"never-answers": "nothing-answered", "stops": "no-recovery"}
+# The load of these ends long before their time to recover does.
+MUTE = dict.fromkeys(["goes-mute", "one-node-goes-mute", "stops-one-type", "one-node-stops-one-type"], "no-recovery")
 # By workload and way: the rules, as a pattern. A way is missing where it changes no answer, as a repeated add to a set.
 RULES = {
     "echo": {"invents": "wrong-echo"},
@@ -62,6 +64,8 @@ class SystemCell(Cell):
         self.wanted = wanted
         if way == "stops" and command.startswith("fuzz"):
             self.wanted += "|not-decided|not-available"  # these need no longer run
+        if way in MUTE and workload == "echo":
+            self.wanted += "|not-available"  # likewise
 
     def prepare(self, bellwether, directory):
         if self.command == "saved":
@@ -80,8 +84,9 @@ class SystemCell(Cell):
         line = shlex.join(system)
         servers = {"server": f"{line} server", "program": f"{line} adapter"}
         nodes = servers if self.kind == "server" else {"program": line}
+        stop = 8 if self.way in MUTE else 25
         scenario = {"version": 1, "duration": "40s", "nodes": 3, "seed": self.seed, "faults": [self.fault],
-                    "workload": [{"test": self.workload, "rate": "10/s", "stop": "25s"}]}
+                    "workload": [{"test": self.workload, "rate": "10/s", "stop": f"{stop}s"}]}
         if self.command == "run" or self.way != "loses-last-write":  # the search must find that fault itself
             scenario |= QUIET_KEYS.get(self.way, {})
         (directory / "test.yaml").write_text(json.dumps(scenario | nodes))
@@ -94,13 +99,14 @@ class SystemCell(Cell):
                 "saved": ["run", "found/saved.yaml", "--json"],
                 "fuzz --program": ["fuzz", "--program", line, "-w", self.workload, *search],
                 "maelstrom": ["maelstrom", "test", "-w", self.workload, "--node-count", 3, "--rate", 10,
-                              "--time-limit", 25, "--seed", self.seed, "--json", "--bin", system[0], "--", *system[1:]],
+                              "--time-limit", stop, "--seed", self.seed, "--json",
+                              "--bin", system[0], "--", *system[1:]],
                 "grade": ["grade", "rubric.yml", "class", "--junit", "grades.xml"]}[self.command]
 
 
 def cells(seed):
     for workload, ways in RULES.items():
-        for (way, wanted), (command, kind) in itertools.product((EVERYWHERE | ways).items(), COMMANDS):
+        for (way, wanted), (command, kind) in itertools.product((EVERYWHERE | MUTE | ways).items(), COMMANDS):
             yield SystemCell(workload, way, command, kind, wanted, seed)
     for way, workloads in QUIET_RULES.items():
         kinds = ["server"] if way == "halts-after-removal" else ["program", "server"]  # programs have no members
