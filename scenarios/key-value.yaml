@@ -19,7 +19,7 @@ group:
   snapshot_every: 200
 
 workload:
-  - {submit: 40/s, from: all, start: 2s, kv_keys: 5}
+  - {submit: 40/s, from: all, start: 2s, stop: 45s, kv_keys: 5}
   - {event: lock-a, from: n1, at: 12s, kv: cas lock none a}
   - {event: lock-b, from: n4, at: 12s, kv: cas lock none b}
 

@@ -16,7 +16,7 @@ duration: 60s
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 45s, chain: 3}
 
 faults:
   - {when: {kind: order, nth: 200}, plus: 3ms, crash: leader}

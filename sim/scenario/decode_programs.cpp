@@ -9,6 +9,7 @@
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/key_reader.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/load_end.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/program_names.hpp"
@@ -249,7 +250,7 @@ void check_programs(const yaml::Node& root, Context& context) {
   scenario.test->bounds_drift = &timing != &root && &value_in(timing, "clock_drift_max") != &timing;
   for (const yaml::Node& item : value_in(root, "workload").items)
     if (&value_in(item, "test") != &item && &value_in(item, "stop") == &item && context.problems.none())
-      scenario.test->stop = default_stop(scenario);
+      scenario.test->stop = default_load_end(scenario).stop(scenario.test->start);
   check_loads(root, context.problems);
   check_requests(context);
   check_expect(root, scenario, context.problems);

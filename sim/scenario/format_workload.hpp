@@ -20,7 +20,7 @@ inline constexpr auto submit_keys = [](auto&& load, auto&& key) {
   key("from", load.from, Nodes{}, {"The nodes that submit.", "n1"});
   key("start", load.start, WithinRun{}, {"When it begins.", "2s"});
   key("stop", load.stop, WithinRun{},
-      {"When it ends.", "50s", "duration - settle; without expect.settle, 3 x election_timeout before the end"});
+      {"When it ends.", "50s", "15s before the end, or 5s after the last fault if that is later"});
   key("size", load.size, kPayload, {"Payload bytes of each event."});
   key("chain", load.chain, Whole{1, 1'000'000},
       {"So many events in a row, each of which depends on the one before.", "3"});
@@ -60,7 +60,7 @@ inline constexpr auto dispatch_keys = [](auto&& both, auto&& key) {
       {"The time between two crashes; the cars crash in turn."});
   key("start", load.start, WithinRun{}, {"When crashes begin.", "2s"});
   key("stop", load.stop, WithinRun{},
-      {"When crashes end.", "45s", "duration - settle; without expect.settle, 3 x election_timeout before the end"});
+      {"When crashes end.", "45s", "15s before the end, or 5s after the last fault if that is later"});
   key("give_back", plan.give_back, Span{Duration::ms(1), longest},
       {"A client that is at no server for so long is gone; its work is given to others."});
   key("leg", load.leg, Span{{}, longest},

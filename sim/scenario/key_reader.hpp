@@ -98,8 +98,8 @@ class KeyReader {
 std::map<Duration, const yaml::Node*> decode_timed_values(const yaml::Node& map, const std::string& key,
                                                           const std::string& form, Context& context);
 
-// When a load ends: `duration - settle`, unless `stop` is given. REQUIRES: `stop` was kNoStop before the keys were
-// read.
+// Without `stop`, a load ends `settle` before the run. That is final only in saved failures, which may leave out such a
+// `stop`; for other files see load_end.hpp. REQUIRES: `stop` was kNoStop before the keys were read.
 inline constexpr Duration kNoStop{INT64_MAX};
 void decode_stop(const Fields& fields, auto& load, Context& context) {
   const Scenario& scenario = context.scenario;

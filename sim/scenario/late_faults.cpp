@@ -6,15 +6,6 @@
 namespace sim {
 namespace {
 
-// When it strikes for the last time before `end`; no value: it does not, or nobody knows.
-std::optional<Duration> last_strike(const Trigger& trigger, Duration end) {
-  if (const auto* at = std::get_if<At>(&trigger)) return at->at < end ? std::optional{at->at} : std::nullopt;
-  const auto* every = std::get_if<Every>(&trigger);
-  if (every == nullptr || every->from >= end) return std::nullopt;
-  const Duration last = std::min(every->until, end - Duration{1});
-  return every->from + every->every * ((last - every->from).ns / every->every.ns);
-}
-
 // What ends the other fault before its time.
 bool ends(const Action& action, const Action& other) {
   if (!has_effect(other, effect::kStop)) return has_effect(action, effect::kEndOthers);
@@ -28,19 +19,12 @@ bool ends(const Action& action, const Action& other) {
 
 }  // namespace
 
-Duration default_stop(const Scenario& scenario) {
-  const TestLoad& test = *scenario.test;
-  const Duration latest = scenario.duration - scenario.expect.settle / 3;
-  Duration stop = std::max(test.start, scenario.duration - scenario.expect.settle);
-  if (!scenario.events.empty()) return stop;
-  const bool must_recover = reads_at_end(test.test) || judges_order(test);
-  for (const Fault& fault : scenario.faults) {
-    const std::optional<Duration> last = last_strike(fault.trigger, scenario.duration);
-    if (!last) continue;
-    const Duration end = *last + fault.lasts.value_or(can_end(fault.action) ? Duration::s(1) : Duration{});
-    if (end <= latest || !must_recover) stop = std::max(stop, std::min(end, latest));
-  }
-  return stop;
+std::optional<Duration> last_strike(const Trigger& trigger, Duration end) {
+  if (const auto* at = std::get_if<At>(&trigger)) return at->at < end ? std::optional{at->at} : std::nullopt;
+  const auto* every = std::get_if<Every>(&trigger);
+  if (every == nullptr || every->from >= end) return std::nullopt;
+  const Duration last = std::min(every->until, end - Duration{1});
+  return every->from + every->every * ((last - every->from).ns / every->every.ns);
 }
 
 Duration first_trouble(const Scenario& scenario) {

@@ -9,9 +9,8 @@ namespace sim {
 // REQUIRES: it is an item of the scenario's list.
 bool in_force(const Scenario& scenario, const Fault& fault, Duration at);
 
-// When the clients of a test stop if the file does not say it: `settle` before the end of the run, or later, when the
-// last fault ends. But they leave a third of `settle`, so that right programs can answer and recover.
-Duration default_stop(const Scenario& scenario);
+// When it strikes for the last time before `end`; no value: it does not, or nobody knows.
+std::optional<Duration> last_strike(const Trigger& trigger, Duration end);
 
 // From when a fault with a time can stop a node, change a link or fail a write; forever(): none does.
 Duration first_trouble(const Scenario& scenario);

@@ -57,10 +57,17 @@ void Matrix::set(const std::string& assignment, Composer& composer) {
   const std::optional<yaml::Node> value = composer.parse({"--set " + path, assignment.substr(equals + 1)});
   if (!value) return;
   const auto same = std::ranges::find_if(axes_, [&](const Axis& axis) { return axis.path.text == path; });
-  if (same != axes_.end())
-    same->values = {*value};
-  else
-    axes_.push_back({node_at(*value, yaml::Node::Kind::scalar, path), {*value}, false});
+  if (same == axes_.end()) return axes_.push_back({node_at(*value, yaml::Node::Kind::scalar, path), {*value}, false});
+  if (same->chosen_from.empty()) same->chosen_from = same->values;
+  if (std::ranges::count(same->chosen_from, flow_text(*value), flow_text) == 0) same->chosen_from.clear();
+  same->values = {*value};
+}
+
+Matrix Matrix::whole(Problems& problems) const {
+  std::vector<Axis> axes = axes_;
+  for (Axis& axis : axes)
+    if (!axis.chosen_from.empty()) axis.values = axis.chosen_from;
+  return {std::move(axes), problems};
 }
 
 std::size_t Matrix::size() const {
@@ -85,7 +92,7 @@ std::vector<std::string> Matrix::apply(std::size_t variant, yaml::Node& root) co
   std::vector<std::string> assignments;
   std::size_t stride = size();
   for (const Axis& axis : axes_) {
-    const auto& [path, values, listed] = axis;
+    const auto& [path, values, listed, chosen_from] = axis;
     stride /= values.size();
     const yaml::Node& value = values[variant / stride % values.size()];
     if (const std::string mistake = mistake_in(axis); !mistake.empty())

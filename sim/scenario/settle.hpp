@@ -11,7 +11,7 @@ Duration detection_time(const core::Timing& timing);
 // From the failure of a leader until another node leads, if no message is lost.
 Duration failover_time(const core::Timing& timing);
 
-// Three election timeouts. Without `stop` and `expect.settle`, a load ends so long before the run.
+// Three election timeouts.
 Duration shortest_settle(const core::Timing& timing);
 
 // The longest of shortest_settle(), three failovers and 15 s.

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "sim/scenario/downtime.hpp"
-#include "sim/scenario/settle.hpp"
 #include "sim/scenario/warnings.hpp"
 
 namespace sim {
@@ -14,12 +13,8 @@ const std::string& name_in(const Scenario& scenario, Member member) {
   return scenario.group.members[member].name;
 }
 
-// Loads without `stop` end `settle` before the run does.
-std::string too_short(const DecodedFile& file) {
-  const Scenario& scenario = file.scenario;
-  const Duration margin = gives_settle(file.root) ? scenario.expect.settle : shortest_settle(scenario.group.timing);
-  return "without 'stop' it ends `settle` (" + show(margin) + ") before the run, which lasts " +
-         show(scenario.duration) + "; give 'stop', a longer duration or a shorter settle";
+std::string too_late(Duration start) {
+  return "it starts at " + show(start) + ", which is too late; give an earlier 'start' or a longer duration";
 }
 
 // The nodes at which the load submits, if the file alone tells.
@@ -36,7 +31,7 @@ std::vector<Member> senders_in(const Scenario& scenario, const Target& from) {
 void warn_of_load(const DecodedFile& file, const SubmitLoad& load, const yaml::Node& item, Problems& warnings) {
   const Scenario& scenario = file.scenario;
   if (load.start >= load.stop)
-    return warnings.add(value_in(item, "submit"), "submit: this load submits nothing: " + too_short(file));
+    return warnings.add(value_in(item, "submit"), "submit: this load submits nothing: " + too_late(load.start));
   const std::vector<Member> senders = senders_in(scenario, load.from);
   const auto is_away = [&](Member member) {
     const auto away = file.downtimes.at(member, load.start);
@@ -96,7 +91,7 @@ void warn_of_dispatch(const DecodedFile& file, Problems& warnings) {
   if (!scenario.dispatch || scenario.dispatch->start < scenario.dispatch->stop) return;
   for (const yaml::Node& item : value_in(file.root, "workload").items)
     if (const yaml::Node& dispatch = value_in(item, "dispatch"); &dispatch != &item)
-      warnings.add(dispatch, "dispatch: no car reports a crash: " + too_short(file));
+      warnings.add(dispatch, "dispatch: no car reports a crash: " + too_late(scenario.dispatch->start));
 }
 
 }  // namespace

@@ -40,10 +40,10 @@ std::string fault(const std::string& keys) {
 }  // namespace
 
 TEST_CASE("a load that stops before it starts") {
-  warns(
-      "duration: 10s\nworkload: [{submit: 20/s}]\n",
-      "4:21: submit: this load submits nothing: without 'stop' it ends `settle` (15s) before the run, which lasts 10s; "
-      "give 'stop', a longer duration or a shorter settle");
+  warns("duration: 10s\nworkload: [{submit: 20/s, start: 10s}]\n",
+        "4:21: submit: this load submits nothing: it starts at 10s, which is too late; give an earlier 'start' or a "
+        "longer duration");
+  is_fine("duration: 10s\nworkload: [{submit: 20/s}]\n");
   is_fine("duration: 10s\nworkload: [{submit: 20/s, stop: 9s}]\n");
   is_fine("duration: 10s\nworkload: [{submit: 20/s}]\nexpect: {settle: 5s}\n");
   warns("workload: [{submit: 1/s, start: 2s, from: n1}]\nfaults: [{at: 1s, crash: n1}]\n",
@@ -52,10 +52,9 @@ TEST_CASE("a load that stops before it starts") {
       "workload: [{submit: 1/s, from: n1, chain: 3}]\n",
       "3:43: chain: the events of a chain are submitted at different nodes, and this load has only n1; name more nodes "
       "in 'from'");
-  warns(
-      "duration: 10s\nworkload: [{dispatch: {cars: 2}}]\n",
-      "4:23: dispatch: no car reports a crash: without 'stop' it ends `settle` (15s) before the run, which lasts 10s; "
-      "give 'stop', a longer duration or a shorter settle");
+  warns("duration: 10s\nworkload: [{dispatch: {cars: 2, start: 10s}}]\n",
+        "4:23: dispatch: no car reports a crash: it starts at 10s, which is too late; give an earlier 'start' or a "
+        "longer duration");
 }
 
 TEST_CASE("an event at a node that does not run then") {

@@ -110,7 +110,7 @@ TEST_CASE("a run that fails says why and exits with 1") {
 
 TEST_CASE("warnings stand on stderr and change neither the result nor the exit code") {
   const Folder folder;
-  const std::string lost = "version: 1\nduration: 10s\nnodes: 3\nworkload: [{submit: 20/s}]\n";
+  const std::string lost = "version: 1\nduration: 10s\nnodes: 3\nworkload: [{submit: 20/s, start: 10s}]\n";
   folder.write("lost.yaml", lost);
   const Call made = call(folder, "run lost.yaml --json");
   CHECK(made.code == 0);

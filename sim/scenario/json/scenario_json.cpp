@@ -9,7 +9,7 @@
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/json/servers_json.hpp"
-#include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/load_end.hpp"
 #include "sim/text/json.hpp"
 
 namespace tools {
@@ -48,11 +48,11 @@ Json disk(const KeyWriter& write) {
   return json;
 }
 
-// Without `stop`, a load ends `settle` before the run.
+// `stop` is always written: its default depends on the faults, and on whether the file is a saved failure.
 template <class Load>
-Load default_load(const Load& load, const sim::Scenario& scenario) {
+Load default_load() {
   Load standard;
-  standard.stop = std::max(load.start, scenario.duration - scenario.expect.settle);
+  standard.stop = core::Duration::forever();
   return standard;
 }
 
@@ -64,12 +64,12 @@ Json without_empty_span(Json item, const auto& load, const sim::Scenario& scenar
 
 Json test(const sim::TestLoad& load, const KeyWriter& write) {
   sim::TestLoad standard;
-  standard.stop = sim::default_stop(write.scenario);
+  standard.stop = sim::default_load_end(write.scenario).stop(load.start);
   return without_empty_span(write.keys(format::test_keys, load, standard), load, write.scenario);
 }
 
 Json dispatch(const sim::DispatchLoad& load, const core::DispatchPlan& plan, const KeyWriter& write) {
-  Json json = write.keys(format::dispatch_keys, std::pair{load, plan}, {default_load(load, write.scenario), {}});
+  Json json = write.keys(format::dispatch_keys, std::pair{load, plan}, {default_load<sim::DispatchLoad>(), {}});
   if (write.with_defaults || !load.away.empty())
     json["away"] = list_of(load.away, [&](const auto& away) { return write.keys(format::away_keys, away); });
   return without_empty_span(std::move(json), load, write.scenario);
@@ -93,7 +93,7 @@ Json workload(const KeyWriter& write) {
   const sim::Scenario& scenario = write.scenario;
   const core::CityPlan& city = scenario.group.apps.of<core::CityPlan>();
   Json list = list_of(scenario.workload, [&](const sim::SubmitLoad& load) {
-    return without_empty_span(write.keys(format::submit_keys, load, default_load(load, scenario)), load, scenario);
+    return without_empty_span(write.keys(format::submit_keys, load, default_load<sim::SubmitLoad>()), load, scenario);
   });
   if (has_clients(scenario)) list.push_back(test(*scenario.test, write));
   if (scenario.dispatch) list.push_back({{"dispatch", dispatch(*scenario.dispatch, city.dispatch, write)}});
@@ -110,7 +110,7 @@ Json expect(const KeyWriter& write) {
   const sim::Expect& expect = write.scenario.expect;
   Json json{{"invariants", expect.all_invariants ? Json("all") : Json(expect.invariants)}};
   sim::Expect standard = format::default_expect(write.scenario.group.timing);
-  // Without `settle` in the file, its loads would get another default `stop`. So it is written, whatever its value.
+  // Without `settle` in the file, a test would get another default `stop`. So it is written, whatever its value.
   if (standard.settle != sim::shortest_settle(write.scenario.group.timing)) standard.settle = core::Duration::forever();
   json.update(write.keys(format::expect_keys, expect, standard));
   if (!expect.command.empty()) json["command"] = expect.command;
