@@ -10,6 +10,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/report/load_spans.hpp"
 
 namespace tools {
 namespace {
@@ -256,6 +257,8 @@ std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
                   causes_.at(failover.from) + term->second.end;
     }
   }
+  for (const Line& line : load_end_lines(scenario_, result.outcome.end))
+    lines.insert(std::ranges::lower_bound(lines, line.at, {}, &Line::at), line);
   if (!result.waits) return lines;
   for (const Stall& stall : result.waits->stalls)
     lines.insert(std::ranges::upper_bound(lines, stall.to, {}, &Line::at), stalls_.line_of(stall));

@@ -9,6 +9,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/excerpt.hpp"
+#include "tools/runs/report/load_spans.hpp"
 
 namespace tools {
 namespace {
@@ -66,6 +67,18 @@ void mark(Strip& row, const std::vector<sim::Span>& spans, std::string_view glyp
   for (const sim::Span& span : spans)
     for (std::size_t i = scale.column(span.from); i <= scale.last_column(span.from, span.to); ++i)
       row.put(i, glyph, Ink::red);
+}
+
+Strip load_row(const sim::Scenario& scenario, const TimeScale& scale, const Style& style) {
+  Strip row(scale.columns);
+  for (const sim::Span& span : load_spans(scenario)) {
+    if (span.from >= scale.end) break;
+    const std::size_t first = scale.column(span.from), last = scale.last_column(span.from, span.to);
+    for (std::size_t i = first; i <= last; ++i) row.put(i, style.ascii ? "-" : "─", Ink::faint);
+    row.put(first, style.ascii ? "[" : "├", Ink::faint);
+    if (span.to < scale.end) row.put(last, style.ascii ? "]" : "┤", Ink::faint);
+  }
+  return row;
 }
 
 }  // namespace
@@ -262,7 +275,8 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   const TimeScale scale{end, columns - kIndent - width - kLabelGap};
   const FaultLanes::Drawing faults = faults_.draw(scale, style);
   const auto line = [&](std::string_view label, const Strip& strip) { return row_of(label, width, strip.text(style)); };
-  std::string out;
+  const Strip load = load_row(scenario_, scale, style);
+  std::string out = load.blank() ? "" : line("load", load);
   for (std::size_t i = 0; i < faults.lanes.size(); ++i) out += line(i == 0 ? kFaults : "", faults.lanes[i]);
   if (!violated_.empty()) out += line(kViolated, violations(scale, style));
   const std::string no_quorum = style.ascii ? ":" : "░";

@@ -28,6 +28,7 @@ function episodeOf(all: Trace, place: number): number[] {
 }
 
 const AROUND_STALL = 0.15; // of its length
+const AROUND_MOMENT = 1e9; // ns, for a line without a record, such as the end of a load
 
 export function showLine(line: StoryLine): void {
   const isOfClients = line.node === null && (line.kind === 'ack' || line.kind === 'answer');
@@ -38,6 +39,7 @@ export function showLine(line: StoryLine): void {
   }
   const all = trace.value!;
   const place = placeOf(all, line);
+  if (place === NOWHERE) return showMoment(line.at, AROUND_MOMENT, AROUND_MOMENT);
   const episode = episodeOf(all, place);
   const lasts = all.timeOf(episode.at(-1)!) > all.timeOf(episode[0]!);
   chain.value = [];
