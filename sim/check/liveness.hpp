@@ -57,6 +57,8 @@ class LivenessChecker {
   [[nodiscard]] bool settled(core::Instant at) const { return at > settled_from() && !has_bad_link(); }
   // And no member is troubled.
   [[nodiscard]] bool all_settled(core::Instant at) const { return settled(at) && !any_troubled(); }
+  // The links keep the present from being settled, however long ago the last disturbance is.
+  [[nodiscard]] bool has_bad_link() const;
   // Nothing is missing that a settled period would demand.
   [[nodiscard]] bool at_rest() const;
   [[nodiscard]] core::Instant settled_from() const {
@@ -87,7 +89,6 @@ class LivenessChecker {
 
   [[nodiscard]] bool is_at_rest(const Component& component, const Tenure& tenure) const;
   [[nodiscard]] bool any_troubled() const { return sources_.fitness.troubled().count() > 0; }
-  [[nodiscard]] bool has_bad_link() const;
   [[nodiscard]] bool must_relay(core::Instant at) const;
   [[nodiscard]] Duration time_to_relay() const;
   void end_tenure(const Component& component, const Tenure& tenure, core::Instant until);

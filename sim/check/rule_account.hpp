@@ -28,6 +28,9 @@ struct RuleAccount {
   bool failed = false;
   Skipped skipped{};
   bool barely = false;  // by its share of the time
+  // Of an invariant that was not tested, or barely: the cause in this run, and what to change. "": it is not known.
+  std::string why{};
+  bool applies = true;  // false: the file leaves it nothing to judge, whatever happens in the run
 
   [[nodiscard]] Status status() const {
     if (failed) return Status::failed;

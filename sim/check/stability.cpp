@@ -75,7 +75,8 @@ void StabilityChecker::on_disturbance(const core::Record& record) {
 }
 
 void StabilityChecker::restart(core::Instant at) {
-  const Duration time = at - disturbed_ - quorum_.sources().scenario.expect.settle;
+  last_judged_from_ = disturbed_ + quorum_.sources().scenario.expect.settle;
+  const Duration time = at - last_judged_from_;
   if (well_.count() > 0 && time > Duration{}) {
     findings_.exercised(Invariant::stability);
     judged_ = judged_ + time;

@@ -23,6 +23,8 @@ class StabilityChecker {
   void restart(core::Instant at);
   // REQUIRES: restart() was called at the end of the run.
   [[nodiscard]] bool is_barely_judged() const { return judged_.ns < disturbed_.ns / kBarelyOneIn; }
+  // When the last judged period began, or would have. REQUIRES: likewise.
+  [[nodiscard]] core::Instant last_judged_from() const { return last_judged_from_; }
 
  private:
   struct Term {
@@ -38,7 +40,7 @@ class StabilityChecker {
   const QuorumWatch& quorum_;
   Findings& findings_;
   BitSet well_;  // after the last disturbance
-  core::Instant disturbed_;
+  core::Instant disturbed_, last_judged_from_;
   Duration judged_;
   std::deque<Term> terms_;
   BitSet tried_;  // have had such a term

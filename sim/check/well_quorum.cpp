@@ -10,12 +10,12 @@ namespace {
 
 constexpr std::uint64_t kHeartbeatBits = 16'000;  // a second: two heartbeats, and probes
 
+}  // namespace
+
 std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load) {
   const std::int64_t heartbeats = Duration::s(1).ns / scenario.group.timing.heartbeat_interval.ns;
   return std::max(kHeartbeatBits, static_cast<std::uint64_t>(heartbeats) * kHeartbeatBits / 2) + load * kSpareBandwidth;
 }
-
-}  // namespace
 
 WellQuorumFinder::WellQuorumFinder(const Sources& sources)
     : sources_{sources}, load_{peak_bits_per_second(sources.scenario.workload)} {}

@@ -31,6 +31,9 @@ struct WellQuorum {
   }
 };
 
+// What a link must carry to be well under a load of so many bits a second.
+std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load);
+
 class WellQuorumFinder {
  public:
   struct Sources {

@@ -41,7 +41,7 @@ class Stories(unittest.TestCase):
     def test_the_first_answer_is_short_and_details_have_the_rest(self):
         file = str(ROOT / "scenarios/leader-crash.yaml")
         short = bellwether("run", file).stdout
-        self.assertLessEqual(len(short.splitlines()), 29)
+        self.assertLessEqual(len(short.splitlines()), 31)
         self.assertNotRegex(short, "judged|exempt|death")
         self.assertRegex(
             bellwether("run", file, "--details").stdout, r"progress judged +\d+% of the run; exempt: election"
@@ -50,7 +50,8 @@ class Stories(unittest.TestCase):
     def test_untested_rules_are_named(self):
         self.assertRegex(answer(""), "not tested: .*causal")
         self.assertRegex(answer("", "--set", "duration=16s"), "barely tested: .*bully")
-        self.assertIn("barely tested: bully (2 runs)", answer("", "--set", "duration=16s", "--seeds", "1..2"))
+        many = answer("", "--set", "duration=16s", "--seeds", "1..2")
+        self.assertIn("barely tested: bully; settling lasts until 15s; needs `duration: 20s` (2 runs)", many)
 
     def test_faults_suspicions_and_reasons(self):
         for fault, *lines in [

@@ -35,6 +35,40 @@ bool is_held_invariant(const sim::RuleAccount& rule) {
   return rule.status() == Status::held && !rule.is_expectation();
 }
 
+// If the judge knows no cause in the run, what the rule judges.
+std::string cause_of(const sim::RuleAccount& rule) {
+  if (!rule.why.empty()) return rule.why;
+  const auto is_one_of = [&](std::initializer_list<std::string_view> names) {
+    return std::ranges::count(names, rule.name) > 0;
+  };
+  if (is_one_of({"causal"})) return "needs events that depend on others";
+  if (is_one_of({"fifo", "durability", "progress"})) return "needs events that are acknowledged";
+  if (is_one_of({"bully", "liveness", "stability"})) return "needs a settled period; `run` says what that takes";
+  if (is_one_of({"epoch_leader", "monotone"})) return "needs a leader";
+  if (is_one_of({"prefix_agreement", "no_gap", "integrity"})) return "needs events that are delivered";
+  if (is_one_of({"monitor"})) return "needs a shared object whose monitor calls require(), in correct runs too";
+  if (is_one_of({"membership"})) return "needs a join, leave or removal that the group carries out";
+  if (is_one_of({"linearizable"})) return "needs operations of the key-value store that are answered";
+  if (is_one_of({"no_double_dispatch", "beds", "workflow_order"}))
+    return "needs car crashes that are dispatched: let `dispatch` run for longer";
+  if (is_one_of({"yellow_time", "no_conflicting_green", "no_starvation"}))
+    return "needs `lights` that run without faults for longer";
+  return "nothing to judge";
+}
+
+// "bully, liveness (CAUSE)" for each cause.
+std::vector<std::string> by_cause(const std::vector<sim::RuleAccount>& rules) {
+  std::vector<std::string> groups;
+  std::set<std::string> told;
+  for (const sim::RuleAccount& rule : rules) {
+    const std::string cause = cause_of(rule);
+    if (told.insert(cause).second)
+      groups.push_back(names_of(rules, [&](const auto& other) { return cause_of(other) == cause; }) + " (" + cause +
+                       ")");
+  }
+  return groups;
+}
+
 }  // namespace
 
 std::string account_text(const sim::RuleAccount& rule) {
@@ -66,48 +100,31 @@ std::string skipped_text(const std::vector<sim::RuleAccount>& rules, const Style
   return lines;
 }
 
-std::string what_would_test(std::string_view invariant) {
-  const auto is_one_of = [&](std::initializer_list<std::string_view> names) {
-    return std::ranges::count(names, invariant) > 0;
-  };
-  if (invariant == "causal")
-    return "needs events that depend on others: add `chain: 3` to a load, or `after` to an event";
-  if (is_one_of({"fifo", "durability"})) return "needs events that are acknowledged, as of a load `submit: 10/s`";
-  if (invariant == "progress") return "needs events, and a quorum whose links carry four times their load";
-  if (invariant == "stability")
-    return "needs a time in which no fault and no item of `messages` acts, on links that carry four times the load";
-  if (is_one_of({"bully", "liveness"})) return "needs a longer time without faults, in which a majority is connected";
-  if (is_one_of({"epoch_leader", "monotone"})) return "needs a leader: let a majority run for longer";
-  if (is_one_of({"prefix_agreement", "no_gap", "integrity"})) return "needs events that are delivered";
-  if (invariant == "monitor") return "needs a shared object whose monitor calls require(), in correct runs too";
-  if (invariant == "membership") return "needs a node that joins, leaves or is removed";
-  if (invariant == "linearizable") return "needs operations of the key-value store: add `kv` to the workload";
-  if (is_one_of({"no_double_dispatch", "beds", "workflow_order"}))
-    return "needs car crashes that are dispatched: let `dispatch` run for longer";
-  if (is_one_of({"yellow_time", "no_conflicting_green", "no_starvation"}))
-    return "needs `lights` that run without faults for longer";
-  return "nothing to judge";
+std::string with_causes(const std::vector<sim::RuleAccount>& rules) {
+  std::string text;
+  for (const std::string& group : by_cause(rules)) text += (text.empty() ? "" : "; ") + group;
+  return text;
 }
 
 // An expectation that was not tested has a note of its own.
 std::string untested_text(const sim::Judgement& judgement, const Style& style) {
-  const auto why = [&](const sim::RuleAccount& rule) -> std::string {
-    if (rule.status() == Status::untested) return rule.is_expectation() ? "" : what_would_test(rule.name);
-    if (rule.status() != Status::barely_tested) return "";
-    const auto time = std::ranges::find(judgement.judged, rule.name, &sim::JudgedTime::invariant);
-    return time == judgement.judged.end() ? "exempt for over 90% of the run"
-                                          : barely_judged_text(*time) + "; see --details";
-  };
-  std::string lines;
-  std::set<std::string> told{""};
+  std::vector<sim::RuleAccount> not_for_file, untested, barely;
   for (const sim::RuleAccount& rule : judgement.rules) {
-    const std::string reason = why(rule);
-    if (!told.insert(reason).second) continue;
-    const std::string names = names_of(judgement.rules, [&](const auto& other) { return why(other) == reason; });
-    std::string line = "· ";
-    line.append(name_of(rule.status())).append(": ").append(names).append(" (").append(reason).append(")");
-    lines += "  " + style.faint(line) + "\n";
+    if (rule.status() == Status::untested && !rule.is_expectation())
+      (rule.applies ? untested : not_for_file).push_back(rule);
+    if (rule.status() != Status::barely_tested) continue;
+    barely.push_back(rule);
+    if (!rule.why.empty()) continue;
+    const auto time = std::ranges::find(judgement.judged, rule.name, &sim::JudgedTime::invariant);
+    barely.back().why = time == judgement.judged.end() ? "exempt for over 90% of the run"
+                                                       : barely_judged_text(*time) + "; see --details";
   }
+  const auto line = [&](Status status, const std::string& text) {
+    return "  " + style.faint("· " + std::string{name_of(status)} + ": " + text) + "\n";
+  };
+  std::string lines = not_for_file.empty() ? "" : line(Status::untested, with_causes(not_for_file));
+  for (const std::string& group : by_cause(untested)) lines += line(Status::untested, group);
+  for (const std::string& group : by_cause(barely)) lines += line(Status::barely_tested, group);
   return lines;
 }
 
@@ -119,7 +136,7 @@ Json accounts_json(const std::vector<sim::RuleAccount>& rules) {
       if (rule.skipped.counts[i] > 0) skipped[std::string{sim::kExemptionRules[i].name}] = rule.skipped.counts[i];
     list.push_back(
         {{"name", rule.name}, {"status", name_of(rule.status())}, {"judged", rule.judged}, {"skipped", skipped}});
-    if (rule.status() == Status::untested && !rule.is_expectation()) list.back()["why"] = what_would_test(rule.name);
+    if (rule.status() == Status::untested && !rule.is_expectation()) list.back()["why"] = cause_of(rule);
   }
   return list;
 }

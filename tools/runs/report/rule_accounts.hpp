@@ -17,8 +17,8 @@ std::string held_summary(const std::vector<sim::RuleAccount>& rules,
 std::string skipped_text(const std::vector<sim::RuleAccount>& rules, const Style& style);
 std::string untested_text(const sim::Judgement& judgement, const Style& style);  // or barely tested
 
-// "needs events that depend on others: ..."
-std::string what_would_test(std::string_view invariant);
+// Of rules that were not tested: "causal (needs ...); progress, stability (off under ...)".
+std::string with_causes(const std::vector<sim::RuleAccount>& rules);
 
 Json accounts_json(const std::vector<sim::RuleAccount>& rules);
 

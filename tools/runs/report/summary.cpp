@@ -31,7 +31,7 @@ std::map<std::string, std::string> remarks_of(const sim::Outcome& outcome) {
   for (const std::string& warning : outcome.programs.warnings) remarks.emplace(sim::topic_of(warning), warning);
   for (const sim::RuleAccount& rule : outcome.judgement.rules)
     if (rule.status() == sim::RuleAccount::Status::barely_tested)
-      remarks.emplace(rule.name, "barely tested: " + rule.name);
+      remarks.emplace(rule.name, "barely tested: " + rule.name + (rule.why.empty() ? "" : "; " + rule.why));
   return remarks;
 }
 

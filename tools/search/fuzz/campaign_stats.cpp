@@ -39,6 +39,13 @@ FailureGroup failures_of(const Json& json) {
   return out;
 }
 
+void add_causes(std::map<std::string, std::string>& all, const std::map<std::string, std::string>& more) {
+  for (const auto& [rule, why] : more) {
+    std::string& kept = all.try_emplace(rule, why).first->second;
+    kept = std::min(kept, why);
+  }
+}
+
 }  // namespace
 
 void CampaignStats::trim(FailureGroup& same) const {
@@ -57,6 +64,7 @@ void CampaignStats::add(const FuzzRun& run) {
   add_counts(records, run.records);
   add_counts(tested, run.tested);
   add_counts(notes, run.notes);
+  add_causes(why_untested, run.why_untested);
   add_counts(reached, run.reached);
   for (const std::string& value : run.values) ++values[value];
   for (const FirstHit& hit : run.first_hits) features.insert(hit.feature);
@@ -84,6 +92,7 @@ void CampaignStats::add(const CampaignStats& other) {
   add_counts(records, other.records);
   add_counts(tested, other.tested);
   add_counts(notes, other.notes);
+  add_causes(why_untested, other.why_untested);
   add_counts(reached, other.reached);
   add_counts(values, other.values);
   features.add(other.features);
@@ -119,10 +128,23 @@ bool CampaignStats::has_judged_nothing() const {
 Json CampaignStats::json() const {
   Json failed = Json::object();
   for (const auto& [signature, same] : failures) failed[signature] = json_of(same);
-  return {{"runs", runs},         {"done_twice", repeated},        {"settled", settled},         {"halted", halted},
-          {"events", events},     {"simulated_ns", simulated.ns},  {"faults", faults},           {"records", records},
-          {"warnings", warnings}, {"failures", std::move(failed)}, {"features", features.hex()}, {"tested", tested},
-          {"notes", notes},       {"ended_early", ended_early},    {"reached", reached},         {"values", values}};
+  return {{"runs", runs},
+          {"done_twice", repeated},
+          {"settled", settled},
+          {"halted", halted},
+          {"events", events},
+          {"simulated_ns", simulated.ns},
+          {"faults", faults},
+          {"records", records},
+          {"warnings", warnings},
+          {"failures", std::move(failed)},
+          {"features", features.hex()},
+          {"tested", tested},
+          {"notes", notes},
+          {"ended_early", ended_early},
+          {"reached", reached},
+          {"values", values},
+          {"why_untested", why_untested}};
 }
 
 CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
@@ -138,6 +160,7 @@ CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
   if (json.contains("warnings")) json.at("warnings").get_to(out.warnings);  // not in shards of version 1
   json.value("tested", Json::object()).get_to(out.tested);                  // nor in all of version 2
   json.value("notes", Json::object()).get_to(out.notes);
+  json.value("why_untested", Json::object()).get_to(out.why_untested);
   json.value("reached", Json::object()).get_to(out.reached);
   json.value("values", Json::object()).get_to(out.values);
   out.ended_early = json.value("ended_early", std::uint64_t{0});

@@ -48,6 +48,8 @@ class CampaignStats {
   std::set<std::string> warnings;                // see FuzzRun
   std::map<std::string, FailureGroup> failures;  // by signature
 
+  std::map<std::string, std::string> why_untested;  // by rule: the first in the alphabet of what the runs say
+
   [[nodiscard]] std::uint64_t failed() const;
   // No run has failed, but only because none has put any rule to the test.
   [[nodiscard]] bool has_judged_nothing() const;

@@ -6,10 +6,10 @@
 #include "sim/text/group_text.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
-#include "tools/search/fuzz/reach.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
 #include "tools/runs/report/sometimes.hpp"
+#include "tools/search/fuzz/reach.hpp"
 
 namespace tools {
 namespace {
@@ -63,10 +63,11 @@ std::string overview(const CampaignStats& stats) {
   std::uint64_t faults = 0;
   for (const auto& [name, count] : stats.faults)
     faults += name == "calm" || name == "heal" || name == "restart" ? 0 : count;
-  std::string untested;
+  std::vector<sim::RuleAccount> rules;
   for (const auto& [rule, runs] : stats.tested)
     if (runs == 0 && !rule.starts_with(sim::kSometimes))
-      untested += "tested in no run: " + rule + " (" + what_would_test(rule) + ")\n";
+      rules.push_back({.name = rule, .why = stats.why_untested.contains(rule) ? stats.why_untested.at(rule) : ""});
+  const std::string untested = rules.empty() ? "" : "tested in no run: " + with_causes(rules) + "\n";
   return sim::counted(stats.runs, "run") + ": " + sim::in_seconds(stats.simulated) + " of virtual time, " +
          sim::counted(faults, "fault") + "\n" + untested;
 }

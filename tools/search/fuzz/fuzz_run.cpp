@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/rng.hpp"
+#include "sim/check/met_faults.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/record/struck_items.hpp"
 #include "sim/scenario/faults.hpp"
@@ -89,6 +90,7 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
     const bool is_unmet_demand = rule.is_expectation() && rule.failed && !run.failure;  // of `expect.invariants`
     const bool has_judged = rule.judged > 0 && !is_unmet_demand && !is_excused;
     if (rule.name != "expect faults") run.tested[rule.name] = has_judged ? 1 : 0;
+    if (!rule.applies) run.why_untested[rule.name] = rule.why;
   }
   if (run.scenario->test && run.scenario->test->has_monitor) {
     const auto is_of_monitor = [](const auto& rule) { return sim::is_monitor_rule(rule.first) && rule.second > 0; };
@@ -97,6 +99,7 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   for (const std::string& note : outcome.judgement.notes)
     if (sim::is_in_each_report(note)) run.notes[sim::topic_of(note)] = 1;
   if (run.scenario->file.empty()) run.notes.erase(sim::untested(std::string{sim::kStruckNothing}));  // drawn blindly
+  if (!run.scenario->test) run.notes.erase(sim::untested(std::string{sim::kFaultAfterLoad}));        // likewise
 }
 
 }  // namespace

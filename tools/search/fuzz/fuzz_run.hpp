@@ -46,6 +46,8 @@ struct FuzzRun {
   std::vector<std::string> values;  // see Variants::values_of()
   std::vector<FirstHit> first_hits;
   std::set<std::string> warnings;  // what could not be repeated or simulated of programs, each a sentence
+
+  std::map<std::string, std::string> why_untested;  // by rule, if the scenario leaves it nothing to judge
 };
 
 // The signature of a run that gives another digest when it is repeated.

@@ -1,0 +1,27 @@
+// Why an invariant of the built-in protocol had little or nothing to judge in a run, and what in the file would change
+// that.
+#pragma once
+
+#include <vector>
+
+#include "sim/check/liveness.hpp"
+#include "sim/check/progress.hpp"
+#include "sim/check/rule_account.hpp"
+#include "sim/check/stability.hpp"
+
+namespace sim {
+
+// The judge's facts at the end of a run.
+struct EndOfRun {
+  const LivenessChecker& liveness;
+  const ProgressChecker& progress;
+  const StabilityChecker& stability;
+  const HeldUpLinks& held_up;
+  core::Instant faults_end;  // when the last `for` of a fault that has struck runs out, even if that is after the end
+  std::uint64_t submitted = 0;  // events
+};
+
+// Sets `why` and `applies` of the rules that are not tested, or barely.
+void explain_untested(const EndOfRun& run, std::vector<RuleAccount>& rules);
+
+}  // namespace sim
