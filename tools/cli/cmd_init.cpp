@@ -16,10 +16,10 @@ namespace {
 constexpr const char* kBuiltInStarter =
     R"(# The built-in protocol. For your own server: bellwether init -- python3 node.py {name}
 version: 1
-duration: 30s
-nodes: 3                  # n1, n2 and n3
+duration: 35s
+nodes: 3                        # n1, n2 and n3
 workload:
-  - {submit: 10/s}        # events, which all nodes must deliver in one order
+  - {submit: 10/s, chain: 3}    # events, which all nodes must deliver in one order; some depend on others
 faults:
   - {at: 5s, crash: leader, for: 3s}
   - {at: 12s, partition: n1 n2 | n3, for: 3s}
