@@ -29,12 +29,12 @@ TEST_CASE("a short run that asks for liveness still has a settled period") {
   CHECK(judge("duration: 8s\ntiming: {election_timeout: 1s}\nexpect: {invariants: [liveness]}").passed);
 }
 
-TEST_CASE("only a given settle moves the end of a load, also in a written file") {
-  for (const auto& [expect, stop] : {std::pair{"", 57}, {"expect: {settle: 15s}", 45}}) {
+TEST_CASE("neither timers nor settle move the end of a load, also in a written file") {
+  for (const char* expect : {"", "expect: {settle: 15s}"}) {
     const sim::Scenario read = under_load(std::string{"timing: {election_timeout: 1s}\n"} + expect);
     for (const sim::Scenario& scenario : {read, decode_support::good(tools::scenario_yaml(read, ""))}) {
       CHECK(scenario.expect.settle == Duration::s(15));
-      CHECK(scenario.workload.front().stop == Duration::s(stop));
+      CHECK(scenario.workload.front().stop == Duration::s(45));
     }
   }
 }

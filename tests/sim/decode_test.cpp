@@ -115,7 +115,7 @@ TEST_CASE("the network and the workload are decoded") {
   CHECK(load.chain == 3);
   CHECK(scenario.workload[1].interval == Duration::ms(50));
   CHECK(scenario.workload[1].from[0].who == Who::all);
-  CHECK(scenario.workload[1].stop == Duration::s(40));  // duration - settle
+  CHECK(scenario.workload[1].stop == Duration::s(60));  // a fault waits for a record
 }
 
 TEST_CASE("faults are decoded with their lines") {
@@ -176,7 +176,7 @@ TEST_CASE("what is left out gets its default") {
   CHECK(scenario.network == sim::LinkModel{});
   CHECK(scenario.expect.all_invariants);
   CHECK(scenario.expect.settle == Duration::s(15));
-  CHECK(scenario.workload[0].stop == Duration::s(54));
+  CHECK(scenario.workload[0].stop == Duration::s(60));
   const auto& every = std::get<sim::Every>(scenario.faults[0].trigger);
   CHECK(every.from == Duration::s(20));
   CHECK(every.until == Duration::s(60));
@@ -221,6 +221,6 @@ TEST_CASE("CRLF and a byte order mark are accepted") {
   CHECK(good("\xEF\xBB\xBFversion: 1\r\nnodes: 4\r\nworkload:\r\n  - submit: 1/s\r\n").group.size() == 4);
 }
 
-TEST_CASE("the settle time may fill the whole run") {
-  CHECK(good(with_nodes("duration: 5s\nworkload: [{submit: 1/s, start: 1s}]\n")).workload[0].stop == Duration::s(1));
+TEST_CASE("a load runs even if the settle time fills the whole run") {
+  CHECK(good(with_nodes("duration: 5s\nworkload: [{submit: 1/s, start: 1s}]\n")).workload[0].stop == Duration::s(5));
 }

@@ -178,7 +178,7 @@ TEST_CASE("an event stays unanswered if its node crashes, and returns by a snaps
   const Told run{R"(nodes: 3
 group: {snapshot_every: 20}
 network: {loss: 0%}
-workload: [{submit: 30/s, start: 2s}]
+workload: [{submit: 30/s, start: 2s, stop: 45s}]
 faults: [{when: {kind: send, node: n1, type: SUBMIT, nth: 30}, crash: n1, for: 20s}]
 )"};
   REQUIRE(run.result.outcome.count(Kind::snapshot) > 0);

@@ -99,7 +99,7 @@ TEST_CASE("a scenario as JSON keeps every key in the file's words") {
         R"({"from":"a","to":["b","c"],"both":true,"latency":{"normal":["10ms","2ms"]}})");
   CHECK(json["workload"][0]["submit"] == "7/s");
   CHECK(json["workload"][1]["dispatch"].dump() ==
-        R"({"cars":2,"ambulances":1,"hospitals":1,"beds":9,"crash_every":"5s","start":"0s","stop":"86s",)"
+        R"({"cars":2,"ambulances":1,"hospitals":1,"beds":9,"crash_every":"5s","start":"0s","stop":"90s",)"
         R"("give_back":"7s","leg":"2s","handover":"5s","stay":"30s","patience":"5s",)"
         R"("away":[{"who":"car2","at":"9s","for":"1500ms"}]})");
   CHECK(json["faults"][0].dump() == R"({"at":"10s","crash":"leader"})");
