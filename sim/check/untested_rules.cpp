@@ -47,9 +47,11 @@ class Advice {
   explicit Advice(const EndOfRun& run)
       : run_{run}, facts_{run.progress.quorum().sources()}, scenario_{facts_.scenario} {}
 
+  [[nodiscard]] std::string about_settling() const { return first_of({unsettled(), more_time()}); }
+
   [[nodiscard]] std::string about(const RuleAccount& rule) const {
     using enum Invariant;
-    if (is_among(rule.name, {liveness})) return first_of({unsettled(), more_time()});
+    if (is_among(rule.name, {liveness})) return about_settling();
     if (is_among(rule.name, {bully})) return first_of({unsettled(), lower_leader(), more_time()});
     if (is_among(rule.name, {stability})) return first_of({no_well_quorum(), more_time()});
     if (is_among(rule.name, {no_starvation})) return first_of({unsettled(), more_time(two_cycles())});
@@ -190,6 +192,10 @@ class Advice {
 };
 
 }  // namespace
+
+std::string why_unsettled(const EndOfRun& run) {
+  return Advice{run}.about_settling();
+}
 
 void explain_untested(const EndOfRun& run, std::vector<RuleAccount>& rules) {
   for (RuleAccount& rule : rules) {

@@ -2,6 +2,7 @@
 // that.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "sim/check/liveness.hpp"
@@ -20,6 +21,9 @@ struct EndOfRun {
   core::Instant faults_end;  // when the last `for` of a fault that has struck runs out, even if that is after the end
   std::uint64_t submitted = 0;  // events
 };
+
+// Why the run does not end in a settled period, and what to change; "": it does, or the cause is not known.
+std::string why_unsettled(const EndOfRun& run);
 
 // Sets `why` and `applies` of the rules that are not tested, or barely.
 void explain_untested(const EndOfRun& run, std::vector<RuleAccount>& rules);

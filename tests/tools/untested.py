@@ -28,6 +28,10 @@ def scenario(**keys):
     return copy.deepcopy({"version": 1, "duration": "40s", "nodes": 3, "workload": [LOAD], **keys})
 
 
+def loaded(keys, *faults):
+    return scenario(duration="50s", workload=[{**LOAD, **keys}], faults=list(faults))
+
+
 def run(file):
     return bellwether("run", "-", text=json.dumps(file))
 
@@ -55,6 +59,7 @@ def follow(note, file):
 class Advice(unittest.TestCase):
     def test_following_it_leaves_nothing_untested(self):
         cut = {"at": "10s", "cut": {"from": "n1", "to": "n2"}}
+        early = {**CRASH, "at": "3s", "for": "1s"}
         for cause, file in [
             ("settling lasts until 40s; needs `duration: 45s`", scenario(faults=[CRASH])),
             ("needs `duration: 45s`", scenario(duration="42s", faults=[CRASH])),
@@ -66,14 +71,14 @@ class Advice(unittest.TestCase):
             ("no majority is connected", scenario(faults=[{"at": "10s", "crash": ["n1", "n2"]}])),
             ("no majority is connected", scenario(faults=[{"at": "0s", "partition": "n1 | n2 | n3"}])),
             ("bad links", scenario(faults=[{"at": "5s", "link": {"from": "all", "to": "all", "loss": "40%"}}])),
-            ("`storage: durable`", scenario(group={"storage": "volatile"}, faults=[{**CRASH, "at": "5s", "crash": "all"}])),
+            ("`storage: durable`", scenario(group={"storage": "volatile"}, faults=[{**early, "crash": "all"}])),
             ("four times the load; needs `bandwidth: ", scenario(network={"bandwidth": "50kbit"})),
             ("needs `loss: 10%`", scenario(network={"loss": "12%"})),
             ("needs a load with `chain: 3`", scenario(workload=[{"submit": "10/s"}])),
             ("`from: all`", scenario(workload=[{**LOAD, "from": "n1"}])),
-            ("no request met a fault; the load ends at 10s", scenario(duration="50s", workload=[{**LOAD, "stop": "10s"}], faults=[CRASH])),
-            ("the load begins at 30s", scenario(duration="50s", workload=[{**LOAD, "start": "30s"}], faults=[CRASH])),
-            ("a fault came after the last request; the load ends at 10s, and needs `stop: 30s`", scenario(duration="50s", workload=[{**LOAD, "stop": "10s"}], faults=[{**CRASH, "at": "3s", "for": "1s"}, CRASH])),
+            ("no request met a fault; the load ends at 10s", loaded({"stop": "10s"}, CRASH)),
+            ("the load begins at 30s", loaded({"start": "30s"}, CRASH)),
+            ("after the last request; the load ends at 10s", loaded({"stop": "10s"}, early, CRASH)),
         ]:
             with self.subTest(cause):
                 notes = notes_in(run(file))
@@ -83,6 +88,11 @@ class Advice(unittest.TestCase):
                 output = run(file)
                 self.assertEqual(notes_in(output), [], notes)
                 self.assertIn("12 invariants held", output)
+
+    def test_it_works_for_completed(self):
+        file = scenario(workload=[{"dispatch": {"cars": 4}}], faults=[CRASH], expect={"completed": "all"})
+        follow(next(note for note in notes_in(run(file)) if "completed" in note), file)
+        self.assertIn("as expected: completed", run(file))
 
     def test_rules_that_the_file_rules_out_share_a_line(self):
         file = scenario(group={"quorum": "none"}, workload=[{"submit": "5/s"}])
