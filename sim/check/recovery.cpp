@@ -12,6 +12,7 @@ namespace sim {
 namespace {
 
 constexpr const char* kNoRecovery = "no-recovery";
+constexpr Duration kSlowestSync = Duration::ms(100);
 constexpr std::uint64_t kLeastInOvertime = 5;  // failures; a node that does not retry has fewer by lost messages
 
 bool may_have_leader(const TestLoad& test) {
@@ -47,7 +48,6 @@ void RecoveryChecker::on(const core::Record& record) {
 }
 
 void RecoveryChecker::on_disturbance(const core::Record& record) {
-  constexpr Duration kSlowestSync = Duration::ms(100);
   if (!has_clients(scenario_)) return;
   if (!overdue_outage()) outages_.excuse(time_excused_by(record, scenario_), record.at);
   outages_.doubt();
@@ -143,8 +143,7 @@ Questions RecoveryChecker::questions() const {
 }
 
 Undecided RecoveryChecker::undecided() const {
-  const auto is_served = [](const auto& type) { return type.second.service.served.has_value(); };
-  if (std::ranges::none_of(outages_.types(), is_served) || overdue_outage()) return {};
+  if (!has_served() || overdue_outage()) return {};
   if (std::ranges::count(scenario_.expect.tolerated, kNoRecovery) > 0) return {};
   if (exemption() && !has_bad_network_) return {.questions = {}, .awaits_calm = true};
   return {.questions = questions(), .needs_good_network = has_bad_network_};
@@ -189,28 +188,40 @@ std::optional<std::string> RecoveryChecker::allowed_outage() const {
   return std::nullopt;
 }
 
-std::string RecoveryChecker::cause_of_exemption() const {
+std::string RecoveryChecker::why_undecided() const {
+  if (std::ranges::count(scenario_.expect.tolerated, kNoRecovery) > 0) return "the file tolerates it";
+  if (!has_served()) return "no request was served";
+  if (!exemption()) return "the run was ended before each node was asked";
   BitSet stopped;
   for (Member node = 0; node < scenario_.group.size(); ++node)
     if (!connectivity_.live_nodes().has(node) && !removed_.has(node)) stopped.insert(node);
-  if (stopped.count() > 0) return "the run ends without " + Names{scenario_.group}.of(stopped);
-  if (exemption() == Exemption::slow_node) return "a disk is slow or fails until the end of the run";
-  return connectivity_.all_open() ? "a link is bad until the end of the run" : "a link is cut until the end of the run";
+  if (stopped.count() == 0 && exemption() == Exemption::slow_node)
+    return "a disk fails or is slow to the end; needs syncs of at most " + in_seconds(kSlowestSync) +
+           ", and a `for` in each fault";
+  const std::string cause = stopped.count() > 0        ? "the run ends without " + Names{scenario_.group}.of(stopped)
+                            : connectivity_.all_open() ? "a link is bad to the end"
+                                                       : "a link is cut to the end";
+  if (scenario_.expect.available_within) return cause;
+  return cause + "; needs `for: 5s` in that fault, or `available_within: 15s` under `expect`";
 }
 
+bool RecoveryChecker::has_served() const {
+  return std::ranges::any_of(outages_.types(), [](const auto& type) { return type.second.service.served.has_value(); });
+}
+
+// A run that has failed has no overtime, and needs no word on what that would have shown.
 void RecoveryChecker::add_to(Judgement& judgement) const {
   if (!has_clients(scenario_) || violated_) return;
-  const bool recovered = !exemption() && questions().empty() && outages_.judged() > 0 &&
-                         std::ranges::any_of(outages_.types(), [](auto& one) { return one.second.service.is_well(); });
-  if (!recovered && !judgement.passed) return;  // such a run has no overtime
-  judgement.rules.push_back({kNoRecovery, recovered ? outages_.judged() : 0, false, outages_.skipped()});
-  if (!judgement.passed || scenario_.expect.available_within) return;
-  if (const std::optional<std::string> outage = allowed_outage())
+  const bool recovered = has_served() && !exemption() && questions().empty();
+  if (!recovered && !judgement.passed) return;
+  judgement.rules.push_back({.name = kNoRecovery,
+                             .judged = recovered ? outages_.judged() : 0,
+                             .skipped = outages_.skipped(),
+                             .why = recovered ? "" : why_undecided(),
+                             .is_about_end = true});
+  if (const std::optional<std::string> outage = allowed_outage(); outage && !scenario_.expect.available_within)
     judgement.notes.push_back(std::string{kStoppedNode} + "; " + *outage +
                               " while it reached a majority. If that is not by design, set `expect.available_within`");
-  if (undecided().awaits_calm)
-    judgement.notes.push_back(untested(std::string{kNoRecovery} + "; " + cause_of_exemption() +
-                                       ". End that fault with `for`, or set `expect.available_within`"));
 }
 
 }  // namespace sim

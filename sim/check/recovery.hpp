@@ -40,7 +40,8 @@ class RecoveryChecker {
   [[nodiscard]] Questions questions() const;
   [[nodiscard]] std::optional<std::string> overdue_outage() const;
   [[nodiscard]] std::optional<std::string> allowed_outage() const;
-  [[nodiscard]] std::string cause_of_exemption() const;
+  [[nodiscard]] std::string why_undecided() const;
+  [[nodiscard]] bool has_served() const;
 
   const Scenario& scenario_;
   const Connectivity& connectivity_;

@@ -30,11 +30,13 @@ struct RuleAccount {
   bool barely = false;  // by its share of the time
   // Of an invariant that was not tested, or barely: the cause in this run, and what to change. "": it is not known.
   std::string why{};
-  bool applies = true;  // false: the file leaves it nothing to judge, whatever happens in the run
+  bool applies = true;        // false: the file leaves it nothing to judge, whatever happens in the run
+  bool is_about_end = false;  // its last cases decide it, however many were skipped before
 
   [[nodiscard]] Status status() const {
     if (failed) return Status::failed;
     if (judged == 0) return Status::untested;
+    if (is_about_end) return Status::held;
     const std::uint64_t cases = std::accumulate(skipped.counts.begin(), skipped.counts.end(), judged);
     return barely || judged * kBarelyOneIn < cases ? Status::barely_tested : Status::held;
   }

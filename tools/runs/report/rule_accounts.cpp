@@ -147,6 +147,7 @@ void add_accounts(std::vector<sim::RuleAccount>& sum, const std::vector<sim::Rul
     if (same == sum.end()) same = sum.insert(same, sim::RuleAccount{rule.name});
     if (rule.judged > 0) same->barely = rule.barely && (same->barely || same->judged == 0);
     same->judged += rule.judged;
+    same->is_about_end = rule.is_about_end;
     same->failed = same->failed || rule.failed;
     for (std::size_t i = 0; i < sim::kExemptions; ++i) same->skipped.counts[i] += rule.skipped.counts[i];
   }
