@@ -1,8 +1,13 @@
 #include "sim/history/linearizer.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <map>
+#include <memory>
+#include <optional>
+#include <set>
 #include <tuple>
+#include <utility>
 
 namespace tools {
 
@@ -10,256 +15,348 @@ namespace {
 
 using RegisterAccess = RegisterOperation::Type;
 using Index = std::uint32_t;
+using Value = std::uint32_t;
 
-// Bounds for one register: at most about 100 MB and a few seconds.
-constexpr std::size_t kMostStates = 300'000;
-constexpr std::uint64_t kMostWork = 10'000'000;
+// Work is counted in comparisons of two states, about 2 ns each. Each operation brings its own allowance, so only
+// operations that overlap can use it up, and not the length of the history.
+constexpr std::int64_t kMostWork = 1'000'000'000, kWorkOfOperation = 500'000, kWorkOfState = 100;
+constexpr std::size_t kMostStates = 1'000'000;  // at one time: about 100 MB
 
-constexpr std::size_t kNoKind = SIZE_MAX;
+// A set of operations in progress. Each has a slot, which a later one takes over.
+class Slots {
+ public:
+  [[nodiscard]] bool has(std::size_t slot) const { return (word(slot / 64) >> (slot % 64) & 1U) != 0; }
+  void set(std::size_t slot, bool present) {
+    if (slot / 64 > more_.size()) more_.resize(slot / 64);
+    std::uint64_t& bits = slot < 64 ? first_ : more_[slot / 64 - 1];
+    bits = (bits & ~(std::uint64_t{1} << (slot % 64))) | static_cast<std::uint64_t>(present) << (slot % 64);
+  }
+  [[nodiscard]] bool is_within(const Slots& other) const {
+    if ((first_ & ~other.first_) != 0) return false;
+    for (std::size_t i = 1; i <= more_.size(); ++i)
+      if ((word(i) & ~other.word(i)) != 0) return false;
+    return true;
+  }
+  [[nodiscard]] bool meets(const Slots& other) const {
+    for (std::size_t i = 0; i <= more_.size(); ++i)
+      if ((word(i) & other.word(i)) != 0) return true;
+    return false;
+  }
+  [[nodiscard]] int size() const {
+    int count = std::popcount(first_);
+    for (const std::uint64_t bits : more_) count += std::popcount(bits);
+    return count;
+  }
+
+ private:
+  [[nodiscard]] std::uint64_t word(std::size_t i) const {
+    if (i == 0) return first_;
+    return i <= more_.size() ? more_[i - 1] : 0;
+  }
+
+  std::uint64_t first_ = 0;
+  std::vector<std::uint64_t> more_;
+};
 
 // Operations of unknown result that do the same. They never end, so it does not matter which of them took effect.
 struct UnknownKind {
   RegisterAccess type = RegisterAccess::write;
-  std::uint32_t from = 0, to = 0;
-  friend bool operator==(const UnknownKind&, const UnknownKind&) = default;
+  Value from = 0, to = 0;
+  std::uint32_t begun = 0;
 };
 
 // How many operations of unknown result took effect.
-struct UnknownUse {
-  std::vector<std::uint32_t> counts{};  // by kind; those behind the last one are 0
-  std::uint32_t total = 0;
-  std::size_t overdrawn = kNoKind;  // more of this kind took effect than had begun
-
-  [[nodiscard]] std::uint32_t of(std::size_t kind) const { return kind < counts.size() ? counts[kind] : 0; }
+class UnknownUse {
+ public:
+  [[nodiscard]] std::uint32_t of(std::size_t kind) const { return kind < kinds() ? (*counts_)[kind] : 0; }
+  [[nodiscard]] std::uint32_t total() const { return total_; }
+  [[nodiscard]] bool is_within(const UnknownUse& other) const {
+    if (counts_ == other.counts_) return true;
+    for (std::size_t kind = kinds(); kind-- > 0;)
+      if (of(kind) > other.of(kind)) return false;
+    return true;
+  }
   void add(std::size_t kind) {
+    Counts counts = counts_ ? *counts_ : Counts{};
     if (counts.size() <= kind) counts.resize(kind + 1);
     ++counts[kind];
-    ++total;
+    ++total_;
+    counts_ = std::make_shared<const Counts>(std::move(counts));
   }
-  [[nodiscard]] bool better_than(const UnknownUse& other) const {
-    return std::tuple{overdrawn != kNoKind, total} < std::tuple{other.overdrawn != kNoKind, other.total};
+  void lower_to(const UnknownUse& other) {
+    Counts counts(kinds());
+    total_ = 0;
+    for (std::size_t kind = 0; kind < counts.size(); ++kind)
+      total_ += counts[kind] = std::min(of(kind), other.of(kind));
+    counts_ = std::make_shared<const Counts>(std::move(counts));
   }
+
+ private:
+  using Counts = std::vector<std::uint32_t>;  // by kind; those behind the last one are 0
+
+  [[nodiscard]] std::size_t kinds() const { return counts_ ? counts_->size() : 0; }
+
+  std::shared_ptr<const Counts> counts_;
+  std::uint32_t total_ = 0;
 };
 
 // A way in which the operations so far can have taken effect, as far as it matters for later ones.
 struct RegisterState {
-  std::uint32_t value = 0;
-  // The last operation was one of unknown result, and none has seen its value yet. Only one that does may follow:
-  // otherwise the order without the unseen operation is as good.
+  Value value = 0;
+  // None has seen the value of the last operation yet. Only one that does may follow: otherwise that operation can as
+  // well take effect later, or never.
   bool unseen = false;
-  std::vector<Index> done{};  // of the operations in progress, ascending
+  // A write is no longer owed once another one has taken effect, since it can have come just before that one.
+  Slots owed{};    // they still have to take effect
+  Slots usable{};  // they write, and still can take effect
   UnknownUse use{};
+
+  // Apart from the operations of unknown result, all that can follow the other state can follow this one.
+  [[nodiscard]] bool is_as_free_as(const RegisterState& other) const {
+    return owed.is_within(other.owed) && other.usable.is_within(usable) && (!unseen || other.unseen);
+  }
 };
 
-// States, without those that are like another one but have used up more of the counted kinds.
-class StateSet {
- public:
-  explicit StateSet(const std::vector<std::size_t>& counted_kinds) : counted_{&counted_kinds} {}
-
-  // False if the state is not needed.
-  bool insert(const RegisterState& state) {
-    auto& alike = states_[{state.value, state.unseen, state.done}];
-    work_ += 1 + alike.size();
-    for (UnknownUse& each : alike) {
-      if (!uses_no_more(each, state.use)) continue;
-      if (uses_no_more(state.use, each) && state.use.better_than(each)) each = state.use;
-      return false;
-    }
-    size_ -= std::erase_if(alike, [&](const UnknownUse& each) { return uses_no_more(state.use, each); });
-    alike.push_back(state.use);
-    ++size_;
-    return true;
-  }
-  void each(auto&& use_state) const {
-    for (const auto& [key, alike] : states_) {
-      const auto& [value, unseen, done] = key;
-      for (const UnknownUse& use : alike) use_state(RegisterState{value, unseen, done, use});
-    }
-  }
-  [[nodiscard]] std::size_t size() const { return size_; }
-  [[nodiscard]] std::uint64_t work() const { return work_; }
-
- private:
-  [[nodiscard]] bool uses_no_more(const UnknownUse& a, const UnknownUse& b) const {
-    return std::all_of(counted_->begin(), counted_->end(), [&](std::size_t kind) { return a.of(kind) <= b.of(kind); });
-  }
-
-  const std::vector<std::size_t>* counted_;
-  std::map<std::tuple<std::uint32_t, bool, std::vector<Index>>, std::vector<UnknownUse>> states_;
-  std::size_t size_ = 0;
-  std::uint64_t work_ = 0;
+// Which operations of unknown result were used up makes ever more states as a history goes on. So a search keeps only a
+// few such alternatives, and errs to one side.
+struct Precision {
+  enum class Excess : std::uint8_t {
+    dropped,  // an order that the search finds is right
+    merged,   // into a state that has used up only what both have: a contradiction that the search finds is one
+  };
+  std::size_t alternatives = 1;
+  Excess excess = Excess::dropped;
 };
 
-// Goes through the history once. Only of the counted kinds no more operations take effect than there are.
+// Goes through the history once.
 class Linearizer {
  public:
-  Linearizer(const std::vector<RegisterOperation>& operations, const std::vector<std::size_t>& counted_kinds,
-             std::uint64_t work)
-      : operations_{operations},
-        counted_{counted_kinds},
-        states_{counted_kinds},
-        work_{work},
-        next_{counted_kinds},
-        seen_{counted_kinds} {
-    states_.insert({});
+  // `allowance`: of work; the search takes from it.
+  Linearizer(const std::vector<RegisterOperation>& operations, Precision precision, std::int64_t& allowance)
+      : operations_{operations}, precision_{precision}, allowance_{allowance} {
+    for (const RegisterOperation& each : operations) {
+      if (each.type == RegisterAccess::write) continue;
+      ++expecting_[each.from];
+      if (each.type == RegisterAccess::refusal) ++refusals_;
+    }
   }
 
   void on_begin(Index i) {
-    if (operations_[i].end < core::Instant::never()) {
-      open_.push_back(i);
-    } else if (operations_[i].writes()) {
-      add_unknown({operations_[i].type, operations_[i].from, operations_[i].to});
+    const RegisterOperation& operation = operations_[i];
+    if (operation.end == core::Instant::never()) return add_unknown(operation);
+    if (operation.type == RegisterAccess::read) --expecting_[operation.from];
+    std::size_t slot = 0;
+    while (slot < open_.size() && open_[slot].slot == slot) ++slot;
+    const bool changes =
+        operation.writes() && (operation.type == RegisterAccess::write || operation.from != operation.to);
+    open_.insert(open_.begin() + static_cast<std::ptrdiff_t>(slot), {operation, i, slot, changes});
+    for (RegisterState& state : states_) {
+      state.owed.set(slot, true);
+      state.usable.set(slot, changes);
     }
   }
 
-  // Finds all states in which the operation has taken effect. False if there is none, or if there are too many.
+  // Finds the states in which the operation has taken effect. False if there is none, or if there are too many.
   bool on_end(Index i) {
-    ended_ = i;
-    next_ = seen_ = StateSet{counted_};
-    work_list_.clear();
-    find_useful_kinds();
-    states_.each([&](RegisterState state) { on_state(std::move(state)); });
-    while (!work_list_.empty() && !too_much()) {
-      const RegisterState state = std::move(work_list_.back());
-      work_list_.pop_back();
-      expand(state);
-    }
-    work_ += next_.work() + seen_.work();
-    too_much_ = too_much();
-    std::swap(states_, next_);
-    std::erase(open_, i);
-    return states_.size() != 0 && !too_much_;
+    const auto ending = std::ranges::find(open_, i, &Open::index);
+    ending_ = ending->slot;
+    survey();
+    for (RegisterState& state : std::exchange(states_, {})) enqueue(std::move(state));
+    work_off([&](const RegisterState& state) { expand(state); });
+    for (RegisterState& state : std::exchange(states_, {})) push(std::move(state));
+    work_off([](const RegisterState& /*state*/) {});
+    for (auto& [value, states] : kept_) std::ranges::move(states, std::back_inserter(states_));
+    if (ending->type != RegisterAccess::write && ending->type != RegisterAccess::read) --expecting_[ending->from];
+    if (ending->type == RegisterAccess::refusal) --refusals_;
+    open_.erase(ending);
+    return !states_.empty() && !gave_up();
   }
 
-  [[nodiscard]] bool gave_up() const { return too_much_; }
-  [[nodiscard]] std::uint64_t work() const { return work_; }
-  // All states have used more operations of some kind than there are. Then this is one that must be counted.
-  [[nodiscard]] std::size_t overdrawn() const {
-    std::size_t kind = kNoKind;
-    bool all = true;
-    states_.each([&](const RegisterState& state) {
-      all = all && state.use.overdrawn != kNoKind;
-      kind = std::min(kind, state.use.overdrawn);
-    });
-    return all ? kind : kNoKind;
-  }
-  [[nodiscard]] std::vector<std::uint32_t> possible_values() const {
-    std::vector<std::uint32_t> values;
-    seen_.each([&](const RegisterState& state) {
-      if (!state.unseen && (values.empty() || values.back() != state.value)) values.push_back(state.value);
-    });
-    return values;
-  }
+  [[nodiscard]] bool gave_up() const { return allowance_ < 0; }
+  [[nodiscard]] bool is_exact() const { return is_exact_; }
+  [[nodiscard]] std::vector<Value> possible_values() const { return {possible_.begin(), possible_.end()}; }
 
  private:
-  [[nodiscard]] bool too_much() const {
-    return next_.size() + seen_.size() > kMostStates || work_ + next_.work() + seen_.work() > kMostWork;
+  // An operation in progress whose result is known.
+  struct Open : RegisterOperation {
+    Index index = 0;
+    std::size_t slot = 0;
+    bool changes = false;  // else it only looks at the value
+    bool fading = false;   // a write whose value only reads can need that are in progress
+    Slots earlier_twins{};
+
+    [[nodiscard]] bool fits(Value value) const { return (from == value) != (type == RegisterAccess::refusal); }
+  };
+
+  void add_unknown(const RegisterOperation& operation) {
+    if (!operation.writes()) return;
+    Value to = operation.to;
+    if (!expecting_.contains(to)) to = unexpected_.emplace(unexpected_.value_or(to));
+    const auto [place, is_new] = kind_numbers_.try_emplace({to, operation.type, operation.from}, kinds_.size());
+    if (is_new) kinds_.push_back({operation.type, operation.from, to});
+    ++kinds_[place->second].begun;
   }
 
-  void add_unknown(const UnknownKind& kind) {
-    const auto place = static_cast<std::size_t>(std::find(kinds_.begin(), kinds_.end(), kind) - kinds_.begin());
-    if (place == kinds_.size()) {
-      kinds_.push_back(kind);
-      begun_.push_back(0);
+  void survey() {
+    possible_.clear();
+    find_useful_kinds();
+    for (Open& one : open_) {
+      if (!one.changes) continue;
+      const auto expected = expecting_.find(one.to);
+      one.fading = one.type == RegisterAccess::write && refusals_ == 0 &&
+                   (expected == expecting_.end() || expected->second == 0);
+      one.earlier_twins = {};
+      for (const Open& other : open_)
+        if (other.to == one.to && other.from == one.from && other.type == one.type &&
+            std::pair{other.end, other.index} < std::pair{one.end, one.index})
+          one.earlier_twins.set(other.slot, true);
     }
-    ++begun_[place];
+    allowance_ -= std::ssize(open_) * std::ssize(open_);
   }
 
   // An operation of unknown result matters only if one that can take effect now needs the value that it leaves.
   void find_useful_kinds() {
-    std::vector<std::uint32_t> wanted;
-    const bool any_will_do =
-        std::ranges::any_of(open_, [&](Index i) { return operations_[i].type == RegisterAccess::refusal; });
-    for (const Index i : open_) {
-      if (operations_[i].type != RegisterAccess::write) wanted.push_back(operations_[i].from);
-    }
-    for (const UnknownKind& kind : kinds_) {
-      if (kind.type == RegisterAccess::compare_and_set) wanted.push_back(kind.from);
-    }
-    std::sort(wanted.begin(), wanted.end());
     useful_.clear();
-    for (std::size_t k = 0; k < kinds_.size(); ++k) {
-      if (any_will_do || std::binary_search(wanted.begin(), wanted.end(), kinds_[k].to)) useful_.push_back(k);
+    if (std::ranges::count(open_, RegisterAccess::refusal, &Open::type) > 0) {
+      while (useful_.size() < kinds_.size()) useful_.push_back(useful_.size());
+      return;
+    }
+    std::vector<Value> wanted;
+    const auto want = [&](Value value) {
+      if (std::ranges::count(wanted, value) == 0) wanted.push_back(value);
+    };
+    for (const Open& one : open_)
+      if (one.type != RegisterAccess::write) want(one.from);
+    for (std::size_t i = 0; i < wanted.size(); ++i) {
+      for (auto each = kind_numbers_.lower_bound({wanted[i], {}, 0});
+           each != kind_numbers_.end() && kinds_[each->second].to == wanted[i]; ++each) {
+        useful_.push_back(each->second);
+        if (kinds_[each->second].type == RegisterAccess::compare_and_set) want(kinds_[each->second].from);
+      }
     }
   }
 
-  static void mark_done(RegisterState& state, Index i) {
-    state.done.insert(std::lower_bound(state.done.begin(), state.done.end(), i), i);
+  // Reads and refusals that fit the value take effect at once: nothing is gained if they wait. False: none fits.
+  bool let_see(RegisterState& state, Value value) const {
+    bool seen = false;
+    for (const Open& one : open_) {
+      if (one.changes || !one.fits(value) || !state.owed.has(one.slot)) continue;
+      state.owed.set(one.slot, false);
+      seen = true;
+    }
+    return seen;
   }
 
-  void on_state(RegisterState state) {
-    work_ += 1 + open_.size() / 4;
-    // Reads and refusals that fit the present value take effect at once: nothing is gained if they wait.
-    for (const Index i : open_) {
-      if (operations_[i].writes() ||
-          (operations_[i].from == state.value) != (operations_[i].type == RegisterAccess::read))
-        continue;
-      if (std::binary_search(state.done.begin(), state.done.end(), i)) continue;
-      mark_done(state, i);
-      state.unseen = false;
-    }
-    if (std::erase(state.done, ended_) != 0) {
-      next_.insert(state);
-    } else if (seen_.insert(state)) {
-      work_list_.push_back(std::move(state));
+  // Just before a write, the others can take effect unseen. A fading one is best seen now by all that wait for it.
+  void overwrite(RegisterState& state, Value value) const {
+    for (const Open& one : open_) {
+      if (one.type != RegisterAccess::write || !state.usable.has(one.slot)) continue;
+      state.owed.set(one.slot, false);
+      if (one.fading && one.to != value && let_see(state, one.to)) state.usable.set(one.slot, false);
     }
   }
 
-  static bool can_follow(const RegisterState& state, RegisterAccess type, std::uint32_t from) {
-    return type == RegisterAccess::write ? !state.unseen
-                                         : type == RegisterAccess::compare_and_set && from == state.value;
-  }
-
-  // Of operations that do the same, the one that ends first can as well take effect first.
-  [[nodiscard]] bool has_earlier_twin(const RegisterState& state, Index i) const {
-    const RegisterOperation& one = operations_[i];
-    return std::ranges::any_of(open_, [&](Index k) {
-      const RegisterOperation& other = operations_[k];
-      return other.to == one.to && other.from == one.from && other.type == one.type &&
-             std::pair{other.end, k} < std::pair{one.end, i} && !std::ranges::binary_search(state.done, k);
-    });
+  static bool can_follow(const RegisterState& state, RegisterAccess type, Value from) {
+    return type == RegisterAccess::write ? !state.unseen : from == state.value;
   }
 
   void expand(const RegisterState& state) {
-    for (const Index i : open_) {
-      if (!can_follow(state, operations_[i].type, operations_[i].from)) continue;
-      if (std::binary_search(state.done.begin(), state.done.end(), i)) continue;
-      if (has_earlier_twin(state, i)) {
-        work_ += open_.size() / 16;
-        continue;
-      }
-      RegisterState after{operations_[i].to, false, state.done, state.use};
-      mark_done(after, i);
-      on_state(std::move(after));
+    for (const Open& one : open_) {
+      if (!state.usable.has(one.slot) || !can_follow(state, one.type, one.from)) continue;
+      if (state.usable.meets(one.earlier_twins)) continue;  // the one that ends first can as well take effect first
+      RegisterState after = state;
+      after.owed.set(one.slot, false);
+      after.usable.set(one.slot, false);
+      if (one.type == RegisterAccess::write) overwrite(after, one.to);
+      after.value = one.to;
+      after.unseen = one.type == RegisterAccess::write && one.slot != ending_;
+      possible_.insert(one.to);
+      enqueue(std::move(after));
     }
     for (const std::size_t k : useful_) {
-      if (kinds_[k].to != state.value && can_follow(state, kinds_[k].type, kinds_[k].from)) use_unknown(state, k);
+      const UnknownKind& kind = kinds_[k];
+      if (!can_follow(state, kind.type, kind.from) || state.use.of(k) == kind.begun) continue;
+      RegisterState after = state;
+      if (kind.type == RegisterAccess::write) overwrite(after, kind.to);
+      after.value = kind.to;
+      after.unseen = true;
+      after.use.add(k);
+      enqueue(std::move(after));
     }
   }
 
-  void use_unknown(const RegisterState& state, std::size_t kind) {
-    const bool none_left = state.use.of(kind) >= begun_[kind];
-    if (none_left && std::find(counted_.begin(), counted_.end(), kind) != counted_.end()) return;
-    RegisterState after{kinds_[kind].to, true, state.done, state.use};
-    after.use.add(kind);
-    if (none_left) after.use.overdrawn = std::min(after.use.overdrawn, kind);
-    on_state(std::move(after));
+  void enqueue(RegisterState state) {
+    allowance_ -= kWorkOfState + std::ssize(open_);
+    if (let_see(state, state.value)) state.unseen = false;
+    if (!state.unseen) possible_.insert(state.value);
+    const bool can_go_on = state.owed.has(ending_) || state.usable.has(ending_);
+    if (!state.owed.has(ending_) && !state.unseen) {
+      states_.push_back(state);
+      states_.back().usable.set(ending_, false);
+    }
+    if (can_go_on || state.unseen) push(std::move(state));
+  }
+
+  // The states that are likely to make others needless come first.
+  void push(RegisterState state) {
+    const std::pair rank{state.use.total(), state.owed.size() - state.usable.size() + int{state.unseen}};
+    queue_.emplace(rank, std::move(state));
+    if (queue_.size() + states_.size() > kMostStates) allowance_ = -1;
+  }
+
+  void work_off(const auto& on_kept) {
+    kept_.clear();
+    while (!queue_.empty() && !gave_up()) {
+      const RegisterState state = std::move(queue_.extract(queue_.begin()).mapped());
+      if (keep(state)) on_kept(state);
+    }
+  }
+
+  // False if the state is not needed.
+  bool keep(const RegisterState& state) {
+    std::vector<RegisterState>& others = kept_[state.value];
+    allowance_ -= std::ssize(others);
+    std::size_t rivals = 0;
+    auto rival = others.end();
+    for (auto other = others.begin(); other != others.end(); ++other) {
+      if (!other->is_as_free_as(state)) continue;
+      allowance_ -= kWorkOfState / 10;
+      if (other->use.is_within(state.use)) return false;
+      if (state.use.is_within(other->use)) continue;
+      ++rivals;
+      rival = other;
+    }
+    if (rivals < precision_.alternatives) {
+      others.push_back(state);
+      return true;
+    }
+    is_exact_ = false;
+    if (precision_.excess == Precision::Excess::merged) {
+      rival->use.lower_to(state.use);
+      push(std::move(*rival));
+      others.erase(rival);
+    }
+    return false;
   }
 
   const std::vector<RegisterOperation>& operations_;
-  const std::vector<std::size_t>& counted_;
-  std::vector<Index> open_;  // in progress, and their result is known
+  Precision precision_;
+  std::int64_t& allowance_;
+  bool is_exact_ = true;
+  std::vector<Open> open_;                  // by slot
+  std::vector<RegisterState> states_{1};    // after the last end
+  std::map<Value, std::size_t> expecting_;  // how many can still need a value, besides the reads in progress
+  std::size_t refusals_ = 0;                // that have not ended
   std::vector<UnknownKind> kinds_;
-  std::vector<std::uint32_t> begun_;  // operations by kind
-  std::vector<std::size_t> useful_;   // kinds
-  StateSet states_;                   // after the last end
-  std::uint64_t work_;
-  bool too_much_ = false;
+  std::map<std::tuple<Value, RegisterAccess, Value>, std::size_t> kind_numbers_;  // by `to`, type and `from`
+  std::optional<Value> unexpected_;  // stands for all values of unknown result that no operation expects
 
   // While an operation ends:
-  Index ended_ = 0;
-  StateSet next_, seen_;  // states in which it has taken effect, and has not
-  std::vector<RegisterState> work_list_;
+  std::size_t ending_ = 0;           // its slot
+  std::vector<std::size_t> useful_;  // kinds
+  std::multimap<std::pair<std::uint32_t, int>, RegisterState> queue_;
+  std::map<Value, std::vector<RegisterState>> kept_;
+  std::set<Value> possible_;
 };
 
 struct Moment {
@@ -279,32 +376,30 @@ std::vector<Moment> moments_of(const std::vector<RegisterOperation>& operations)
   return moments;
 }
 
+Linearization search(Linearizer& linearizer, const std::vector<Moment>& moments) {
+  for (const Moment& moment : moments) {
+    if (!moment.end) linearizer.on_begin(moment.operation);
+    if (!moment.end || linearizer.on_end(moment.operation)) continue;
+    if (linearizer.gave_up()) return {Linearization::Verdict::not_decided, moment.operation};
+    return {Linearization::Verdict::contradiction, moment.operation, linearizer.possible_values()};
+  }
+  return {};
+}
+
 }  // namespace
 
-// Operations of unknown result multiply the states: each may have been used up or not. So first none of them are
-// counted, as if each could take effect again and again. That is enough to prove most contradictions, and an order in
-// which none took effect too often is right. Otherwise the search begins again and counts one more kind.
+// Nearly always, the first search finds an order or the second a contradiction. Otherwise both keep more alternatives.
 Linearization linearize(const std::vector<RegisterOperation>& operations) {
+  using enum Linearization::Verdict;
   const std::vector<Moment> moments = moments_of(operations);
-  std::vector<std::size_t> counted_kinds;
-  std::uint64_t work = 0;
-  while (true) {
-    Linearizer linearizer{operations, counted_kinds, work};
-    std::size_t overdrawn = kNoKind;
-    for (auto moment = moments.begin(); moment != moments.end() && overdrawn == kNoKind; ++moment) {
-      if (!moment->end) {
-        linearizer.on_begin(moment->operation);
-      } else if (linearizer.on_end(moment->operation)) {
-        overdrawn = linearizer.overdrawn();
-      } else if (linearizer.gave_up()) {
-        return {Linearization::Verdict::not_decided, moment->operation};
-      } else {
-        return {Linearization::Verdict::contradiction, moment->operation, linearizer.possible_values()};
-      }
-    }
-    if (overdrawn == kNoKind) return {};
-    counted_kinds.push_back(overdrawn);
-    work = linearizer.work();
+  std::int64_t for_order = kMostWork + kWorkOfOperation * std::ssize(operations), for_contradiction = for_order;
+  for (std::size_t alternatives = 1;; alternatives *= 4) {
+    Linearizer strict{operations, {alternatives, Precision::Excess::dropped}, for_order};
+    if (Linearization result = search(strict, moments); result.verdict != contradiction || strict.is_exact())
+      return result;
+    Linearizer loose{operations, {alternatives, Precision::Excess::merged}, for_contradiction};
+    if (Linearization result = search(loose, moments); result.verdict != linearizable || loose.is_exact())
+      return result;
   }
 }
 

@@ -4,7 +4,9 @@
 // The algorithm is the search of Wing and Gong with the memory of Lowe, in the form that goes through the history once
 // ("just-in-time linearization"; Lowe: "Testing for linearizability", 2017). After each end of an operation
 // it knows all ways in which the operations so far can have taken effect, as far as they differ for what comes later.
-// Registers are judged one by one (Horn, Kroening: "Faster linearizability checking via P-compositionality", 2015).
+// It drops those that another one makes needless, and lets a write take effect only when it ends or its value is
+// needed. Registers are judged one by one (Horn, Kroening: "Faster linearizability checking via P-compositionality",
+// 2015).
 #pragma once
 
 #include <cstdint>

@@ -161,12 +161,33 @@ TEST_CASE("linearizability is what its definition says, in random histories") {
   CHECK(right < kHistories * 9 / 10);
 }
 
-TEST_CASE("long histories are judged fast") {
-  History history = correct_kv_history(10'000, 5, 10, 5);
+TEST_CASE("length does not leave a history undecided") {
+  CHECK(broken("lin-kv", correct_kv_history(45'000, 1, 22, 5)).empty());
+  History history = correct_kv_history(20'000, 1, 5, 5);
   CHECK(broken("lin-kv", history).empty());
-  const auto late = std::find_if(history.begin() + 9'000, history.end(),
+  const auto late = std::find_if(history.end() - 1'000, history.end(),
                                  [](const auto& each) { return each.request["type"] == "read"; });
   late->answer["value"] = 99;
+  CHECK_THAT(detail("lin-kv", history), Catch::EndsWith("though nobody had written 99"));
+}
+
+TEST_CASE("a write without an answer takes effect only once, however long the history is") {
+  History history = correct_kv_history(10'000, 1, 5, 5);
+  constexpr int kLate = 1'000'000;
+  history.push_back(asked(kv_write(7, 0), {kLate, 0}));
+  history.push_back(kv_read(7, {kLate + 1, kLate + 2}, 0));
+  history.push_back(answered(kv_write(1, 0), kWriteOk, {kLate + 3, kLate + 4}));
+  CHECK(broken("lin-kv", history).empty());
+  history.push_back(kv_read(7, {kLate + 5, kLate + 6}, 0));
+  CHECK(broken("lin-kv", history) == std::vector<std::string>{"not-linearizable"});
+}
+
+TEST_CASE("hundreds of operations can be in progress at once") {
+  History history;
+  for (int i = 0; i < 100; ++i) history.push_back(answered(kv_write(i), kWriteOk, {0, 100 + i}));
+  for (int i = 0; i < 100; ++i) history.push_back(kv_read(i, {0, 200}));
+  CHECK(broken("lin-kv", history).empty());
+  history.push_back(kv_read(100, {0, 300}));
   CHECK(broken("lin-kv", history) == std::vector<std::string>{"not-linearizable"});
 }
 
@@ -174,7 +195,7 @@ TEST_CASE("a history with too many possible orders is not decided") {
   History history;
   for (int i = 0; i < 24; ++i) history.push_back(answered(kv_write(i), kWriteOk, {0, 100 + i}));
   for (int i = 0; i < 24; ++i) history.push_back(kv_read(i, {0, 200}));
-  history.push_back(kv_read(99, {300, 301}));
+  for (int i = 0; i < 24; ++i) history.push_back(kv_read(i, {300, 301}));
   const auto rules = broken("lin-kv", history);
   CHECK(rules == std::vector<std::string>{"not-decided"});
 }
