@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <optional>
+#include <queue>
 
 namespace tools {
 
@@ -46,8 +48,22 @@ bool allows(const CycleKind& kind, const Dependency& dependency) {
   return dependency.type <= kind.greatest;
 }
 
-// Searches for the shortest cycle of one kind. A node stands for a transaction that was reached over a read-write
-// dependency (odd) or over another one (even), so that a path knows whether it may go on over one.
+// A node stands for a transaction that was reached over a read-write dependency (odd) or over another one (even), so
+// that a path knows whether it may go on over one.
+bool may_follow(const CycleKind& kind, std::size_t node, const Dependency& dependency) {
+  return allows(kind, dependency) && (node % 2 == 0 || (kind.apart && !dependency.is_read_write()));
+}
+
+std::size_t node_after(const CycleKind& kind, const Dependency& dependency) {
+  return std::size_t{2} * dependency.to + (kind.apart && dependency.is_read_write() ? 1 : 0);
+}
+
+void each_successor(const std::vector<Dependencies>& from, const CycleKind& kind, std::size_t node, auto&& use) {
+  for (const Dependency& each : from[node / 2])
+    if (may_follow(kind, node, each)) use(node_after(kind, each), each);
+}
+
+// Searches for the shortest cycle of one kind.
 class CycleSearch {
  public:
   CycleSearch(const std::vector<Dependencies>& from, const CycleKind& kind)
@@ -56,13 +72,6 @@ class CycleSearch {
   [[nodiscard]] bool has_cycle() {
     remove_sources();
     return left_ != 0;
-  }
-
-  Dependencies through(std::uint32_t transaction, std::uint64_t& steps) {
-    Dependencies cycle = cycle_through(Node{2} * transaction);
-    if (cycle.empty() && kind_.apart) cycle = cycle_through(Node{2} * transaction + 1);
-    steps += steps_ + from_.size();
-    return cycle;
   }
 
   // REQUIRES: has_cycle() was called once.
@@ -87,12 +96,7 @@ class CycleSearch {
   };
   static constexpr std::uint64_t kMostSteps = 20'000'000;
 
-  void each_next(Node node, auto&& use) const {
-    for (const Dependency& each : from_[node / 2]) {
-      if (!allows(kind_, each) || (node % 2 == 1 && each.is_read_write())) continue;
-      use(Node{2} * each.to + (kind_.apart && each.is_read_write() ? 1 : 0), each);
-    }
-  }
+  void each_next(Node node, auto&& use) const { each_successor(from_, kind_, node, use); }
 
   // Nodes that no other one leads to are on no cycle; without them there may be more. Some are left if there is a
   // cycle.
@@ -201,13 +205,6 @@ DependencyCycle DependencyGraph::fractured_read() const {
   return {};
 }
 
-Dependencies DependencyGraph::cycle_through(std::uint32_t transaction, const Forbidden& forbidden,
-                                            std::uint64_t& steps) const {
-  if (has_rule_for_fractured_reads(forbidden))
-    if (Dependencies cycle = fractured_read_of(transaction, steps); !cycle.empty()) return cycle;
-  return CycleSearch{from_, kCycleKinds[widest_kind(forbidden)]}.through(transaction, steps);
-}
-
 DependencyCycle DependencyGraph::forbidden_cycle(const Forbidden& forbidden) const {
   const auto level = static_cast<std::size_t>(forbidden.level);
   const std::size_t last = widest_kind(forbidden);
@@ -224,6 +221,79 @@ DependencyCycle DependencyGraph::forbidden_cycle(const Forbidden& forbidden) con
     return {name, cycle};
   }
   return {};
+}
+
+// As far as the dependencies allow, the first order is that of the history.
+CycleGuard::CycleGuard(DependencyGraph& graph, const Forbidden& forbidden)
+    : graph_{graph}, forbidden_{forbidden}, places_(2 * graph.from_.size()), before_(places_.size()) {
+  const CycleKind& kind = kCycleKinds[widest_kind(forbidden)];
+  std::vector<std::size_t> incoming(places_.size());
+  for (Node node = 0; node < incoming.size(); ++node)
+    each_successor(graph.from_, kind, node, [&](Node next, const Dependency&) { ++incoming[next]; });
+  std::priority_queue<Node, std::vector<Node>, std::greater<>> sources;
+  for (Node node = 0; node < incoming.size(); ++node)
+    if (incoming[node] == 0) sources.push(node);
+  while (!sources.empty()) {
+    const Node node = sources.top();
+    sources.pop();
+    places_[node] = order_.size();
+    order_.push_back(node);
+    each_successor(graph.from_, kind, node, [&](Node next, const Dependency&) {
+      if (--incoming[next] == 0) sources.push(next);
+    });
+  }
+}
+
+Dependencies CycleGuard::add(const Dependencies& dependencies, std::uint64_t& steps) {
+  const CycleKind& kind = kCycleKinds[widest_kind(forbidden_)];
+  for (const Dependency& each : dependencies) graph_.add(each);
+  steps += dependencies.size();
+  Dependencies cycle;
+  if (has_rule_for_fractured_reads(forbidden_)) cycle = graph_.fractured_read_of(dependencies.front().to, steps);
+  for (const Dependency& each : dependencies) graph_.remove(each);
+  auto next = dependencies.begin();
+  for (; cycle.empty() && next != dependencies.end(); ++next) {
+    for (const Node from : {Node{2} * next->from, Node{2} * next->from + 1})
+      if (cycle.empty() && next->from != next->to && may_follow(kind, from, *next))
+        cycle = put_in_order(from, *next, steps);
+    graph_.add(*next);
+  }
+  while (!cycle.empty() && next != dependencies.begin()) graph_.remove(*--next);
+  return cycle;
+}
+
+// Moves all that the dependency leads to behind `from`. If that is among them, returns the cycle instead.
+Dependencies CycleGuard::put_in_order(Node from, const Dependency& over, std::uint64_t& steps) {
+  const CycleKind& kind = kCycleKinds[widest_kind(forbidden_)];
+  const Node start = node_after(kind, over);
+  const std::size_t first = places_[start], last = places_[from];
+  if (first > last) return {};
+  std::vector<Node> reached{start};
+  before_[start] = {from, &over};
+  for (std::size_t i = 0; i < reached.size() && before_[from].over == nullptr; ++i) {
+    each_successor(graph_.from_, kind, reached[i], [&](Node next, const Dependency& each) {
+      ++steps;
+      if (places_[next] > last || before_[next].over != nullptr) return;
+      before_[next] = {reached[i], &each};
+      reached.push_back(next);
+    });
+  }
+  Dependencies cycle;
+  if (before_[from].over != nullptr) {
+    for (Node node = start; cycle.empty() || node != start; node = before_[node].from)
+      cycle.push_back(*before_[node].over);
+    std::ranges::reverse(cycle);
+  } else {
+    std::ranges::sort(reached, {}, [&](Node node) { return places_[node]; });
+    std::size_t place = first;
+    for (std::size_t i = first; i <= last; ++i)
+      if (before_[order_[i]].over == nullptr) order_[place++] = order_[i];
+    for (const Node node : reached) order_[place++] = node;
+    for (std::size_t i = first; i <= last; ++i) places_[order_[i]] = i;
+    steps += (last - first) / 4;
+  }
+  for (const Node node : reached) before_[node] = {};
+  return cycle;
 }
 
 }  // namespace tools

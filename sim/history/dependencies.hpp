@@ -41,21 +41,48 @@ class DependencyGraph {
   void add(const Dependency& dependency);
   void remove(const Dependency& dependency);  // undoes one add()
   // Dependencies may be missing. Only histories that contradict themselves everywhere have so many.
-  [[nodiscard]] bool full() const { return size_ == kMost; }
+  [[nodiscard]] bool full() const { return size_ >= kMost + kMostOfTransaction * from_.size(); }
   // A short cycle of the worst kind that the model forbids.
   [[nodiscard]] DependencyCycle forbidden_cycle(const Forbidden& forbidden) const;
-  // Any forbidden cycle that has this transaction, or none. Adds its work to `steps`.
-  [[nodiscard]] std::vector<Dependency> cycle_through(std::uint32_t transaction, const Forbidden& forbidden,
-                                                      std::uint64_t& steps) const;
 
  private:
+  friend class CycleGuard;
+
   [[nodiscard]] DependencyCycle fractured_read() const;
   [[nodiscard]] std::vector<Dependency> fractured_read_of(std::uint32_t writer, std::uint64_t& steps) const;
 
-  static constexpr std::size_t kMost = 10'000'000;  // 160 MB
+  static constexpr std::size_t kMost = 10'000'000;        // 160 MB
+  static constexpr std::size_t kMostOfTransaction = 256;  // on average, beyond that
 
   std::vector<std::vector<Dependency>> from_;  // by transaction
   std::size_t size_ = 0;
+};
+
+// Adds dependencies to a graph unless they close a forbidden cycle. It keeps the transactions in an order that all
+// dependencies follow, so only one that leads backwards needs a search, and only between its ends.
+// (Marchetti-Spaccamela, Nanni, Rohnert: "Maintaining a topological order under edge insertions", IPL 1996.)
+class CycleGuard {
+ public:
+  // REQUIRES: the graph has no forbidden cycle, and from now on gets dependencies only from this.
+  CycleGuard(DependencyGraph& graph, const Forbidden& forbidden);
+
+  // Adds all, or none and returns a cycle. Adds its work to `steps`. REQUIRES: all lead to the same transaction.
+  [[nodiscard]] std::vector<Dependency> add(const std::vector<Dependency>& dependencies, std::uint64_t& steps);
+
+ private:
+  using Node = std::size_t;  // as in the search for cycles
+  struct Arrival {
+    Node from = 0;
+    const Dependency* over = nullptr;  // null: the present search has not reached the node
+  };
+
+  std::vector<Dependency> put_in_order(Node from, const Dependency& over, std::uint64_t& steps);
+
+  DependencyGraph& graph_;
+  const Forbidden& forbidden_;
+  std::vector<Node> order_;
+  std::vector<std::size_t> places_;  // in that, by node
+  std::vector<Arrival> before_;      // by node
 };
 
 }  // namespace tools

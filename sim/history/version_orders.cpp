@@ -6,6 +6,7 @@
 #include <array>
 #include <optional>
 #include <set>
+#include <utility>
 
 namespace tools {
 namespace {
@@ -13,7 +14,11 @@ namespace {
 class VersionSearch {
  public:
   VersionSearch(const Transactions& transactions, const Forbidden& forbidden, DependencyGraph& graph)
-      : transactions_{transactions}, forbidden_{forbidden}, graph_{graph} {}
+      : transactions_{transactions},
+        forbidden_{forbidden},
+        graph_{graph},
+        guard_{graph, forbidden},
+        chosen_(transactions.all().size()) {}
 
   VersionOrders run(const VersionsByKey& versions) {
     for (const auto& [key, of_key] : versions) add_pairs(of_key);
@@ -38,6 +43,8 @@ class VersionSearch {
     std::array<const WrittenVersion*, 2> versions;
     std::size_t first = 0;                              // the version that was chosen to be earlier
     std::array<std::optional<Conflict>, 2> excluded{};  // why a version cannot be
+    std::uint64_t chosen_at = 0;                        // in steps
+    std::vector<std::size_t> blaming{};                 // pairs that have excluded a version because of this choice
 
     [[nodiscard]] const WrittenVersion& earlier() const { return *versions[first]; }
     [[nodiscard]] std::uint32_t later_writer() const { return versions[1 - first]->writer; }
@@ -53,8 +60,8 @@ class VersionSearch {
   };
 
   [[nodiscard]] bool too_much() const {
-    constexpr std::uint64_t kMostSteps = 30'000'000;
-    return steps_ > kMostSteps || pairs_.size() * transactions_.all().size() > kMostSteps / 8 || graph_.full();
+    constexpr std::uint64_t kMostSteps = 30'000'000, kStepsOfTransaction = 10'000;
+    return steps_ > kMostSteps + kStepsOfTransaction * transactions_.all().size() || graph_.full();
   }
 
   // Two versions that nobody read can follow the order of the transactions, unless their writers must not overlap.
@@ -64,8 +71,10 @@ class VersionSearch {
     for (auto one = versions.begin(); one != versions.end() && !too_much(); ++one) {
       for (auto other = one + 1; other != versions.end(); ++other) {
         if (real_time && transactions_[one->writer].end < transactions_[other->writer].begin) break;
-        if (snapshots || !one->readers.empty() || !other->readers.empty()) pairs_.push_back({{&*one, &*other}});
         ++steps_;
+        if (!snapshots && one->readers.empty() && other->readers.empty()) continue;
+        pairs_.push_back({{&*one, &*other}});
+        steps_ += sizeof(Pair);  // so the memory is bounded, too
       }
     }
   }
@@ -75,24 +84,32 @@ class VersionSearch {
     Pair& pair = pairs_[open_.back()];
     if (pair.excluded[first]) return false;
     pair.first = first;
-    for (const Dependency& each : pair.dependencies()) graph_.add(each);
-    Cycle cycle = graph_.cycle_through(pair.later_writer(), forbidden_, steps_);
+    Cycle cycle = guard_.add(pair.dependencies(), steps_);
     if (cycle.empty()) {
-      chosen_.push_back(open_.back());
+      pair.chosen_at = steps_;
+      chosen_[pair.later_writer()].push_back(open_.back());
       open_.pop_back();
       return true;
     }
-    for (const Dependency& each : pair.dependencies()) graph_.remove(each);
-    pair.excluded[first] = Conflict{choices_in(cycle), {cycles_.size()}};
+    exclude(open_.back(), {choices_in(cycle), {cycles_.size()}});
+    steps_ += sizeof(Dependency) * cycle.size();
     cycles_.push_back(std::move(cycle));
     return false;
   }
 
+  // The order that the pair has now.
+  void exclude(std::size_t pair, Conflict why) {
+    for (const std::size_t choice : why.choices) pairs_[choice].blaming.push_back(pair);
+    pairs_[pair].excluded[pairs_[pair].first] = std::move(why);
+  }
+
   std::set<std::size_t> choices_in(const Cycle& cycle) {
     std::set<std::size_t> choices;
-    for (const std::size_t i : chosen_)
-      if (std::ranges::any_of(cycle, [&](const Dependency& each) { return pairs_[i].causes(each); })) choices.insert(i);
-    steps_ += chosen_.size() * cycle.size();
+    for (const Dependency& each : cycle) {
+      for (const std::size_t i : chosen_[each.to])
+        if (pairs_[i].causes(each)) choices.insert(i);
+      steps_ += chosen_[each.to].size();
+    }
     return choices;
   }
 
@@ -109,17 +126,16 @@ class VersionSearch {
 
   void take_back(Conflict conflict) {
     const std::size_t latest =
-        *std::find_if(chosen_.rbegin(), chosen_.rend(), [&](std::size_t i) { return conflict.choices.contains(i); });
-    std::erase(chosen_, latest);
-    open_.push_back(latest);
-    for (Pair& other : pairs_)
-      for (std::optional<Conflict>& one : other.excluded)
-        if (one && one->choices.contains(latest)) one.reset();
-    steps_ += pairs_.size();
+        std::ranges::max(conflict.choices, {}, [&](std::size_t i) { return pairs_[i].chosen_at; });
     Pair& pair = pairs_[latest];
+    std::erase(chosen_[pair.later_writer()], latest);
+    open_.push_back(latest);
+    for (const std::size_t other : std::exchange(pair.blaming, {}))
+      for (std::optional<Conflict>& one : pairs_[other].excluded)
+        if (one && one->choices.contains(latest)) one.reset();
     for (const Dependency& each : pair.dependencies()) graph_.remove(each);
     conflict.choices.erase(latest);
-    pair.excluded[pair.first] = std::move(conflict);
+    exclude(latest, std::move(conflict));
   }
 
   [[nodiscard]] VersionOrders refuted_by(const Conflict& conflict) const {
@@ -131,8 +147,10 @@ class VersionSearch {
   const Transactions& transactions_;
   const Forbidden& forbidden_;
   DependencyGraph& graph_;
+  CycleGuard guard_;
   std::vector<Pair> pairs_;
-  std::vector<std::size_t> open_, chosen_;  // pairs; the next one and the latest one are last
+  std::vector<std::size_t> open_;                 // pairs; the next one is last
+  std::vector<std::vector<std::size_t>> chosen_;  // pairs, by their later writer
   std::vector<Cycle> cycles_;
   std::uint64_t steps_ = 0;
 };

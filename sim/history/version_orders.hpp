@@ -1,5 +1,5 @@
 // Searches for an order of the writes to each register that leaves no forbidden cycle. The problem is NP-complete, so
-// the work is bounded.
+// the work for each transaction is bounded.
 #pragma once
 
 #include <map>

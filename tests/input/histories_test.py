@@ -142,10 +142,17 @@ class Histories(Desk):
         self.assertEqual(self.rules("rw-register", history), "G-single-realtime")
 
     def test_too_many_orders_give_a_note(self):
-        history = in_turn(*[("txn", [[f, "x", i]]) for i in range(1, 400) for f in "wr"])
+        history = in_turn(*[("txn", [[f, "x", i]]) for i in range(1, 1000) for f in "wr"])
         for model, note in ("serializable", "may miss anomalies"), ("strict-serializable", "^$"):
             self.assertEqual(self.rules("rw-register", history, "--consistency-models", model), "")
             self.assertRegex(self.notes, note)
+
+    def test_length_alone_hides_no_order_of_writes(self):
+        steps = [("txn", [[f, i // 16, i]]) for i in range(1, 3000) for f in "wr"]
+        self.assertEqual(self.rules("rw-register", in_turn(*steps), "--consistency-models", "serializable"), "")
+        self.assertEqual(self.notes, "")
+        steps += [("txn", [["w", "x", i], ["w", "y", i]]) for i in (1, 2)] + [("txn", [["r", "x", 1], ["r", "y", 2]])]
+        self.assertEqual(self.rules("rw-register", in_turn(*steps), "--consistency-models", "serializable"), "G-single")
 
     def test_random_transactions(self):
         for seed in SEEDS:
