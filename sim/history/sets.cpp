@@ -50,11 +50,10 @@ class SetChecker {
 
   void on_read(std::size_t i) {
     std::set<std::string> elements = elements_in(i);
-    if (!history_[i].packed.empty()) first_read_.resize(history_.size(), core::Instant::never());
-    each_packed(history_[i], [&](std::uint32_t element) {
-      if (first_read_[element] <= history_[i].end) return;  // this read says no more than that one
-      first_read_[element] = history_[i].end;
-      elements.insert(std::to_string(element));
+    each_packed(history_[i], [&](std::uint32_t add) {
+      if (first_read_[add] <= history_[i].end) return;  // this read says no more than that one
+      first_read_[add] = history_[i].end;
+      elements.insert(canonical(*added_[add]));
     });
     for (const std::string& element : elements) {
       const auto sent = sent_.find(element);
@@ -107,7 +106,9 @@ class SetChecker {
   Contradictions& found_;
   std::map<std::string, std::size_t> sent_;   // by element: the first operation that sent it
   std::map<std::string, std::size_t> known_;  // by element: the first operation whose answer shows that it is there
-  std::vector<core::Instant> first_read_;     // by packed element: the earliest end of a read that has it
+  std::vector<const Json*> added_ = added_elements(history_);
+  // By add: the earliest end of a packed read that has its element.
+  std::vector<core::Instant> first_read_ = std::vector(added_.size(), core::Instant::never());
 };
 
 }  // namespace

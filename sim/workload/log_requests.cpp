@@ -9,6 +9,8 @@
 namespace tools {
 namespace {
 
+constexpr std::size_t kLogs = 2000;  // in one request, since some libraries read no lines above 64 KiB
+
 // Nodes may answer anything; whether that is an error is for the checker to say.
 constexpr std::int64_t kNoOffset = -1;
 
@@ -33,10 +35,7 @@ std::int64_t last_offset(const Json& entries) {
 
 Json LogRequests::next(std::uint32_t client, core::Rng& rng) {
   if (rng.below(64) == 0) return assign(rng);
-  if (rng.below(2) == 0) {
-    const MovingKeys::Write write = keys_.write(rng);
-    return {{"type", "send"}, {"key", std::to_string(write.key)}, {"msg", write.value}};
-  }
+  if (rng.below(2) == 0) return {{"type", "send"}, {"key", std::to_string(keys_.write(rng))}, {"msg", values_.next()}};
   return next_read(client, rng);
 }
 
@@ -99,7 +98,6 @@ Json LogRequests::on_polled(const Operation& operation) {
 }
 
 Json LogRequests::final_read(std::uint32_t client, std::uint32_t count) {
-  constexpr std::size_t kLogs = 2000;  // in one request, since some libraries read no lines above 64 KiB
   Offsets& position = positions_[client];
   if (count == 0) {
     position.clear();

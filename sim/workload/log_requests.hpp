@@ -4,16 +4,19 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 
 #include "sim/workload/moving_keys.hpp"
 #include "sim/workload/request_generator.hpp"
+#include "sim/workload/scattered_values.hpp"
 
 namespace tools {
 
 class LogRequests final : public RequestGenerator {
  public:
-  explicit LogRequests(const TestPlan& plan) : keys_{plan.key_count, plan.max_writes_per_key} {}
+  LogRequests(const TestPlan& plan, ScatteredValues values)
+      : keys_{plan.key_count, plan.max_writes_per_key}, values_{values} {}
 
   Json next(std::uint32_t client, core::Rng& rng) override;
   Json next_read(std::uint32_t client, core::Rng& rng) override;
@@ -31,9 +34,10 @@ class LogRequests final : public RequestGenerator {
   Json on_polled(const Operation& operation);
 
   MovingKeys keys_;
-  std::map<std::uint32_t, Offsets> positions_;  // by client: the next offset to read in each assigned log
-  Offsets newest_;                              // acknowledged
-  Offsets unread_;                              // of newest_: those that no client has read yet
+  ScatteredValues values_;
+  std::map<std::uint32_t, Offsets> positions_;   // by client: the next offset to read in each assigned log
+  Offsets newest_;                               // acknowledged
+  Offsets unread_;                               // of newest_: those that no client has read yet
 };
 
 }  // namespace tools

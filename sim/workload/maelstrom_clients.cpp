@@ -6,7 +6,6 @@
 
 #include "core/base/check.hpp"
 #include "sim/check/names.hpp"
-#include "sim/history/packed_elements.hpp"
 #include "sim/scenario/workloads.hpp"
 #include "sim/workload/answers.hpp"
 #include "sim/workload/history_problems.hpp"
@@ -54,7 +53,7 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
       check_{std::move(check)},
       pace_{core::Rng::stream(seed, core::Purpose::client, {2})},
       delays_{core::Rng::stream(seed, core::Purpose::client, {3})},
-      generator_{make_generator(plan_)},
+      generator_{make_generator(plan_, seed)},
       services_{make_services(seed)},
       setup_{plan_},
       planned_{plan_.requests},
@@ -325,8 +324,7 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   else if (waits)
     replace(client);
   if (events_) events_->on_result(operation, out.facts);
-  if (!plan_.keeps_answers && sim::workload_named(plan_.workload).reads_sets())
-    pack_elements(operation, history_.size());
+  if (!plan_.keeps_answers && sim::workload_named(plan_.workload).reads_sets()) packer_.pack(history_, operation);
   Json next = generator_->on_result(operation);
   if (waits && !next.is_null() && plan_.requests.empty() && may_write(now) && !overtime_)
     start_operation(now, client, std::move(next), false, out);

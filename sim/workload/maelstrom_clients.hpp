@@ -17,6 +17,7 @@
 
 #include "core/base/rng.hpp"
 #include "sim/history/operation.hpp"
+#include "sim/history/packed_elements.hpp"
 #include "sim/history/wire.hpp"
 #include "sim/record/role_tracker.hpp"
 #include "sim/workload/agreed_values.hpp"
@@ -131,6 +132,7 @@ class MaelstromClients final : public sim::Outside {
   std::size_t attempts_ = 0;
   std::vector<Client> clients_;
   History history_;
+  ElementPacker packer_;
   bool begun_ = false;                                         // clients may ask
   core::Instant next_operation_;                               // not before
   std::uint64_t next_line_ = 0;                                // id

@@ -12,11 +12,6 @@ namespace tools {
 
 class MovingKeys {
  public:
-  struct Write {
-    std::uint64_t key = 0;
-    std::uint64_t value = 0;  // 1, 2, ...: each once a key
-  };
-
   // REQUIRES: both are > 0.
   MovingKeys(std::uint32_t count, std::uint32_t max_writes) : max_writes_{max_writes} {
     while (in_use_.size() < count) in_use_.push_back({next_key_++, 0});
@@ -24,15 +19,19 @@ class MovingKeys {
 
   std::uint64_t read(core::Rng& rng) const { return in_use_[draw(rng)].key; }
 
-  Write write(core::Rng& rng) {
-    Write& key = in_use_[draw(rng)];
-    ++key.value;
-    const Write write = key;
-    if (key.value == max_writes_) key = {next_key_++, 0};
-    return write;
+  std::uint64_t write(core::Rng& rng) {
+    InUse& drawn = in_use_[draw(rng)];
+    const std::uint64_t key = drawn.key;
+    if (++drawn.writes == max_writes_) drawn = {next_key_++, 0};
+    return key;
   }
 
  private:
+  struct InUse {
+    std::uint64_t key = 0;
+    std::uint32_t writes = 0;
+  };
+
   // Each key is half as likely as the one before it.
   std::size_t draw(core::Rng& rng) const {
     std::size_t index = 0;
@@ -42,7 +41,7 @@ class MovingKeys {
 
   std::uint32_t max_writes_;
   std::uint64_t next_key_ = 0;
-  std::vector<Write> in_use_;
+  std::vector<InUse> in_use_;
 };
 
 }  // namespace tools

@@ -12,6 +12,7 @@
 #include "sim/workload/lock_requests.hpp"
 #include "sim/workload/log_requests.hpp"
 #include "sim/workload/moving_keys.hpp"
+#include "sim/workload/scattered_values.hpp"
 
 namespace tools {
 namespace {
@@ -26,19 +27,20 @@ class IdRequests final : public RequestGenerator {
   Json next(std::uint32_t /*client*/, core::Rng& /*rng*/) override { return {{"type", "generate"}}; }
 };
 
-// Half of the requests add 0, 1, 2, ... to a set, the others read it.
+// Half of the requests add a new element to a set, the others read it.
 class SetRequests final : public RequestGenerator {
  public:
-  SetRequests(std::string type, std::string field) : type_{std::move(type)}, field_{std::move(field)} {}
+  SetRequests(std::string type, std::string field, ScatteredValues values)
+      : type_{std::move(type)}, field_{std::move(field)}, values_{values} {}
 
  private:
   Json next(std::uint32_t /*client*/, core::Rng& rng) override {
     if (rng.below(2) == 0) return {{"type", "read"}};
-    return {{"type", type_}, {field_, next_++}};
+    return {{"type", type_}, {field_, values_.next()}};
   }
 
   std::string type_, field_;
-  std::uint64_t next_ = 0;
+  ScatteredValues values_;
 };
 
 class CounterRequests final : public RequestGenerator {
@@ -94,8 +96,11 @@ class RegisterRequests final : public RequestGenerator {
 
 class TxnRequests final : public RequestGenerator {
  public:
-  TxnRequests(const TestPlan& plan, std::string write)
-      : write_{std::move(write)}, max_length_{plan.max_txn_length}, keys_{plan.key_count, plan.max_writes_per_key} {}
+  TxnRequests(const TestPlan& plan, std::string write, ScatteredValues values)
+      : write_{std::move(write)},
+        max_length_{plan.max_txn_length},
+        keys_{plan.key_count, plan.max_writes_per_key},
+        values_{values} {}
 
  private:
   Json next(std::uint32_t /*client*/, core::Rng& rng) override {
@@ -104,8 +109,7 @@ class TxnRequests final : public RequestGenerator {
       if (rng.below(2) == 0) {
         txn.push_back(Json::array({"r", keys_.read(rng), nullptr}));
       } else {
-        const MovingKeys::Write write = keys_.write(rng);
-        txn.push_back(Json::array({write_, write.key, write.value}));
+        txn.push_back(Json::array({write_, keys_.write(rng), values_.next()}));
       }
     }
     return {{"type", "txn"}, {"txn", std::move(txn)}};
@@ -120,6 +124,7 @@ class TxnRequests final : public RequestGenerator {
   std::string write_;
   std::uint32_t max_length_;
   MovingKeys keys_;
+  ScatteredValues values_;
 };
 
 // The amounts are so high that an account often cannot pay.
@@ -181,7 +186,8 @@ class EventRequests final : public RequestGenerator {
 
 }  // namespace
 
-std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan) {
+std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan, std::uint64_t seed) {
+  const ScatteredValues values{seed};
   const sim::TestWorkload& workload = sim::workload_named(plan.workload);
   const sim::RequestForm& first = workload.requests.at(0);
   switch (workload.model) {
@@ -191,17 +197,17 @@ std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan) {
       return std::make_unique<IdRequests>();
     case sim::DataModel::broadcast:
     case sim::DataModel::set:
-      return std::make_unique<SetRequests>(std::string{first.type}, first.fields.front().name);
+      return std::make_unique<SetRequests>(std::string{first.type}, first.fields.front().name, values);
     case sim::DataModel::counter:
       return std::make_unique<CounterRequests>(first.fields.front().type == sim::FieldType::amount ? 0 : -5, 4);
     case sim::DataModel::registers:
       return std::make_unique<RegisterRequests>(plan);
     case sim::DataModel::logs:
-      return std::make_unique<LogRequests>(plan);
+      return std::make_unique<LogRequests>(plan, values);
     case sim::DataModel::txn_lists:
-      return std::make_unique<TxnRequests>(plan, "append");
+      return std::make_unique<TxnRequests>(plan, "append", values);
     case sim::DataModel::txn_registers:
-      return std::make_unique<TxnRequests>(plan, "w");
+      return std::make_unique<TxnRequests>(plan, "w", values);
     case sim::DataModel::events:
       return std::make_unique<EventRequests>();
     case sim::DataModel::locks:

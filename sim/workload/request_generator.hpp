@@ -1,4 +1,4 @@
-// What the clients of a workload ask, with values like Maelstrom's.
+// What the clients of a workload ask, in Maelstrom's messages.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +33,6 @@ class RequestGenerator {
 };
 
 // REQUIRES: plan.problem() is empty.
-[[nodiscard]] std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan);
+[[nodiscard]] std::unique_ptr<RequestGenerator> make_generator(const TestPlan& plan, std::uint64_t seed);
 
 }  // namespace tools

@@ -15,26 +15,17 @@ struct SetElement {
   std::optional<core::Instant> last_present, last_absent;  // when the newest such read began
 };
 
-// nullptr: the request adds none.
-const Json* added_element(const Json& request) {
-  if (request["type"] == "broadcast") return &request["message"];
-  return request["type"] == "add" && request.contains("element") ? &request["element"] : nullptr;
-}
-
 const Json* elements_read(const Operation& operation) {
   if (operation.request != Json{{"type", "read"}} || operation.result != Operation::Result::ok) return nullptr;
   const auto messages = operation.answer.find(operation.answer.contains("messages") ? "messages" : "value");
   return messages != operation.answer.end() && messages->is_array() ? &*messages : nullptr;
 }
 
-// `elements`: by their number. What nobody has added gets a higher one. `of_packed`: the numbers of 0, 1, 2 and so on.
-void apply_read(const Operation& operation, const Json& read, Numbering& numbers, std::vector<std::uint32_t>& of_packed,
-                std::vector<SetElement>& elements) {
+// `elements`: by their number. What nobody has added gets a higher one. `of_adds`: the numbers of all adds.
+void apply_read(const Operation& operation, const Json& read, Numbering& numbers,
+                const std::vector<std::uint32_t>& of_adds, std::vector<SetElement>& elements) {
   std::vector<char> present(elements.size());
-  each_packed(operation, [&](std::uint32_t element) {
-    while (of_packed.size() <= element) of_packed.push_back(numbers.number(of_packed.size()));
-    if (of_packed[element] < present.size()) present[of_packed[element]] = 1;
-  });
+  each_packed(operation, [&](std::uint32_t add) { present[of_adds[add]] = 1; });
   for (const Json& element : read)
     if (const std::uint32_t number = numbers.number(element); number < present.size()) present[number] = 1;
   for (std::size_t i = 0; i < elements.size(); ++i) {
@@ -46,18 +37,19 @@ void apply_read(const Operation& operation, const Json& read, Numbering& numbers
 std::vector<core::Duration> visibility_latencies(const History& history) {
   Numbering numbers;
   std::vector<SetElement> elements;
+  std::vector<std::uint32_t> of_adds;
   for (const Operation& operation : history) {
     const Json* added = added_element(operation.request);
     if (added == nullptr) continue;
     const std::uint32_t number = numbers.number(*added);
+    of_adds.push_back(number);
     elements.resize(numbers.size());
     if (operation.result == Operation::Result::ok)
       elements[number].known = std::min(elements[number].known, operation.end);
   }
   if (elements.empty()) return {};
-  std::vector<std::uint32_t> of_packed;
   for (const Operation& operation : history)
-    if (const Json* read = elements_read(operation)) apply_read(operation, *read, numbers, of_packed, elements);
+    if (const Json* read = elements_read(operation)) apply_read(operation, *read, numbers, of_adds, elements);
 
   std::vector<core::Duration> latencies;
   for (const SetElement& element : elements) {

@@ -5,6 +5,7 @@
 #include "sim/history/check.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/workload/maelstrom_clients.hpp"
+#include "sim/workload/scattered_values.hpp"
 #include "sim/workload/topology.hpp"
 #include "tests/tools/fake_nodes.hpp"
 
@@ -128,6 +129,22 @@ TEST_CASE("equal seeds give equal lines, other seeds give others") {
   const TestRun first = run(plan, SharedMemoryNode(plan.workload), 7);
   CHECK(first.lines == run(plan, SharedMemoryNode(plan.workload), 7).lines);
   CHECK(first.lines != run(plan, SharedMemoryNode(plan.workload), 8).lines);
+}
+
+TEST_CASE("values are distinct, few follow each other, and each seed has others") {
+  constexpr std::size_t kCount = 20'000;
+  const auto values_of = [](std::uint64_t seed) {
+    std::set<std::uint64_t> values;
+    tools::ScatteredValues scattered{seed};
+    for (std::size_t i = 0; i < kCount; ++i) values.insert(scattered.next());
+    return values;
+  };
+  const std::set<std::uint64_t> values = values_of(1), others = values_of(2);
+  CHECK(values.size() == kCount);
+  CHECK(*values.begin() >= 100);
+  CHECK(*values.rbegin() < 1'000'000);
+  CHECK(std::ranges::count_if(values, [&](std::uint64_t one) { return values.contains(one + 1); }) < 2000);
+  CHECK(std::ranges::count_if(values, [&](std::uint64_t one) { return others.contains(one); }) < 2000);
 }
 
 TEST_CASE("lines to nodes have the form of Maelstrom's") {

@@ -163,14 +163,15 @@ TEST_CASE("thousands of adds with unknown result are no problem for a counter") 
 }
 
 TEST_CASE("a long read of a set is kept as ranges, and judged as before") {
+  constexpr auto element = [](auto add) { return 1000 + static_cast<unsigned>(add) * 37 % 101; };
   History whole;
   for (int i = 0; i < 100; ++i)
-    whole.push_back(answered({{"type", "add"}, {"element", i}}, {{"type", "add_ok"}}, {10 * i, 10 * i + 5}));
+    whole.push_back(answered({{"type", "add"}, {"element", element(i)}}, {{"type", "add_ok"}}, {10 * i, 10 * i + 5}));
   whole[90].result = Operation::Result::unknown, whole[90].answer = nullptr, whole[90].end = core::Instant::never();
-  const auto elements = [](unsigned end, unsigned without) {
+  const auto elements = [&](unsigned end, unsigned without) {
     Json list = Json::array();
     while (end-- > 0)
-      if (end != without) list.push_back(end);
+      if (end != without) list.push_back(element(end));
     return Json{{"type", "read_ok"}, {"value", list}};
   };
   whole.push_back(answered({{"type", "read"}}, elements(75, 7), {701, 702}));  // 71 to 74 are not sent yet
@@ -178,7 +179,8 @@ TEST_CASE("a long read of a set is kept as ranges, and judged as before") {
   whole.push_back(final_read(elements(100, 90), {2000, 2001}));
   sort_by_begin(whole);
   History packed = whole;
-  for (Operation& one : packed) tools::pack_elements(one, packed.size());
+  tools::ElementPacker packer;
+  for (Operation& one : packed) packer.pack(packed, one);
   CHECK(packed[101].packed == decltype(Operation::packed){{0, 7}, {8, 100}});
   CHECK(packed[101].answer["value"].empty());
   CHECK(broken("g-set", packed) == broken("g-set", whole));
