@@ -1,43 +1,12 @@
 // Checks every read of a counter: it is the sum of some of the adds that had begun. With HistoryRules::fresh_reads, it
 // also includes all that were acknowledged before it began.
 #include <algorithm>
-#include <numeric>
 
 #include "sim/history/checkers.hpp"
+#include "sim/history/subset_sums.hpp"
 
 namespace tools {
 namespace {
-
-// Exact while they form few ranges; beyond that, only their bounds and their common divisor are kept.
-class SubsetSums {
- public:
-  void add(std::int64_t delta) {
-    constexpr std::size_t kMostRanges = 256;
-    divisor_ = std::gcd(divisor_, delta);
-    std::vector<Range> moved = ranges_, all;
-    for (Range& range : moved) range = {range.first + delta, range.second + delta};
-    std::ranges::merge(ranges_, moved, std::back_inserter(all));
-    ranges_.clear();
-    for (const Range& range : all) {
-      if (ranges_.empty() || range.first > ranges_.back().second + 1) ranges_.push_back(range);
-      ranges_.back().second = std::max(ranges_.back().second, range.second);
-    }
-    if (ranges_.size() > kMostRanges) ranges_ = {{least(), most()}};
-  }
-
-  [[nodiscard]] bool has(std::int64_t value) const {
-    const auto range = std::ranges::lower_bound(ranges_, value, {}, &Range::second);
-    return range != ranges_.end() && range->first <= value && (divisor_ == 0 || value % divisor_ == 0);
-  }
-  [[nodiscard]] std::int64_t least() const { return ranges_.front().first; }
-  [[nodiscard]] std::int64_t most() const { return ranges_.back().second; }
-
- private:
-  using Range = std::pair<std::int64_t, std::int64_t>;  // both ends included
-
-  std::vector<Range> ranges_{{0, 0}};
-  std::int64_t divisor_ = 0;
-};
 
 // The sums of the positive and of the negative adds that were acknowledged by some time.
 struct AcknowledgedAdds {
@@ -58,7 +27,8 @@ std::vector<std::size_t> successes_by_end(const History& history) {
 void check_counter_reads(const History& history, const HistoryRules& options, Contradictions& found) {
   const auto delta_of = [](const Operation& each) { return each.request.at("delta").get<std::int64_t>(); };
   const auto adds = [](const Operation& each) { return each.request.at("type") == "add"; };
-  SubsetSums sums;
+  constexpr std::size_t kMostRanges = 256;
+  SubsetSums sums{kMostRanges};
   std::vector<AcknowledgedAdds> acknowledged(1);
   auto begun = history.begin();
   for (const std::size_t i : successes_by_end(history)) {

@@ -162,6 +162,15 @@ TEST_CASE("thousands of adds with unknown result are no problem for a counter") 
         "be from 0 to 10000");
 }
 
+TEST_CASE("nor are thousands of large ones") {
+  History history;
+  for (int i = 0; i < 20'000; ++i) history.push_back(asked({{"type", "add"}, {"delta", 2 * (i % 1000)}}, {i, 0}));
+  history.push_back(final_read({{"type", "read_ok"}, {"value", 9'000'000}}, {30'000, 30'001}));
+  CHECK(broken("g-counter", history).empty());
+  history.back().answer["value"] = 9'000'001;
+  CHECK_THAT(detail("g-counter", history), Catch::EndsWith("from 0 to 19980000, with gaps"));
+}
+
 TEST_CASE("a long read of a set is kept as ranges, and judged as before") {
   constexpr auto element = [](auto add) { return 1000 + static_cast<unsigned>(add) * 37 % 101; };
   History whole;
