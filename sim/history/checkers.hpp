@@ -14,6 +14,7 @@ void check_counter_reads(const History& history, const HistoryRules& options, Co
 void check_counter(const History& history, const HistoryRules& options, Contradictions& found);
 void check_lin_kv(const History& history, const HistoryRules& options, Contradictions& found);
 void check_kafka(const History& history, const HistoryRules& options, Contradictions& found);
+void check_committed_offsets(const History& history, Contradictions& found);  // a part of that
 void check_list_append(const History& history, const HistoryRules& options, Contradictions& found);
 void check_rw_register(const History& history, const HistoryRules& options, Contradictions& found);
 void check_mutex(const History& history, const HistoryRules& options, Contradictions& found);

@@ -5,8 +5,7 @@
 //  - a final poll that has nothing leaves out no acknowledged message, unless another poll returned it: there is no
 //    limit to the time until each node has it;
 //  - the offsets that a client gets for its messages ascend.
-// Offsets may have gaps, and a message may take its time until polls return it. As in Maelstrom, nothing is wrong with
-// committed offsets: one that went back costs a consumer only time, and the final polls begin at 0.
+// Offsets may have gaps, and a message may take its time until polls return it. The final polls begin at 0.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -198,6 +197,7 @@ class LogChecker {
 
 void check_kafka(const History& history, const HistoryRules& /*options*/, Contradictions& found) {
   LogChecker{history, found}.check();
+  check_committed_offsets(history, found);
 }
 
 }  // namespace tools

@@ -85,6 +85,8 @@ const std::vector<InvariantRule>& test_rules() {
        "kafka: a poll returns messages in the order of their offsets, and what one client sends gets ascending ones."},
       {"skipped-offset", "kafka: a poll skips no message."},
       {"lost-write", "kafka: each acknowledged message can be read at some node in the end.", kMayNeedTime},
+      {"uncommitted-offset", "kafka: a listed offset is 0, or one that some client has tried to commit."},
+      {"lost-commit", "kafka: some node lists each key with an acknowledged commit in the end.", kMayNeedTime},
       {"unwritten-value", "Transactions read only what others have written."},
       {"duplicate-element", "txn-list-append, kafka: a list or log has each element once."},
       {"incompatible-order", "txn-list-append: of two versions of a list, one is the beginning of the other."},

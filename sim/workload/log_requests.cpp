@@ -56,7 +56,9 @@ Json LogRequests::assign(core::Rng& rng) const {
 Json LogRequests::on_result(const Operation& operation) {
   if (operation.result != Operation::Result::ok) return nullptr;
   const Json& type = operation.request["type"];
-  if (type == "list_committed_offsets") on_assigned(operation);
+  if (type == "list_committed_offsets" && !operation.last) on_assigned(operation);
+  if (type == "commit_offsets")
+    for (const auto& [key, offset] : operation.request["offsets"].items()) committed_.insert(key);
   if (type == "send") on_sent(operation);
   return type == "poll" ? on_polled(operation) : Json();
 }
@@ -106,13 +108,22 @@ Json LogRequests::final_read(std::uint32_t client, std::uint32_t count) {
   std::vector<std::pair<std::string, std::int64_t>> behind;
   for (const auto& [key, next] : position)
     if (next <= newest_[key]) behind.emplace_back(key, next);
-  if (behind.empty()) return nullptr;
+  if (behind.empty()) return final_listing(client);
   Json offsets = Json::object();
   for (std::size_t i = 0; i < std::min(behind.size(), kLogs); ++i) {
     const auto& [key, next] = behind[(count * kLogs + i) % behind.size()];
     offsets[key] = next;
   }
   return {{"type", "poll"}, {"offsets", std::move(offsets)}};
+}
+
+Json LogRequests::final_listing(std::uint32_t client) {
+  std::size_t& listed = listed_[client];
+  Json keys = Json::array();
+  for (auto key = std::next(committed_.begin(), static_cast<std::ptrdiff_t>(listed));
+       key != committed_.end() && keys.size() < kLogs; ++key, ++listed)
+    keys.push_back(*key);
+  return keys.empty() ? Json() : Json{{"type", "list_committed_offsets"}, {"keys", std::move(keys)}};
 }
 
 }  // namespace tools

@@ -21,7 +21,8 @@ class LogRequests final : public RequestGenerator {
   Json next(std::uint32_t client, core::Rng& rng) override;
   Json next_read(std::uint32_t client, core::Rng& rng) override;
   Json on_result(const Operation& operation) override;
-  // Reads all logs from the beginning until the client has seen each acknowledged message's offset.
+  // Reads all logs from the beginning until the client has seen each acknowledged message's offset. Then lists the
+  // committed offsets.
   Json final_read(std::uint32_t client, std::uint32_t count) override;
   [[nodiscard]] core::Duration final_interval() const override { return core::Duration::ms(20); }
 
@@ -32,12 +33,15 @@ class LogRequests final : public RequestGenerator {
   void on_sent(const Operation& operation);
   void on_assigned(const Operation& operation);
   Json on_polled(const Operation& operation);
+  Json final_listing(std::uint32_t client);
 
   MovingKeys keys_;
   ScatteredValues values_;
   std::map<std::uint32_t, Offsets> positions_;   // by client: the next offset to read in each assigned log
   Offsets newest_;                               // acknowledged
   Offsets unread_;                               // of newest_: those that no client has read yet
+  std::set<std::string> committed_;              // keys with an acknowledged commit
+  std::map<std::uint32_t, std::size_t> listed_;  // by client: how many of these its final listings have asked for
 };
 
 }  // namespace tools

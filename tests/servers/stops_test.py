@@ -125,6 +125,8 @@ HISTORIES = {
     "offsets-not-ascending": ({"test": "kafka"}, sent(1, 0)),
     "skipped-offset": ({"test": "kafka"}, [*sent(0, 1), polled(0, 1), polled(1)]),
     "lost-write": ({"test": "kafka"}, [*sent(0, 1), polled(1)]),
+    "uncommitted-offset": ({"test": "kafka"}, [step("list_committed_offsets", {"offsets": {"1": 7}}, keys=["1"])]),
+    "lost-commit": ({"test": "kafka"}, [step("commit_offsets", offsets={"1": 7})]),
     "unwritten-value": transactions("1=1"),
     "duplicate-element": transactions("1+1", "1=11"),
     "incompatible-order": transactions("1+1", "1+2", "1=12", "1=21"),
@@ -182,7 +184,8 @@ class Stops(Lab):
     def check_history(self, rule):
         test, steps = HISTORIES[rule]
         requests = [{"request": body, "to": to, "at": f"{1000 + 50 * i}ms"} for i, (to, body, _) in enumerate(steps)]
-        told = self.check_source(rule, SCRIPTED % (steps, LAST_READS.get(test["test"], {})), "completed by record",
+        last_read = {"offsets": {}} if rule == "lost-commit" else LAST_READS.get(test["test"], {})
+        told = self.check_source(rule, SCRIPTED % (steps, last_read), "completed by record",
                                  workload=[test, *requests], nodes=len({to for to, _, _ in steps}))
         named = re.findall(r"c\d+:\d+", told.splitlines()[0])
         self.assertIn(f" {max(named)} at server.py", told)

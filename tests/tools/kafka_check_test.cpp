@@ -110,3 +110,34 @@ TEST_CASE("a committed offset may go back: consumers read some messages again") 
   CHECK(broken_log({kafka_commit(5, {0, 1}), kafka_commit(9, {2, 3}), kafka_list({{"k", 5}}, {4, 5})}).empty());
   CHECK(broken_log({kafka_commit(5, {0, 1}), kafka_list(Json::object(), {4, 5})}).empty());
 }
+
+TEST_CASE("a listed offset is 0, or one that a client has tried to commit") {
+  const Operation commit = kafka_commit(5, {2, 3});
+  CHECK(broken_log({kafka_list({{"k", 0}}, {0, 1})}).empty());
+  CHECK(broken_log({kafka_list({{"k", 5}}, {0, 2}), commit}).empty());
+  CHECK(broken_log({asked(commit.request, {2, 3}), kafka_list({{"k", 5}}, {4, 5})}).empty());
+  CHECK(broken_log({kafka_list({{"k", 5}}, {0, 1}), commit}) == "uncommitted-offset");
+  CHECK(broken_log({commit, kafka_list({{"other", 5}}, {4, 5})}) == "uncommitted-offset");
+  CHECK(detail("kafka", {commit, kafka_list({{"k", 6}}, {4, 5})}) ==
+        "n2 listed offset 6 of key k at 0.005 s, which nobody had tried to commit");
+}
+
+TEST_CASE("in the end, some node lists a key with an acknowledged commit") {
+  const auto final_list = [](const Json& offsets, core::Member node) {
+    Operation listing = kafka_list(offsets, {4, 5});
+    listing.last = true;
+    listing.node = node;
+    return listing;
+  };
+  const Operation commit = kafka_commit(5, {0, 1}), none = final_list(Json::object(), 1);
+  CHECK(
+      detail("kafka", {commit, none}) ==
+      "in the end, no node lists a committed offset of key k, though n1 acknowledged a commit of offset 5 at 0.001 s");
+  CHECK(broken_log({commit, final_list({{"k", 0}}, 0)}) == "lost-commit");
+  CHECK(broken_log({kafka_commit(0, {0, 1}), commit, final_list({{"k", 0}}, 0)}).empty());
+  CHECK(broken_log({commit, none, final_list({{"k", 5}}, 0)}).empty());
+  Operation poll = kafka_poll(0, message_list({}), {4, 5}, true);
+  poll.node = 0;
+  CHECK(broken_log({commit, none, poll}).empty());  // n1 may have it, but was not asked
+  CHECK(broken_log({asked(commit.request, {0, 1}), none}).empty());
+}
