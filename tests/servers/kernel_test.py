@@ -18,6 +18,17 @@ def connection():
     listener = socket.create_server(("127.0.0.1", 0))
     return socket.create_connection(listener.getsockname()), listener.accept()[0]
 """
+AIO_SYNC = """
+file, counter, context = os.open("a", os.O_RDWR | os.O_CREAT), os.eventfd(0), ctypes.c_ulong()
+libc.syscall(206, 4000, ctypes.byref(context))
+def submit_sync():
+    os.pwrite(file, b"new", 0)
+    request = struct.pack("Q8xII32xII", 7, 3, file, 1, counter)
+    assert libc.syscall(209, context, 1, ctypes.byref(ctypes.c_char_p(request))) == 1
+def completions(least):
+    libc.syscall(208, context, least, 1, event := (ctypes.c_long * 4)(), None)
+    return event[::2]
+"""
 
 
 class Kernel(Lab):
@@ -216,6 +227,7 @@ class Kernel(Lab):
             append = os.RWF_APPEND | os.RWF_DSYNC, 1, file, ctypes.addressof(data), 3
             requests = [struct.pack("12xIIIQQ24x", *one) for one in (append, append, (0, 2, os.open(".", 0), 0, 0))]
             print(libc.syscall(209, context, 3, (ctypes.c_char_p * 3)(*requests)))
+            libc.syscall(207, context)
         """), faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
         self.assertEqual(run.lines()[:3], ["b''", "3", "b'newnew'"])
 
@@ -308,10 +320,48 @@ class Kernel(Lab):
                                       ctypes.addressof(data), 3, 0, 0, 1, counter)
                 libc.syscall(209, context, 1, ctypes.byref(ctypes.c_char_p(request)))
             events = (ctypes.c_long * 8)()
-            print(os.eventfd_read(counter), libc.syscall(208, context, 2, 2, events, None), events[::2])
+            done = libc.syscall(208, context, 2, 2, events, None)
+            print(os.eventfd_read(counter), done, events[::2])
         """), files={"a": "old", "b": "old"}, disk={"latency": "1ms"},
             faults=[{"at": "5s", "power_off": "n1", "for": "1s"}])
         self.assertEqual(run.lines()[:3], ["old old", "2 2 [7, 3, 7, 3]", "old new"])
+
+    def test_io_submit_returns_before_a_sync_is_complete(self):
+        source = TOOLS + AIO_SYNC + textwrap.dedent("""
+            def was_pending():
+                submit_sync()
+                pending = not select.select([counter], [], [], 0)[0]
+                assert (os.eventfd_read(counter), completions(1)) == (1, [7, 0])
+                return pending
+            print(any(was_pending() for _ in range(100_000)))  # on tmpfs, Linux is often done at once
+            submit_sync(), libc.syscall(207, context)
+            print(select.select([counter], [], [], 0)[0] == [counter])
+        """)
+        native = subprocess.check_output([sys.executable, "-c", PRELUDE + source], cwd=self.directory, text=True)
+        self.assertEqual(native.splitlines(), ["True", "True"])
+        self.assertEqual(self.simulate(source, disk={"latency": "1ms"}).lines(), ["True", "True"])
+
+    def test_a_sync_of_kernel_aio_takes_effect_with_its_completion(self):
+        for waits, left in (0, "b'old'"), (1, "b'new'"):
+            source = TOOLS + AIO_SYNC + f"print(os.read(file, 3)), submit_sync(), completions({waits}), print('saved')"
+            run = self.simulate(source, files={"a": "old"}, disk={"latency": "5ms"},
+                                faults=[{"when": {"log": "saved"}, "power_off": "n1", "for": "1s"}])
+            self.assertEqual(run.lines()[:3], ["b'old'", "saved", left])
+
+    def test_a_hanging_disk_holds_the_completions_but_not_the_caller(self):
+        run = self.simulate(TOOLS + AIO_SYNC + textwrap.dedent("""
+            time.sleep(2)
+            began = time.monotonic()
+            for _ in range(2000): submit_sync()
+            print(round(time.monotonic() - began), select.select([counter], [], [], 1)[0])
+            print(completions(1), round(time.monotonic() - began))
+        """), faults=[{"at": "1s", "disk": {"node": "n1", "fault": "hang"}, "for": "4s"}])
+        self.assertEqual(run.lines(), ["0 []", "[7, 0] 3"])
+
+    def test_a_failed_sync_of_kernel_aio_is_told_in_its_completion(self):
+        run = self.simulate(TOOLS + AIO_SYNC + "time.sleep(2), submit_sync(), print(completions(1))",
+                            faults=[{"at": "1s", "disk": {"node": "n1", "fault": "io_error"}, "for": "4s"}])
+        self.assertEqual(run.lines(), ["[7, -5]"])
 
     def test_each_node_has_its_own_system_v_objects(self):
         run = self.simulate(TOOLS + textwrap.dedent("""

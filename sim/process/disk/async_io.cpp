@@ -22,9 +22,8 @@ bool is_sync(const iocb& request) {
   return request.aio_lio_opcode == IOCB_CMD_FSYNC || request.aio_lio_opcode == IOCB_CMD_FDSYNC;
 }
 
-bool ends_with_sync(const iocb& request, const OpenFile& open) {
-  if (!is_write(request)) return is_sync(request);
-  return (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)) != 0 || (fcntl(open.file.get(), F_GETFL) & O_DSYNC) != 0;
+bool ends_with_sync(const iocb& write, const OpenFile& open) {
+  return (write.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)) != 0 || (fcntl(open.file.get(), F_GETFL) & O_DSYNC) != 0;
 }
 
 long read_or_write(const Call& call, const iocb& request, const OpenFile& open, SyncWait& sync) {
@@ -51,31 +50,68 @@ long read_or_write(const Call& call, const iocb& request, const OpenFile& open, 
   return result_in_host(pwrite(buffered.get(), bytes.data(), bytes.size(), offset)).value;
 }
 
+void complete(Machine& machine, AsyncRequest& request) {
+  DiskLayer* const disk = machine.layers.disk;
+  if (!request.sync.parts.empty()) {
+    const bool synced = disk->finish_sync(machine, request.sync);
+    if (take_write_error(request.file->file) || !synced) request.completion.res = -EIO;
+    if (is_sync(request.asked) && disk->records().wants_calls())
+      disk->records().on_call("sync", request.sync.parts.front().path);
+  }
+  auto& contexts = request.process->async_contexts;
+  if (const auto context = contexts.find(request.context); context != contexts.end())
+    context->second.push_back(bytes_of(request.completion));
+  if (request.counter) eventfd_write(request.counter->file.get(), 1);
+  ++machine.changes;
+}
+
+void give_to_disk(Machine& machine, AsyncRequest request) {
+  const std::optional<core::Duration> latency = machine.layers.disk->start_sync(request.sync);
+  request.begun = latency.has_value();
+  machine.async_requests.emplace(machine.clock.now() + latency.value_or(DiskLayer::kLookAgain), std::move(request));
+}
+
+// Requests for one file share the host's descriptor, so that a long queue does not use them up.
+SharedFile shared_file(const Machine& machine, const AsyncRequest& request) {
+  for (const auto& [due, other] : machine.async_requests)
+    if (other.process == request.process && other.asked.aio_fildes == request.asked.aio_fildes &&
+        key_of(other.file->about) == key_of(request.file->about))
+      return other.file;
+  return request.file;
+}
+
 // Returns 0 or -errno.
-long submit(const Call& call, Address at, SyncWait& sync) {
-  const auto request = read_value<iocb>(call.thread.id, at);
-  const SharedFile open = file_at(call, static_cast<int>(request.aio_fildes));
+long submit(const Call& call, Address at) {
+  constexpr std::size_t kMostRequests = 65'536;  // fs.aio-max-nr
+  if (call.machine.async_requests.size() == kMostRequests) return -EAGAIN;
+  const auto asked = read_value<iocb>(call.thread.id, at);
+  const SharedFile open = file_at(call, static_cast<int>(asked.aio_fildes));
   if (!open->file) return -EBADF;
-  const bool reads = request.aio_lio_opcode == IOCB_CMD_PREAD || request.aio_lio_opcode == IOCB_CMD_PREADV;
+  const bool reads = asked.aio_lio_opcode == IOCB_CMD_PREAD || asked.aio_lio_opcode == IOCB_CMD_PREADV;
   const int wrong_mode = reads ? O_WRONLY : O_RDONLY;
-  if ((reads || is_write(request)) && (fcntl(open->file.get(), F_GETFL) & O_ACCMODE) == wrong_mode) return -EBADF;
-  const bool fits = S_ISREG(open->about.st_mode) || (S_ISDIR(open->about.st_mode) && is_sync(request));
-  if (!fits || !(reads || is_write(request) || is_sync(request))) {
+  if ((reads || is_write(asked)) && (fcntl(open->file.get(), F_GETFL) & O_ACCMODE) == wrong_mode) return -EBADF;
+  const bool fits = S_ISREG(open->about.st_mode) || (S_ISDIR(open->about.st_mode) && is_sync(asked));
+  if (!fits || !(reads || is_write(asked) || is_sync(asked))) {
     call.program().refused.insert(call.thread.row->name);
     return -EINVAL;
   }
-  io_event done{request.aio_data, at, is_sync(request) ? 0 : read_or_write(call, request, *open, sync), 0};
-  if (DiskLayer* const disk = call.layers().disk; disk != nullptr && is_sync(request)) {
-    disk->add_to_sync(sync, *open, {}, request.aio_lio_opcode == IOCB_CMD_FDSYNC);
-    if (!sync.parts.empty()) disk->record_call(call, "sync", sync.parts.back().path);
+  AsyncRequest request{&call.process(), call.argument(0), asked, {asked.aio_data, at, 0, 0}, open};
+  if ((asked.aio_flags & IOCB_FLAG_RESFD) != 0) {
+    request.counter = file_at(call, static_cast<int>(asked.aio_resfd));
+    if (!request.counter->file) return -EBADF;
+    if (real_path(*request.counter) != "anon_inode:[eventfd]") return -EINVAL;
   }
-  after_call(call, [call, request, done, open](long /*result*/) mutable {
-    if (ends_with_sync(request, *open) && (take_write_error(open->file) || call.thread.sync_failed)) done.res = -EIO;
-    if (auto* const completions = completions_of(call)) completions->push_back(bytes_of(done));
-    if ((request.aio_flags & IOCB_FLAG_RESFD) == 0) return;
-    const SharedFile counter = file_at(call, static_cast<int>(request.aio_resfd));
-    if (real_path(*counter) == "anon_inode:[eventfd]") eventfd_write(counter->file.get(), 1);
-  });
+  DiskLayer* const disk = call.layers().disk;
+  if (!is_sync(asked))
+    request.completion.res = read_or_write(call, asked, *open, request.sync);
+  else if (disk != nullptr)
+    disk->add_to_sync(request.sync, *open, {}, asked.aio_lio_opcode == IOCB_CMD_FDSYNC);
+  if (reads || disk == nullptr || (request.sync.parts.empty() && !disk->has(*open))) {
+    complete(call.machine, request);
+  } else {
+    request.file = shared_file(call.machine, request);
+    give_to_disk(call.machine, std::move(request));
+  }
   return 0;
 }
 
@@ -93,22 +129,22 @@ Outcome create_context(const Call& call) {
 }
 
 Outcome destroy_context(const Call& call) {
+  for (const auto& [due, request] : call.machine.async_requests)
+    if (request.process == &call.process() && request.context == call.argument(0))
+      return Wait{.what = RetryWait{"the disk"}, .when_ready = Resume::handle_again, .interruptible = false};
   return Answer{call.process().async_contexts.erase(call.argument(0)) == 1 ? 0 : -EINVAL};
 }
 
 Outcome submit_requests(const Call& call) {
   if (completions_of(call) == nullptr) return Answer{-EINVAL};
-  SyncWait sync;
-  call.thread.sync_failed = false;
   long count = 0;
   for (Address at = call.argument(2); count < call.number(1); at += sizeof(Address)) {
-    const long failed = submit(call, read_value<Address>(call.thread.id, at), sync);
+    const long failed = submit(call, read_value<Address>(call.thread.id, at));
     if (failed != 0 && count == 0) return Answer{failed};
     if (failed != 0) break;
     ++count;
   }
-  if (call.layers().disk == nullptr) return Answer{count};
-  return call.layers().disk->begin_sync(call, std::move(sync), count);
+  return Answer{count};
 }
 
 Outcome take_completions(const Call& call) {
@@ -130,7 +166,18 @@ Outcome take_completions(const Call& call) {
 }
 
 Outcome cancel_request(const Call& /*call*/) {
-  return Answer{-EINVAL};  // it is complete
+  return Answer{-EINVAL};  // as for any request on a file
+}
+
+bool complete_due_request(Machine& machine) {
+  auto& requests = machine.async_requests;
+  if (requests.empty() || requests.begin()->first > machine.clock.now()) return false;
+  AsyncRequest request = std::move(requests.extract(requests.begin()).mapped());
+  if (request.begun)
+    complete(machine, request);
+  else
+    give_to_disk(machine, std::move(request));
+  return true;
 }
 
 }  // namespace tools::program

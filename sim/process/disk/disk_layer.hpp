@@ -11,6 +11,8 @@ namespace tools::program {
 
 class DiskLayer {
  public:
+  static constexpr core::Duration kLookAgain = core::Duration::ms(10);  // at a disk that hangs
+
   // `disk` has the faults in force. REQUIRES: it and the directory outlive this.
   DiskLayer(NodeDirectory& directory, sim::Disk& disk, DiskRecords records)
       : directory_{directory}, disk_{disk}, records_{std::move(records)} {}
@@ -18,6 +20,7 @@ class DiskLayer {
   CallStep write, allocate, truncate, watch_mapping, open, create, remove, rename, sync, sync_mapping, copy, set_flags,
       wait_while_hung, unsupported;
 
+  [[nodiscard]] bool has(const OpenFile& open) const { return S_ISREG(open.about.st_mode) && has(real_path(open)); }
   // Where a write goes. `from`: -1 for the file's position.
   static ByteRange range_of_write(const OpenFile& open, off_t from, std::size_t size);
   // False: the disk has no space for it.
@@ -27,6 +30,9 @@ class DiskLayer {
   // The call returns `result` when the sync has ended, unless that fails.
   Outcome begin_sync(const Call& call, SyncWait sync, long result);
   long end_sync(const Call& call, const SyncWait& sync, long result);
+  // The same steps without a call that waits. The first returns the disk's latency; nothing: the disk hangs.
+  std::optional<core::Duration> start_sync(SyncWait& sync);
+  bool finish_sync(const Machine& machine, const SyncWait& sync);                      // false: it has failed
   void record_call(const Call& call, std::string_view type, const std::string& path);  // if it succeeds
 
   // The threads of the machine are about to run.
@@ -54,7 +60,6 @@ class DiskLayer {
   };
 
   [[nodiscard]] bool has(const std::string& path) const { return directory_.is_on_disk(path); }
-  [[nodiscard]] bool has(const OpenFile& open) const { return S_ISREG(open.about.st_mode) && has(real_path(open)); }
   [[nodiscard]] bool follows_writes() {
     return directory_.journal() != nullptr || directory_.fills_up() || records_.wants_calls();
   }
@@ -68,7 +73,7 @@ class DiskLayer {
                    const std::string& moved_from = "");
 
   [[nodiscard]] std::vector<sim::Disk::SyncError> errors_of(const std::string& path) const;  // "": the whole disk
-  bool sync_part(const Call& call, const SyncWait& sync, const SyncWait::Part& part);        // false: it has failed
+  bool sync_part(const Machine& machine, const SyncWait& sync, const SyncWait::Part& part);  // false: it has failed
   void check_mappings(Machine& machine);
 
   NodeDirectory& directory_;

@@ -9,7 +9,6 @@
 namespace tools::program {
 
 std::optional<Outcome> DiskLayer::wait_while_hung(const Call& call) {
-  constexpr core::Duration kLookAgain = core::Duration::ms(10);
   if (!disk_.hangs()) return std::nullopt;
   return Wait{.what = SyncWait{},
               .until = call.machine.clock.now() + kLookAgain,
@@ -59,27 +58,38 @@ void DiskLayer::add_to_sync(SyncWait& sync, const OpenFile& open, ByteRange rang
 
 Outcome DiskLayer::begin_sync(const Call& call, SyncWait sync, long result) {
   if (sync.parts.empty()) return Answer{result};
-  if (std::optional<Outcome> hung = wait_while_hung(call)) return std::move(*hung);
-  if (const JournalInUse own = journal()) {
-    if (sync.parts.front().what == SyncWait::Of::all) own->find_mapped_writes();
-    for (const SyncWait::Part& part : sync.parts) own->find_mapped_writes(part.inode, {part.from, part.to});
-    sync.until = own->mark();
-  }
+  const std::optional<core::Duration> latency = start_sync(sync);
+  if (!latency) return *wait_while_hung(call);
   if (disk_.instant()) return Answer{end_sync(call, sync, result)};
-  return Wait{.what = std::move(sync),
-              .until = call.machine.clock.now() + disk_.begin_sync(),
-              .answer = result,
-              .interruptible = false};
+  return Wait{
+      .what = std::move(sync), .until = call.machine.clock.now() + *latency, .answer = result, .interruptible = false};
 }
 
 long DiskLayer::end_sync(const Call& call, const SyncWait& sync, long result) {
-  const JournalInUse own = journal();
-  if (!own || sync.parts.empty()) return result;
-  bool failed = false;
-  for (const SyncWait::Part& part : sync.parts) failed |= !sync_part(call, sync, part);
+  if (sync.parts.empty()) return result;
+  bool failed = !finish_sync(call.machine, sync);
   if (!failed_patterns_.empty() && call.roles()[0] == Role::descriptor) failed |= take_write_error(file_of(call).file);
-  call.thread.sync_failed = failed;
-  return failed && call.which() != SYS_io_submit && call.which() != SYS_sync ? -EIO : result;
+  return failed && call.which() != SYS_sync ? -EIO : result;
+}
+
+std::optional<core::Duration> DiskLayer::start_sync(SyncWait& sync) {
+  if (disk_.hangs()) return std::nullopt;
+  if (const JournalInUse own = journal()) {
+    for (const SyncWait::Part& part : sync.parts) {
+      if (part.what == SyncWait::Of::all) own->find_mapped_writes();
+      own->find_mapped_writes(part.inode, {part.from, part.to});
+    }
+    sync.until = own->mark();
+  }
+  return disk_.begin_sync();
+}
+
+bool DiskLayer::finish_sync(const Machine& machine, const SyncWait& sync) {
+  const JournalInUse own = journal();
+  if (!own) return true;
+  bool succeeded = true;
+  for (const SyncWait::Part& part : sync.parts) succeeded &= sync_part(machine, sync, part);
+  return succeeded;
 }
 
 std::vector<sim::Disk::SyncError> DiskLayer::errors_of(const std::string& path) const {
@@ -91,11 +101,11 @@ std::vector<sim::Disk::SyncError> DiskLayer::errors_of(const std::string& path) 
   return errors;
 }
 
-bool DiskLayer::sync_part(const Call& call, const SyncWait& sync, const SyncWait::Part& part) {
+bool DiskLayer::sync_part(const Machine& machine, const SyncWait& sync, const SyncWait::Part& part) {
   Journal& own = *directory_.journal();
   if (const auto errors = errors_of(part.path); !errors.empty()) {
     const std::optional<Loss> loss = own.fail_sync(part.inode, {part.from, part.to}, sync.until);
-    if (loss) report_write_error(call.machine, part.inode);
+    if (loss) report_write_error(machine, part.inode);
     if (loss || part.what != SyncWait::Of::files) {
       for (const sim::Disk::SyncError& error : errors) {
         failed_patterns_.insert(error.file);

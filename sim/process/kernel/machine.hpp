@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 
+#include "sim/process/kernel/async_request.hpp"
 #include "sim/process/kernel/debugger.hpp"
 #include "sim/process/kernel/file_times.hpp"
 #include "sim/process/kernel/layers.hpp"
@@ -37,7 +38,8 @@ struct Machine {
   std::list<Program> programs{};
   std::list<Program> past_programs{};  // without streams; processes that have ended refer to them
   Timers timers{};
-  std::map<FileKey, std::shared_ptr<File>> files{};  // those that the host has made
+  std::multimap<core::Instant, AsyncRequest> async_requests{};  // by when they are due
+  std::map<FileKey, std::shared_ptr<File>> files{};             // those that the host has made
   // Counts all that may have ended a wait for a file, a child or a signal. Until it grows, no wait is looked at again.
   std::uint64_t changes = 0;
   bool signals_sent = false;       // a waiting thread may have to take one

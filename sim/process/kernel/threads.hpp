@@ -77,7 +77,6 @@ struct Thread {
   std::function<void(long result)> on_return;        // if set: completes what the present call leaves behind
   SharedFile file;                                   // see file_of()
   std::array<std::string, Roles::kArguments> paths;  // of a server's call: where each really leads; "": unknown
-  bool sync_failed = false;                          // the last one that it has waited for
   std::size_t transferred = 0;                       // bytes, by a call that waits to transfer more
   Resume next = Resume::go_on;
   long answer = 0;

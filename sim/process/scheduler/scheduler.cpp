@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/process/calls/handlers.hpp"
+#include "sim/process/disk/async_io.hpp"
 #include "sim/process/disk/disk_layer.hpp"
 #include "sim/process/kernel/signals.hpp"
 #include "sim/process/scheduler/waits.hpp"
@@ -90,13 +91,17 @@ core::Instant Scheduler::next_wakeup() const {
   if (machine_.threads.all().empty() || is_held_by_disk()) return core::Instant::never();
   if (machine_.woken) return {};
   const Thread* const due = machine_.threads.first_due();
-  return std::min({resume_at_, machine_.timers.next_due(), due != nullptr ? due->wait->until : core::Instant::never()});
+  const auto& requests = machine_.async_requests;
+  return std::min({resume_at_, machine_.timers.next_due(), due != nullptr ? due->wait->until : core::Instant::never(),
+                   requests.empty() ? core::Instant::never() : requests.begin()->first});
 }
 
 Thread* Scheduler::next() {
   if (is_held()) return nullptr;
   for (;;) {
     if (!machine_.threads.ready().empty()) return machine_.threads.take_ready(best_ready());
+    while (complete_due_request(machine_))
+      if (is_held()) return nullptr;
     fire_timers(machine_);
     reap_ending();
     if (!machine_.threads.ready().empty() || wake_signalled() || wake_due() || wake_with_input()) continue;

@@ -265,7 +265,7 @@ constexpr CallRow kCalls[] = {
     {206, "io_setup", "int ptr", {.all = create_context}},
     {207, "io_destroy", "ptr", {.all = destroy_context}},
     {208, "io_getevents", "ptr size size ptr ptr", {.all = take_completions}, kTimed | kQuiet | kNeverRestarts},
-    {209, "io_submit", "ptr size ptr", {.disk = &DiskLayer::wait_while_hung, .all = submit_requests}, kTimed},
+    {209, "io_submit", "ptr size ptr", {.all = submit_requests}, kTimed},
     {210, "io_cancel", "ptr ptr ptr", {.all = cancel_request}},
     {211, "get_thread_area", "ptr"},
     {212, "lookup_dcookie", "", {.all = refuse}},
