@@ -45,6 +45,29 @@ TEST_CASE("a node refuses JSON that is cut off anywhere") {
   }
 }
 
+TEST_CASE("a node refuses a number that its type cannot hold") {
+  using bellwether::detail::Reader;
+  enum class Small : std::uint8_t {};
+  for (const char* text : {"2.5", "2.0", "1e3", "1E3", "7x", "2147483648", "-2147483649"})
+    CHECK_THROWS_AS(Reader{text}.value<int>(), std::invalid_argument);
+  CHECK_THROWS_AS(Reader{"[1,2.5]"}.value<std::vector<int>>(), std::invalid_argument);
+  CHECK_THROWS_AS(Reader{"-1"}.value<unsigned>(), std::invalid_argument);
+  CHECK_THROWS_AS(Reader{"1e60"}.value<float>(), std::invalid_argument);
+  CHECK_THROWS_AS(Reader{"0.5"}.value<std::chrono::seconds>(), std::invalid_argument);
+  CHECK_THROWS_AS(Reader{"256"}.value<Small>(), std::invalid_argument);
+  CHECK(Reader{"255"}.value<Small>() == Small{255});
+  CHECK(Reader{"[1 ,-2,3]"}.value<std::vector<int>>() == std::vector{1, -2, 3});
+  CHECK(Reader{"[2.5,1e3]"}.value<std::vector<double>>() == std::vector{2.5, 1000.0});
+}
+
+TEST_CASE("a node reads escaped characters as the JSON library does") {
+  using bellwether::detail::Reader;
+  const std::string text = R"("\u0041\u007f\u0080 Z\u00FCrich \u07ff\u0800\uffff \ud800\udc00\udbff\udfff\n")";
+  CHECK(Reader{text}.value<std::string>() == core::Json::parse(text).text());
+  for (const char* wrong : {R"("\u12")", R"("\u12x4")", R"("\ud83d")", R"("\ud83d\u0041")", R"("\ude00\ude00")"})
+    CHECK_THROWS_AS(Reader{wrong}.value<std::string>(), std::invalid_argument);
+}
+
 TEST_CASE("a byte that is not UTF-8 is found at any place") {
   constexpr std::size_t kSize = 19;
   for (std::size_t place = 0; place < kSize; ++place) {
