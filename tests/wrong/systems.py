@@ -57,6 +57,8 @@ HARMLESS = [{"at": "3s", "link": {"from": "n1", "to": "n2", "latency": "11ms"}},
 
 
 class SystemCell(Cell):
+    system, keys = "system.py", None  # the program, and further keys of the scenario
+
     def __init__(self, workload, way, command, kind, wanted, seed):
         self.workload, self.way, self.command, self.kind, self.seed = workload, way, command, kind, seed
         self.name = f"{workload} {way} {command} {kind}"
@@ -80,7 +82,7 @@ class SystemCell(Cell):
 
     def words(self, way, directory):
         (directory / "way").write_text(way)  # so a saved file runs either twin
-        system = [sys.executable, "-SB", str(HERE / "system.py"), self.workload, str(directory / "way")]
+        system = [sys.executable, "-SB", str(HERE / self.system), self.workload, str(directory / "way")]
         line = shlex.join(system)
         servers = {"server": f"{line} server", "program": f"{line} adapter"}
         nodes = servers if self.kind == "server" else {"program": line}
@@ -89,7 +91,7 @@ class SystemCell(Cell):
                     "workload": [{"test": self.workload, "rate": "10/s", "stop": f"{stop}s"}]}
         if self.command == "run" or self.way != "loses-last-write":  # the search must find that fault itself
             scenario |= QUIET_KEYS.get(self.way, {})
-        (directory / "test.yaml").write_text(json.dumps(scenario | nodes))
+        (directory / "test.yaml").write_text(json.dumps(scenario | (self.keys or {}) | nodes))
         (directory / "rubric.yml").write_text(f"[{{scenario: test.yaml, seeds: {self.seed}..{self.seed}, points: 1}}]")
         (directory / "class").mkdir(exist_ok=True)
         (directory / "class/main.sh").write_text(f"#!/bin/sh\nexec {line}\n")
