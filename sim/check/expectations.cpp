@@ -330,6 +330,7 @@ std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::st
   if (!expect.leader_at.empty()) answers.push_back(run.leader_times.answer());
   if (expect.leader_within) answers.push_back(leader_within(*expect.leader_within, run));
   if (expect.leader_changes) answers.push_back(leader_changes(*expect.leader_changes, run));
+  if (expect.two_leaders_at_most) answers.push_back(run.overlaps.answer(run.scenario));
   if (expect.suspected_within) answers.push_back(run.silences.answer(*expect.suspected_within));
   if (expect.false_suspicions) answers.push_back(false_suspicions(*expect.false_suspicions, run));
   if (expect.acked_within) answers.push_back(run.ack_times.answer(run.liveness));

@@ -15,6 +15,7 @@
 #include "sim/check/expected_leaders.hpp"
 #include "sim/check/findings.hpp"
 #include "sim/check/history.hpp"
+#include "sim/check/leader_overlaps.hpp"
 #include "sim/check/leadership.hpp"
 #include "sim/check/liveness.hpp"
 #include "sim/check/names.hpp"
@@ -45,6 +46,7 @@ struct RunFacts {
   const Names& names;
   const std::vector<core::EventId>& planned;  // the ids of Scenario::events; null: not accepted
   core::Instant end;
+  const LeaderOverlaps& overlaps;
 };
 
 Expectation expected_violations(const std::vector<std::string>& names, const Findings& findings);

@@ -4,8 +4,8 @@
 
 namespace sim {
 
-void add_later_gaps(Judgement& judgement, const std::vector<core::Instant>& terms,
-                    const std::vector<core::Instant>& struck, const std::vector<Span>& hung, core::Instant ended) {
+void add_later_gaps(Judgement& judgement, const std::vector<core::Instant>& terms, const Strikes& strikes,
+                    const std::vector<Span>& hung, core::Instant ended) {
   if (terms.empty()) return;
   const core::Instant elected = terms.front();
   judgement.first_election = elected - core::Instant{};
@@ -21,8 +21,7 @@ void add_later_gaps(Judgement& judgement, const std::vector<core::Instant>& term
     judgement.longest_later = std::max(judgement.longest_later, length);
     judgement.later_in_all = judgement.later_in_all + length;
     const bool is_counted = std::ranges::binary_search(hung, gap.to, {}, &Span::to);
-    if (!is_counted && std::ranges::binary_search(struck, gap.from) && !ends_with_old_leader(gap))
-      judgement.failovers.push_back(gap);
+    if (!is_counted && strikes.has_caused(gap) && !ends_with_old_leader(gap)) judgement.failovers.push_back(gap);
   }
   std::ranges::sort(judgement.failovers, {}, &Span::to);
   for (const Span& failover : judgement.failovers)

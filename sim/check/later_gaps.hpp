@@ -3,13 +3,14 @@
 
 #include <vector>
 
+#include "sim/check/strikes.hpp"
 #include "sim/check/verdict.hpp"
 
 namespace sim {
 
-// From the judgement's `leaderless` and `without_quorum`. `terms`: when nodes began to lead; `struck`: when faults
-// struck and nodes stopped; `hung`: the failovers from leaders whose disks hung. All ascend.
-void add_later_gaps(Judgement& judgement, const std::vector<core::Instant>& terms,
-                    const std::vector<core::Instant>& struck, const std::vector<Span>& hung, core::Instant ended);
+// From the judgement's `leaderless` and `without_quorum`. `terms`: when nodes began to lead; `hung`: the failovers
+// from leaders whose disks hung. Both ascend.
+void add_later_gaps(Judgement& judgement, const std::vector<core::Instant>& terms, const Strikes& strikes,
+                    const std::vector<Span>& hung, core::Instant ended);
 
 }  // namespace sim

@@ -98,6 +98,7 @@ Expect general(const Scenario& scenario) {
   out.settle = given.settle;
   out.command = given.command;
   out.available_within = given.available_within;
+  out.two_leaders_at_most = given.two_leaders_at_most;
   if (node_traits(scenario).have_roles) return out;  // `liveness` and `bully` ask for what follows
   out.delivered_all = given.delivered_all;
   if (const auto most = send_limit_of(scenario)) out.at_most = {{core::Kind::send, *most}};

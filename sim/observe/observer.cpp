@@ -118,7 +118,8 @@ void Observer::on_leader(core::Instant now, Member node, const std::string& line
     if (own == epoch.value_or(cannot_judge_leaders() ? leaderships_ : own)) return;
   }
   leaderships_ = epoch ? std::max(leaderships_, *epoch) : leaderships_ + 1;
-  leaders_[node] = {epoch.value_or(leaderships_), now, line};
+  leaders_[node] = {epoch.value_or(leaderships_), line};
+  running_.on_lead(node, now);
   claimed_.insert(node);
   oust_leaders_for(node);
   out.fact({.kind = core::Kind::role, .role = core::Role::leader, .node = node, .epoch = leaders_[node].epoch});
@@ -142,6 +143,7 @@ void Observer::on_follower(Member node, core::Effects& out) {
   if (!leaders_.contains(node)) return;
   out.fact({.kind = core::Kind::role, .role = core::Role::follower, .node = node, .epoch = leaders_[node].epoch});
   leaders_.erase(node);
+  running_.on_step_down(node);
 }
 
 bool Observer::on_state(core::Instant now, Member node, State& state, const std::string& line, core::Effects& out) {
@@ -161,22 +163,20 @@ bool Observer::on_state(core::Instant now, Member node, State& state, const std:
   return true;
 }
 
-std::optional<std::pair<Member, Member>> Observer::rivals() const {
+std::optional<Observer::Rivals> Observer::rivals() const {
   if (leaders_.size() < 2 || !knows_followers_ || leader_.has_group("epoch")) return std::nullopt;
-  std::set<std::pair<core::Instant, Member>> running;
-  for (const auto& [node, leader] : leaders_)
-    if (leader.runs_since != core::Instant::never()) running.emplace(leader.runs_since, node);
-  for (const auto& [since, node] : running)
-    if (node != running.begin()->second && !leaders_.at(node).reported) return std::pair{running.begin()->second, node};
+  for (const auto& [since, node] : running_.all()) {
+    const Member oldest = running_.all().begin()->second;
+    if (node != oldest && !leaders_.at(node).reported) return Rivals{oldest, node, since};
+  }
   return std::nullopt;
 }
 
 core::Instant Observer::next_timer() const {
   const auto both = rivals();
   if (!both) return core::Instant::never();
-  const Leader& newer = leaders_.at(both->second);
-  const Duration overlap = std::min(newer.uncounted, leaders_.at(both->first).uncounted);
-  return newer.runs_since + scenario_.observe.handover - overlap + Duration{1};
+  const Duration overlap = std::min(leaders_.at(both->second).uncounted, leaders_.at(both->first).uncounted);
+  return both->since + scenario_.observe.handover - overlap + Duration{1};
 }
 
 void Observer::on_uncounted_time(Duration time) {
@@ -185,12 +185,11 @@ void Observer::on_uncounted_time(Duration time) {
 
 void Observer::on_timer(core::Instant now, core::Effects& out) {
   for (auto both = rivals(); both && next_timer() <= now; both = rivals()) {
-    const auto [first, second] = *both;
-    Leader& newer = leaders_.at(second);
-    newer.reported = true;
+    const auto [first, second, since] = *both;
+    leaders_.at(second).reported = true;
     report(second,
            {.text = "two-leaders",
-            .detail = name_of(first) + " and " + name_of(second) + " both lead from " + in_seconds(newer.runs_since) +
+            .detail = name_of(first) + " and " + name_of(second) + " both lead from " + in_seconds(since) +
                       " on; a handover may take " + in_seconds(scenario_.observe.handover) +
                       advice_on_rivals(first, second)},
            out);
@@ -213,15 +212,15 @@ std::string Observer::advice_on_rivals(Member first, Member second) const {
 
 void Observer::on_crash(Member node) {
   leaders_.erase(node);
+  running_.on_crash(node);
   for (State& state : states_) state.holders.erase(node);
   deliveries_.on_crash(node);
 }
 
-// A paused leader cannot step down. A paused node stays in its exclusive states, as the holder of a lock does.
+// A paused node stays in its exclusive states, as the holder of a lock does.
 void Observer::on_pause(core::Instant now, Member node, bool paused) {
-  if (!leaders_.contains(node)) return;
-  leaders_[node].runs_since = paused ? core::Instant::never() : now;
-  leaders_[node].uncounted = {};
+  paused ? running_.on_pause(node) : running_.on_resume(node, now);
+  if (leaders_.contains(node)) leaders_[node].uncounted = {};
 }
 
 std::vector<std::string> Observer::notes() const {

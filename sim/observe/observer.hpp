@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/check/rule_account.hpp"
+#include "sim/check/running_leaders.hpp"
 #include "sim/network/network.hpp"
 #include "sim/observe/deliveries.hpp"
 #include "sim/observe/line_rules.hpp"
@@ -49,11 +50,15 @@ class Observer {
   };
   struct Leader {
     core::Epoch epoch = 0;
-    core::Instant runs_since;  // as a leader; never(): it is paused
     std::string line{};
     bool reported = false;  // as the second of two
     bool ousted = false;    // it reached no majority when another node, which did, began to lead
     Duration uncounted{};   // it has led for so much longer than the run's time says
+  };
+
+  struct Rivals {
+    Member first, second;
+    core::Instant since;
   };
 
   // Leaders are known, but neither their epochs nor when they step down.
@@ -67,7 +72,7 @@ class Observer {
   void on_follower(Member node, core::Effects& out);
   bool on_state(core::Instant now, Member node, State& state, const std::string& line, core::Effects& out);
   // The oldest running leader, and the next one that was not reported yet.
-  [[nodiscard]] std::optional<std::pair<Member, Member>> rivals() const;
+  [[nodiscard]] std::optional<Rivals> rivals() const;
   [[nodiscard]] std::string advice_on_rivals(Member first, Member second) const;
   std::optional<std::uint64_t> number_in(const Pattern& pattern, const char* group, Member node,
                                          core::Effects& out) const;
@@ -82,6 +87,7 @@ class Observer {
   NodeNumbers numbers_;
   bool knows_followers_;
   std::map<Member, Leader> leaders_;
+  RunningLeaders running_;
   core::Epoch leaderships_ = 0;
   std::string unknown_leader_;        // the first that a line has named
   std::string ambiguous_leader_;      // the last such number

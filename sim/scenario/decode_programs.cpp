@@ -66,8 +66,10 @@ void check_expect(const yaml::Node& root, const Scenario& scenario, Problems& pr
   for (const char* key : {"suspected_within", "false_suspicions"})
     refused.push_back({key, "only built-in nodes record whom they suspect; leave this out"});
   if (!may_tell_leaders(scenario))
-    for (const char* key : {"final_leader", "leader_at", "leader_within", "leader_changes"})
+    for (const char* key : {"final_leader", "leader_at", "leader_within", "leader_changes", "two_leaders_at_most"})
       refused.push_back({key, no_leader});
+  if (observes_leaders(scenario) && !knows_ends_of_terms(scenario))
+    refused.push_back({"two_leaders_at_most", "when a leader steps down is not known; add `follower` to `observe`"});
   if (!judges_order(*scenario.test) && !observes_deliveries(scenario)) refused.push_back({"delivered", no_events});
   refuse(expect, refused, problems);
   if (const yaml::Node& list = value_in(expect, "invariants"); &list != &expect && list.list())

@@ -32,6 +32,11 @@ inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
       {"The longest time that a connected majority may be without a leader.", "8s"});
   key("leader_changes", expect.leader_changes, Whole{},
       {"At most so many times a node begins to lead, after the first.", "0, 2"});
+  key("two_leaders_at_most", expect.two_leaders_at_most, Span{Duration{}},
+      About{"The longest time in which two running nodes may both lead, whatever their epochs. A paused node does not "
+            "count.",
+            "2s, 0s"}
+          .sparse());
   key("suspected_within", expect.suspected_within, Span{},
       {"A node that is silent for so long is suspected by every running node that heard it before.", "3s"});
   key("false_suspicions", expect.false_suspicions, Whole{},

@@ -24,8 +24,8 @@ struct NodeTraits {
   bool use_sockets;
   // Their leaders and deliveries are known only from their output.
   bool are_observed;
-  // The records of a client's request and of its answer.
-  core::Kind request, answer;
+  // The record of the answer to a client.
+  core::Kind answer;
 };
 
 constexpr NodeTraits kBuiltInNodes{.have_roles = true,
@@ -36,7 +36,6 @@ constexpr NodeTraits kBuiltInNodes{.have_roles = true,
                                    .serve_requests = false,
                                    .use_sockets = false,
                                    .are_observed = false,
-                                   .request = core::Kind::submit,
                                    .answer = core::Kind::ack};
 
 constexpr NodeTraits kProgramNodes{.have_roles = false,
@@ -47,7 +46,6 @@ constexpr NodeTraits kProgramNodes{.have_roles = false,
                                    .serve_requests = true,
                                    .use_sockets = false,
                                    .are_observed = false,
-                                   .request = core::Kind::request,
                                    .answer = core::Kind::answer};
 
 constexpr NodeTraits kServerNodes = [] {
@@ -78,6 +76,9 @@ inline bool observes_leaders(const Scenario& scenario) {
 }
 inline bool knows_leaders(const Scenario& scenario) {
   return node_traits(scenario).have_roles || observes_leaders(scenario);
+}
+inline bool knows_ends_of_terms(const Scenario& scenario) {
+  return node_traits(scenario).have_roles || (observes_leaders(scenario) && scenario.observe.knows_followers());
 }
 inline bool observes_deliveries(const Scenario& scenario) {
   return !scenario.observe.deliver.empty();

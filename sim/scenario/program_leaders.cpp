@@ -31,7 +31,8 @@ bool asks_for_leaders(const Scenario& scenario) {
   for (const PlannedEvent& request : scenario.events)
     if (request.role == AskedRole::leader) return true;
   const Expect& expect = scenario.expect;
-  return expect.final_leader || expect.leader_within || expect.leader_changes || !expect.leader_at.empty();
+  return expect.final_leader || expect.leader_within || expect.leader_changes || expect.two_leaders_at_most ||
+         !expect.leader_at.empty();
 }
 
 }  // namespace sim

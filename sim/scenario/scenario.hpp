@@ -375,6 +375,7 @@ struct Expect {
   std::vector<std::uint32_t> delivered{};  // likewise: each is delivered at every live node
   std::optional<std::uint64_t> leader_changes{}, false_suspicions{};  // at most
   std::optional<Duration> suspected_within{};
+  std::optional<Duration> two_leaders_at_most{};
   using MessageCounts = std::vector<std::pair<std::string, std::uint64_t>>;  // by type
   MessageCounts sent_at_most{};
   std::string command{};  // judges the trace; "": none

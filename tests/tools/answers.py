@@ -15,6 +15,7 @@ import unittest
 PROGRAM = str(pathlib.Path(sys.argv.pop(1)).resolve())
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CRASH = "faults: [{at: 10s, crash: n3, for: 5s}]\n"
+SPLIT = "group: {quorum: none}\nfaults: [{at: 10s, isolate: n3, for: 20s}]\n"
 EVENTS = "workload: [{event: a, from: n1, at: 3s}, {event: b, from: n2, at: 12s}]\n"
 
 
@@ -83,6 +84,15 @@ class Stories(unittest.TestCase):
         for fault in "isolate: n19", "link: {from: all, to: n19, loss: 5%}", f"partition: [[{rest}], [n19]]":
             self.assertRegex(answer(f"faults: [{{at: 10s, {fault}, for: 1s}}]", nodes=20), r"\n  n19 ")
 
+    def test_two_leaders_are_told_unless_it_is_a_handover(self):
+        told = r"n3 and n2 both led for 1[78]\.\d+ s, from 12\."
+        self.assertRegex(answer(SPLIT), rf"(?s) s  {told}.*\n  two leaders +{told}")
+        self.assertRegex(answer(SPLIT, "--seeds", "1..2"), r"two leaders for at most 1[78]\.")
+        for fault in "pause: n3", "disk: {node: n3, fault: hang}":
+            text = answer(f"workload: [{{submit: 5/s}}]\nfaults: [{{at: 10s, {fault}, for: 20s}}]")
+            self.assertIn("n2 leads epoch 2", text)
+            self.assertNotIn("both led", text)
+
     def test_a_violation_is_told_once(self):
         text = answer("group: {quorum: none}\nfaults: [{at: 0s, isolate: n3}]")
         self.assertEqual(text.count("epoch 1 is led by"), 1)
@@ -97,6 +107,7 @@ class Expectations(unittest.TestCase):
         silent = "faults: [{at: 10s, %s, for: 5s}]"
         for rest, holds, fails in [
             (CRASH, "leader_changes: 2", "leader_changes: 1"),
+            (SPLIT, "two_leaders_at_most: 19s", "two_leaders_at_most: 17s"),
             *[
                 (silent % fault, "suspected_within: 2.5s", "suspected_within: 2s")
                 for fault in ("power_off: n1", "pause: n1", "isolate: n1", "link: {from: n1, to: n2, loss: 100%}")
@@ -130,6 +141,7 @@ class Expectations(unittest.TestCase):
         for rest, key in [
             (EVENTS + lost + "expect: {invariants: [no_gap], delivered: [a, b]}", "delivered"),
             (CRASH + "expect: {sent_at_most: {CLAIM: 3}}", "sent_at_most"),
+            (SPLIT + "expect: {two_leaders_at_most: 2s}", "two_leaders_at_most"),
         ]:
             with tempfile.TemporaryDirectory() as folder:
                 answer(rest, "-o", folder + "/small.yaml", command="shrink")

@@ -81,7 +81,7 @@ def count_waits(records):
     complete = [event for event in submitted if survivors <= set(delivered[event])]
     by_all = [max(delivered[event].values()) - submitted[event] for event in complete]
     acks = [record["at"] - submitted[record["event"]] for record in of_kind(records, "ack")]
-    busy = (of_kind(records, "ack")[-1]["at"] - min(submitted.values())) / 1e9
+    busy = (of_kind(records, "submit", "ack")[-1]["at"] - min(submitted.values())) / 1e9
     rejected = {record["event"] for record in of_kind(records, "reject")}
     counts = {"acknowledged_per_s": len(acks) / busy, "undelivered": len(set(submitted) - rejected) - len(by_all)}
     return percentiles("ack", acks) | percentiles("delivery", by_all) | counts
@@ -107,6 +107,8 @@ def count_clients(records):
         "first_leader_wait_ms": 0,
         "unanswered": len(submits) - len(acks),
         "turned_away": len(refusals),
+        "refused": 0,
+        "timed_out": None,
     }
 
 
@@ -129,6 +131,8 @@ def count_failover(records, lost):
     detection = percentiles("detection", right)
     election = {"ELECTION", "ANSWER", "CLAIM", "PROMISE", "REFUSE", "COORDINATOR"}
     later = of_kind(records[records.index(fault) :], "send")
+    ends = of_kind(records[records.index(fault) :], "role", "crash", "pause")
+    old_term_ends = next(record["at"] for record in ends if record["node"] == lost)
     return {
         "first_election_ms": terms[0] / 1e6,
         "failovers": 1,
@@ -136,6 +140,7 @@ def count_failover(records, lost):
         "leaderless_max_ms": (terms[1] - fault["at"]) / 1e6,
         "leaderless_total_ms": (terms[1] - fault["at"]) / 1e6,
         "leader_changes": len(terms) - 1,
+        "two_leaders_max_ms": max(0, old_term_ends - terms[1]) / 1e6,
         "detection_p50_ms": detection["detection_p50_ms"],
         "detection_max_ms": detection["detection_max_ms"],
         "false_suspicions": len(suspicions) - len(right),
@@ -180,6 +185,27 @@ class Figures(WithFolder):
                 counted |= count_failover(records, "n5") | count_clients(records)
                 self.assertEqual(set(figures) - set(counted), {"submitted", "acknowledged"})
                 self.assert_figures(figures, counted)
+
+    def test_only_served_requests_are_acknowledged(self):
+        node = self.folder / "node.py"
+        node.write_text("""import json, sys
+for number, line in enumerate(sys.stdin):
+    message = json.loads(line)
+    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"], "id": number}
+    if number == 0:
+        del body["id"]
+    if number > 10:
+        body = {"type": "error", "code": 11, "in_reply_to": body["in_reply_to"]}
+    if number != 5:
+        print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+""")
+        load = f"program: python3 {node}\nworkload: [{{test: unique-ids, rate: 10/s, stop: 10s}}]"
+        answer(load, "--csv", self.csv, "--trace", self.trace, nodes=1)
+        row, requests = self.rows()[0], len(of_kind(self.records(), "request")) - 1
+        counts = [int(row[name]) for name in ("submitted", "acknowledged", "timed_out", "refused")]
+        self.assertEqual(counts, [requests, 9, 1, requests - 10])
+        self.assertAlmostEqual(float(row["acknowledged_per_s"]), 0.9, delta=0.1)
+        self.assertLess(float(row["ack_max_ms"]), 100)
 
     def test_a_suspicion_is_taken_back_after_a_pause_but_not_after_a_restart(self):
         for fault, expected in ("pause", 2), ("power_off", 0):

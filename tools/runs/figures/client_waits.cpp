@@ -103,18 +103,22 @@ void WaitMeter::on_request(const Record& record) {
   if (!is_new) return;
   request->second = {.node = record.node, .since = take_begin(record)};
   first_request_ = std::min(first_request_, request->second.since);
+  waits_.answering = record.at - first_request_;
+  ++waits_.requests;
 }
 
 // A rejection is an answer of the group, too.
 void WaitMeter::on_answer(const Record& record) {
   const auto request = open_.find(record.id);
   if (request == open_.end()) return;
-  if (record.kind != Kind::reject) {
-    waits_.answered.add(record.at - request->second.since);
-    waits_.answering = record.at - first_request_;
-  }
+  const bool is_served = has_events_ ? record.kind == Kind::ack : sim::is_served(record);
   request->second.timed_out = !has_events_ && record.more->fact.empty();
-  close(request, record.at, has_events_ || sim::is_served(record));
+  if (is_served)
+    waits_.answered.add(record.at - request->second.since);
+  else
+    ++(request->second.timed_out ? waits_.timed_out : waits_.refused);
+  waits_.answering = record.at - first_request_;
+  close(request, record.at, has_events_ || is_served);
 }
 
 // The events of a node that its snapshot covers have no `ack`, but their clients learn that they are ordered,

@@ -33,16 +33,18 @@ struct ClientWaits {
   };
 
   // Each wait counts from the first leader on; `for_first_leader` is the longest before that.
-  Distribution answered;        // until the first `ack`; of programs, until the answer or the timeout
-  std::optional<Wait> longest;  // of those, of rejected ones, and of those that still wait
+  Distribution answered;        // until the first `ack`; of programs, until an answer that serves the request
+  std::optional<Wait> longest;  // of those, of failed ones, and of those that still wait
   core::Duration for_first_leader;
-  core::Duration answering;   // from the first request to the last answer
+  core::Duration answering;   // from the first request to the last request or answer
   core::Duration long_from;   // a wait or a stall beyond this is worth telling
   std::vector<Stall> stalls;  // the long ones
   core::Duration longest_stall;
   std::optional<Stall> longest_stall_of_a_node;
   std::vector<Unanswered> unanswered;  // by node
   std::uint64_t turned_away = 0;       // events that a node has not accepted
+  std::uint64_t requests = 0;          // without those that set programs up
+  std::uint64_t refused = 0, timed_out = 0;
 };
 
 class WaitMeter final : public core::RecordSink {

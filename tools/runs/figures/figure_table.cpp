@@ -7,6 +7,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "sim/check/leader_overlaps.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/runs/figures/client_waits.hpp"
@@ -132,9 +133,8 @@ Value undelivered(const Result& result) {
 }
 
 Value throughput(const Result& result) {
-  const core::Kind request = node_traits(*result.job.scenario).request;
   if (!result.waits) return std::nullopt;
-  if (result.waits->answered.count() == 0) return count_if(result.outcome.count(request) > 0, 0);
+  if (result.waits->answered.count() == 0) return count_if(result.waits->requests > 0, 0);
   return per_second(result.waits->answered.count(), result.waits->answering);
 }
 
@@ -162,15 +162,33 @@ Value mean_bytes(const Result& result) {
   return std::round(static_cast<double>(all_bytes(result)) / static_cast<double>(result.outcome.sent.bytes.size()));
 }
 
-template <core::Kind sim::NodeTraits::*Kind>
-Value records(const Result& result) {
-  return count_if(true, result.outcome.count(node_traits(*result.job.scenario).*Kind));
+Value submitted(const Result& result) {
+  if (is_built_in(result)) return count_if(true, result.outcome.count(core::Kind::submit));
+  return result.waits ? count_if(true, result.waits->requests) : std::nullopt;
+}
+
+Value acknowledged(const Result& result) {
+  if (is_built_in(result)) return count_if(true, result.outcome.count(core::Kind::ack));
+  return result.waits ? count_if(true, result.waits->answered.count()) : std::nullopt;
+}
+
+Value refused(const Result& result) {
+  return has_clients(result) ? count_if(true, result.waits->refused) : std::nullopt;
+}
+
+Value timed_out(const Result& result) {
+  return has_clients(result) ? count_if(!is_built_in(result), result.waits->timed_out) : std::nullopt;
+}
+
+Value longest_overlap(const Result& result) {
+  if (!sim::knows_ends_of_terms(*result.job.scenario)) return std::nullopt;
+  return in_ms(sim::longest_of(judged(result).two_leaders).value_or(sim::TwoLeaders{}).length());
 }
 
 constexpr std::string_view kDetection =
     "From the moment when a node stops, or a fault cuts it off from another, until that one suspects it.";
 constexpr std::string_view kAcknowledgement =
-    "From the submission of an event, or the request to a program, to its answer. Events without one are left out, "
+    "From the submission of an event, or the request to a program, until it is served. The others are left out, "
     "and so is the wait for the first leader.";
 constexpr std::string_view kDelivery =
     "From the submission of an event until all nodes have it that ran then and have not crashed since. Events that "
@@ -201,7 +219,8 @@ constexpr std::array kFigureKinds{
     election_type<core::MessageType::refuse>("election_messages:REFUSE"),
     election_type<core::MessageType::coordinator>("election_messages:COORDINATOR"),
     FigureKind{"acknowledged_per_s", "throughput", "", "1/s",
-               "Events or requests that were answered, over the time from the first submission to the last answer.",
+               "Events or requests that were served, over the time from the first submission to the last submission or "
+               "answer.",
                throughput},
     FigureKind{"ack_p50_ms", "wait for acknowledgement", "median", "ms", kAcknowledgement, wait_for_answer<kMedian>},
     FigureKind{"ack_p99_ms", "wait for acknowledgement", "p99", "ms", kAcknowledgement, wait_for_answer<kP99>},
@@ -235,10 +254,11 @@ constexpr std::array kFigureKinds{
     FigureKind{"leader_changes", "changes of leader", "", "", "How often a node has begun to lead, after the first.",
                [](const Result& result) { return count_if(has_leaders(result), judged(result).leader_changes); }},
     FigureKind{"submitted", "submitted", "", "", "Events that nodes have accepted, or requests to programs.",
-               records<&sim::NodeTraits::request>},
+               submitted},
     FigureKind{"acknowledged", "acknowledged", "", "",
-               "Events that were acknowledged, or requests that were answered or timed out.",
-               records<&sim::NodeTraits::answer>},
+               "Events that were acknowledged, or requests that were served. An error about the data, such as a "
+               "missing key, serves a request.",
+               acknowledged},
     FigureKind{"election_bytes", "election messages", "bytes", "bytes",
                "The sizes of the election messages from the first fault on.", of_elections<&Amount::bytes>},
     FigureKind{"bytes_per_node_s", "bytes sent", "per node and second", "bytes/s",
@@ -258,7 +278,14 @@ constexpr std::array kFigureKinds{
     FigureKind{"unanswered", "unanswered at the end", "", "",
                "Events or requests that have no answer when the run ends.", unanswered},
     FigureKind{"turned_away", "turned away", "", "",
-               "Events that no node has accepted, since theirs was down, paused or full.", turned_away}};
+               "Events that no node has accepted, since theirs was down, paused or full.", turned_away},
+    FigureKind{"refused", "refused", "", "",
+               "Events that were accepted and then rejected, or requests that got an error and were not served.",
+               refused},
+    FigureKind{"timed_out", "timed out", "", "", "Requests that their clients have given up for want of an answer.",
+               timed_out},
+    FigureKind{"two_leaders_max_ms", "two leaders", "longest", "ms",
+               "A time in which two running nodes both lead, whatever their epochs.", longest_overlap}};
 
 std::size_t place_of(std::string_view name) {
   const auto row = std::ranges::find(kFigureKinds, name, &FigureKind::name);

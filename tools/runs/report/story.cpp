@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/group/voters.hpp"
+#include "sim/check/leader_overlaps.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"
@@ -16,6 +17,7 @@
 #include "tools/runs/report/figure_text.hpp"
 #include "tools/runs/report/findings.hpp"
 #include "tools/runs/report/judged_time.hpp"
+#include "tools/runs/report/notable_overlaps.hpp"
 #include "tools/runs/report/program_stats.hpp"
 #include "tools/runs/report/recurrence.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
@@ -44,6 +46,15 @@ std::string leader_text(const sim::Scenario& scenario, const sim::Judgement& jud
   for (const sim::Span& span : judgement.without_quorum) without_quorum = without_quorum + (span.to - span.from);
   if (!judgement.without_quorum.empty()) text += "; no quorum for " + sim::in_seconds(without_quorum);
   return text;
+}
+
+void add_two_leaders(const Result& result, std::vector<Figure>& figures) {
+  const std::vector<sim::TwoLeaders>& all = result.outcome.judgement.two_leaders;
+  const std::optional<sim::TwoLeaders> longest = sim::longest_of(all);
+  if (!longest) return;
+  const std::string others = all.size() > 1 ? "; the longest of " + sim::counted(all.size(), "such time") : "";
+  figures.push_back(
+      {"two leaders", text_of(*longest, result.job.scenario->group) + others, notable_overlaps(result).empty()});
 }
 
 void add_counts(const sim::Outcome& outcome, std::vector<Figure>& figures) {
@@ -172,6 +183,7 @@ std::vector<Figure> figures_of(const Result& result) {
   const bool are_built_in = !node_traits(scenario).serve_requests;
   std::vector<Figure> figures;
   if (sim::knows_leaders(scenario)) figures.push_back({"final leader", leader_text(scenario, outcome.judgement)});
+  add_two_leaders(result, figures);
   if (are_built_in) add_counts(outcome, figures);
   if (result.waits) add_waits(result, figures);
   if (are_built_in) add_traffic(outcome, figures);

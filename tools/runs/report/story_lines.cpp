@@ -5,12 +5,14 @@
 
 #include "core/group/voters.hpp"
 #include "core/json/json.hpp"
+#include "sim/check/leader_overlaps.hpp"
 #include "sim/check/names.hpp"
 #include "sim/check/outages.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/report/load_spans.hpp"
+#include "tools/runs/report/notable_overlaps.hpp"
 
 namespace tools {
 namespace {
@@ -259,6 +261,12 @@ std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
   }
   for (const Line& line : load_end_lines(scenario_, result.outcome.end))
     lines.insert(std::ranges::lower_bound(lines, line.at, {}, &Line::at), line);
+  for (const sim::TwoLeaders& overlap : notable_overlaps(result)) {
+    const std::string text =
+        text_of(overlap, scenario_.group) + (overlap.to == result.outcome.end ? " to the end" : "");
+    lines.insert(std::ranges::upper_bound(lines, overlap.to, {}, &Line::at),
+                 {overlap.to, Kind::role, core::kNobody, text});
+  }
   if (!result.waits) return lines;
   for (const Stall& stall : result.waits->stalls)
     lines.insert(std::ranges::upper_bound(lines, stall.to, {}, &Line::at), stalls_.line_of(stall));

@@ -4,6 +4,7 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/check/leader_overlaps.hpp"
 #include "sim/check/names.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/base/inert_text.hpp"
@@ -12,6 +13,7 @@
 #include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/report/findings.hpp"
 #include "tools/runs/report/judged_time.hpp"
+#include "tools/runs/report/notable_overlaps.hpp"
 #include "tools/runs/report/sometimes.hpp"
 
 namespace tools {
@@ -56,6 +58,8 @@ void Summary::add(const Result& result) {
   if (result.waits) add_waits(*result.waits, result.job.seed);
   file_.leaderless.add(judgement.first_election ? judgement.longest_later : judgement.longest_leaderless,
                        result.job.seed);
+  if (const std::optional<sim::TwoLeaders> longest = sim::longest_of(notable_overlaps(result)))
+    file_.two_leaders.add(longest->length(), result.job.seed);
   file_.programs = !sim::knows_leaders(*result.job.scenario);
   file_.recurrence.add(result);
   const bool is_in_table = has_matrix_ && !result.job.scenario->overrides.empty();
@@ -94,7 +98,8 @@ std::string Summary::text_of(const std::string& what, const Longest& longest) co
 
 std::string Summary::leaders_text() const {
   return (file_.failover.time > core::Duration{} ? text_of("failover", file_.failover) : "") +
-         (file_.leaderless.time > file_.failover.time ? text_of("without a leader for", file_.leaderless) : "");
+         (file_.leaderless.time > file_.failover.time ? text_of("without a leader for", file_.leaderless) : "") +
+         (file_.two_leaders.time > core::Duration{} ? text_of("two leaders for", file_.two_leaders) : "");
 }
 
 std::string Summary::clients_text() const {

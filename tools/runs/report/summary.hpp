@@ -44,6 +44,7 @@ class Summary {
     DetectorTable detector;
     Recurrence recurrence;
     Longest failover, leaderless;                 // the second: after the first election, or if there was none
+    Longest two_leaders;
     Longest wait, stall;                          // of clients, if they are long
     std::optional<sim::JudgedTime> least_judged;  // by `progress`
     std::map<std::string, Remark> remarks;        // warnings, and notes of what was not tested, by their topic

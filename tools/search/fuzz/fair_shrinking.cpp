@@ -188,6 +188,7 @@ void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim:
     if (one.held || failure.signature == "expect " + one.name) continue;
     if (one.name == "leader_within") expect.leader_within.reset();
     if (one.name == "available_within") expect.available_within.reset();
+    if (one.name == "two_leaders_at_most") expect.two_leaders_at_most.reset();
     if (one.name == "final_leader") expect.final_leader.reset();
     if (one.name == "delivered") expect.delivered_all = false;
   }
