@@ -1,5 +1,6 @@
 #include "tools/runs/jobs/campaign.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 
@@ -34,14 +35,28 @@ sim::Outcome broken_off(const core::CheckFailed& failed, core::Instant at, std::
 
 Jobs::Jobs(const std::vector<sim::Scenario>& scenarios, const RunOptions& options)
     : scenarios_(scenarios), options_(options) {
-  if (options.seeds) per_scenario_ = options.seeds->last - options.seeds->first + 1;
+  for (const sim::Scenario& scenario : scenarios) begins_.push_back(begins_.back() + count_of(scenario));
+}
+
+bool Jobs::adds_own_seed(const sim::Scenario& scenario) const {
+  return scenario.is_saved_failure && options_.mode == Mode::sim && !options_.seeds->contains(scenario.seed);
+}
+
+std::size_t Jobs::count_of(const sim::Scenario& scenario) const {
+  return options_.seeds ? options_.seeds->size() + (adds_own_seed(scenario) ? 1 : 0) : 1;
+}
+
+std::uint64_t Jobs::nth_seed(const sim::Scenario& scenario, std::size_t nth) const {
+  if (!options_.seeds) return options_.seed.value_or(scenario.seed);
+  const SeedRange& range = *options_.seeds;
+  if (adds_own_seed(scenario) && scenario.seed < range.first) return nth == 0 ? scenario.seed : range.first + nth - 1;
+  return nth < range.size() ? range.first + nth : scenario.seed;
 }
 
 Job Jobs::at(std::size_t index) const {
-  const sim::Scenario& scenario = scenarios_.at(index / per_scenario_);
-  if (options_.seeds)
-    return {&scenario, options_.seeds->first + index % per_scenario_, options_.mode, options_.tested, options_.front};
-  return {&scenario, options_.seed.value_or(scenario.seed), options_.mode, options_.tested, options_.front};
+  const auto begin = std::prev(std::ranges::upper_bound(begins_, index));
+  const sim::Scenario& scenario = scenarios_.at(static_cast<std::size_t>(begin - begins_.begin()));
+  return {&scenario, nth_seed(scenario, index - *begin), options_.mode, options_.tested, options_.front};
 }
 
 std::optional<Result> run_job(const Job& job, std::span<core::RecordSink* const> sinks) {

@@ -32,20 +32,24 @@ struct Result {
   std::shared_ptr<const ClientWaits> waits{};  // null: not measured (tools/runs/figures/client_waits.hpp)
 };
 
-// The jobs of a command: each scenario with its own seed, with the given one, or with each of a range.
+// The jobs of a command: each scenario with its own seed, with the given one, or with each of a range. A saved
+// failure may fail only with its own seed, so that one is added to a range that lacks it.
 class Jobs {
  public:
   // REQUIRES: `scenarios` and `options` outlive it.
   Jobs(const std::vector<sim::Scenario>& scenarios, const RunOptions& options);
 
-  [[nodiscard]] std::size_t size() const { return scenarios_.size() * per_scenario_; }
-  [[nodiscard]] std::size_t per_scenario() const { return per_scenario_; }
+  [[nodiscard]] std::size_t size() const { return begins_.back(); }
+  [[nodiscard]] std::size_t count_of(const sim::Scenario& scenario) const;
   [[nodiscard]] Job at(std::size_t index) const;  // scenario by scenario, seeds ascending
 
  private:
+  [[nodiscard]] bool adds_own_seed(const sim::Scenario& scenario) const;
+  [[nodiscard]] std::uint64_t nth_seed(const sim::Scenario& scenario, std::size_t nth) const;
+
   const std::vector<sim::Scenario>& scenarios_;
   const RunOptions& options_;
-  std::size_t per_scenario_ = 1;
+  std::vector<std::size_t> begins_{0};  // the index of each scenario's first job, and then the size
 };
 
 // Runs one job in virtual time, in this thread; nullopt if Ctrl-C interrupted it.

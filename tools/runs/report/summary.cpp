@@ -45,7 +45,7 @@ bool are_variants(const sim::Scenario& a, const sim::Scenario& b) {
 
 Summary::Summary(const Jobs& jobs, std::ostream& out, Style style, std::string program, bool details)
     : jobs_(jobs), out_(out), style_(style), program_(std::move(program)), details_(details) {
-  for (std::size_t i = 0; i < jobs.size(); i += jobs.per_scenario()) {
+  for (std::size_t i = 0; i < jobs.size(); i += jobs.count_of(*jobs.at(i).scenario)) {
     width_ = std::max(width_, label_of(jobs.at(i)).size());
     has_matrix_ = has_matrix_ || (i > 0 && are_variants(*jobs.at(i - 1).scenario, *jobs.at(i).scenario));
   }
@@ -79,7 +79,8 @@ void Summary::add(const Result& result) {
   else if (!judgement.passed && file_.more.size() < kSeedsNamed)
     file_.more.push_back(result.job.seed);
   current_ = label_of(result.job);
-  if (file_.passed + file_.failed == jobs_.per_scenario()) print_file(current_);
+  file_.runs = jobs_.count_of(*result.job.scenario);
+  if (file_.passed + file_.failed == file_.runs) print_file(current_);
 }
 
 void Summary::Longest::add(core::Duration one, std::uint64_t its_seed) {
@@ -93,7 +94,7 @@ void Summary::add_waits(const ClientWaits& waits, std::uint64_t seed) {
 
 std::string Summary::text_of(const std::string& what, const Longest& longest) const {
   return "; " + what + " at most " + sim::in_seconds(longest.time) +
-         (jobs_.per_scenario() > 1 ? " (seed " + std::to_string(longest.seed) + ")" : "");
+         (file_.runs > 1 ? " (seed " + std::to_string(longest.seed) + ")" : "");
 }
 
 std::string Summary::leaders_text() const {
@@ -121,8 +122,8 @@ void Summary::print_figures() {
   if (details_ && variants.size() == 1) print_text(out_, spread_table(variants.front().samples));
   if (variants.size() < 2) return;
   const std::string table = variants_table(variants, details_);
-  const std::string title =
-      jobs_.per_scenario() > 1 ? "Figures that differ, as means over the seeds" : "Figures that differ";
+  const bool has_seeds = jobs_.count_of(*variants.front().scenario) > 1;
+  const std::string title = has_seeds ? "Figures that differ, as means over the seeds" : "Figures that differ";
   if (!table.empty()) print_text(out_, "\n  " + style_.bold(title) + "\n" + table + "\n");
 }
 

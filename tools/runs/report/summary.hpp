@@ -39,6 +39,7 @@ class Summary {
     void add(core::Duration one, std::uint64_t its_seed);
   };
   struct File {
+    std::size_t runs = 0;  // that it is to have
     std::size_t passed = 0, failed = 0;
     bool programs = false;  // the nodes are programs, so there is nothing to say about leaders
     DetectorTable detector;

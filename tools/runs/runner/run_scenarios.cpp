@@ -147,14 +147,6 @@ bool shows_times(const std::vector<sim::Scenario>& scenarios, const RunOptions& 
   return has_matrix || options.details || options.json || !options.csv.empty() || !options.report.empty();
 }
 
-// It comes last, since the count of passes above it may be all that a user reads.
-void warn_if_seed_is_left_out(const sim::Scenario& scenario, const RunOptions& options) {
-  if (!scenario.is_saved_failure || !options.seeds || options.seeds->contains(scenario.seed)) return;
-  print_text(std::cerr, "warning: " + scenario.file + " is a saved failure, and --seeds leaves out its seed " +
-                            std::to_string(scenario.seed) +
-                            ", which may be the only one that fails; run it without --seeds, too\n");
-}
-
 // Its links alone take tens of megabytes.
 bool is_large_group(const sim::Scenario& scenario) {
   return !node_traits(scenario).are_processes && scenario.group.size() >= 300;
@@ -191,8 +183,6 @@ ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOpt
   const ExitCode code = run_and_print(jobs, options, measured, files, print);
   if (code == ExitCode::interrupted) return code;
   files.end();
-  if (code == ExitCode::held && options.mode == Mode::sim)
-    for (const sim::Scenario& scenario : scenarios) warn_if_seed_is_left_out(scenario, options);
   if (!options.report.empty() && options.report != "-" && !options.json)
     print_text(std::cout, "  report: " + options.report + "; open it in a browser\n");
   return code;
