@@ -1,5 +1,7 @@
 #include "tools/programs/hosted/run_monitor.hpp"
 
+#include <filesystem>
+
 #include "sim/check/verdict.hpp"
 #include "sim/history/wire.hpp"
 #include "sim/record/recorder.hpp"
@@ -30,36 +32,40 @@ std::string rule_called(const std::string& given, bool at_end) {
 
 }  // namespace
 
-// Nodes may have different programs. The first that has a monitor supplies it, with its arguments.
+// Nodes may have different programs. Each object that has a monitor supplies one, with its first node's arguments.
 RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
     : run_{run},
       troubled_{run.scenario, troubles_of(run.scenario)},
       up_since_(run.scenario.group.size(), core::Instant::never()) {
   if (!run.scenario.test->has_monitor) return;
+  std::set<std::string> objects;
   for (const std::string& program : run.scenario.test->program) {
     const std::vector<std::string> words = sim::parse_command(program).value.value();
     const LoadedNode& loaded = load_node(words.front());
-    if (loaded.monitor == nullptr) continue;
-    monitor_.emplace(*loaded.copies, HostedObject::Role::monitor, run.seed, guard);
-    for (const std::string& argument : std::span{words}.subspan(1)) step({HostedObject::Kind::argument, argument});
-    for (const core::MemberInfo& member : run.scenario.group.members) step({HostedObject::Kind::node, member.name});
-    run.parts.recorder.add_sink(troubled_);
-    return;
+    if (loaded.monitor == nullptr || !objects.insert(words.front()).second) continue;
+    Monitor& monitor = monitors_.emplace_back(*loaded.copies, run.seed, guard);
+    monitor.file = std::filesystem::path{words.front()}.filename();
+    monitor.judges_end = loaded.monitor->judges_end;
+    for (const std::string& argument : std::span{words}.subspan(1))
+      step(monitor, {HostedObject::Kind::argument, argument});
+    for (const core::MemberInfo& member : run.scenario.group.members)
+      step(monitor, {HostedObject::Kind::node, member.name});
   }
+  run.parts.recorder.add_sink(troubled_);
 }
 
 RunMonitor::~RunMonitor() {
-  if (monitor_) monitor_->destroy();  // of a run that was cut short
+  for (Monitor& monitor : monitors_) monitor.object.destroy();  // of a run that was cut short
 }
 
 void RunMonitor::on_start(core::Member node) {
   up_since_[node] = run_.parts.timeline.now();
-  step({.kind = HostedObject::Kind::start, .peer = node});
+  step_all({.kind = HostedObject::Kind::start, .peer = node});
 }
 
 void RunMonitor::on_crash(core::Member node) {
   up_since_[node] = core::Instant::never();
-  step({.kind = HostedObject::Kind::crash, .peer = node});
+  step_all({.kind = HostedObject::Kind::crash, .peer = node});
 }
 
 void RunMonitor::on_fact(core::Member node, const std::string& type, const std::string& body) {
@@ -68,36 +74,57 @@ void RunMonitor::on_fact(core::Member node, const std::string& type, const std::
   line.text.append(sim::kReports).append(type).append(" ").append(body);
   if (!is_utf8(body)) line.text = as_utf8(line.text);
   record(core::Kind::log, node, line);
-  step({HostedObject::Kind::fact, body, type, node});
+  step_all({HostedObject::Kind::fact, body, type, node});
 }
 
 void RunMonitor::end(std::vector<std::string>& notes) {
-  if (!monitor_ || ended_) return;
-  step({HostedObject::Kind::end, std::to_string(calm().ns)});
-  ended_ = true;
-  if (const std::optional<std::string> why = monitor_->destroy())
-    record(core::Kind::violation, 0, report_of_end("the monitor", *why, "its destruction"));
-  for (const HostedObject::Output& output : monitor_->outputs())
-    if (output.kind == HostedObject::Kind::breach) on_breach({HostedObject::Kind::end}, output);
-  const auto is_of_end = [](const sim::RuleAccount& rule) { return rule.name.starts_with(sim::kMonitorRuleAtEnd); };
-  if (accounts_.empty())
-    notes.push_back(sim::untested("the monitor, which has required nothing; do the nodes call report()?"));
-  else if (run_.scenario.test->monitor_judges_end && std::ranges::none_of(accounts_, is_of_end))
-    notes.push_back(sim::untested("the monitor's on_end(), which has required nothing"));
+  for (Monitor& monitor : monitors_)
+    if (!monitor.ended) end(monitor, notes);
 }
 
-void RunMonitor::step(const HostedObject::Item& input) {
-  if (!monitor_ || ended_) return;
-  const std::optional<std::string> why = monitor_->step(run_.parts.timeline.now(), input);
-  for (const HostedObject::Output& output : monitor_->outputs()) {
+void RunMonitor::end(Monitor& monitor, std::vector<std::string>& notes) {
+  step(monitor, {HostedObject::Kind::end, std::to_string(calm().ns)});
+  monitor.ended = true;
+  if (const std::optional<std::string> why = monitor.object.destroy())
+    record(core::Kind::violation, 0, report_of_end(name_of(monitor), *why, "its destruction"));
+  for (const HostedObject::Output& output : monitor.object.outputs())
+    if (output.kind == HostedObject::Kind::breach) on_breach({HostedObject::Kind::end}, output);
+  if (!monitor.has_required)
+    notes.push_back(sim::untested(name_of(monitor) + ", which has required nothing; do the nodes call report()?"));
+  else if (monitor.judges_end && !monitor.has_required_at_end)
+    notes.push_back(sim::untested(name_of(monitor) + "'s on_end(), which has required nothing"));
+}
+
+void RunMonitor::step_all(const HostedObject::Item& input) {
+  for (Monitor& monitor : monitors_) step(monitor, input);
+}
+
+void RunMonitor::step(Monitor& monitor, const HostedObject::Item& input) {
+  if (monitor.ended) return;
+  const std::optional<std::string> why = monitor.object.step(run_.parts.timeline.now(), input);
+  for (const HostedObject::Output& output : monitor.object.outputs()) {
     if (output.kind == HostedObject::Kind::breach) on_breach(input, output);
-    if (output.kind == HostedObject::Kind::rule)
-      accounts_.push_back({rule_called(output.name, output.peer != 0), std::stoull(output.text)});
+    if (output.kind == HostedObject::Kind::rule) on_rule(monitor, output);
   }
   if (!why) return;
-  ended_ = true;
+  monitor.ended = true;
   record(core::Kind::violation, static_cast<core::Member>(input.peer),
-         report_of_end("the monitor", *why, occasion_of(input)));
+         report_of_end(name_of(monitor), *why, occasion_of(input)));
+}
+
+// Two versions of a node have the same rules.
+void RunMonitor::on_rule(Monitor& monitor, const HostedObject::Output& rule) {
+  const bool is_of_end = rule.peer != 0;
+  monitor.has_required = true;
+  monitor.has_required_at_end = monitor.has_required_at_end || is_of_end;
+  const std::string name = rule_called(rule.name, is_of_end);
+  auto account = std::ranges::find(accounts_, name, &sim::RuleAccount::name);
+  if (account == accounts_.end()) account = accounts_.insert(account, {name});
+  account->judged += std::stoull(rule.text);
+}
+
+std::string RunMonitor::name_of(const Monitor& monitor) const {
+  return monitors_.size() == 1 ? "the monitor" : "the monitor of " + monitor.file;
 }
 
 void RunMonitor::on_breach(const HostedObject::Item& input, const HostedObject::Output& breach) {

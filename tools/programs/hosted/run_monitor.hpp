@@ -1,6 +1,7 @@
-// The user's monitor within a run: it gets facts, starts and crashes, and what it finds goes to the recorder.
+// The user's monitors within a run: each gets all facts, starts and crashes, and what it finds goes to the recorder.
 #pragma once
 
+#include <list>
 #include <set>
 
 #include "sim/process/computer/computers.hpp"
@@ -26,15 +27,29 @@ class RunMonitor {
   [[nodiscard]] const std::vector<sim::RuleAccount>& accounts() const { return accounts_; }
 
  private:
-  void step(const HostedObject::Item& input);
+  struct Monitor {
+    Monitor(CopyPool& copies, std::uint64_t seed, CrashGuard& guard)
+        : object{copies, HostedObject::Role::monitor, seed, guard} {}
+
+    HostedObject object;
+    std::string file;  // without its folder
+    bool judges_end = false;
+    bool ended = false;
+    bool has_required = false, has_required_at_end = false;
+  };
+
+  void step_all(const HostedObject::Item& input);
+  void step(Monitor& monitor, const HostedObject::Item& input);
+  void end(Monitor& monitor, std::vector<std::string>& notes);
+  void on_rule(Monitor& monitor, const HostedObject::Output& rule);
   void on_breach(const HostedObject::Item& input, const HostedObject::Output& breach);
   void record(core::Kind kind, core::Member node, const core::Details& details);
+  [[nodiscard]] std::string name_of(const Monitor& monitor) const;
   [[nodiscard]] std::string occasion_of(const HostedObject::Item& input) const;
   [[nodiscard]] core::Duration calm() const;
 
   const ComputerRun& run_;
-  std::optional<HostedObject> monitor_;
-  bool ended_ = false;
+  std::list<Monitor> monitors_;
   sim::TroubledNodes troubled_;
   std::vector<core::Instant> up_since_;  // by node; never(): it is down
   std::set<std::string> broken_;         // rules; each is reported once
