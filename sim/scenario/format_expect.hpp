@@ -20,7 +20,8 @@ inline constexpr auto rule_keys = [](auto&& expect, auto&& key) {
       {"Invariants, or rules of the test, that must be violated, in demonstrations.", "[epoch_leader]"});
   key("tolerated", expect.tolerated, Rules{}, {"Those that may be violated, too.", "[bully]"});
   key("judged", expect.judged, Rules{},
-      About{"For programs and servers: rules that must have something to judge. A saved failure lists its rule here.",
+      About{"For programs and servers: rules that must have something to judge; by default, any one. A saved failure "
+            "lists its rule here.",
             "[agreement]"}
           .sparse());
 };

@@ -41,6 +41,7 @@ bool failure_is(std::string_view signature, unsigned any_trait);
 bool counts_cases(std::string_view rule);
 
 constexpr const char* kCommandRule = "command";
+constexpr const char* kNotRepeatable = "not-repeatable";
 constexpr const char* kPatternUnmatched = "pattern-unmatched";
 // A rule of tests that stands for the expectation `faults`, so that it can be tolerated.
 constexpr const char* kMissedFault = "missed-fault";

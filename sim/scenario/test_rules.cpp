@@ -21,10 +21,8 @@ const std::vector<InvariantRule>& test_rules() {
       {kPatternUnmatched, "Each pattern under `observe` matches some line.",
        kOmission | kNeedsWholeRun | kNeedsLoad | kMayBeUntested | kOfNoNode},
       {"not-a-number", "What a pattern captures as `epoch` or `seq` is a whole number.", kShownByLine},
-      {"two-leaders", "Without epochs: no two running nodes both lead for longer than `observe.handover`.",
-       kHasCases},
-      {"exclusive", "At most one node at a time is in each state under `observe.exclusive`.",
-       kShownByLine | kHasCases},
+      {"two-leaders", "Without epochs: no two running nodes both lead for longer than `observe.handover`.", kHasCases},
+      {"exclusive", "At most one node at a time is in each state under `observe.exclusive`.", kShownByLine | kHasCases},
       {kCommandRule, "The command under `expect` ends with exit code 0.", kOmission | kOfNoNode},
       {"message-storm", "All programs together print fewer than 100000 lines, and 128 MB, in a second."},
       {"runaway",
@@ -32,7 +30,9 @@ const std::vector<InvariantRule>& test_rules() {
        "`fuzz` allows 30 times as many as its first runs send."},
       {kMissedFault,
        "Each fault finds its target. Tolerate this, as drawn scenarios do, to drop the expectation `faults`."},
-      {"not-repeatable", "With `run --twice`: a second run with the same seed is the same. No file can tolerate it."},
+      {kNotRepeatable,
+       "A second run with the same seed is the same: with `run --twice`, for the first seed of `maelstrom test`, and "
+       "for some runs of `fuzz`. No file can tolerate it."},
       {"no-init-answer",
        "Each program answers `init` within 10 s. That time begins anew after a pause of its node, a slow or hanging "
        "disk, and for servers a partition."},

@@ -167,7 +167,7 @@ class Servers(Lab):
         self.replay(self.election("n1", final_leader="highest"), code=1)
         text = self.call("fuzz", self.election(None, leader_within="3s", leader_at={"1s": "n3"}), "--no-shrink", code=1)
         self.assertIn("✗ expect leader_within", text)
-        self.assertIn("not tested: leader_at of `expect`", text)
+        self.assertIn("tested only as written: leader_at of `expect`", text)
 
     def test_expected_deliveries(self):
         for silent, code in (("n2", 1), (None, 0)):

@@ -102,6 +102,61 @@ class Stories(unittest.TestCase):
         self.assertIn("records: ", bellwether("fuzz", "--runs", "2", "--details").stdout)
 
 
+class AskedTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file = self.folder / "mine.yaml"
+
+    def fuzz(self, rest, *flags, code=1):
+        self.file.write_text(scenario(rest))
+        done = bellwether("fuzz", self.file, "--runs", "2", "--json", "--out", self.folder / "out", *flags)
+        self.assertEqual(done.returncode, code, done.stderr + done.stdout)
+        return json.loads(done.stdout)
+
+    def test_fuzz_begins_with_the_file_as_written(self):
+        report = self.fuzz("seed: 77\nexpect: {final_leader: n1}", "--seed", "2000")
+        (failure,) = report["failures"]
+        (run,) = failure["first"]
+        self.assertEqual((failure["signature"], run["seed"], run["as_written"]), ("expect final_leader", 77, True))
+        self.assertEqual((report["runs"], report["as_written"], report["failed"]), (2, 1, 1))
+        self.assertIn("1-minimal", run["size"])
+        for arguments in run["repeat"].split()[1:], ["run", run["file"]]:
+            self.assertIn("✗ final_leader", bellwether(*arguments).stdout)
+
+    def test_the_file_as_written_passes_and_fails_as_in_run(self):
+        self.fuzz("group: {quorum: none}\nfaults: [{at: 0s, isolate: n3}]\nexpect: {violations: [epoch_leader], "
+                  "invariants: [epoch_leader]}", code=0)
+        for rest, rule in ("expect: {violations: [epoch_leader]}", "violations"), (
+            "faults: [{at: 1s, restart: crashed}]", "faults"
+        ):
+            self.assertEqual([one["signature"] for one in self.fuzz(rest)["failures"]], ["expect " + rule])
+
+    def test_shards_divide_the_variants(self):
+        rest = "expect: {final_leader: n3}\nmatrix: {nodes: [3, 4, 5]}"
+        whole = self.fuzz(rest, "--keep", "5", "--no-shrink")
+        self.assertEqual([run["set"] for run in whole["failures"][0]["first"]], [["nodes=4"], ["nodes=5"]])
+        for file in (self.folder / "out").iterdir():
+            file.unlink()
+        for shard, code in ("1/4", 0), ("2/4", 1), ("3/4", 1), ("4/4", 0):
+            self.fuzz(rest, "--keep", "5", "--no-shrink", "--shard", shard, code=code)
+        self.assertEqual(json.loads(bellwether("fuzz", "--merge", self.folder / "out", "--json").stdout), whole)
+
+    def test_a_variation_is_repeated_although_the_file_fails_first(self):
+        rest = SPLIT + "expect: {two_leaders_at_most: 1s}"
+        drawn = self.fuzz(rest, "--keep", "2", "--no-shrink")["failures"][0]["first"][1]
+        done = bellwether(*drawn["repeat"].split()[1:], "--first", "--no-shrink", "--out", self.folder / "again")
+        self.assertIn(f"    seed {drawn['seed']} at 40.000 s: {drawn['detail']}", done.stdout)
+
+    def test_the_seeds_of_a_saved_failure_include_its_own(self):
+        for comment, own, seeds in ("Fails by x", 9, [3, 4, 9]), ("Fails by x", 1, [1, 3, 4]), (
+            "Fails by x", 4, [3, 4]
+        ), ("Mine", 9, [3, 4]):
+            self.file.write_text(f"# {comment}: y\n" + scenario(f"seed: {own}"))
+            done = bellwether("run", self.file, ROOT / "scenarios/leader-crash.yaml", "--seeds", "3..4", "--json")
+            self.assertEqual([run["seed"] for run in json.loads(done.stdout)["results"]], [*seeds, 3, 4])
+            self.assertIn(f"{len(seeds)} passed", bellwether("run", self.file, "--seeds", "3..4").stdout)
+
+
 class Expectations(unittest.TestCase):
     def test_each_holds_at_its_bound_and_fails_beyond(self):
         silent = "faults: [{at: 10s, %s, for: 5s}]"

@@ -41,7 +41,7 @@ TEST_CASE("a stats counts what happened and remembers the first failing seeds") 
   CHECK(all.failed() == 5);
   CHECK(all.failures.at("fifo").count == 3);
   REQUIRE(all.failures.at("fifo").first.size() == 2);
-  CHECK(all.failures.at("fifo").first.begin()->first == 7);
+  CHECK(all.failures.at("fifo").first.begin()->first.seed == 7);
   CHECK(all.failures.at("fifo").first.begin()->second.detail == "seed 7");
 }
 
@@ -62,12 +62,12 @@ TEST_CASE("parts in any order make the same whole") {
 
 TEST_CASE("a stats comes back from a file as it was") {
   tools::CampaignStats stats = sum({7, 14, 20});
-  stats.failures.at("fifo").first.at(7).saved = tools::SavedFailure{"fifo-seed-7.yaml", "3 nodes"};
+  stats.failures.at("fifo").first.at({.seed = 7}).saved = tools::SavedFailure{"fifo-seed-7.yaml", "3 nodes"};
   const auto text = stats.json().dump();
   const tools::CampaignStats back = tools::CampaignStats::from_json(core::Json::parse(text), 2);
   CHECK(back.json().dump() == text);
   CHECK(back.features == stats.features);
-  CHECK(back.failures.at("fifo").first.at(7).saved->file == "fifo-seed-7.yaml");
+  CHECK(back.failures.at("fifo").first.at({.seed = 7}).saved->file == "fifo-seed-7.yaml");
   CHECK_THROWS(tools::CampaignStats::from_json({{"runs", 3}}, 2));
   CHECK_THROWS(tools::Features::from_hex("12"));
 }

@@ -165,7 +165,7 @@ TEST_CASE("a trace names requests as the verdict does, and has what programs wri
   CHECK(log.find("n0  logs: got \uFFFD generate") != std::string::npos);
 }
 
-TEST_CASE("a program that answers otherwise in a second run is called not repeatable", "[programs]") {
+TEST_CASE("a program that answers otherwise in a second run fails as not repeatable", "[programs]") {
   if (!tests::can_run("python3")) return;
   const tests::Folder folder{"maelstrom_counts"};
   folder.write("node.py",
@@ -174,10 +174,13 @@ TEST_CASE("a program that answers otherwise in a second run is called not repeat
                "  r = {'type': b['type'] + '_ok', 'in_reply_to': b['msg_id']}\n"
                "  if b['type'] == 'generate': r['id'] = f'{run}-{n}'\n"
                "  print(json.dumps({'src': m['dest'], 'dest': m['src'], 'body': r}), flush=True)\n");
-  CHECK(folder.call("maelstrom test --json -w unique-ids --node-count 1 --time-limit 3 --bin python3 -- node.py") == 0);
+  CHECK(folder.call("maelstrom test --json -w unique-ids --node-count 1 --time-limit 3 --bin python3 -- node.py") == 1);
   const Json result = Json::parse_or_discard(folder.read("out"));
   CHECK(result["repeatable"] == false);
+  CHECK(result["problems"][0]["what"] == "not-repeatable");
   CHECK(result["warnings"].dump().find("n0 printed something else") != std::string::npos);
+  CHECK(folder.call("fuzz --json -w unique-ids --node-count 1 --runs 1 --program 'python3 node.py'") == 1);
+  CHECK(Json::parse_or_discard(folder.read("out"))["failures"][0]["signature"] == "not-repeatable");
 }
 
 TEST_CASE("a program that cannot run is refused with a reason", "[programs]") {

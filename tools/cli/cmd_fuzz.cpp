@@ -14,7 +14,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   constexpr std::uint64_t max_runs = 1'000'000'000, max_kept = 1'000;
   const auto options = std::make_shared<FuzzOptions>();
   options->program = invocation.program;
-  command.add_option("FILE", options->file, "Vary this scenario, instead of generating random ones");
+  command.add_option("FILE", options->file, "Run this scenario and variations of it, instead of random ones");
   add_number(command, "--runs", options->runs, {1, max_runs},
              "The number of runs (default without --time: 1000, or 100 for programs)");
   add_duration(command, "--time", options->time, "Start no run, and stop shrinking, after this real time");
@@ -68,7 +68,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
       "  bellwether fuzz scenarios/servers/operated.yaml --shuffle              a campaign against real servers\n"
       "  bellwether fuzz --runs 200000 --shard 3/8 --out results    shard 3 of 8, on its own machine\n"
       "  bellwether fuzz --merge results                  one report for all shards\n"
-      "Variations of FILE drop some expectations, and the report names them (tools/docs/fuzzing.md).\n"
+      "FILE is first run as written. Its variations drop some expectations (tools/docs/fuzzing.md).\n"
       "Programs must survive lost, late and reordered messages, partitions, pauses and wrong clocks. They crash with\n"
       "--crashes, --power-loss or --faults, or if FILE has a crash. All faults end before the test does.\n"
       "With programs, the search stops at the first run that fails; with --keep N, at the Nth.\n"

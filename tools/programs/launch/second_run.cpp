@@ -6,6 +6,7 @@
 
 #include "sim/check/names.hpp"
 #include "sim/hunt/failure.hpp"
+#include "sim/scenario/invariants.hpp"
 #include "sim/text/excerpt.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
@@ -34,7 +35,7 @@ void add_difference(const TraceDiff& diff, sim::Outcome& outcome) {
     detail += " in line " + std::to_string(diff.line) + " of the trace:\n  first:  " + text(diff.a) +
               "\n  second: " + text(diff.b);
   const core::Instant at{diff.a.record ? diff.a.record->value("at", outcome.end.ns) : outcome.end.ns};
-  outcome.judgement.violations.push_back({"not-repeatable", at, detail});
+  outcome.judgement.violations.push_back({sim::kNotRepeatable, at, detail});
   ++outcome.judgement.violation_count;
   outcome.judgement.passed = false;
 }
@@ -62,6 +63,20 @@ void advise_on_model(const Job& job, Result& result) try {
   return;  // the result holds without it
 }
 
+// Says whether a second run with the same seed was the same, and adds a warning that tells where the two part.
+void compare(Result& result, const sim::Outcome& again) {
+  const core::Config& group = result.job.scenario->group;
+  sim::ProgramReport& report = result.outcome.programs;
+  result.repeatable = digest_of(again) == digest_of(result.outcome);
+  for (const std::string& warning : again.programs.warnings)
+    if (std::ranges::find(report.warnings, warning) == report.warnings.end()) report.warnings.push_back(warning);
+  const auto [first, second] = std::ranges::mismatch(report.printed, again.programs.printed);
+  if (first == report.printed.end() && second == again.programs.printed.end()) return;
+  const sim::PrintedLine& line = first != report.printed.end() ? *first : *second;
+  report.warnings.push_back("the two runs differ from " + sim::in_seconds(line.at) + " on, when " +
+                            group.members[line.node].name + " printed something else or at another time");
+}
+
 void confirm(const Job& job, Result& first) {
   const sim::Scenario again = without_options(*job.scenario);
   if (const std::optional<Result> second = run_job({&again, job.seed})) compare(first, second->outcome);
@@ -82,17 +97,11 @@ core::Digest digest_of(const sim::Outcome& outcome) {
   return all.digest();
 }
 
-void compare(Result& result, const sim::Outcome& again) {
-  const core::Config& group = result.job.scenario->group;
-  sim::ProgramReport& report = result.outcome.programs;
-  result.repeatable = digest_of(again) == digest_of(result.outcome);
-  for (const std::string& warning : again.programs.warnings)
-    if (std::ranges::find(report.warnings, warning) == report.warnings.end()) report.warnings.push_back(warning);
-  const auto [first, second] = std::ranges::mismatch(report.printed, again.programs.printed);
-  if (first == report.printed.end() && second == again.programs.printed.end()) return;
-  const sim::PrintedLine& line = first != report.printed.end() ? *first : *second;
-  report.warnings.push_back("the two runs differ from " + sim::in_seconds(line.at) + " on, when " +
-                            group.members[line.node].name + " printed something else or at another time");
+void demand_same(Result& result, const sim::Outcome& again) {
+  compare(result, again);
+  if (*result.repeatable) return;
+  result.outcome.judgement.rules.push_back({"repeatable", 1, true});
+  add_difference({}, result.outcome);
 }
 
 std::optional<Result> run_twice(const Job& job, std::span<core::RecordSink* const> sinks) {

@@ -7,10 +7,10 @@ namespace tools {
 
 // Of the run's records, and of all that the programs have printed: what they ask services is in no record.
 [[nodiscard]] core::Digest digest_of(const sim::Outcome& outcome);
-// Says whether a second run with the same seed was the same, and adds a warning that tells where the two part.
-void compare(Result& result, const sim::Outcome& again);
+// A second run with the same seed that is not the same violates `not-repeatable`.
+void demand_same(Result& result, const sim::Outcome& again);
 
-// `run --twice`: a difference violates `not-repeatable`.
+// `run --twice`: likewise, and it shows the first difference.
 std::optional<Result> run_twice(const Job& job, std::span<core::RecordSink* const> sinks);
 
 // Repeats the first failure of each scenario with programs, and warns of a difference.

@@ -89,8 +89,8 @@ std::optional<Result> test_once(const MaelstromOptions& options, const Job& job,
   result->job = job;
   excuse_idle_faults(result->outcome.judgement);
   nemesis.add_notes(options.test, result->outcome.judgement.notes);
+  if (const auto second = again.valid() ? again.get() : std::nullopt) demand_same(*result, second->outcome);
   if (trace) trace->end(result->outcome);
-  if (const auto second = again.valid() ? again.get() : std::nullopt) compare(*result, second->outcome);
   return result;
 }
 

@@ -56,9 +56,7 @@ std::string text_of(const Result& result, const Style& style) {
                      (result.outcome.judgement.passed ? "everything looks good" : "wrong") + "\n";
   for (const std::string& note : result.outcome.judgement.notes) text += "  " + style.yellow("! " + note) + "\n";
   text += problems_text(result, style) + program_stats_text(result.outcome);
-  if (result.repeatable)
-    text += *result.repeatable ? "  repeatable: a second run with this seed was the same\n"
-                               : "  " + style.yellow("not repeatable: a second run with this seed differed") + "\n";
+  if (result.repeatable == true) text += "  repeatable: a second run with this seed was the same\n";
   return text + program_warnings_text(result.outcome, style);
 }
 

@@ -9,6 +9,7 @@
 #include "core/base/check.hpp"
 #include "core/group/names.hpp"
 #include "sim/check/names.hpp"
+#include "sim/check/tested_rules.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
@@ -259,7 +260,8 @@ std::vector<Explanation> explain(const sim::Scenario& scenario, std::uint64_t se
   CausalGraph graph;
   const std::array<core::RecordSink*, 1> sinks{&graph};
   try {
-    const sim::Outcome outcome = sim::replay(scenario, seed, sinks);
+    sim::Outcome outcome = sim::replay(scenario, seed, sinks);
+    demand_any_test(scenario, outcome.judgement);
     return explain(graph, scenario, outcome);
   } catch (const core::CheckFailed& failed) {
     const core::Instant at = graph.size() == 0 ? core::Instant{} : graph.at(graph.size() - 1).at;

@@ -5,6 +5,7 @@
 #include <chrono>
 
 #include "core/base/check.hpp"
+#include "sim/check/tested_rules.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/interrupt.hpp"
 
@@ -69,6 +70,7 @@ std::optional<Result> run_job(const Job& job, std::span<core::RecordSink* const>
   sim::Outcome outcome;
   try {
     outcome = sim::replay(*job.scenario, job.seed, all);
+    demand_any_test(*job.scenario, outcome.judgement);
   } catch (const core::CheckFailed& failed) {
     outcome = broken_off(failed, latest.at, sinks);
   } catch (const CutShort&) {

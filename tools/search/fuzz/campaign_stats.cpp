@@ -1,5 +1,6 @@
 #include "tools/search/fuzz/campaign_stats.hpp"
 
+#include "sim/check/tested_rules.hpp"
 #include "sim/text/json.hpp"
 
 #include <iterator>
@@ -13,8 +14,9 @@ void add_counts(Counts& sum, const Counts& more) {
 
 Json json_of(const FailureGroup& failures) {
   Json first = Json::array();
-  for (const auto& [seed, run] : failures.first) {
-    Json item{{"seed", seed}, {"at", run.at.ns}, {"detail", run.detail}};
+  for (const auto& [key, run] : failures.first) {
+    Json item{{"seed", key.seed}, {"at", run.at.ns}, {"detail", run.detail}};
+    if (!key.is_drawn) item["as_written"] = key.variant, item["repeat"] = run.repeat;
     if (!run.cause.empty()) item["cause"] = run.cause;
     if (!run.values.empty()) item["set"] = run.values;
     if (run.saved) item["file"] = run.saved->file, item["size"] = run.saved->size;
@@ -33,8 +35,11 @@ FailureGroup failures_of(const Json& json) {
                           .saved = {},
                           .cause = item.value("cause", "")};
     item.value("set", Json::array()).get_to(run.values);
+    run.repeat = item.value("repeat", "");
     if (item.contains("file")) run.saved = SavedFailure{item.at("file"), item.at("size")};
-    out.first.emplace(item.at("seed").get<std::uint64_t>(), std::move(run));
+    const RunKey key{!item.contains("as_written"), item.value("as_written", std::uint64_t{0}),
+                     item.at("seed").get<std::uint64_t>()};
+    out.first.emplace(key, std::move(run));
   }
   return out;
 }
@@ -52,7 +57,7 @@ void CampaignStats::trim(FailureGroup& same) const {
   while (same.first.size() > keep_) same.first.erase(std::prev(same.first.end()));
 }
 
-void CampaignStats::add(const FuzzRun& run) {
+void CampaignStats::add_drawn(const FuzzRun& run) {
   ++runs;
   repeated += run.repeated ? 1 : 0;
   settled += run.settled ? 1 : 0;
@@ -68,23 +73,37 @@ void CampaignStats::add(const FuzzRun& run) {
   add_counts(reached, run.reached);
   for (const std::string& value : run.values) ++values[value];
   for (const FirstHit& hit : run.first_hits) features.insert(hit.feature);
+}
+
+void CampaignStats::add(const FuzzRun& run) {
+  if (run.as_written)
+    ++as_written;
+  else
+    add_drawn(run);
   warnings.insert(run.warnings.begin(), run.warnings.end());
   if (!run.failure) return;
   FailureGroup& same = failures[run.failure->signature];
   ++same.count;
-  for (const std::string& value : run.values) ++same.values[value];
-  same.first.emplace(run.seed, FailureGroup::Run{run.failure->at,
-                                                 run.failure->detail,
-                                                 {},
-                                                 run.scenario,
-                                                 run.failure->signature == "server-ended" ? run.failure->reason : "",
-                                                 run.failure,
-                                                 run.values});
+  if (run.as_written)
+    ++failed_as_written;
+  else
+    for (const std::string& value : run.values) ++same.values[value];
+  same.first.emplace(RunKey::of(run),
+                     FailureGroup::Run{run.failure->at,
+                                       run.failure->detail,
+                                       {},
+                                       run.scenario,
+                                       run.failure->signature == "server-ended" ? run.failure->reason : "",
+                                       run.failure,
+                                       run.values,
+                                       run.repeat});
   trim(same);
 }
 
 void CampaignStats::add(const CampaignStats& other) {
   ended_early += other.ended_early;
+  as_written += other.as_written;
+  failed_as_written += other.failed_as_written;
   runs += other.runs, repeated += other.repeated, settled += other.settled, halted += other.halted,
       events += other.events;
   simulated = simulated + other.simulated;
@@ -112,39 +131,23 @@ std::uint64_t CampaignStats::failed() const {
   return total;
 }
 
-// Nodes that print nothing keep `never`, and without any other rule the search asks only that they do not end.
 bool CampaignStats::has_judged_nothing() const {
   if (!failures.empty()) return false;
   if (runs == (notes.contains(kTooFewAnswers) ? notes.at(kTooFewAnswers) : 0)) return true;
-  bool has_untested_rule = false;
-  for (const auto& [rule, times] : tested) {
-    if (rule.starts_with(sim::kSometimes)) continue;
-    if (times > 0) return false;
-    has_untested_rule = has_untested_rule || rule != "never";
-  }
-  return has_untested_rule;
+  return sim::has_tested_nothing(tested);
 }
 
 Json CampaignStats::json() const {
   Json failed = Json::object();
   for (const auto& [signature, same] : failures) failed[signature] = json_of(same);
-  return {{"runs", runs},
-          {"done_twice", repeated},
-          {"settled", settled},
-          {"halted", halted},
-          {"events", events},
-          {"simulated_ns", simulated.ns},
-          {"faults", faults},
-          {"records", records},
-          {"warnings", warnings},
-          {"failures", std::move(failed)},
-          {"features", features.hex()},
-          {"tested", tested},
-          {"notes", notes},
-          {"ended_early", ended_early},
-          {"reached", reached},
-          {"values", values},
-          {"why_untested", why_untested}};
+  Json json{{"runs", runs},         {"done_twice", repeated},        {"settled", settled},         {"halted", halted},
+            {"events", events},     {"simulated_ns", simulated.ns},  {"faults", faults},           {"records", records},
+            {"warnings", warnings}, {"failures", std::move(failed)}, {"features", features.hex()}, {"tested", tested},
+            {"notes", notes},       {"ended_early", ended_early},    {"reached", reached},         {"values", values}};
+  json["as_written"] = as_written;
+  json["failed_as_written"] = failed_as_written;
+  json["why_untested"] = why_untested;
+  return json;
 }
 
 CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
@@ -164,6 +167,8 @@ CampaignStats CampaignStats::from_json(const Json& json, std::uint64_t keep) {
   json.value("reached", Json::object()).get_to(out.reached);
   json.value("values", Json::object()).get_to(out.values);
   out.ended_early = json.value("ended_early", std::uint64_t{0});
+  out.as_written = json.value("as_written", std::uint64_t{0});
+  out.failed_as_written = json.value("failed_as_written", std::uint64_t{0});
   for (const auto& [signature, same] : json.at("failures").items()) out.failures.emplace(signature, failures_of(same));
   out.features = Features::from_hex(json.at("features").get<std::string>());
   return out;

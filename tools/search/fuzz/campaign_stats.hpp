@@ -14,6 +14,16 @@ struct SavedFailure {
   std::string drawn{};  // its text, until it is shrunk; not in the files of shards
 };
 
+// Which run of a campaign. The variants of the file as written come first, then the drawn runs by their seeds.
+struct RunKey {
+  bool is_drawn = true;
+  std::uint64_t variant = 0;  // of the file as written
+  std::uint64_t seed = 1;
+
+  static RunKey of(const FuzzRun& run) { return {!run.as_written, run.as_written.value_or(0), run.seed}; }
+  friend auto operator<=>(const RunKey&, const RunKey&) = default;
+};
+
 // Runs that failed in the same way.
 struct FailureGroup {
   struct Run {
@@ -24,9 +34,10 @@ struct FailureGroup {
     std::string cause{};                              // of `server-ended`: it tells different crashes apart
     std::optional<sim::Failure> failure{};            // not in the files of shards
     std::vector<std::string> values{};                // see FuzzRun
+    std::string repeat{};                             // likewise
   };
   std::uint64_t count = 0;
-  std::map<std::uint64_t, Run> first;  // by seed: those with the lowest seeds
+  std::map<RunKey, Run> first;
   Counts values{};                     // runs, by the values of the matrix
 };
 
@@ -39,6 +50,8 @@ class CampaignStats {
   void add(const CampaignStats& other);
 
   std::uint64_t runs = 0, repeated = 0, settled = 0, halted = 0, ended_early = 0, events = 0;
+  // Runs of the file as written. They count among the failures and add warnings, but are in no other figure.
+  std::uint64_t as_written = 0, failed_as_written = 0;
   core::Duration simulated;
   Counts faults, records;
   Counts tested, notes;  // runs, by rule and by topic
@@ -59,6 +72,7 @@ class CampaignStats {
                                  std::uint64_t keep);  // throws Json::Error
 
  private:
+  void add_drawn(const FuzzRun& run);
   void trim(FailureGroup& same) const;
 
   std::uint64_t keep_;

@@ -23,6 +23,7 @@
 #include "tools/base/status_line.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/programs/launch/test_programs.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/search/fuzz/excuses.hpp"
 #include "tools/search/fuzz/fuzz_report.hpp"
 #include "tools/search/fuzz/learner.hpp"
@@ -126,6 +127,10 @@ class SearchTime {
   [[nodiscard]] bool allows_run() const {
     return !time_ || Clock::now() < start_ + std::chrono::nanoseconds{reserves_ ? time_->ns / 4 * 3 : time_->ns};
   }
+  // A large matrix must leave time for the search.
+  [[nodiscard]] bool allows_run_as_written() const {
+    return !time_ || Clock::now() < start_ + std::chrono::nanoseconds{time_->ns / 2};
+  }
   [[nodiscard]] std::optional<Clock::time_point> deadline() const {
     if (!time_) return std::nullopt;
     return start_ + std::chrono::nanoseconds{time_->ns};
@@ -137,9 +142,22 @@ class SearchTime {
   std::atomic<bool> reserves_ = false;
 };
 
+// With the seed, the faults and all expectations of the file.
+std::optional<FuzzRun> run_as_written(const std::vector<sim::Scenario>& variants, std::uint64_t place,
+                                      const FuzzOptions& options, TestRuns& tests) {
+  const sim::Scenario& scenario = variants[place];
+  const Drawn written{.scenario = scenario, .is_as_written = true};
+  std::optional<FuzzRun> run =
+      scenario.test ? tests.run_within_limit(written, scenario.seed, false) : run_drawn(written, scenario.seed);
+  if (!run) return std::nullopt;
+  run->as_written = place;
+  run->repeat = repeat_command(options.program, {&scenario, scenario.seed, Mode::sim, options.tested});
+  return run;
+}
+
 // Adds up the results; after Ctrl-C those of the first runs, without a gap.
-void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const Variants* base, SearchTime& time,
-             CampaignStats& stats) {
+void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, const std::vector<sim::Scenario>& files,
+             const Variants* base, SearchTime& time, CampaignStats& stats) {
   StatusLine line(std::chrono::seconds(10));
   const auto tell = [&] {
     if (line.due()) line.show(progress_text(stats, line.seconds()));
@@ -182,10 +200,16 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     enough = (plan.test || options.first) && stats.failed() >= plan.keep;
     if (run.failure) save(run);
     if (run.failure && plan.shrink) time.reserve_for_shrinking();
-    if (learner) learner->note(std::move(run));
+    if (learner && !run.as_written) learner->note(std::move(run));
     tell();
     return !enough;
   };
+  Work<FuzzRun> as_written = work;
+  as_written.job = [&](std::size_t run) -> std::optional<FuzzRun> {
+    if (enough || interrupted() || (run > 0 && !time.allows_run_as_written())) return std::nullopt;
+    return run_as_written(files, place_of(shard, run), options, tests);
+  };
+  in_order(runs_of(shard, plan.variants), options.threads, as_written);
   const std::uint64_t runs = runs_of(shard, plan.runs.value_or(kNoEnd)), round = learner ? learner->round() : runs;
   for (; done < runs && !enough && in_order(std::min(round, runs - done), options.threads, work); done += round)
     if (learner) learner->end_round();
@@ -280,7 +304,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   if (!files.empty()) search = plan_searches(files, options, stats.warnings);
   if (search) add_aims(*search, plan, stats);
   SearchTime time{options.time};
-  run_all(plan, shard, options, search ? &*search : nullptr, time, stats);
+  run_all(plan, shard, options, files, search ? &*search : nullptr, time, stats);
   finish_saved(plan, {options.out, options.program, options.threads, time.deadline()}, stats);
   const bool complete = !interrupted();
   if (choice.shard && complete) write_shard(options.out, shard, plan, stats);

@@ -19,9 +19,12 @@ std::string path_of(const Campaign& campaign, const SavedFailure& find) {
 }
 
 // What a campaign that learns runs for a seed depends on all runs before it. Its file is the short way there.
-std::string repeat_run(const Campaign& campaign, std::uint64_t seed, const FailureGroup::Run& run) {
+std::string repeat_run(const Campaign& campaign, const RunKey& key, const FailureGroup::Run& run) {
   const Plan& plan = campaign.plan;
-  if (!plan.learn) return repeat_fuzz(campaign.program, plan, seed);
+  if (!key.is_drawn) return run.repeat;
+  const std::uint64_t before = campaign.stats.failed_as_written;  // these come first, and must not end the search
+  if (!plan.learn)
+    return repeat_fuzz(campaign.program, plan, key.seed) + (before == 0 ? "" : " --keep " + std::to_string(before + 1));
   return run.saved ? shell_word(campaign.program) + " run " + shell_word(path_of(campaign, *run.saved))
                    : "the whole campaign, with a folder that can be written";
 }
@@ -32,13 +35,19 @@ std::string listed(const Counts& counts) {
   return out.empty() ? "none" : out;
 }
 
+std::string as_written(const Campaign& campaign) {
+  const std::uint64_t done = campaign.stats.as_written, all = campaign.plan.variants;
+  if (done == 0) return "";
+  return (done == all ? "" : std::to_string(done) + " of " + std::to_string(all) + " variants ") + "as written, then ";
+}
+
 std::string head(const Campaign& campaign) {
   const Plan& plan = campaign.plan;
   const std::string what = "fuzz" + (plan.file.empty() ? "" : " " + plan.file) +
                            (plan.program.empty() ? "" : " " + plan.program) + (plan.learn ? " --learn" : "") +
                            (plan.shuffle ? " --shuffle" : "");
   const std::string until = plan.runs ? " to " + std::to_string(plan.seed_of(*plan.runs - 1)) : " on";
-  return what + " · seeds " + std::to_string(plan.seed) + until;
+  return what + " · " + as_written(campaign) + "seeds " + std::to_string(plan.seed) + until;
 }
 
 // Whether leaders and deliveries were judged; programs have neither.
@@ -104,16 +113,17 @@ std::string variant_text(const FailureGroup::Run& run) {
 std::string failure_text(const Campaign& campaign, const std::string& signature, const FailureGroup& failures,
                          const Style& style) {
   std::string out = style.mark(false) + " " + style.bold(signature) + ": " + sim::counted(failures.count, "run") + "\n";
-  if (failures.count > 1) out += failed_values(campaign.stats, failures);
+  if (failures.count > 1 && !failures.values.empty()) out += failed_values(campaign.stats, failures);
   std::map<std::string, std::string> causes;  // with their seeds
-  for (const auto& [seed, run] : failures.first) causes[run.cause] += " " + std::to_string(seed);
+  for (const auto& [key, run] : failures.first) causes[run.cause] += " " + std::to_string(key.seed);
   if (causes.size() > 1)
     for (const auto& [cause, seeds] : causes) out += "    cause: " + inert_text(cause) + "; seeds" + seeds + "\n";
-  for (const auto& [seed, run] : failures.first) {
-    out += "    seed " + std::to_string(seed) + " at " + sim::in_seconds(run.at) + ": " + run.detail + "\n";
+  for (const auto& [key, run] : failures.first) {
+    out += std::string{key.is_drawn ? "    " : "    as written, "} + "seed " + std::to_string(key.seed) + " at " +
+           sim::in_seconds(run.at) + ": " + run.detail + "\n";
     out += variant_text(run);
     if (run.saved) out += "      file: " + path_of(campaign, *run.saved) + " (" + run.saved->size + ")\n";
-    out += "      repeat: " + repeat_run(campaign, seed, run) + "\n";
+    out += "      repeat: " + repeat_run(campaign, key, run) + "\n";
     if (!run.saved || !run.scenario || !can_be_confirmed_live(*run.scenario)) continue;
     sim::Scenario saved;
     saved.file = path_of(campaign, *run.saved);
@@ -124,12 +134,13 @@ std::string failure_text(const Campaign& campaign, const std::string& signature,
 
 Json failure_json(const Campaign& campaign, const std::string& signature, const FailureGroup& failures) {
   Json first = Json::array();
-  for (const auto& [seed, run] : failures.first) {
-    Json item{{"seed", seed}, {"at", run.at.ns}, {"detail", run.detail}};
+  for (const auto& [key, run] : failures.first) {
+    Json item{{"seed", key.seed}, {"at", run.at.ns}, {"detail", run.detail}};
+    if (!key.is_drawn) item["as_written"] = true;
     if (!run.cause.empty()) item["cause"] = run.cause;
     if (!run.values.empty()) item["set"] = run.values;
     if (run.saved) item["file"] = path_of(campaign, *run.saved), item["size"] = run.saved->size;
-    item["repeat"] = repeat_run(campaign, seed, run);
+    item["repeat"] = repeat_run(campaign, key, run);
     first.push_back(std::move(item));
   }
   Json json{{"signature", signature}, {"runs", failures.count}, {"first", std::move(first)}};
@@ -186,6 +197,7 @@ Json fuzz_json(const Campaign& campaign) {
             {"failures", std::move(failures)},
             {"tested", stats.tested},
             {"notes", stats.notes}};
+  if (stats.as_written > 0) json["as_written"] = stats.as_written;
   if (campaign.plan.test) json["reached"] = stats.reached;
   if (!stats.values.empty()) json["values"] = stats.values;
   if (stats.has_judged_nothing()) json["nothing_tested"] = true;

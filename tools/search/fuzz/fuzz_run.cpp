@@ -4,21 +4,21 @@
 
 #include "core/base/rng.hpp"
 #include "sim/check/met_faults.hpp"
+#include "sim/check/tested_rules.hpp"
 #include "sim/hunt/swarm.hpp"
 #include "sim/record/struck_items.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
-#include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/search/last_writes.hpp"
 #include "sim/world/send_limit.hpp"
 #include "tools/base/interrupt.hpp"
+#include "tools/programs/launch/other_model.hpp"
 #include "tools/search/fuzz/excuses.hpp"
 #include "tools/search/fuzz/program_coverage.hpp"
 #include "tools/search/fuzz/reach.hpp"
-#include "tools/programs/launch/other_model.hpp"
 
 namespace tools {
 namespace {
@@ -52,8 +52,8 @@ bool is_repeated(std::uint64_t seed) {
   return core::mix64(seed + 1) % kRepeatOneIn == 0;
 }
 
-// Runs the scenario once more and compares the digests. Programs may have reasons to do something else, so for them a
-// difference is no failure.
+// Runs the scenario once more and compares the digests. A failure of programs says more than the difference, so it
+// stays, and run_drawn() fails them by the difference only if none is left.
 void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, const sim::Outcome& outcome,
              FuzzRun& run) {
   InterruptSink interrupt;
@@ -73,6 +73,12 @@ void compare(const sim::Scenario& scenario, const sim::Shortcuts& shortcuts, con
       "the same scenario and seed gave the digests " + outcome.digest.hex() + " and " + again.digest.hex()};
 }
 
+std::optional<sim::Failure> first_unmet(const sim::Outcome& outcome) {
+  for (const sim::Expectation& one : outcome.judgement.expectations)
+    if (!one.held) return sim::Failure{one.account().name, outcome.end, one.detail};
+  return std::nullopt;
+}
+
 void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   run.simulated = outcome.end - core::Instant{};
   run.events = outcome.events;
@@ -83,19 +89,15 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   for (std::size_t i = 0; i < outcome.counts.size(); ++i)
     if (outcome.counts[i] != 0) run.records[std::string(name_of(static_cast<core::Kind>(i)))] = outcome.counts[i];
   const bool is_excused = run.notes.contains(kTooFewAnswers);
-  for (const sim::RuleAccount& rule : outcome.judgement.rules) {
-    // A rule such as `setup-failed` is listed only by a run that violates it. If that run is excused, the search
-    // must not count the rule as one that it has failed to test.
-    if (is_excused && rule.failed) continue;
-    const bool is_unmet_demand = rule.is_expectation() && rule.failed && !run.failure;  // of `expect.invariants`
-    const bool has_judged = rule.judged > 0 && !is_unmet_demand && !is_excused;
-    if (rule.name != "expect faults") run.tested[rule.name] = has_judged ? 1 : 0;
+  std::vector<sim::RuleAccount> rules = outcome.judgement.rules;
+  // A rule such as `setup-failed` is listed only by a run that violates it. If that run is excused, the search
+  // must not count the rule as one that it has failed to test.
+  if (is_excused) std::erase_if(rules, [](const sim::RuleAccount& rule) { return rule.failed; });
+  for (sim::RuleAccount& rule : rules)
+    if (is_excused || (rule.failed && is_unmet_demand(*run.scenario, rule.name))) rule.judged = 0;
+  run.tested = tested_rules(*run.scenario, rules);
+  for (const sim::RuleAccount& rule : rules)
     if (!rule.applies) run.why_untested[rule.name] = rule.why;
-  }
-  if (run.scenario->test && run.scenario->test->has_monitor) {
-    const auto is_of_monitor = [](const auto& rule) { return sim::is_monitor_rule(rule.first) && rule.second > 0; };
-    run.tested["monitor"] = std::ranges::any_of(run.tested, is_of_monitor) ? 1 : 0;
-  }
   for (const std::string& note : outcome.judgement.notes)
     if (sim::is_in_each_report(note)) run.notes[sim::topic_of(note)] = 1;
   if (run.scenario->file.empty()) run.notes.erase(sim::untested(std::string{sim::kStruckNothing}));  // drawn blindly
@@ -130,6 +132,11 @@ Drawn draw_shuffled(const sim::Scenario& given, std::uint64_t seed) {
   return drawn;
 }
 
+bool is_unmet_demand(const sim::Scenario& scenario, const std::string& signature) {
+  const auto is_its = [&](const std::string& invariant) { return signature == "expect " + invariant; };
+  return signature == "expect faults" || std::ranges::any_of(scenario.expect.invariants, is_its);
+}
+
 std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
   FuzzRun run;
   run.seed = seed;
@@ -161,7 +168,9 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    excuse_if_untested(scenario, outcome, run);
+    if (!drawn.is_as_written) excuse_if_untested(scenario, outcome, run);
+    if (run.repeated && !run.confirmed && !run.failure)
+      run.failure = {sim::kNotRepeatable, outcome.end, "a second run differed; `run --twice` shows where"};
     const bool is_final = run.failure && !(drawn.may_be_lengthened &&
                                            sim::failure_is(run.failure->signature, sim::failure::kMayNeedTime));
     if (is_final && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
@@ -171,6 +180,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
   } catch (const CutShort&) {
     return std::nullopt;
   }
+  if (drawn.is_as_written && !run.failure) run.failure = first_unmet(outcome);
   add_figures(outcome, run);
   run.faults = std::move(faults.counts);
   run.reached = reach.reached();

@@ -23,10 +23,13 @@ struct Drawn {
   core::Duration ends_at_rest_from = core::Duration::forever();  // see sim::Shortcuts
   bool shared_starts = false;                                    // likewise
   bool may_be_lengthened = false;  // then a failure that more time may cure is not confirmed
+  bool is_as_written = false;      // it is the file itself, which fails as it does under `run`
 };
 
 struct FuzzRun {
   std::uint64_t seed = 1;  // in the campaign; a Learner gives the scenario another one
+  std::optional<std::uint64_t> as_written;  // it is the file itself: the place of its variant
+  std::string repeat;                       // of such a run: the command that repeats it
   std::shared_ptr<const sim::Scenario> scenario;
   std::optional<sim::Failure> failure;
   std::optional<sim::Failure> excused;  // see excuses.hpp
@@ -68,6 +71,9 @@ core::Duration earliest_end(const sim::Scenario& scenario);
 Drawn draw_plain(const sim::ProgramSearch* search, std::uint64_t seed);
 // The run of a campaign with --shuffle.
 Drawn draw_shuffled(const sim::Scenario& given, std::uint64_t seed);
+
+// The file asks for a fault that finds no target, or for an invariant that has no case. Less would fail so, too.
+bool is_unmet_demand(const sim::Scenario& scenario, const std::string& signature);
 
 // Runs the scenario that a campaign has drawn for a seed; for 5 % of the seeds twice, of programs only if asked
 // to. nullopt: interrupted by Ctrl-C.

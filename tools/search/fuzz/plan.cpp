@@ -22,10 +22,10 @@ std::string program_flags(const FuzzOptions& options) {
 }  // namespace
 
 Json Plan::json() const {
-  return {{"file", file},       {"content", content}, {"test", test},
-          {"program", program}, {"seed", seed},       {"runs", runs ? Json(*runs) : Json(nullptr)},
-          {"keep", keep},       {"shrink", shrink},   {"learn", learn},
-          {"shuffle", shuffle}};
+  return {{"file", file},       {"content", content},  {"test", test},
+          {"program", program}, {"seed", seed},        {"runs", runs ? Json(*runs) : Json(nullptr)},
+          {"keep", keep},       {"shrink", shrink},    {"learn", learn},
+          {"shuffle", shuffle}, {"variants", variants}};
 }
 
 Plan Plan::from_json(const Json& json) {
@@ -40,12 +40,14 @@ Plan Plan::from_json(const Json& json) {
   json.at("shrink").get_to(plan.shrink);
   plan.learn = json.value("learn", false);
   plan.shuffle = json.value("shuffle", false);
+  plan.variants = json.value("variants", std::uint64_t{0});
   return plan;
 }
 
 Plan plan_of(const FuzzOptions& options, const std::vector<sim::Scenario>& variants) {
   Plan plan{.file = options.file,
             .content = {},
+            .variants = options.file.empty() ? 0 : variants.size(),
             .test = !variants.empty() && node_traits(variants.front()).serve_requests,
             .program = program_flags(options),
             .seed = options.seed,

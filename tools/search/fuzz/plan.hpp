@@ -13,6 +13,7 @@ namespace tools {
 struct Plan {
   std::string file;                   // the scenario to vary; "": scenarios are completely random
   std::string content;                // hash of the file
+  std::uint64_t variants = 0;         // of the file; each is first run as it is written
   bool test = false;                  // the nodes are programs
   std::string program;                // flags that name the program and its test: "--program ./mine"; "": the file does
   std::uint64_t seed = 1;             // of the first run

@@ -18,9 +18,9 @@ struct SaveOptions {
 
 void make_folder(const std::string& folder);  // if it does not exist; throws BadInput
 
-// "bully-seed-17.yaml". Different for each failing run, so shards can share a folder. If an earlier
-// search has taken it, the file gets the next free name.
-std::string failure_file_name(const std::string& signature, std::uint64_t seed);
+// "bully-seed-17.yaml", "bully-as-written.yaml". Different for each failing run, so shards can share a folder. If an
+// earlier search has taken it, the file gets the next free name.
+std::string failure_file_name(const std::string& signature, const RunKey& run);
 
 // Writes the scenario of a run as it was drawn, when it fails: the other runs may take hours. Does nothing if the
 // statistics do not keep this run. Throws BadInput if the folder cannot be written.

@@ -39,6 +39,10 @@ sim::FaultKinds allowed_kinds(const sim::Scenario& given, const FuzzOptions& opt
   return kinds;
 }
 
+std::string only_as_written(const std::string& what) {
+  return "tested only as written: " + what + ", since variations have other faults";
+}
+
 // Else the search would pass without a fault.
 void need_kind_with_effect(const std::vector<sim::ProgramSearch>& searches) {
   const auto has_one = [](const sim::ProgramSearch& search) {
@@ -113,11 +117,10 @@ Variants plan_searches(const std::vector<sim::Scenario>& variants, const FuzzOpt
                               .kinds = allowed_kinds(given, options),
                               .any_size = given.file.empty() && options.nodes == 0,
                               .is_variant = variants.size() > 1};
-    if (expect_no_output(search.given))
-      warnings.insert(sim::untested("`prints` of `run`, since variations have other faults"));
+    if (expect_no_output(search.given)) warnings.insert(only_as_written("`prints` of `run`"));
     if (const std::vector<std::string> dropped = sim::expectations_not_varied(given);
         !dropped.empty() && !options.shuffle)
-      warnings.insert(sim::untested(list_text(dropped) + " of `expect`, since variations have other faults"));
+      warnings.insert(only_as_written(list_text(dropped) + " of `expect`"));
     if (draws_faults) {
       if (const std::string note = kinds_left_out(given, search.kinds); !note.empty()) warnings.insert(note);
       for (const std::string& advice : advice_on_kinds(given, search.kinds)) warnings.insert(advice);

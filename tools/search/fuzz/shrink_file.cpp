@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "core/json/json.hpp"
+#include "sim/check/tested_rules.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/free_name.hpp"
@@ -86,11 +87,12 @@ void print_words(const sim::Scenario& scenario, const ShrinkResult& result, cons
   print_text(std::cout, text.str());
 }
 
-// A run can also fail because a fault strikes nobody, or an invariant judges nothing. That is a mistake in the file,
+// A run can also fail because a fault strikes nobody, or a rule judges nothing. That is a mistake in the file,
 // and no failure to shrink.
 void check_passes(const sim::Scenario& scenario, std::uint64_t seed) {
   sim::Outcome outcome;
   sim::try_out(scenario, seed, &outcome);
+  demand_any_test(scenario, outcome.judgement);
   for (const sim::Expectation& expectation : outcome.judgement.expectations)
     if (!expectation.held)
       throw BadInput((expectation.name == "faults" ? "" : expectation.name + ": ") + expectation.detail +

@@ -23,6 +23,9 @@ class TestRuns {
   // The first run of a search. If it passes and a probe has failed, the repetition of that failure takes its place.
   std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, const Variants& variants);
 
+  // As run_drawn(), but a storm of messages is stopped.
+  std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice);
+
   // By seed: the runs that Ctrl-C has ended. REQUIRES: no run is in progress.
   [[nodiscard]] const std::map<std::uint64_t, sim::Scenario>& unfinished() const { return unfinished_; }
 
@@ -31,7 +34,6 @@ class TestRuns {
 
   std::optional<FuzzRun> run_long_enough(Drawn drawn, std::uint64_t seed, bool twice);
   std::optional<FuzzRun> run_until_repaired(Drawn drawn, std::uint64_t seed, bool twice);
-  std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice);
   std::uint64_t limit_for(const Drawn& drawn, Siblings siblings);
 
   Sibling sibling_;
