@@ -72,11 +72,11 @@ class Numbers(Lab):
 
     def test_servers_that_count_from_zero_by_themselves_get_no_tick(self):
         script = "[ $1 = 1 ] && echo leader 0 || echo leader 2; exec sleep 99"
-        output = self.call("run", self.naming("{number}", files={"s.sh": script}))
+        output = self.call("run", self.naming("{number}", files={"s.sh": script}), code=1)
         self.assertIn("not tested: two-leaders", output)
 
     def test_ids_decide_if_the_servers_get_both_numbers(self):
-        output = self.call("run", self.naming("{number0} {number}"))
+        output = self.call("run", self.naming("{number0} {number}"), code=1)
         self.assertIn("may mean {number0}", output)
         self.assertNotRegex(output, "held: .*two-leaders")
         nodes = [{"name": f"n{i + 1}", "id": i} for i in range(3)]

@@ -88,7 +88,7 @@ class Search(Lab):
                 return items.append(request["element"]) or {}
             serve(handle)
             """
-        file = self.write(source, server="sleep 999", program="python3 -S server.py",
+        file = self.write(source, server="sleep 999", program="python3 -S server.py", duration="40s",
                           env={"LATE": "21", "PYTHONPATH": str(SHIPPED)}, workload=[{"test": "g-set", "stop": "8s"}])
         search = ["fuzz", file, "--faults", "pause", "--runs", 1, "--no-shrink"]
         self.assertIn("slow recovery", self.call(*search))

@@ -77,8 +77,9 @@ TEST_CASE("a campaign that learns does not depend on the threads, and its finds 
   CHECK(json::parse(one.out)["runs"] == 450);
   CHECK(one.out != folder.call("--runs 450 --json").out);
   std::ofstream(folder.path / "fails.yaml") << kFails;
-  const json first = json::parse(folder.call("fails.yaml --learn --runs 2 --json").out)["failures"][0]["first"][0];
-  const std::string repeat = first["repeat"], file = first["file"];
+  const json report = json::parse(folder.call("fails.yaml --learn --runs 2 --keep 2 --json").out);
+  const json& drawn = report["failures"][0]["first"][1];  // after the file as written
+  const std::string repeat = drawn["repeat"], file = drawn["file"];
   CHECK(repeat.ends_with("/bellwether run " + file));
   CHECK(WEXITSTATUS(std::system(("cd " + folder.path.string() + " && " + repeat + " >out 2>err").c_str())) == 1);
   CHECK(folder.call("--learn --shuffle " SOURCE_DIR "/scenarios/servers/operated.yaml").code == 2);
@@ -150,12 +151,13 @@ TEST_CASE("missing, foreign and broken shards are named") {
 TEST_CASE("a failing run becomes a file that fails, and is told how to be repeated") {
   const Folder folder;
   std::ofstream(folder.path / "fails.yaml") << kFails;
-  const Call made = folder.call("fails.yaml --runs 3 --seed 7 --no-shrink -j 2");
+  const Call made = folder.call("fails.yaml --runs 3 --seed 7 --no-shrink --keep 2 -j 2");
   CHECK(made.code == 1);
-  CHECK(has(made.out, "/bellwether fuzz fails.yaml --seed 7 --runs 1\n"));
+  CHECK(has(made.out, "/bellwether fuzz fails.yaml --seed 7 --runs 1 --keep 2\n"));
+  CHECK(has(made.out, "/bellwether run fails.yaml --seed 1\n"));
   CHECK(folder.call("fails.yaml --runs 3 --seed 7 --no-shrink --json").code == 1);
   const json report = json::parse(folder.read("out"));
-  CHECK(report["failed"] == 3);
+  CHECK(report["failed"] == 4);  // with the file as written
   const json& first = report["failures"][0]["first"][0];
   const std::string file = first["file"], signature = report["failures"][0]["signature"];
   CHECK(has(made.out, signature + ": "));

@@ -28,21 +28,6 @@ bool only_follower_is_unmatched(const sim::Outcome& outcome) {
   return patterns.size() == 1 && patterns.front().starts_with("observe.follower:");
 }
 
-// Many servers print that line only when a leader steps down, and the drawn faults need not cause that.
-void excuse_missing_follower(const sim::Outcome& outcome, FuzzRun& run) {
-  if (!run.failure || !only_follower_is_unmatched(outcome)) return;
-  sim::Scenario tolerant = tolerating_unmatched(*run.scenario);
-  run.notes[kNoFollower] = 1;
-  if (const std::optional<sim::Failure> other = failure_of(tolerant, outcome)) {
-    run.failure = other;
-    tolerant.expect.tolerated = run.scenario->expect.tolerated;
-    tolerant.expect.tolerated.emplace_back(sim::kFollowerUnmatched);
-    run.scenario = std::make_shared<const sim::Scenario>(std::move(tolerant));
-  } else {
-    std::swap(run.failure, run.excused);
-  }
-}
-
 // The limit on messages is that of a run in which the faults may have stopped all work.
 sim::Scenario untroubled(const sim::Scenario& scenario) {
   sim::Scenario calm = sim::without_trouble(scenario);
@@ -138,6 +123,21 @@ core::Duration missing_time_to_start(const sim::Scenario& scenario) {
   const Duration needed = std::max({scenario.expect.settle, Duration::s(15), test.interval * 20}) +
                           std::min(calm, Duration::s(120)) + test.ready_by;
   return std::max(calm, test.start) + needed - end_of_writes(test);
+}
+
+// Many servers print that line only when a leader steps down, and the drawn faults need not cause that.
+void excuse_missing_follower(const sim::Outcome& outcome, FuzzRun& run) {
+  if (!run.failure || !only_follower_is_unmatched(outcome)) return;
+  sim::Scenario tolerant = tolerating_unmatched(*run.scenario);
+  run.notes[kNoFollower] = 1;
+  if (const std::optional<sim::Failure> other = failure_of(tolerant, outcome)) {
+    run.failure = other;
+    tolerant.expect.tolerated = run.scenario->expect.tolerated;
+    tolerant.expect.tolerated.emplace_back(sim::kFollowerUnmatched);
+    run.scenario = std::make_shared<const sim::Scenario>(std::move(tolerant));
+  } else {
+    std::swap(run.failure, run.excused);
+  }
 }
 
 void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outcome, FuzzRun& run) {

@@ -16,4 +16,7 @@ bool is_excused_too_often(const FuzzRun& run, const CampaignStats& stats);
 // Zero or less: it is long enough.
 core::Duration missing_time_to_start(const sim::Scenario& scenario);
 
+// The only excuse of a file as written, which may leave all faults to the search: no leader has had to step down.
+void excuse_missing_follower(const sim::Outcome& outcome, FuzzRun& run);
+
 }  // namespace tools

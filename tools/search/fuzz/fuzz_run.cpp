@@ -168,7 +168,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    if (!drawn.is_as_written) excuse_if_untested(scenario, outcome, run);
+    drawn.is_as_written ? excuse_missing_follower(outcome, run) : excuse_if_untested(scenario, outcome, run);
     if (run.repeated && !run.confirmed && !run.failure)
       run.failure = {sim::kNotRepeatable, outcome.end, "a second run differed; `run --twice` shows where"};
     const bool is_final = run.failure && !(drawn.may_be_lengthened &&
