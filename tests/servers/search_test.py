@@ -88,11 +88,11 @@ class Search(Lab):
                 return items.append(request["element"]) or {}
             serve(handle)
             """
-        file = self.write(source, server="sleep 999", program="python3 -S server.py", duration="40s",
+        file = self.write(source, server="sleep 999", program="python3 -S server.py",
                           env={"LATE": "21", "PYTHONPATH": str(SHIPPED)}, workload=[{"test": "g-set", "stop": "8s"}])
-        search = ["fuzz", file, "--faults", "pause", "--runs", 1, "--no-shrink"]
-        self.assertIn("slow recovery", self.call(*search))
-        self.assertIn("lost-add", self.call(*search, "--set", "env.LATE=999", code=1))
+        search = ["fuzz", file, "--faults", "pause", "--runs", 1, "--keep", 2, "--no-shrink"]
+        self.assertRegex(self.call(*search, code=1), "(?s)lost-add: 1 run\n    as written.*slow recovery")
+        self.assertIn("lost-add: 2 runs", self.call(*search, "--set", "env.LATE=999", code=1))
 
     def test_no_fault_of_the_file_is_moved_into_the_setup(self):
         setup = "sh -ec 'for i in 1 2 3 4 5 6 7 8 9; do sleep 1; echo $i >$i; done'"

@@ -99,7 +99,7 @@ class Actions(Lab):
     def test_first_input_comes_at_each_start(self):
         faults = [{"at": "0s", "input": {"node": "n1", "line": "I lead"}},
                   {"when": {"log": "lead"}, "crash": "leader", "for": "1s"}]
-        run = self.simulate("print(input())", faults=faults, observe={"leader": "lead"})
+        run = self.simulate("print(input())", faults=faults, observe={"leader": "lead"}, expect={"final_leader": "n1"})
         self.assertEqual(run.lines(), 2 * ["I lead"])
 
     def test_a_fault_strikes_right_after_a_line(self):
@@ -139,7 +139,7 @@ class Output(Lab):
         self.assertEqual((run.violated, times(run, "violation")), ({"two-leaders"}, [1]))
 
     def test_no_step_down_is_invented(self):
-        run = self.simulate("print('I lead')", nodes=3, observe={"leader": "I lead"})
+        run = self.simulate("print('I lead')", nodes=3, observe={"leader": "I lead"}, expect={"leader_changes": 2})
         self.assertEqual([one["role"] for one in run.records if one["kind"] == "role"], 3 * ["leader"])
 
 

@@ -290,9 +290,10 @@ class Results(unittest.TestCase):
         self.assertIn("not tested", sh(scenario + "run -").stdout)
         done = sh(scenario + "fuzz - --runs 5 --json")
         report = json.loads(done.stdout)
-        self.assertEqual((done.returncode, report["failures"], report["nothing_tested"]), (1, [], True))
-        with_another = scenario.replace("[causal]", "[causal, no_gap]")
-        self.assertEqual(sh(with_another + "fuzz - --runs 5").returncode, 0)
+        (failure,) = report["failures"]
+        self.assertEqual((done.returncode, report["runs"], report["tested"]["causal"]), (1, 5, 0))
+        self.assertEqual((failure["signature"], failure["runs"]), ("expect causal", 1))
+        self.assertTrue(failure["first"][0]["as_written"])
 
     def test_a_short_run_says_which_events_do_not_count(self):
         done = sh("bellwether run pass.yaml --set duration=10s --set expect.delivered=all")

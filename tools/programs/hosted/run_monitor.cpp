@@ -1,5 +1,6 @@
 #include "tools/programs/hosted/run_monitor.hpp"
 
+#include <bellwether/monitor.hpp>
 #include <filesystem>
 
 #include "sim/check/verdict.hpp"
