@@ -37,7 +37,8 @@ Json run_as_json(const Score& score) {
                      {"judged", rule.judged},
                      {"failed", rule.failed},
                      {"skipped", rule.skipped.counts},
-                     {"barely", rule.barely}});
+                     {"barely", rule.barely},
+                     {"is_about_end", rule.is_about_end}});
   Json json{{"started", score.started},
             {"final", score.is_final},
             {"wall_s", score.results.wall_s},
@@ -61,6 +62,7 @@ Score run_from_json(const Json& json) {
     given.at("judged").get_to(rule.judged);
     given.at("failed").get_to(rule.failed);
     given.at("barely").get_to(rule.barely);
+    given.at("is_about_end").get_to(rule.is_about_end);
     for (std::size_t i = 0; i < sim::kExemptions; ++i) given.at("skipped").at(i).get_to(rule.skipped.counts[i]);
   }
   if (json.contains("failure")) {
