@@ -240,7 +240,7 @@ TEST_CASE("the flags of Maelstrom and Jepsen mean here what they mean there", "[
   CHECK(folder.read("err").find("--username has no effect: ") != std::string::npos);
   CHECK(test("-w unique-ids --node a -n b,c --rate 100000") == 2);  // only the names are wrong
   CHECK(folder.read("err").find("'b,c'") != std::string::npos);
-  CHECK(test("--rate 0 --test-count 2") == 0);
+  CHECK(test("--rate 0 --test-count 2") == 1);  // nothing was tested
   CHECK_FALSE(result()["stats"]["operations"].contains("read"));
 
   // An echo without an answer is wrong, whatever the availability.
