@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "tools/runs/figures/brief_overlap.hpp"
+
 namespace tools {
 namespace {
 
@@ -27,6 +29,13 @@ double mean_of(const std::string& name, const FigureSamples& samples) {
   return samples.spread(name).value_or(Spread{}).mean;
 }
 
+bool is_minor(const std::string& name, Variants variants) {
+  const auto is_brief = [&](const FigureSamples* samples) {
+    return core::Duration::ms(static_cast<std::int64_t>(mean_of(name, *samples))) <= kBriefOverlap;
+  };
+  return figure_kind(name).is_by_type() || (name == "two_leaders_max_ms" && std::ranges::all_of(variants, is_brief));
+}
+
 }  // namespace
 
 std::vector<std::string> leading_figures(Variants variants) {
@@ -34,7 +43,7 @@ std::vector<std::string> leading_figures(Variants variants) {
   constexpr double kLeastShare = 0.25;  // of the greatest variation
   std::vector<std::pair<double, std::string>> ranked;
   for (const std::string& name : names_in(variants))
-    if (!figure_kind(name).is_by_type()) ranked.emplace_back(variation_of(name, variants), name);
+    if (!is_minor(name, variants)) ranked.emplace_back(variation_of(name, variants), name);
   std::ranges::sort(ranked, [](const auto& a, const auto& b) {
     return a.first != b.first ? a.first > b.first : is_shown_before(a.second, b.second);
   });

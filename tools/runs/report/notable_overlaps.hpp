@@ -7,7 +7,7 @@
 
 namespace tools {
 
-// In a usual handover, two nodes lead while a message travels. That is left out, unless the scenario forbids it.
+// Brief ones are left out, unless the scenario forbids them.
 std::vector<sim::TwoLeaders> notable_overlaps(const Result& result);
 
 }  // namespace tools
