@@ -161,7 +161,7 @@ TEST_CASE("linearizability is what its definition says, in random histories") {
   CHECK(right < kHistories * 9 / 10);
 }
 
-TEST_CASE("length does not leave a history undecided") {
+TEST_CASE("length does not leave a history undecided", "[long]") {
   CHECK(broken("lin-kv", correct_kv_history(45'000, 1, 22, 5)).empty());
   History history = correct_kv_history(20'000, 1, 5, 5);
   CHECK(broken("lin-kv", history).empty());
