@@ -201,7 +201,7 @@ for number, line in enumerate(sys.stdin):
 """)
         load = f"program: python3 {node}\nworkload: [{{test: unique-ids, rate: 10/s, stop: 10s}}]"
         answer(load, "--csv", self.csv, "--trace", self.trace, nodes=1)
-        row, requests = self.rows()[0], len(of_kind(self.records(), "request")) - 1
+        row, requests = self.rows()[0], sum(one["at"] < 10e9 for one in of_kind(self.records(), "request")) - 1
         counts = [int(row[name]) for name in ("submitted", "acknowledged", "timed_out", "refused")]
         self.assertEqual(counts, [requests, 9, 1, requests - 10])
         self.assertAlmostEqual(float(row["acknowledged_per_s"]), 0.9, delta=0.1)

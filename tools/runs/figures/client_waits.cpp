@@ -6,6 +6,7 @@
 #include "sim/check/outages.hpp"
 #include "sim/network/latency_table.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/workloads.hpp"
 
 namespace tools {
 namespace {
@@ -28,7 +29,9 @@ Duration least_long_wait(const sim::Scenario& scenario) {
 }  // namespace
 
 WaitMeter::WaitMeter(const sim::Scenario& scenario)
-    : has_events_{!node_traits(scenario).serve_requests}, stalls_{scenario.group.size(), least_long_wait(scenario)} {
+    : scenario_{scenario},
+      has_events_{!node_traits(scenario).serve_requests},
+      stalls_{scenario.group.size(), least_long_wait(scenario)} {
   waits_.long_from = least_long_wait(scenario);
 }
 
@@ -101,10 +104,19 @@ Instant WaitMeter::take_begin(const Record& record) {
 void WaitMeter::on_request(const Record& record) {
   const auto [request, is_new] = open_.try_emplace(record.id);
   if (!is_new) return;
-  request->second = {.node = record.node, .since = take_begin(record)};
+  const Part part = part_of(record);
+  request->second = {.node = record.node, .since = take_begin(record), .part = part};
   first_request_ = std::min(first_request_, request->second.since);
-  waits_.answering = record.at - first_request_;
-  ++waits_.requests;
+  if (part == Part::load) waits_.answering = record.at - first_request_;
+  if (part != Part::overtime) ++waits_.requests;
+}
+
+// The overtime of `maelstrom test` may begin before its duration, right after the final reads.
+WaitMeter::Part WaitMeter::part_of(const Record& request) const {
+  if (has_events_ || request.at < Instant{} + scenario_.test->stop) return Part::load;
+  const sim::TestWorkload& workload = sim::workload_named(scenario_.test->test);
+  const bool writes_late = workload.reads_at_end && request.more->detail == workload.requests.front().type;
+  return writes_late || request.at >= Instant{} + scenario_.duration ? Part::overtime : Part::after_load;
 }
 
 // A rejection is an answer of the group, too.
@@ -113,11 +125,11 @@ void WaitMeter::on_answer(const Record& record) {
   if (request == open_.end()) return;
   const bool is_served = has_events_ ? record.kind == Kind::ack : sim::is_served(record);
   request->second.timed_out = !has_events_ && record.more->fact.empty();
-  if (is_served)
-    waits_.answered.add(record.at - request->second.since);
-  else
-    ++(request->second.timed_out ? waits_.timed_out : waits_.refused);
-  waits_.answering = record.at - first_request_;
+  const Part part = request->second.part;
+  if (part != Part::overtime && is_served) waits_.answered.add(record.at - request->second.since);
+  if (part != Part::overtime && !is_served) ++(request->second.timed_out ? waits_.timed_out : waits_.refused);
+  if (part == Part::load) waits_.answering = record.at - first_request_;
+  if (part == Part::load && is_served) ++waits_.served_of_load;
   close(request, record.at, has_events_ || is_served);
 }
 

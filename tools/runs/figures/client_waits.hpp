@@ -36,19 +36,21 @@ struct ClientWaits {
   Distribution answered;        // until the first `ack`; of programs, until an answer that serves the request
   std::optional<Wait> longest;  // of those, of failed ones, and of those that still wait
   core::Duration for_first_leader;
-  core::Duration answering;   // from the first request to the last request or answer
+  core::Duration answering;   // from the load's first request to its last request or answer
   core::Duration long_from;   // a wait or a stall beyond this is worth telling
   std::vector<Stall> stalls;  // the long ones
   core::Duration longest_stall;
   std::optional<Stall> longest_stall_of_a_node;
   std::vector<Unanswered> unanswered;  // by node
   std::uint64_t turned_away = 0;       // events that a node has not accepted
-  std::uint64_t requests = 0;          // without those that set programs up
+  std::uint64_t requests = 0;          // without those that set programs up, and those in overtime
+  std::uint64_t served_of_load = 0;    // without final reads, too
   std::uint64_t refused = 0, timed_out = 0;
 };
 
 class WaitMeter final : public core::RecordSink {
  public:
+  // REQUIRES: the scenario outlives it.
   explicit WaitMeter(const sim::Scenario& scenario);
 
   void on(const core::Record& record) override;
@@ -56,12 +58,14 @@ class WaitMeter final : public core::RecordSink {
   ClientWaits end(core::Instant at);
 
  private:
+  enum class Part : std::uint8_t { load, after_load, overtime };  // of the run
   struct Request {
     core::Member node = core::kNobody;
     core::Instant since;
     core::Seq seq = 0;  // 0: no node has delivered it
     bool saw_crash = false;
     bool timed_out = false;
+    Part part = Part::load;
   };
   using Requests = std::map<core::EventId, Request>;
 
@@ -73,10 +77,12 @@ class WaitMeter final : public core::RecordSink {
   void on_snapshot(const core::Record& record);
   void on_crash(const core::Record& record);
   void on_first_leader(core::Instant at);
+  [[nodiscard]] Part part_of(const core::Record& request) const;
   core::Instant take_begin(const core::Record& record);
   void close(Requests::iterator request, core::Instant at, bool is_served);
   void note_wait(const Request& request, core::Instant until);
 
+  const sim::Scenario& scenario_;
   bool has_events_;  // otherwise requests
   ClientWaits waits_;
   StallWatch stalls_;

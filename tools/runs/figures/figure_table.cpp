@@ -134,8 +134,8 @@ Value undelivered(const Result& result) {
 
 Value throughput(const Result& result) {
   if (!result.waits) return std::nullopt;
-  if (result.waits->answered.count() == 0) return count_if(result.waits->requests > 0, 0);
-  return per_second(result.waits->answered.count(), result.waits->answering);
+  if (result.waits->served_of_load == 0) return count_if(result.waits->requests > 0, 0);
+  return per_second(result.waits->served_of_load, result.waits->answering);
 }
 
 std::uint64_t all_bytes(const Result& result) {

@@ -120,23 +120,29 @@ class NodeWatch {
   std::set<core::Link> suspected_;
 };
 
+// It leaves out the overtime of a test.
 class TimesSink : public core::RecordSink {
  public:
+  explicit TimesSink(const sim::Scenario& scenario)
+      : until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()} {}
+
   [[nodiscard]] bool needs_messages() const override { return false; }
 
   void on(const Record& record) override {
+    if (record.at >= until_) return;
     deliveries_.on(record);
     nodes_.on(record);
     if (record.kind == Kind::release) times_.held.add(core::Duration{static_cast<std::int64_t>(record.number)});
   }
 
   RunTimes end(core::Instant at) {
-    nodes_.end(at);
+    nodes_.end(std::min(at, until_));
     times_.undelivered = deliveries_.open();
     return std::move(times_);
   }
 
  private:
+  core::Instant until_;
   RunTimes times_;
   NodeWatch nodes_{times_};
   DeliveryTimes deliveries_{times_.delivery};
@@ -146,7 +152,7 @@ class TimesSink : public core::RecordSink {
 
 Runner with_times(Runner runner) {
   return [runner = std::move(runner)](const Job& job, std::span<core::RecordSink* const> sinks) {
-    TimesSink times;
+    TimesSink times{*job.scenario};
     std::vector<core::RecordSink*> all(sinks.begin(), sinks.end());
     all.push_back(&times);
     std::optional<Result> result = runner(job, all);
