@@ -37,6 +37,19 @@ LoadEnd end_of_built_in_loads(const Scenario& scenario) {
   return {.usual = scenario.duration - kQuietEnd, .after_faults = from + length, .latest = scenario.duration};
 }
 
+// A brief fault could fall between two requests. A fault whose `for` is far beyond the run is meant to stay.
+Duration end_of_missed_faults(const Scenario& scenario, Duration stop) {
+  Duration end;
+  for (const Fault& fault : scenario.faults) {
+    const std::optional<Duration> last = last_strike(fault.trigger, scenario.duration + Duration{1});
+    if (!last) continue;
+    const Duration over = *last + fault.lasts.value_or(Duration{});
+    if (over > (std::holds_alternative<At>(fault.trigger) ? scenario.duration : scenario.duration * 2)) continue;
+    end = std::max({end, over, can_end(fault.action) ? *last + Duration::s(1) : over});
+  }
+  return end > stop ? end : Duration{};
+}
+
 LoadEnd end_of_test_load(const Scenario& scenario) {
   LoadEnd end{.usual = scenario.duration - scenario.expect.settle,
               .after_faults = {},
@@ -49,6 +62,7 @@ LoadEnd end_of_test_load(const Scenario& scenario) {
     const Duration over = *last + fault.lasts.value_or(can_end(fault.action) ? Duration::s(1) : Duration{});
     if (over <= end.latest || !must_recover) end.after_faults = std::max(end.after_faults, over);
   }
+  end.late_faults = end_of_missed_faults(scenario, end.stop(scenario.test->start));
   return end;
 }
 
@@ -62,6 +76,7 @@ void LoadEnd::share_with(const LoadEnd& other) {
   usual = std::min(usual, other.usual);
   after_faults = std::max(after_faults, other.after_faults);
   latest = std::min(latest, other.latest);
+  late_faults = std::max(late_faults, other.late_faults);
 }
 
 LoadEnd default_load_end(const Scenario& scenario) {

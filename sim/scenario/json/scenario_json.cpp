@@ -64,7 +64,8 @@ Json without_empty_span(Json item, const auto& load, const sim::Scenario& scenar
 
 Json test(const sim::TestLoad& load, const KeyWriter& write) {
   sim::TestLoad standard;
-  standard.stop = sim::default_load_end(write.scenario).stop(load.start);
+  const sim::LoadEnd end = sim::default_load_end(write.scenario);
+  standard.stop = end.late_faults == core::Duration{} ? end.stop(load.start) : core::Duration::forever();
   return without_empty_span(write.keys(format::test_keys, load, standard), load, write.scenario);
 }
 
