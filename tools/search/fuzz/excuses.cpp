@@ -8,6 +8,7 @@
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/workloads.hpp"
 
 namespace tools {
 namespace {
@@ -72,7 +73,10 @@ bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, co
   const std::uint64_t seeds = is(sim::failure::kMayBeChance) ? 3 : 1;
   for (std::uint64_t other = 0; other < seeds; ++other)
     if (passes_without_trouble(scenario, scenario.seed + other)) return true;
-  return false;
+  if (!is(sim::failure::kMayBeChance) || scenario.events.empty()) return false;
+  sim::Scenario with_load = scenario;  // single requests may all be for followers that refuse them
+  with_load.events.clear();
+  return passes_without_trouble(with_load, scenario.seed);
 }
 
 // The pattern is right, since it matches without faults. So it is the servers that have elected nobody.
@@ -120,7 +124,10 @@ core::Duration missing_time_to_start(const sim::Scenario& scenario) {
   using core::Duration;
   const sim::TestLoad& test = *scenario.test;
   const Duration calm = sim::time_of_calm(scenario);
-  const Duration needed = std::max({scenario.expect.settle, Duration::s(15), test.interval * 20}) +
+  // Only a leader may serve, and in lin-kv only a sixth of the requests succeed on a missing key.
+  const bool is_rare = sim::has_model(test.test, sim::DataModel::registers);
+  const auto requests = static_cast<std::int64_t>((is_rare ? 60 : 20) * scenario.group.size());
+  const Duration needed = std::max({scenario.expect.settle, Duration::s(15), test.interval * requests}) +
                           std::min(calm, Duration::s(120)) + test.ready_by;
   return std::max(calm, test.start) + needed - end_of_writes(test);
 }

@@ -190,7 +190,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     drawn.shared_starts = !options.fresh_starts;
     if (!plan.test) return run_drawn(std::move(drawn), seed);
     const bool twice = place + 1 == std::min(kRepeatedRun, plan.runs.value_or(kNoEnd));
-    return place == 0 ? tests.run_first(drawn, seed, *base) : tests.run(drawn, seed, twice);
+    return place == 0 ? tests.run_first(drawn, seed, twice, *base) : tests.run(drawn, seed, twice);
   };
   work.use = [&](FuzzRun run) {
     if (run.excused && is_excused_too_often(run, stats)) run.failure = run.excused;

@@ -34,7 +34,7 @@ struct FuzzRun {
   std::optional<sim::Failure> failure;
   std::optional<sim::Failure> excused;  // see excuses.hpp
   core::Duration simulated;
-  core::Duration start_needs;     // if faults have kept the nodes from serving at all: so much more load would judge that
+  core::Duration start_needs;     // more load, if faults have kept the nodes from serving at all
   std::uint64_t events = 0;
   bool repeated = false;   // it was run a second time, to compare the digests
   bool confirmed = false;  // a second run, with fresh starts, was the same

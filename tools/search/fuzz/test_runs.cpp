@@ -168,8 +168,8 @@ std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool twice
   return std::nullopt;
 }
 
-std::optional<FuzzRun> TestRuns::run_first(Drawn drawn, std::uint64_t seed, const Variants& variants) {
-  std::optional<FuzzRun> first = run(std::move(drawn), seed, false);
+std::optional<FuzzRun> TestRuns::run_first(Drawn drawn, std::uint64_t seed, bool twice, const Variants& variants) {
+  std::optional<FuzzRun> first = run(std::move(drawn), seed, twice);
   if (!first || first->failure) return first;
   for (const sim::ProgramSearch& search : variants.all()) {
     if (!search.probe.finding) continue;

@@ -21,7 +21,7 @@ class TestRuns {
   std::optional<FuzzRun> run(Drawn drawn, std::uint64_t seed, bool twice);
 
   // The first run of a search. If it passes and a probe has failed, the repetition of that failure takes its place.
-  std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, const Variants& variants);
+  std::optional<FuzzRun> run_first(Drawn drawn, std::uint64_t seed, bool twice, const Variants& variants);
 
   // As run_drawn(), but a storm of messages is stopped.
   std::optional<FuzzRun> run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice);
