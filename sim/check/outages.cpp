@@ -70,14 +70,26 @@ bool links_are_usable(const Connectivity& connectivity, Conditions& conditions) 
   return usable;
 }
 
-void Outages::on_request(const core::Record& record, std::optional<Exemption> exemption) {
+void Outages::each_group(const auto& visit) {
+  for (auto& named : nodes_) visit(named.second);
+  for (auto& [name, type] : types_) {
+    visit(type.service);
+    for (auto& [member, node] : type.nodes) {
+      visit(node.service);
+      visit(node.answers);
+      for (auto& named : node.keys) visit(named.second);
+    }
+  }
+}
+
+void Outages::on_request(const core::Record& record, std::optional<Exemption> exemption, std::string key) {
   const auto [type, is_new_type] = types_.try_emplace(record.more->detail);
   if (nodes_.try_emplace(record.node).second)
     for (auto& named : types_) named.second.nodes.try_emplace(record.node);
   if (is_new_type)
     for (const auto& named : nodes_) type->second.nodes.try_emplace(named.first);
   ++type->second.nodes.at(record.node).open;
-  open_.insert_or_assign(record.id, Request{&type->second, record.node, record.at, exemption});
+  open_.insert_or_assign(record.id, Request{&type->second, record.node, record.at, exemption, std::move(key)});
 }
 
 void Outages::on_answer(const core::Record& record) {
@@ -96,7 +108,10 @@ void Outages::on_answer(const core::Record& record) {
   add(nodes_.at(request.node), request, served, 1);
   add(type.service, request, served, kLeastFailures);
   add(node.service, request, served, kLeastFailures);
-  add(node.answers, request, is_refusal(record) ? std::optional{record.at} : served, kLeastFailures);
+  const auto answered = is_refusal(record) ? std::optional{record.at} : served;
+  add(node.answers, request, answered, kLeastFailures);
+  if (answered) node.keys.erase(request.key);
+  if (!answered && !request.key.empty()) add(node.keys[request.key], request, std::nullopt, kLeastFailures);
   if (!served) {
     type.turns = 0;
     type.last_server = core::kNobody;
@@ -148,17 +163,6 @@ void Outages::begin_overtime(core::Instant now) {
     group.present->from = now - group.present->length();
     group.present->to = now;
   });
-}
-
-void Outages::each_group(const std::function<void(Group&)>& visit) {
-  for (auto& named : nodes_) visit(named.second);
-  for (auto& [name, type] : types_) {
-    visit(type.service);
-    for (auto& [member, node] : type.nodes) {
-      visit(node.service);
-      visit(node.answers);
-    }
-  }
 }
 
 }  // namespace sim

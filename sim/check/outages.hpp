@@ -2,7 +2,6 @@
 // failed request to the begin of its last, so the time that a client waits does not count. A served request ends it.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -51,6 +50,7 @@ class Outages {
     Group service;
     Group answers;  // here a refusal counts as served
     std::uint32_t open = 0;
+    std::map<std::string, Group> keys;  // those for which its last request has had no answer
   };
   struct OfType {
     Group service;  // by any node
@@ -63,7 +63,8 @@ class Outages {
     [[nodiscard]] bool is_duty_of(const AtNode& node) const { return is_shared && node.service.served; }
   };
 
-  void on_request(const core::Record& record, std::optional<Exemption> exemption);
+  // `key`: what the request is about; "": that does not matter.
+  void on_request(const core::Record& record, std::optional<Exemption> exemption, std::string key = "");
   void on_answer(const core::Record& record);
   // Takes so much off the begin of each outage. Open requests of that age are exempt.
   void excuse(Duration time, core::Instant now);
@@ -83,10 +84,11 @@ class Outages {
     Member node;
     core::Instant begin;
     std::optional<Exemption> exemption;
+    std::string key;
   };
 
   void add(Group& group, const Request& request, std::optional<core::Instant> served, std::uint64_t least_failures);
-  void each_group(const std::function<void(Group&)>& visit);
+  void each_group(const auto& visit);
 
   std::map<std::string, OfType> types_;
   std::map<Member, Group> nodes_;

@@ -21,6 +21,16 @@ bool may_have_leader(const TestLoad& test) {
   return model == registers || model == txn_lists || model == txn_registers || model == events || model == locks;
 }
 
+// The clients of lin-kv move on from key to key, and so would leave one behind whose lock is never released.
+std::string key_in(const core::Record& request, const TestLoad& test) {
+  constexpr std::string_view kKey = "\"key\":";
+  const std::string& body = request.more->fact;
+  const std::size_t at = has_model(test.test, DataModel::registers) ? body.find(kKey) : std::string::npos;
+  if (at == std::string::npos) return "";
+  const std::size_t begin = at + kKey.size(), end = body.find_first_not_of("0123456789", begin);
+  return body[end] == ',' || body[end] == '}' ? body.substr(begin, end - begin) : "";
+}
+
 // `what`: `no "read" succeeded`.
 std::string text_of(const std::string& what, const Outages::Group& group) {
   const Outages::Outage& outage = *group.present;
@@ -42,7 +52,7 @@ void RecoveryChecker::on(const core::Record& record) {
     in_majority_.on_answer(record);
     return;
   }
-  outages_.on_request(record, exemption());
+  outages_.on_request(record, exemption(), key_in(record, *scenario_.test));
   in_majority_.on_request(
       record, connectivity_.reaches_quorum(record.node) ? std::nullopt : std::optional{Exemption::no_quorum});
 }
@@ -65,7 +75,8 @@ void RecoveryChecker::on_disturbance(const core::Record& record) {
       !connectivity_.all_open()) {
     trouble_ = Exemption::no_quorum;
   } else if (!links_are_usable(connectivity_, conditions_)) {
-    has_bad_network_ = !trouble_ && connectivity_.clean() && connectivity_.any_majority();
+    has_bad_network_ =
+        !trouble_ && connectivity_.all_direct() && !conditions_.any_troubled() && connectivity_.any_majority();
     trouble_ = Exemption::bad_link;
   }
   if (overtime_) end_trouble_of_network(record.at);
@@ -136,7 +147,11 @@ Questions RecoveryChecker::questions() const {
     const bool asks_all = !type.service.is_well() || std::ranges::any_of(type.nodes, is_failing);
     for (const auto& [member, node] : type.nodes) {
       const bool is_open = node.answers.is_untried() || (node.open > 0 && !node.answers.present);
-      if (!removed_.has(member) && (asks_all || is_open)) all.insert({member, name});
+      if (removed_.has(member)) continue;
+      if (asks_all || is_open)
+        all.insert({member, name});
+      else if (!node.keys.empty() && !may_be_silent)
+        all.insert({member, name, node.keys.begin()->first});
     }
   }
   return all;
@@ -162,6 +177,10 @@ std::optional<std::string> RecoveryChecker::overdue_outage() const {
         return text_of(Names{scenario_.group}.of(member) + " answered no " + quoted(name), node.answers);
       if (is_overdue(node.service) && must_serve(name, type, node))
         return text_of(Names{scenario_.group}.of(member) + " served no " + quoted(name), node.service);
+      for (const auto& [key, requests] : node.keys)
+        if (is_overdue(requests) && !is_silent_by_design(type))
+          return text_of(Names{scenario_.group}.of(member) + " answered no " + quoted(name) + " of key " + key,
+                         requests);
     }
   }
   return std::nullopt;
@@ -195,14 +214,18 @@ std::string RecoveryChecker::why_undecided() const {
   BitSet stopped;
   for (Member node = 0; node < scenario_.group.size(); ++node)
     if (!connectivity_.live_nodes().has(node) && !removed_.has(node)) stopped.insert(node);
+  const std::string end_it = "; needs `for: 5s` in that fault";
   if (stopped.count() == 0 && exemption() == Exemption::slow_node)
-    return "a disk fails or is slow to the end; needs syncs of at most " + in_seconds(kSlowestSync) +
-           ", and a `for` in each fault";
-  const std::string cause = stopped.count() > 0        ? "the run ends without " + Names{scenario_.group}.of(stopped)
-                            : connectivity_.all_open() ? "a link is bad to the end"
-                                                       : "a link is cut to the end";
-  if (scenario_.expect.available_within) return cause;
-  return cause + "; needs `for: 5s` in that fault, or `available_within: 15s` under `expect`";
+    return scenario_.disk_latency && !any_fault(scenario_, effect::kDisk)
+               ? "the disks are slow; needs a `disk.latency` of at most " + in_seconds(kSlowestSync)
+               : "a disk is slow or fails to the end" + end_it;
+  if (stopped.count() == 0 && connectivity_.all_open()) return "an item of `messages` with `nth: all` acts to the end";
+  const std::string cause =
+      stopped.count() > 0 ? "the run ends without " + Names{scenario_.group}.of(stopped) : "a link is cut to the end";
+  const auto is_shared = [](const auto& type) { return type.second.is_shared; };
+  const bool all_serve = std::ranges::any_of(outages_.types(), is_shared);  // followers that refuse would fail it
+  const bool may_limit = all_serve && connectivity_.any_majority() && !scenario_.expect.available_within;
+  return cause + end_it + (may_limit ? ", or `available_within: 15s` under `expect`" : "");
 }
 
 bool RecoveryChecker::has_served() const {

@@ -49,7 +49,7 @@ class RecoveryChecker {
   Outages outages_;
   Outages in_majority_;               // under any faults that leave the node a quorum; only for a note
   std::optional<Exemption> trouble_;  // the faults in force
-  bool has_bad_network_ = false;      // the only trouble is one of the scenario's `network`
+  bool has_bad_network_ = false;      // the only trouble is that links are slow or lossy
   BitSet removed_;                    // since their last start
   core::Instant trouble_since_, disturbed_;
   Duration longest_trouble_, longest_jump_;

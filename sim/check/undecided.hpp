@@ -13,6 +13,7 @@ namespace sim {
 struct Question {
   core::Member node = core::kNobody;
   std::string type;
+  std::string key{};  // a whole number; "": any
 
   friend auto operator<=>(const Question&, const Question&) = default;
 };
@@ -22,7 +23,7 @@ struct Undecided {
   Questions questions;
   bool waits = false;               // it is too early to ask them
   bool awaits_calm = false;         // there will be questions if the faults in force end
-  bool needs_good_network = false;  // the scenario's `network` would excuse any outage
+  bool needs_good_network = false;  // slow or lossy links would excuse any outage
 };
 
 }  // namespace sim

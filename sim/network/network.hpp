@@ -69,9 +69,11 @@ class Network {
   void lift(Handle handle);                           // no effect if it was lifted already
   void lift_all();
   void lift_among(const Members& members);  // ascending; only for the links between two of them
-  void mend();                              // whatever `network` says, all links are plain from now on
+  void mend();                              // all open links are plain from now on
   // Does one of the above. Two networks with the same history are in the same state and return the same handles.
   Handle apply(const LinkChange& change, const std::vector<Fault>& faults);
+  // When the messages in transit have arrived, so that no later one has to wait for them.
+  [[nodiscard]] core::Instant clear_at() const;
   // All links that are closed now, ascending.
   [[nodiscard]] Links closed() const;
 

@@ -31,11 +31,18 @@ std::vector<sim::Question> FurtherRequests::in_turn(const sim::Questions& questi
   return sorted;
 }
 
-// A new request, if the workload draws that type by itself. Some only follow another, as a commit follows a poll.
 Json FurtherRequests::make(const sim::Question& question, std::uint32_t client, const History& history) {
   asked_[question] = ++made_;
-  if (Json drawn = repeats_ ? Json() : draw(question.type, client); !drawn.is_null()) return drawn;
-  const auto is_of_type = [&](const Operation& one) { return type_in(one.request) == question.type; };
+  Json request = of_type(question.type, client, history);
+  if (!question.key.empty()) request["key"] = Json::parse(question.key);
+  return request;
+}
+
+// A new request, if the workload draws that type by itself. Some only follow another, as a commit follows a poll.
+Json FurtherRequests::of_type(const std::string& type, std::uint32_t client, const History& history) {
+  if (type == "acquire") return generator_.harmless(client, rng_);  // a node may wait for a lock that is held
+  if (Json drawn = repeats_ ? Json() : draw(type, client); !drawn.is_null()) return drawn;
+  const auto is_of_type = [&](const Operation& one) { return type_in(one.request) == type; };
   return std::ranges::find_if(history.rbegin(), history.rend(), is_of_type)->request;
 }
 

@@ -21,6 +21,7 @@ class FurtherRequests {
   Json make(const sim::Question& question, std::uint32_t client, const History& history);
 
  private:
+  Json of_type(const std::string& type, std::uint32_t client, const History& history);
   Json draw(const std::string& type, std::uint32_t client);
 
   RequestGenerator& generator_;

@@ -49,7 +49,7 @@ class MaelstromClients final : public sim::Outside {
   [[nodiscard]] core::Instant next_timer() const override;
   void ask(core::Instant now, const sim::Questions& questions, Output& out) override;
   [[nodiscard]] std::vector<Problem> end_time(core::Instant now) override;
-  [[nodiscard]] std::vector<Problem> end(core::Instant now) override;
+  [[nodiscard]] std::vector<Problem> end(core::Instant now) override;  // REQUIRES: end_time() was called
 
   // They also wait until this returns true.
   void wait_for(std::function<bool()> ready) { servers_ready_ = std::move(ready); }

@@ -38,14 +38,17 @@ void World::play_overtime(const Judgement& so_far) {
   faults_.stop();
   if (send_limit_) send_limit_->begin_anew();
   recorder_.begin_overtime();
-  bool is_mended = false;
+  std::optional<core::Instant> clear_at;  // of the links, once they are mended
   for (Duration step = kFirstStep; !runs_away(); step = std::min(step * 2, kLongestStep)) {
     const Undecided open = judge.undecided(timeline_.now());
     if (open.questions.empty() && !(open.awaits_calm && faults_.end_within(kLongestFault))) break;
     if (timeline_.now() - begin > kLongestFault + judge.recovery_limit() + kTimeToDecide) break;
-    if (open.needs_good_network && !std::exchange(is_mended, true))
+    if (open.needs_good_network && !clear_at) {
+      clear_at = network_.clear_at();
+      if (*clear_at > timeline_.now() + kLongestFault) break;
       cluster_.change_links({.kind = LinkChange::Kind::mend, .number = 0, .links = {}, .members = {}});
-    if (!open.waits) nodes_->ask(open.questions);
+    }
+    if (!open.waits && timeline_.now() >= clear_at.value_or(begin)) nodes_->ask(open.questions);
     run_until(timeline_.now() + step - core::Instant{});
   }
   recorder_.end_overtime();

@@ -46,11 +46,11 @@ CUT = [{"at": "5s", "isolate": "n1", "for": "3s"}]
 
 
 class Nodes(Lab):
-    def file(self, answer, source=NODE, test="lin-kv", **keys):
+    def file(self, answer, source=NODE, test="lin-kv", stop="8s", **keys):
         (self.directory / "node.py").write_text(source % answer)
         keys = {"nodes": 3, "duration": "12s", "faults": CUT} | keys
         return self.write(server=None, program=f"{sys.executable} -S node.py",
-                          workload=[{"test": test, "rate": "20/s", "stop": "8s"}], **keys)
+                          workload=[{"test": test, "rate": "20/s"} | ({"stop": stop} if stop else {})], **keys)
 
 
 class Overtime(Nodes):
@@ -90,6 +90,10 @@ class Overtime(Nodes):
             run = self.holds(f'"serve" if me == ("n1" if age < 5 else "n2") else {answer}')
             self.assertEqual(run.result["notes"], [])
 
+    def test_a_search_does_not_blame_followers_that_refuse(self):
+        file = self.file('"serve" if me == "n3" else REFUSAL', nodes=5)
+        self.call("fuzz", file, "--runs", 40, "--no-shrink", "-j", 1)
+
     def test_a_slow_recovery_passes(self):
         run = self.holds('None if 5 < age < 22 else "serve"')
         self.assertTrue(22e9 < run.records[-2]["at"] < 27e9)
@@ -110,6 +114,21 @@ class Overtime(Nodes):
     def test_a_bad_network_excuses_no_stop(self):
         self.fails("succeeded after", '"serve" if age < 5 else None', network={"loss": "20%"})
         self.holds('"serve"', network={"loss": "20%"})
+        lossy = [{"at": "1s", "link": {"loss": "20%"}}]
+        self.fails("succeeded after", '"serve" if age < 5 else None', faults=lossy)
+        self.holds('"serve"', faults=lossy)
+
+    def test_a_key_that_is_never_answered_again_fails(self):
+        self.fails('n2 answered no ".*" of key 0', 'None if (me, body["key"]) == ("n2", 0) and age > 2 else "serve"',
+                   stop="20s", duration="22s", faults=None)
+        self.holds('None if (me, body["key"]) == ("n2", 0) and 2 < age < 21 else "serve"',
+                   stop="20s", duration="22s", faults=None)
+
+    def test_a_late_fault_lengthens_a_load_without_stop(self):
+        for faults in [{"at": "27s", "isolate": "n1", "for": "2s"}], [{"every": "3s", "isolate": "n1", "for": "50ms"}]:
+            run = self.holds('"serve"', stop=None, duration="30s", faults=faults)
+            self.assertTrue(any(27e9 < one["at"] < 29e9 for one in run.records if one["kind"] == "request"))
+            self.assertEqual(run.result["notes"], [])
 
     def test_a_node_that_stays_down_excuses_it(self):
         run = self.replay(self.file('"serve" if age < 5 else None', faults=[{"at": "5s", "crash": "n1"}]))
