@@ -88,7 +88,9 @@ TEST_CASE("settings without effect and faults that outlast the test get a warnin
       "isolate: this is still in force at 55s, when the clients read what the programs have kept: right ones may seem "
       "wrong. End it by 45s ('for')";
   CHECK(warnings(kTest + "faults: [{at: 5s, isolate: n1}]\n") == std::vector<std::string>{late});
-  CHECK(warnings(kTest + "faults: [{every: 10s, isolate: n1, for: 6s}]\n") == std::vector<std::string>{late});
+  const std::string repeats = "faults: [{every: 10s, isolate: n1, for: 6s}]\n";
+  CHECK(warnings("workload: [{test: broadcast, stop: 45s}]\n" + repeats) == std::vector<std::string>{late});
+  CHECK(warnings(kTest + repeats).empty());  // the run is lengthened
   CHECK(warnings(kTest + "faults: [{every: 10s, isolate: n1, for: 5s}]\n").empty());
   CHECK(warnings(kTest + "faults: [{at: 5s, isolate: n1}, {at: 40s, heal: all}]\n").empty());
   CHECK(warnings("workload: [{test: lin-kv}]\nfaults: [{at: 5s, isolate: n1}]\n").empty());
