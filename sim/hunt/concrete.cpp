@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/network/link_models.hpp"
+#include "sim/network/network.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/world/decision_log.hpp"
 #include "sim/world/replay.hpp"

@@ -4,6 +4,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/hunt/concrete.hpp"
+#include "sim/network/network.hpp"
 
 namespace sim {
 

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/hunt/concrete.hpp"
+#include "sim/network/network.hpp"
 #include "sim/scenario/format_expect.hpp"
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/format_group.hpp"

@@ -6,6 +6,7 @@
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
 #include "sim/hunt/swarm.hpp"
+#include "sim/network/network.hpp"
 #include "sim/scenario/format_expect.hpp"
 #include "sim/scenario/format_group.hpp"
 #include "sim/scenario/format_network.hpp"

@@ -4,6 +4,7 @@
 #include "sim/hunt/concrete.hpp"
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
+#include "sim/network/network.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/late_faults.hpp"
 

@@ -5,6 +5,7 @@
 #include "sim/hunt/shrink.hpp"
 #include "sim/library/history_recorder.hpp"
 #include "sim/library/replica_check.hpp"
+#include "sim/network/network.hpp"
 #include "sim/world/workload.hpp"
 
 namespace sim {

@@ -4,6 +4,7 @@
 #include "core/base/check.hpp"
 #include "sim/hunt/concrete.hpp"
 #include "sim/hunt/generalise.hpp"
+#include "sim/network/network.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
