@@ -393,7 +393,7 @@ void MaelstromClients::report(core::Instant now, core::Member node, const std::s
 std::vector<sim::Outside::Problem> MaelstromClients::end_time(core::Instant now) {
   for (core::Member node = 0; node < has_printed_.size(); ++node)
     if (setup_.waits(node) && !has_printed_[node]) report(now, node, "no-init-answer", std::string(kSilent));
-  Overtime& overtime = overtime_.emplace();
+  Overtime& overtime = overtime_.emplace(Overtime{});
   overtime.judged = history_.size();
   next_attempt_ = core::Instant::never();
   if (!servers_ready_()) return std::exchange(problems_, {});
