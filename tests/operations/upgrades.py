@@ -14,11 +14,11 @@ from repetitions import numbered, other_clients, send
 
 def has_all(lab, ids=ALL):
     expected = json.loads(text("expected.json"))
+    old_events = {int(seq): payload for seq, payload in expected["events"].items()}.items()
     last = lab.put(ids[0], "next")
     for i in ids:
         until(lambda i=i: lab.status(i).get("delivered", 0) >= last)
-        events = lab.events(i)
-        assert all(events.get(int(seq)) == payload for seq, payload in expected["events"].items())
+        until(lambda i=i: old_events <= lab.events(i).items())  # a member lists none while it copies a gap
         status = lab.get(i, "/status.json")[1]
         assert status["node"]["dispatch"] == expected["dispatch"]
         assert "a1" in json.dumps(status["city"])
