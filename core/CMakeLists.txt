@@ -17,6 +17,7 @@ folder(replicate HOT NO_DECODER USES core/step)
 folder(elect HOT NO_DECODER USES core/replicate)
 folder(placement HOT NO_DECODER USES core/elect)
 folder(node HOT NO_DECODER USES core/placement)
+folder(client HOT NO_DECODER USES core/node)
 folder(apps/key_value HOT USES core/app)
 folder(apps/city HOT USES core/app)
 

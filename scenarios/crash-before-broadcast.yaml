@@ -16,7 +16,7 @@ duration: 60s
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: [n1, n2, n3, n4], start: 2s, stop: 30s, chain: 2}
+  - {submit: 20/s, from: [n1, n2, n3, n4], start: 2s, stop: 30s, chain: 2, clients: 0}
 
 faults:
   - {when: {kind: order, nth: 250}, plus: 0ms, crash: it, for: 15s}

@@ -5,7 +5,8 @@
 # Here n5 has no quorum any more and steps down. n2, n3 and n4 are three of five, so n4 leads a new epoch.
 # No connection breaks when a switch fails, so only the silence reveals it. That is what the failure detector is for,
 # and why this takes seconds where a crash takes milliseconds.
-# n1 and n5 accept events all the time. They are delivered after the partition, when n5 follows, catches up and leads.
+# The load has no clients, which would leave n1 and n5. So these two accept events all the time. They are delivered
+# after the partition, when n5 follows, catches up and leads.
 # Look at: n5 steps down before or after n4 leads (both are fine, their epochs differ); all 760 events are acknowledged.
 version: 1
 name: partition-leader-in-minority
@@ -15,7 +16,7 @@ duration: 65s
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 40s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 40s, chain: 3, clients: 0}
 
 faults:
   - {at: 10s, partition: [[n1, n5], [n2, n3, n4]], for: 18s}

@@ -15,7 +15,7 @@ nodes: 5
 disk: {latency: 4ms..12ms}
 
 workload:
-  - {submit: 50/s, from: all, start: 2s, stop: 40s, chain: 3}
+  - {submit: 50/s, from: all, start: 2s, stop: 40s, chain: 3, clients: 0}
 
 faults:
   - {at: 5s, disk: {node: all, fault: lose_unsynced}}

@@ -13,7 +13,7 @@ duration: 65s
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 45s, chain: 2}
+  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 45s, chain: 2, clients: 0}
 
 faults:
   - {at: 10s, crash: n5}

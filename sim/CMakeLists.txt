@@ -10,7 +10,7 @@ folder(check HOT USES sim/text sim/machine)
 folder(record HOT USES sim/queue sim/check)
 folder(audit HOT NO_DECODER USES sim/check)
 folder(explore HOT NO_DECODER USES sim/audit sim/record)
-folder(world HOT USES sim/text sim/explore)
+folder(world HOT USES core/client sim/text sim/explore)
 # See world/flatten.hpp. Another project might optimise at link time, and so do the packages.
 set(has_lto ${CMAKE_INTERPROCEDURAL_OPTIMIZATION} ${CMAKE_INTERPROCEDURAL_OPTIMIZATION_RELEASE} ${BELLWETHER_PROFILE})
 string(REGEX MATCH -flto lto_flag "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_RELEASE}")

@@ -39,6 +39,7 @@ void start_applications(NodeParts& node, const Context& c);
 // Submits what the applications propose.
 void ask_applications(NodeParts& node, const Context& c);
 // `gathers`: the caller will call submit_pending().
+bool takes_events(const NodeParts& node);
 EventId submit(NodeParts& node, const Context& c, Submission submission, bool gathers = false);
 
 }  // namespace core

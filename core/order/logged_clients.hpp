@@ -6,14 +6,20 @@
 #include <map>
 #include <string>
 
+#include "core/order/client_table.hpp"
 #include "core/order/log.hpp"
 
 namespace core {
 
 class LoggedClients {
  public:
+  // An earlier leader may have had a shorter log, and rejected an event as uncertain. Its client submits that again, so
+  // the events that it has sent behind it must be rejected, too. Their `since` lies before that rejection.
   explicit LoggedClients(const Log& log) : base_{log.base().seq}, end_{base_} {
-    for (const Entry& entry : log.up_to(log.size())) append(*entry.event);
+    for (const Entry& entry : log.up_to(log.size())) {
+      append(*entry.event);
+      if (rejected_by(*entry.event).number != 0 && entry.event->payload == kUncertain) base_ = end_;
+    }
   }
 
   // To be called once for each new entry. Returns its position.
@@ -26,7 +32,7 @@ class LoggedClients {
   }
   // The log has dropped its entries up to `base`.
   void begin_after(Seq base) {
-    base_ = base;
+    base_ = std::max(base_, base);
     std::erase_if(clients_, [&](const auto& client) { return client.second.seq <= base; });
   }
 

@@ -1,5 +1,6 @@
 #include "core/step/effects.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace core {
@@ -33,6 +34,12 @@ void Effects::fact(const Record& record, EventRef event, After after) {
 void Effects::fact(Record record, Details details) {
   record.more = &details_.emplace_front(std::move(details));
   fact(record);
+}
+
+void Effects::drop_facts_from(std::size_t first) {
+  const auto is_fact = [](const Effect& effect) { return effect.kind == Effect::Kind::fact; };
+  list_.erase(std::remove_if(list_.begin() + static_cast<std::ptrdiff_t>(first), list_.end(), is_fact), list_.end());
+  notes_.clear();
 }
 
 void Effects::command(DeviceCommand command) {

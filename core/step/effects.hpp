@@ -51,6 +51,9 @@ class Effects {
     if (!notes_.empty()) tell_all_notes(sink);
   }
 
+  // For a runtime that shows the node as something else: drops all notes, and the facts from this place in list() on.
+  void drop_facts_from(std::size_t first);
+
   void clear() {
     if (!list_.empty() || !messages_.empty() || !notes_.empty()) clear_all();  // most steps want nothing done
   }

@@ -24,12 +24,6 @@ Json refusal(const std::string& reason, bool final = false) {
   return answer;
 }
 
-std::uint64_t content_sum(const auto& event) {
-  core::Hasher hasher;
-  hasher.text(event.type), hasher.text(event.payload);
-  return hasher.digest().high;
-}
-
 }  // namespace
 
 bool ClientApi::on_plain_line(std::string_view line, const std::shared_ptr<ClientConnection>& connection) {
@@ -136,8 +130,7 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
                                           bool overdue) {
   core::Submission& event = request.event;
   if (awaits_catching_up(event)) return std::nullopt;
-  // If the node knows of an earlier copy, no position is free of one.
-  if (!event.client.empty() && node_.clients().repeats(event.client, event.client_number)) event.since = 0;
+  core::date_back_if_repeated(event, node_.clients());
   const auto last = last_.find(connection);
   const bool chained = request.chain && last != last_.end();
   if (chained) event.depends_on.push_back(last->second);
@@ -148,14 +141,16 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
     return std::nullopt;
   }
   if (causes.state == core::CauseReport::State::impossible) return refusal(causes.reason, true);
-  const std::optional<Refused> earlier = refused_before(connection, event);
-  if (earlier && earlier->final)
+  const auto refused = refused_.find(connection);
+  const auto earlier =
+      refused == refused_.end() ? std::nullopt : refused->second.before(event.client, event.client_number);
+  if (earlier && earlier->is_final)
     return refuse_finally(request, connection,
                           "number " + std::to_string(earlier->number) + " of its client was refused, and comes first");
   if (Json objection = earlier ? Json() : objection_to(request, connection); !objection.is_null()) return objection;
   std::string client = event.client;  // the node takes the event
   const std::uint64_t number = event.client_number;
-  const std::uint64_t content = content_sum(event);
+  const std::uint64_t content = core::content_sum(event.type, event.payload);
   const core::EventId id = earlier ? core::EventId{} : node_.submit(std::move(event));
   if (id.number == 0) {
     on_refused(connection, client, number);
@@ -168,7 +163,7 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
     std::erase_if(last_, [](const auto& one) { return one.first.expired(); });
     last_.emplace(connection, id);
   }
-  waiting_.push_back({id, connection, std::move(request.id), request.operation, std::move(client), number, content});
+  waiting_.add({id, std::move(client), number, content}, {connection, std::move(request.id), request.operation});
   return Json();
 }
 
@@ -206,26 +201,16 @@ Json ClientApi::refuse_finally(const EventRequest& request, const std::shared_pt
 void ClientApi::on_settled(const std::shared_ptr<ClientConnection>& connection, const std::string& client,
                            std::uint64_t number) {
   if (const auto refused = refused_.find(connection); refused != refused_.end())
-    std::erase_if(refused->second,
-                  [&](const auto& first) { return first.first == client && first.second.number == number; });
+    refused->second.on_settled(client, number);
 }
 
 void ClientApi::on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client,
                            std::uint64_t number, bool final) {
   if (client.empty() || !wrong_in_name(client).empty()) return;
-  std::erase_if(refused_, [](const auto& one) { return one.first.expired() || one.second.empty(); });
-  Refused& lowest = refused_[connection].try_emplace(client, Refused{number}).first->second;
-  if (number <= lowest.number) lowest = {number, final};
-  if (refused_[connection].size() > kMaxClientNames) connection->close_when_sent();
-}
-
-std::optional<ClientApi::Refused> ClientApi::refused_before(const std::shared_ptr<ClientConnection>& connection,
-                                                            const core::Submission& event) const {
-  const auto refused = refused_.find(connection);
-  if (event.client.empty() || refused == refused_.end()) return std::nullopt;
-  const auto first = refused->second.find(event.client);
-  if (first == refused->second.end() || event.client_number <= first->second.number) return std::nullopt;
-  return first->second;
+  std::erase_if(refused_, [](const auto& one) { return one.first.expired() || one.second.clients() == 0; });
+  core::Refusals& refusals = refused_[connection];
+  refusals.on_refused(client, {number, final});
+  if (refusals.clients() > kMaxClientNames) connection->close_when_sent();
 }
 
 void ClientApi::drop_first(std::deque<Held>& held) {
@@ -263,80 +248,49 @@ void ClientApi::on_hold_timer() {
 
 void ClientApi::on_record(const core::Record& record) {
   results_.on(record);
-  // A node whose disk has gone back unnoticed gives its events numbers that others have had.
-  if (const auto own = record.kind == core::Kind::deliver ? find_waiting(record.id) : waiting_.end();
-      own != waiting_.end() && own->content != content_sum(*record.event)) {
-    own->client.clear();
-    answer_waiting(record.id, 0, "another event has its id: this node's folder has gone back in time");
-  }
-  if (record.kind == core::Kind::ack) answer_waiting(record.id, record.seq, "");
-  if (record.kind == core::Kind::reject) answer_waiting(record.id, 0, record.more->text);
-  if (record.kind != core::Kind::snapshot) return;
-  for (const Waiting& waiting : waiting_)
-    if (node_.ordered(waiting.event)) covered_.push_back(waiting.event);
+  waiting_.on_record(record, *this);
 }
 
 void ClientApi::acknowledge_covered() {
-  for (const core::EventId id : std::exchange(covered_, {})) answer_waiting(id, 0, "");
+  waiting_.acknowledge_covered(*this);
 }
 
-// Events are decided in order, so it is nearly always the first.
-std::deque<ClientApi::Waiting>::iterator ClientApi::find_waiting(core::EventId id) {
-  if (waiting_.empty() || waiting_.front().event == id) return waiting_.begin();
-  const auto found = std::ranges::lower_bound(waiting_, id, {}, &Waiting::event);
-  return found != waiting_.end() && found->event == id ? found : waiting_.end();
+void ClientApi::tell(const Waiting& waiting, const core::ClientAnswer& answer) const {
+  const Asker& asker = waiting.asker;
+  if (!asker.connection->is_open()) return;
+  if (answer.is_repetition)
+    if (const Json objection = objection_to_repetition(waiting.event, answer.seq); !objection.is_null())
+      return asker.connection->send(answer_line(asker.id, objection));
+  if (answer.reason.empty()) return acknowledge(asker, answer);
+  Json rejection{{"type", "REJECT"},
+                 {"request", Json::parse(asker.id)},
+                 {"event", core::name_of(node_.config(), answer.event)},
+                 {"reason", answer.reason}};
+  if (answer.is_uncertain) rejection["uncertain"] = true;
+  asker.connection->send(dumped(rejection));
 }
 
-// Does nothing if no client waits for the event, or its connection is closed.
-void ClientApi::answer_waiting(core::EventId id, core::Seq seq, std::string_view reason) {
-  const auto found = find_waiting(id);
-  if (found == waiting_.end()) return;
-  const Waiting waiting = std::move(*found);
-  waiting_.erase(found);
-  if (!waiting.connection->is_open()) return;
-  const core::ClientTable::Result* const first =
-      seq != 0 || waiting.client.empty() ? nullptr : node_.clients().result_of(waiting.client, waiting.client_number);
-  if (first == nullptr) return send_decision(waiting, id, seq, reason);
-  if (first->event != id && first->reason.empty()) return answer_repetition(waiting, *first);
-  send_decision(waiting, first->event, first->seq, first->reason);
-}
-
-void ClientApi::send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const {
-  std::string event = core::name_of(node_.config(), id);
-  ClientConnection& client = *waiting.connection;
-  if (!reason.empty()) return client.send(dumped(rejection(waiting, id, reason)));
+void ClientApi::acknowledge(const Asker& asker, const core::ClientAnswer& answer) const {
+  std::string event = core::name_of(node_.config(), answer.event);
+  const core::Seq seq = answer.seq;
   const EventResults::Result* const found = results_.find(seq);
   if (found == nullptr)
-    return client.send(
-        ack_line(waiting.id, {std::move(event), seq, {}, seq == 0 || results_.knows(seq)}, waiting.operation));
-  client.send_when_read([request = waiting.id, operation = waiting.operation, event, result = *found] {
+    return asker.connection->send(
+        ack_line(asker.id, {std::move(event), seq, {}, seq == 0 || results_.knows(seq)}, asker.operation));
+  asker.connection->send_when_read([request = asker.id, operation = asker.operation, event, result = *found] {
     return ack_line(request, {event, result.seq, result.text()}, operation);
   });
 }
 
-// A snapshot does not say why it rejects an event, so the reason alone does not show that a copy may be ordered.
-Json ClientApi::rejection(const Waiting& waiting, core::EventId id, std::string_view reason) const {
-  Json answer{{"type", "REJECT"},
-              {"request", Json::parse(waiting.id)},
-              {"event", core::name_of(node_.config(), id)},
-              {"reason", reason}};
-  const bool forgotten = !waiting.client.empty() && !node_.clients().repeats(waiting.client, waiting.client_number);
-  if (reason == core::kUncertain || (reason == core::kRejectedWhileAway && forgotten)) answer["uncertain"] = true;
-  return answer;
-}
-
-void ClientApi::answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const {
-  const core::Event* const ordered = node_.event_at(first.seq);
-  if (ordered != nullptr && content_sum(*ordered) == waiting.content)
-    return send_decision(waiting, first.event, first.seq, "");
-  const std::string used = "number " + std::to_string(waiting.client_number) + " of client " + waiting.client +
-                           " was used for event " + std::to_string(first.seq);
-  if (ordered != nullptr)
-    return waiting.connection->send(
-        answer_line(waiting.id, refusal(used + ", which is another one; use a new name of a client", true)));
+Json ClientApi::objection_to_repetition(const core::AskedEvent& asked, core::Seq first) const {
+  const core::Event* const ordered = node_.event_at(first);
+  if (ordered != nullptr && core::content_sum(ordered->type, ordered->payload) == asked.content) return {};
+  const std::string used = "number " + std::to_string(asked.number) + " of client " + asked.client +
+                           " was used for event " + std::to_string(first);
+  if (ordered != nullptr) return refusal(used + ", which is another one; use a new name of a client", true);
   Json unknown = error(used + ", which this node does not have to compare; ask another");
   unknown["closed"] = true;
-  waiting.connection->send(answer_line(waiting.id, unknown));
+  return unknown;
 }
 
 }  // namespace net

@@ -10,6 +10,8 @@
 #include <map>
 #include <optional>
 
+#include "core/client/answers.hpp"
+#include "core/client/refusals.hpp"
 #include "core/json/json.hpp"
 #include "core/node/causes.hpp"
 #include "core/node/node.hpp"
@@ -86,9 +88,7 @@ class ClientApi final : public LineHandler {
   bool on_plain_line(std::string_view line, const std::shared_ptr<ClientConnection>& connection);
   // To be called with each record of the node: a client may wait for it.
   void on_record(const core::Record& record);
-  // When a node receives a snapshot, there is no `ack` record for the events that it covers. This acknowledges them. To
-  // be called after all records of that snapshot, which include those of rejected events.
-  void acknowledge_covered();
+  void acknowledge_covered();  // see core::WaitingEvents
   [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
   // Events wait for causes that may still come, or until the node has caught up.
   [[nodiscard]] bool holds_events() const { return !held_.empty(); }
@@ -106,21 +106,12 @@ class ClientApi final : public LineHandler {
     std::uint64_t number = 0;  // among all events that were held
     std::size_t bytes = 0;
   };
-  // An event that waits for the group.
-  struct Waiting {
-    core::EventId event;
+  struct Asker {
     std::shared_ptr<ClientConnection> connection;
     std::string id;
     std::optional<core::KeyValueOperation::Kind> operation;
-    std::string client{};  // empty: the event has no number of its client
-    std::uint64_t client_number = 0;
-    std::uint64_t content = 0;  // checksum of type and payload
   };
-  // The lowest number of a client that was not accepted.
-  struct Refused {
-    std::uint64_t number = 0;
-    bool final = false;
-  };
+  using Waiting = core::WaitingEvents<Asker>::Waiting;
   using Connection = std::weak_ptr<ClientConnection>;
 
   void drop_first(std::deque<Held>& held);
@@ -136,28 +127,26 @@ class ClientApi final : public LineHandler {
   // The answer to an event that only an operator or another client can make acceptable.
   Json refuse_finally(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
                       const std::string& reason);
-  std::deque<Waiting>::iterator find_waiting(core::EventId id);
-  // `seq`: 0 if it is unknown, or the event is rejected. `reason`: empty unless it is rejected.
-  void answer_waiting(core::EventId id, core::Seq seq, std::string_view reason);
-  void send_decision(const Waiting& waiting, core::EventId id, core::Seq seq, std::string_view reason) const;
-  [[nodiscard]] Json rejection(const Waiting& waiting, core::EventId id, std::string_view reason) const;
-  void answer_repetition(const Waiting& waiting, const core::ClientTable::Result& first) const;
+  // For core::WaitingEvents.
+  friend core::WaitingEvents<Asker>;
+  [[nodiscard]] const core::ClientTable& clients() const { return node_.clients(); }
+  [[nodiscard]] bool ordered(core::EventId own) const { return node_.ordered(own); }
+  void tell(const Waiting& waiting, const core::ClientAnswer& answer) const;
+  void acknowledge(const Asker& asker, const core::ClientAnswer& answer) const;
+  // The answer if the first copy is another event, or cannot be compared; else null.
+  [[nodiscard]] Json objection_to_repetition(const core::AskedEvent& asked, core::Seq first) const;
   // A numbered event was not accepted, but may be later.
   void on_refused(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number,
                   bool final = false);
   // It was accepted, or its client skips it: later ones need not wait for it.
   void on_settled(const std::shared_ptr<ClientConnection>& connection, const std::string& client, std::uint64_t number);
-  // An earlier event of this client that must come first.
-  [[nodiscard]] std::optional<Refused> refused_before(const std::shared_ptr<ClientConnection>& connection,
-                                                      const core::Submission& event) const;
 
   NodeApi& node_;
   EventResults results_;
-  std::deque<Waiting> waiting_;         // by ascending event
-  std::vector<core::EventId> covered_;  // by a snapshot just received; rejected ones still get their own record
+  core::WaitingEvents<Asker> waiting_;
   std::map<Connection, core::EventId, std::owner_less<>> last_;     // the last event of each connection
   std::map<Connection, std::deque<Held>, std::owner_less<>> held_;  // no empty queues
-  std::map<Connection, std::map<std::string, Refused>, std::owner_less<>> refused_;  // by client
+  std::map<Connection, core::Refusals, std::owner_less<>> refused_;
   std::size_t held_bytes_ = 0;
   std::uint64_t requests_held_ = 0, hold_timers_ = 0;  // so far
 };

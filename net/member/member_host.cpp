@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/bad_input.hpp"
+#include "core/client/hand_over.hpp"
 #include "core/library/user_application.hpp"
 #include "net/member/disk_checks.hpp"
 #include "net/member/obstacles.hpp"
@@ -13,8 +14,6 @@ namespace bellwether {
 namespace {
 
 // A member that is to stop waits for up to two seconds until another one leads.
-constexpr std::chrono::milliseconds kHandoverCheck{100};
-constexpr int kHandoverChecks = 20;
 
 // A reader waits for so long until the member has caught up.
 constexpr std::chrono::seconds kReadPatience{10};
@@ -258,23 +257,17 @@ void MemberHost::retire() {
   setup_.log("stopping");
   life_->session->on_retire();
   engine()->step(net::Retire{});
-  stop_when_handed_over(kHandoverChecks);
+  stop_when_handed_over(static_cast<int>(core::kLongestHandOver.ns / core::kHandOverCheck.ns));
 }
 
-// An event is decided before its client is answered: that has to wait for the disk. Once all have their answers, one
-// more interval passes, in which these leave.
 void MemberHost::stop_when_handed_over(int checks) {
   if (checks == 0) {
     engine()->stop();
     return life_->io.stop();
   }
-  const core::Node& node = engine()->node();
-  const core::Member self = life_->session->self();
-  const bool other_leads = node.leader() != core::kNobody && node.leader() != self;
-  const bool alone = node.voters().count() == 1 && node.voters().has(self);
-  const bool answered = !life_->session->has_waiting_clients() && !submissions_.has_undecided();
-  const bool finished = (other_leads || alone) && node.parts().events.outbox().empty() && answered;
-  life_->handover_timer.expires_after(kHandoverCheck);
+  const bool clients_wait = life_->session->has_waiting_clients() || submissions_.has_undecided();
+  const bool finished = core::has_handed_over(engine()->node(), life_->session->self(), clients_wait);
+  life_->handover_timer.expires_after(std::chrono::nanoseconds(core::kHandOverCheck.ns));
   life_->handover_timer.async_wait([this, next = finished ? 0 : checks - 1](boost::system::error_code error) {
     if (!error) stop_when_handed_over(next);
   });

@@ -9,7 +9,7 @@
 #include <mutex>
 #include <thread>
 
-#include "net/member/catch_up.hpp"
+#include "core/client/catch_up.hpp"
 #include "net/member/session.hpp"
 #include "net/member/submissions.hpp"
 
@@ -51,7 +51,7 @@ class MemberHost final : private core::RecordSink {
     boost::asio::io_context io;
     boost::asio::steady_timer handover_timer{io};
     std::unique_ptr<tools::Session> session;
-    tools::CatchUp catch_up;
+    core::CatchUp catch_up;
     bool readable = false;  // the application has had the group's state
   };
   using Task = std::function<void()>;

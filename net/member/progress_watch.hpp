@@ -1,10 +1,9 @@
-// Notices a member that has a leader and delivers nothing, though events wait: its disk hangs, or entries do not reach
-// it.
+// Watches the progress of a live member (core::Progress), and tells it in words.
 #pragma once
 
 #include <functional>
 
-#include "net/member/catch_up.hpp"
+#include "core/client/progress.hpp"
 #include "net/member/next_tick.hpp"
 #include "net/member/node_runtime.hpp"
 #include "net/member/obstacles.hpp"
@@ -16,7 +15,11 @@ class ProgressWatch {
   // `on_check` is called after each periodic check: a member can catch up without delivering anything.
   // REQUIRES: the others outlive this.
   ProgressWatch(boost::asio::io_context& io, const NodeRuntime& runtime, const Log& log, std::function<void()> on_check)
-      : runtime_{runtime}, log_{log}, on_check_{std::move(on_check)}, timer_{io} {
+      : runtime_{runtime},
+        log_{log},
+        on_check_{std::move(on_check)},
+        progress_{runtime.engine.node(), runtime.self, runtime.config.timing},
+        timer_{io} {
     on_timer();
   }
 
@@ -25,54 +28,60 @@ class ProgressWatch {
   // Why the group could not count on this member if another one stopped now; empty: it could.
   [[nodiscard]] std::string not_ready_because() const {
     const core::Node& node = runtime_.engine.node();
-    const core::ReplicatedLog& log = node.parts().log;
-    if (node.parts().participation.divergence()) return divergence_of(node);
-    if (node.parts().doubt.waits()) return wait_for_voters(node, runtime_.named);
-    if (node.parts().sync.receiver().active()) return transfer_text();
-    if (node.role() == core::Role::recovering) return "recovers its state from the other members";
-    if (!log.voters().has_since(runtime_.self, log.delivered())) return "has no vote";
-    return catch_up_.has_reached_goal(node, runtime_.delivered.last()) ? "" : "catches up with the leader";
+    switch (progress_.lack(runtime_.delivered.last())) {
+      case Lack::diverged:
+        return divergence_of(node);
+      case Lack::other_voters:
+        return wait_for_voters(node, runtime_.named);
+      case Lack::snapshot:
+        return transfer_text();
+      case Lack::state:
+        return "recovers its state from the other members";
+      case Lack::vote:
+        return "has no vote";
+      case Lack::entries:
+        return "catches up with the leader";
+      case Lack::none:
+        break;
+    }
+    return "";
   }
-  [[nodiscard]] bool has_caught_up() const {
-    return catch_up_.has_caught_up(runtime_.engine.node(), runtime_.delivered.last());
-  }
-  [[nodiscard]] core::Seq end() const { return known_end_of(runtime_.engine.node()); }
-  // Within this time a group without faults moves on, and a leader that was replaced steps down.
-  [[nodiscard]] core::Duration patience() const {
-    const core::Timing& timing = runtime_.config.timing;
-    return std::max({timing.election_timeout, timing.hold_timeout,
-                     runtime_.engine.node().parts().peers.links().regular_bound() * 2});
-  }
+  [[nodiscard]] bool has_caught_up() const { return progress_.has_caught_up(runtime_.delivered.last()); }
+  [[nodiscard]] core::Seq end() const { return core::known_end_of(runtime_.engine.node()); }
+  [[nodiscard]] core::Duration patience() const { return progress_.patience(); }
 
  private:
+  using Lack = core::Progress::Lack;
+  using Stall = core::Progress::Stall;
+
   [[nodiscard]] std::string transfer_text() const {
     const core::SnapshotReceiver& receiver = runtime_.engine.node().parts().sync.receiver();
     return "receives a snapshot, and has " + std::to_string(receiver.offset()) + " of " +
            std::to_string(receiver.total()) + " bytes";
   }
 
-  void on_timer() {
-    const core::Node& node = runtime_.engine.node();
-    catch_up_.watch(node, runtime_.delivered.last());
-    const core::Instant now = net::machine_time();
-    const bool moved = std::exchange(delivered_, runtime_.delivered.last()) != runtime_.delivered.last();
-    const bool waits = end() > delivered_ || !node.parts().events.empty();
-    const std::uint64_t received = node.parts().sync.receiver().offset();
-    if (const std::string lost = divergence_of(node); !lost.empty()) {
-      if (std::exchange(problem_, lost) != lost) log_(lost);
-    } else if (std::exchange(received_, received) < received && received > core::kPieceBytes) {
-      since_ = now;
-      if (std::exchange(problem_, transfer_text()).empty()) log_(problem_);
-    } else if (moved || !waits) {
-      since_ = now;
-      if (!std::exchange(problem_, "").empty()) log_("delivers again");
-    } else if (problem_.empty() && now - since_ > patience() && node.leader() != core::kNobody) {
-      problem_ = "delivers nothing after event " + std::to_string(delivered_) +
-                 ", though later ones wait; check its disk, and TCP between the members";
-      log_(problem_);
+  [[nodiscard]] std::string stall_text() const {
+    switch (progress_.stall()) {
+      case Stall::diverged:
+        return divergence_of(runtime_.engine.node());
+      case Stall::transfer:
+        return runtime_.engine.node().parts().sync.receiver().active() ? transfer_text() : problem_;
+      case Stall::waiting:
+        return "delivers nothing after event " + std::to_string(runtime_.delivered.last()) +
+               ", though later ones wait; check its disk, and TCP between the members";
+      case Stall::none:
+        break;
     }
+    return "";
+  }
+
+  void on_timer() {
+    const Stall before = progress_.stall();
+    progress_.watch(net::machine_time(), runtime_.delivered.last());
+    problem_ = stall_text();
+    if (progress_.stall() != before) log_(problem_.empty() ? "delivers again" : problem_);
     on_check_();
-    timer_.expires_at(next_tick(std::chrono::milliseconds(100)));
+    timer_.expires_at(next_tick(std::chrono::milliseconds(core::Progress::kInterval.ns / 1'000'000)));
     timer_.async_wait(lifetime_.guard([this](boost::system::error_code error) {
       if (!error) on_timer();
     }));
@@ -81,10 +90,7 @@ class ProgressWatch {
   const NodeRuntime& runtime_;
   const Log& log_;
   std::function<void()> on_check_;
-  core::Seq delivered_ = 0;
-  std::uint64_t received_ = 0;  // of a snapshot
-  CatchUp catch_up_;
-  core::Instant since_ = net::machine_time();
+  core::Progress progress_;
   std::string problem_;
   boost::asio::steady_timer timer_;
   net::LifetimeToken lifetime_;

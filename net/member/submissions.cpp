@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/client/answers.hpp"
 #include "core/group/names.hpp"
 #include "core/node/causes.hpp"
 
@@ -25,13 +26,6 @@ std::string add_causes(Session& session, const std::vector<std::string>& causes,
 }  // namespace
 
 using Outcome = bellwether::Decision::Outcome;
-
-// A node's own events are decided in the order of their numbers.
-bool is_ordered(const core::Node& node, core::EventId own) {
-  const auto& pending = node.parts().events.outbox().pending();
-  const bool decided = pending.empty() || own.number < pending.front()->id.number;
-  return decided && !node.parts().log.clients().rejected(own);
-}
 
 void OwnSubmissions::submit_to(Session& session) {
   net::Engine& engine = *session.engine();
@@ -62,7 +56,7 @@ void OwnSubmissions::on_record(const core::Node& node, const core::Record& recor
   if (record.kind == core::Kind::reject) decide(record.id, {Outcome::rejected, 0, record.more->text});
   if (record.kind == core::Kind::snapshot)
     for (const auto& [id, own] : undecided_)
-      if (is_ordered(node, id)) covered_.push_back(id);
+      if (core::is_ordered(node, id)) covered_.push_back(id);
   // A node whose disk has gone back unnoticed gives its events numbers that others have had.
   if (const auto own = record.kind == core::Kind::deliver ? undecided_.find(record.id) : undecided_.end();
       own != undecided_.end() &&

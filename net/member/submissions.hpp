@@ -12,10 +12,6 @@
 
 namespace tools {
 
-// The group has ordered this event of the node. The node is ahead of its records, which wait for the disk: so a
-// rejected event may have had no `reject` record yet.
-bool is_ordered(const core::Node& node, core::EventId own);
-
 struct OwnEvent {
   bellwether::Event event;
   std::vector<std::string> causes;

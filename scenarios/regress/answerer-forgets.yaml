@@ -13,7 +13,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 50/s, from: [n5, n6], start: 3s, stop: 20s}
+  - {submit: 50/s, from: [n5, n6], start: 3s, stop: 20s, clients: 0}
 faults:
   - {at: 1ms, isolate: n7, for: 7999ms}
   - {when: {kind: role, nth: 22}, plus: 0ms, cut: {from: n7, to: [n4, n5, n6]}, for: 1s}   # n7 claims

@@ -10,8 +10,8 @@ nodes: 2
 network:
   default: {loss: 0%, reorder: 27%, bandwidth: 4Mbit}
 workload:
-  - {submit: 500/s, from: n2, start: 3s, stop: 6s, size: 160}
-  - {submit: 10/s, from: n1, start: 3s, stop: 6s}
+  - {submit: 500/s, from: n2, start: 3s, stop: 6s, size: 160, clients: 0}
+  - {submit: 10/s, from: n1, start: 3s, stop: 6s, clients: 0}
 expect:
   invariants: all
   delivered: all

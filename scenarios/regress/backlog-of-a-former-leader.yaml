@@ -8,7 +8,7 @@ duration: 230s
 nodes: 5
 network: {latency: 200us..1ms, loss: 0%}
 workload:
-  - {submit: 20/s, size: 1000}
+  - {submit: 20/s, size: 1000, clients: 0}
 faults:
   - {at: 30s, until: 200s, link: {from: n5, to: all, bandwidth: 100kbit}}
 expect:

@@ -11,7 +11,7 @@ duration: 30s
 nodes: 3
 
 workload:
-  - {submit: 65/s, from: n1, start: 2s, stop: 14s, size: 20000}
+  - {submit: 65/s, from: n1, start: 2s, stop: 14s, size: 20000, clients: 0}
 
 faults:
   - {at: 1s, disk: {node: n1, fault: slow, latency: 200ms}, for: 14s}

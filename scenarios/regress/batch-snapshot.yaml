@@ -13,8 +13,8 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 120/s, from: n1, start: 5s, stop: 5100ms}
-  - {submit: 5/s, from: [n1, n2], start: 15s, stop: 25s}
+  - {submit: 120/s, from: n1, start: 5s, stop: 5100ms, clients: 0}
+  - {submit: 5/s, from: [n1, n2], start: 15s, stop: 25s, clients: 0}
 faults:
   - {at: 4990ms, cut: {from: [n2, n3], to: n1}, for: 6s}
   - {at: 4990ms, cut: {from: n2, to: n3}, for: 300ms}

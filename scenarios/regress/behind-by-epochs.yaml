@@ -10,7 +10,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n1, n3], start: 3s, stop: 60s}
+  - {submit: 5/s, from: [n1, n3], start: 3s, stop: 60s, clients: 0}
 faults:
   - {at: 5s, isolate: n3, for: 40s}
   - {every: 1500ms, from: 10s, until: 40s, crash: n2, for: 300ms}

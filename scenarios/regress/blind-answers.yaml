@@ -12,7 +12,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 50/s, from: [n5, n6], start: 3s, stop: 20s}
+  - {submit: 50/s, from: [n5, n6], start: 3s, stop: 20s, clients: 0}
 faults:
   - {at: 500ms, isolate: n7, for: 7500ms}
   - {at: 8621ms, cut: {from: [n1, n2, n3, n7], to: [n4, n5, n6]}, for: 25ms}

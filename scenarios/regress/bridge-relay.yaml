@@ -11,7 +11,7 @@ nodes: 5
 group: {takeover: never}
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3, clients: 0}
 
 faults:
   - {at: 10s, cut: {from: [n1, n2], to: [n4, n5], both: true}}

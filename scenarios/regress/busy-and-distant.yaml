@@ -9,6 +9,6 @@ nodes: 7
 group: {takeover: caught_up}
 network: {loss: 0%, latency: 1ms}
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 50s, size: 40000}
+  - {submit: 20/s, from: all, start: 2s, stop: 50s, size: 40000, clients: 0}
 faults:
   - {at: 5s, link: {from: n7, to: all, latency: 105ms}}

@@ -8,5 +8,5 @@ duration: 20s
 nodes: 3
 network: {bandwidth: 10Mbit/s, loss: 0%}
 workload:
-  - {submit: 40/s, size: 10000, start: 3s, stop: 5s}
+  - {submit: 40/s, size: 10000, start: 3s, stop: 5s, clients: 0}
 expect: {acked_within: 1s}

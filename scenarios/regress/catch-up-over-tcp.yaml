@@ -13,7 +13,7 @@ network:
   links:
     - {from: all, to: n1, both: true, latency: 20ms, loss: 1%, bandwidth: 500kbit}
 workload:
-  - {submit: 1/s, size: 10kB, from: [n2, n3], start: 5s, stop: 55s}
+  - {submit: 1/s, size: 10kB, from: [n2, n3], start: 5s, stop: 55s, clients: 0}
   - {event: late, from: n1, at: 61s}
 faults:
   - {at: 3s, crash: n1, for: 57s}

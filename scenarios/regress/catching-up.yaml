@@ -14,8 +14,8 @@ network:
   links:
     - {from: n2, to: n1, bandwidth: 4Mbit}
 workload:
-  - {submit: 120/s, from: n3, start: 4s, stop: 5s, size: 50000}
-  - {submit: 5/s, from: [n1, n2], start: 8s, stop: 30s}
+  - {submit: 120/s, from: n3, start: 4s, stop: 5s, size: 50000, clients: 0}
+  - {submit: 5/s, from: [n1, n2], start: 8s, stop: 30s, clients: 0}
 faults:
   - {at: 3s, isolate: n1, for: 3s}
   - {at: 5900ms, crash: n3}

@@ -9,7 +9,7 @@ duration: 60s
 nodes: 5
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 45s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 45s, chain: 3, clients: 0}
 
 faults:
   - {at: 18s, cut: {from: n1, to: [n3, n4, n5], both: true}}

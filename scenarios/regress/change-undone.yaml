@@ -12,7 +12,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 workload:
   - {join: n4, at: 5s}
-  - {submit: 5/s, from: [n2, n3], start: 9s, stop: 25s}
+  - {submit: 5/s, from: [n2, n3], start: 9s, stop: 25s, clients: 0}
 faults:
   - {at: 4900ms, cut: {from: n3, to: [n1, n2]}, for: 1s}
   - {at: 5700ms, isolate: n3, for: 5s}

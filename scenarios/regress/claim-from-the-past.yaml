@@ -9,7 +9,7 @@ nodes: 3
 timing: {detector: fixed, fixed_timeout: 20s}
 network: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 10/s, from: n1, start: 4s, stop: 13s}
+  - {submit: 10/s, from: n1, start: 4s, stop: 13s, clients: 0}
 faults:
   - {at: 990ms, link: {from: n3, to: all, latency: 6s}}
   - {at: 990ms, link: {from: all, to: n3, latency: 700ms}}

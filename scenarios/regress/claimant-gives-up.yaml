@@ -15,7 +15,7 @@ network:
 disk: {latency: 0s..10ms}
 
 workload:
-  - {submit: 1/496ms, from: [n1, n2, n4], start: 1860ms, stop: 23174ms, size: 1826, chain: 2}
+  - {submit: 1/496ms, from: [n1, n2, n4], start: 1860ms, stop: 23174ms, size: 1826, chain: 2, clients: 0}
   - {event: e1, from: n1, at: 7955ms, size: 42}
   - {event: e2, from: n2, at: 8437ms, size: 217}
   - {event: e3, from: n3, at: 9972ms, size: 187, after: [e1, e2]}

@@ -24,7 +24,7 @@ network:
   default: {latency: 8ms..31ms, loss: 0%, duplicate: 60420ppm, bandwidth: 4Mbit}
 disk: {latency: 0s..6ms}
 workload:
-  - {submit: 1/198ms, from: [n2, n1], start: 7558ms, stop: 60s, size: 37}
+  - {submit: 1/198ms, from: [n2, n1], start: 7558ms, stop: 60s, size: 37, clients: 0}
 faults:
   - {at: 1ms, disk: {node: n3, fault: slow, latency: 4637ms}}
   - {at: 60001ms, calm: all}

@@ -9,7 +9,7 @@ nodes: 5
 network:
   default: {latency: 1ms, loss: 0%}
 workload:
-  - {submit: 2/s, from: n1, stop: 15s}
+  - {submit: 2/s, from: n1, stop: 15s, clients: 0}
 faults:
   - {at: 0s, crash: n5, for: 4s}
   - {when: {kind: send, type: PROMISE, node: n4}, isolate: [n4, n5]}

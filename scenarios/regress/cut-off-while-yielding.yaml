@@ -34,8 +34,8 @@ network:
     - {from: n1, to: all, both: true, latency: {exponential: 1250us}, loss: 6076ppm}
     - {from: n1, to: n3, both: true, latency: {exponential: 2ms}, loss: 22923ppm}
 workload:
-  - {submit: 1/163ms, stop: 15508ms, size: 20}
-  - {submit: 1000/s, from: n5, start: 2364ms, stop: 2381ms, size: 16000}
+  - {submit: 1/163ms, stop: 15508ms, size: 20, clients: 0}
+  - {submit: 1000/s, from: n5, start: 2364ms, stop: 2381ms, size: 16000, clients: 0}
   - {leave: n7, at: 5689ms}
   - {join: n7, at: 8574ms}
   - {leave: n4, at: 6047ms}

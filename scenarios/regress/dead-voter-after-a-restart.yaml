@@ -10,7 +10,7 @@ nodes: 5
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: n1}
+  - {submit: 5/s, from: n1, clients: 0}
 faults:
   - {at: 3s, crash: n5, until: 7s}
   - {at: 6s, crash: n3}

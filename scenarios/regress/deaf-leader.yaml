@@ -10,7 +10,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 
 workload:
-  - {submit: 20/s, from: n1, stop: 25s}
+  - {submit: 20/s, from: n1, stop: 25s, clients: 0}
 
 faults:
   - {at: 20s, cut: {from: [n1, n2], to: n3}}

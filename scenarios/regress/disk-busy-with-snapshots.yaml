@@ -10,6 +10,6 @@ nodes: 3
 group: {snapshot_every: 4}
 network: {latency: 1ms, loss: 0%}
 workload:
-  - {submit: 17/s, start: 2s, stop: 38s}
+  - {submit: 17/s, start: 2s, stop: 38s, clients: 0}
 faults:
   - {at: 1s, disk: {node: n3, fault: slow, latency: 230ms}}

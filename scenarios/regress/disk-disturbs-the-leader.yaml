@@ -11,7 +11,7 @@ nodes: [{name: n1, standby: true}, n2, n3, n4]
 network:
   default: {latency: 30ms, loss: 1%}
 workload:
-  - {submit: 5/s, from: n4}
+  - {submit: 5/s, from: n4, clients: 0}
 faults:
   - {at: 14452ms, disk: {node: n4, fault: slow, latency: 382ms}, for: 12948ms}
   - {at: 21101ms, isolate: n3, for: 6795ms}

@@ -10,7 +10,7 @@ group: {takeover: never, storage: volatile, snapshot_every: 26}
 network:
   default: {loss: 0%, reorder: 49354ppm, bandwidth: 4Mbit}
 workload:
-  - {submit: 5/s, start: 9344ms, stop: 30s, size: 481}
+  - {submit: 5/s, start: 9344ms, stop: 30s, size: 481, clients: 0}
 faults:
   - {at: 7427ms, link: {from: all, to: n5, both: true, latency: 893ms, loss: 18%}}
 expect:

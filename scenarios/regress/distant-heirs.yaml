@@ -10,7 +10,7 @@ nodes: 9
 group: {takeover: never}
 network: {loss: 0%}
 workload:
-  - {submit: 5/s, from: n1, start: 2s, stop: 25s, size: 1000}
+  - {submit: 5/s, from: n1, start: 2s, stop: 25s, size: 1000, clients: 0}
 faults:
   - {at: 3s, link: {from: [n6, n7, n8], to: all, latency: 2000ms}}
   - {at: 5s, link: {from: n9, to: all, bandwidth: 13kbit}}

@@ -9,7 +9,7 @@ nodes: 2
 network:
   default: {latency: 50ms, loss: 0%}
 workload:
-  - {submit: 40/s, from: n1, stop: 25s}
+  - {submit: 40/s, from: n1, stop: 25s, clients: 0}
   - {join: n2, at: 3s}
 expect:
   invariants: [membership]

@@ -27,7 +27,7 @@ network:
   links:
     - {from: n6, to: all, both: true, latency: 166ms}
 workload:
-  - {submit: 1/1037ms, from: [n3, n4, n1, n5], start: 481ms, stop: 60s, size: 45}
+  - {submit: 1/1037ms, from: [n3, n4, n1, n5], start: 481ms, stop: 60s, size: 45, clients: 0}
 faults:
   - {at: 295ms, link: {from: n2, to: all, loss: 8%}}
   - {at: 60001ms, calm: all}

@@ -16,7 +16,7 @@ network:
   default: {loss: 0%, duplicate: 7%, bandwidth: 4Mbit}
 
 workload:
-  - {submit: 1/2s, from: [n1, n4, n5, n6], start: 0s, stop: 23s, size: 1498, chain: 5}
+  - {submit: 1/2s, from: [n1, n4, n5, n6], start: 0s, stop: 23s, size: 1498, chain: 5, clients: 0}
   - {event: large, from: n2, at: 3600ms, size: 300000}
 
 faults:

@@ -15,7 +15,7 @@ network:
     - {from: all, to: n4, bandwidth: 17kbit}
 disk: {latency: 0s..10ms}
 workload:
-  - {submit: 1/231ms, from: [n2, n5, n1, n3], start: 6011ms, stop: 60s, size: 1102}
+  - {submit: 1/231ms, from: [n2, n5, n1, n3], start: 6011ms, stop: 60s, size: 1102, clients: 0}
 faults:
   - {at: 60001ms, calm: all}
 expect:

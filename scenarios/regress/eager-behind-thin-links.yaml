@@ -10,7 +10,7 @@ nodes: 3
 group: {takeover: eager}
 network: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 10/s, from: [n1, n2], start: 2s, stop: 55s, size: 5000}
+  - {submit: 10/s, from: [n1, n2], start: 2s, stop: 55s, size: 5000, clients: 0}
 faults:
   - {at: 5s, link: {from: n3, to: all, latency: 1500ms}, for: 10s}
   - {at: 12s, link: {from: all, to: n3, bandwidth: 232kbit}}

@@ -28,8 +28,8 @@ network:
     - {from: n1, to: all, both: true, latency: {exponential: 3750us}, loss: 23553ppm}
 
 workload:
-  - {submit: 1/24ms, from: n5, start: 3788ms, stop: 4460ms, size: 14679}
-  - {submit: 1/1237ms, stop: 17843ms, size: 20}
+  - {submit: 1/24ms, from: n5, start: 3788ms, stop: 4460ms, size: 14679, clients: 0}
+  - {submit: 1/1237ms, stop: 17843ms, size: 20, clients: 0}
   - {event: big1, from: n3, at: 3038ms, size: 592961}
   - {lights: {intersections: 3, green: 5612ms, yellow: 1497ms, all_red: 1064ms, min_green: 4918ms, lamp_drift: 224ppm}}
 

@@ -13,7 +13,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 workload:
   - {join: n1, at: 5s}
-  - {submit: 5/s, from: [n2, n4, n5], start: 9s, stop: 25s}
+  - {submit: 5/s, from: [n2, n4, n5], start: 9s, stop: 25s, clients: 0}
 faults:
   - {when: &joins {kind: order, node: n5, after: 5s}, cut: {from: [n1, n5], to: [n2, n4], both: true}, for: 15s}
   - {when: *joins, cut: {from: [n1, n5], to: n3, both: true}, for: 7s}

@@ -15,8 +15,8 @@ network:
 workload:
   - {join: n1, at: 5s}
   - {leave: n3, at: 8450ms}
-  - {submit: 1/s, from: n5, start: 5085ms, stop: 5090ms}
-  - {submit: 5/s, from: [n2, n4, n5], start: 9s, stop: 25s}
+  - {submit: 1/s, from: n5, start: 5085ms, stop: 5090ms, clients: 0}
+  - {submit: 5/s, from: [n2, n4, n5], start: 9s, stop: 25s, clients: 0}
 faults:
   - {at: 5070ms, link: {from: [n2, n3, n4], to: n5, latency: 1s}, for: 100ms}
   - {at: 5100ms, cut: {from: n5, to: [n2, n3, n4]}, for: 1200ms}

@@ -13,8 +13,8 @@ timing: {heartbeat_interval: 150ms, detector: fixed, fixed_timeout: 1400ms, elec
 network:
   default: {latency: 2ms, loss: 0%}
 workload:
-  - {submit: 1/100ms, start: 14s, stop: 20s, size: 20000}
-  - {submit: 1/s, start: 20s, stop: 60s}
+  - {submit: 1/100ms, start: 14s, stop: 20s, size: 20000, clients: 0}
+  - {submit: 1/s, start: 20s, stop: 60s, clients: 0}
 faults:
   - {at: 4s, link: {from: n3, to: all, both: true, bandwidth: 72kbit}, for: 16s}
   - {at: 6s, pause: n1, for: 14s}

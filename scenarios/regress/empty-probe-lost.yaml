@@ -10,7 +10,7 @@ timing: {heartbeat_interval: 500ms}
 network:
   default: {latency: 2ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 12s, size: 5000}
+  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 12s, size: 5000, clients: 0}
 faults:
   - {at: 2s, link: {from: n3, to: all, bandwidth: 256kbit}, for: 10s}
 messages:

@@ -9,5 +9,5 @@ nodes: 3
 timing: {retransmit: 5ms}
 network: {loss: 0%, bandwidth: 1Mbit}
 workload:
-  - {submit: 3/s, start: 5s, stop: 30s, size: 7800}
+  - {submit: 3/s, start: 5s, stop: 30s, size: 7800, clients: 0}
 expect: {acked_within: 3s}

@@ -12,7 +12,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: n5, start: 5100ms, stop: 5500ms}
+  - {submit: 20/s, from: n5, start: 5100ms, stop: 5500ms, clients: 0}
   - {event: a, from: n2, at: 10s}
 messages:
   - {from: n2, to: n1, type: ORDER, nth: all, at: 14s}

@@ -10,7 +10,7 @@ nodes: 3
 group: {takeover: eager}
 network: {loss: 0%}
 workload:
-  - {submit: 1/s, from: n1, start: 2s, stop: 60s, size: 10000}
+  - {submit: 1/s, from: n1, start: 2s, stop: 60s, size: 10000, clients: 0}
 faults:
   - {at: 0s, link: {from: all, to: n3, bandwidth: 146kbit}}
 expect:

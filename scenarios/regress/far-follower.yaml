@@ -11,7 +11,7 @@ network:
   loss: 0%
   links: [{from: n3, both: true, latency: 1s..1500ms}]
 workload:
-  - {submit: 1/s, from: n1, start: 3s, stop: 25s}
+  - {submit: 1/s, from: n1, start: 3s, stop: 25s, clients: 0}
 expect:
   invariants: all
   leader_at: {15s: n5, 20s: n5, 29s: n5}

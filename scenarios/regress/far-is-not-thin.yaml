@@ -12,7 +12,7 @@ network:
   default: {latency: 450ms, loss: 0%}
 
 workload:
-  - {submit: 5/s, start: 5s, stop: 45s, size: 20000}
+  - {submit: 5/s, start: 5s, stop: 45s, size: 20000, clients: 0}
 
 expect:
   invariants: all

@@ -13,7 +13,7 @@ workload:
   - {event: cause, from: n1, at: 4s}
   - {event: held, from: n2, at: 4100ms, after: [cause]}
   - {event: behind, from: n2, at: 4200ms}
-  - {submit: 4/s, from: [n2, n3], start: 5s, stop: 20s}
+  - {submit: 4/s, from: [n2, n3], start: 5s, stop: 20s, clients: 0}
 faults:
   - {at: 3900ms, isolate: n1}
   - {at: 4500ms, crash: n1}

@@ -10,7 +10,7 @@ nodes: 5
 group: {takeover: eager}
 timing: {answer_timeout: 3s}
 workload:
-  - {submit: 20/s, size: 1500, from: [n1, n2, n3]}
+  - {submit: 20/s, size: 1500, from: [n1, n2, n3], clients: 0}
 faults:
   - {at: 0s, link: {from: all, to: n5, bandwidth: 100kbit}}
   - {at: 0s, crash: n5, for: 15s}

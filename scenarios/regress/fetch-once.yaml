@@ -12,7 +12,7 @@ timing: {election_timeout: 4978ms, retransmit: 39ms}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1/314ms, start: 2s, stop: 4s, size: 20000}
+  - {submit: 1/314ms, start: 2s, stop: 4s, size: 20000, clients: 0}
 faults:
   - {at: 0s, crash: n3, for: 4s}
   - {at: 0s, link: {from: all, to: n3, bandwidth: 381kbit}}

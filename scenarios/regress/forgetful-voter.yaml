@@ -12,7 +12,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: n2, start: 3s, stop: 5500ms}
+  - {submit: 5/s, from: n2, start: 3s, stop: 5500ms, clients: 0}
 faults:
   - {at: 500ms, isolate: n3, for: 5500ms}
   - {at: 6s, partition: [[n1], [n2], [n3]], for: 3s}

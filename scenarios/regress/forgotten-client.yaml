@@ -12,7 +12,7 @@ workload:
   - {event: alice, from: n1, at: 6s, kv: put owner alice, client: first, number: 1}
   - {event: alice-again, from: n2, at: 7s, kv: put owner alice, client: first, number: 1}
   - {event: bob, from: n2, at: 8s, kv: put owner bob, client: second, number: 1}
-  - {submit: 5/s, from: n2, stop: 14s}
+  - {submit: 5/s, from: n2, stop: 14s, clients: 0}
 faults:
   - {at: 5s, isolate: n1, for: 10s}
 expect:

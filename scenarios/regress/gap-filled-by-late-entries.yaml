@@ -11,7 +11,7 @@ nodes: 2
 network:
   default: {latency: 2ms, loss: 0%, bandwidth: 4Mbit}
 workload:
-  - {submit: 1/3ms, from: n2, start: 15s, stop: 15759ms, size: 1576}
+  - {submit: 1/3ms, from: n2, start: 15s, stop: 15759ms, size: 1576, clients: 0}
 faults:
   - {at: 2517ms, link: {from: n1, to: all, both: true, latency: 1164ms}, for: 12925ms}
 messages:

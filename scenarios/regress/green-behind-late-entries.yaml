@@ -10,7 +10,7 @@ group: {snapshot_every: 4}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: n2, start: 2s, stop: 60s}
+  - {submit: 20/s, from: n2, start: 2s, stop: 60s, clients: 0}
   - {lights: {intersections: 3, approaches: 2, green: 5s, yellow: 1s, all_red: 1s, min_green: 2s}}
 messages:
   - {from: n3, to: n1, type: ORDER, nth: 1200, at: 65s}

@@ -14,8 +14,8 @@ network:
   links:
     - {from: n3, to: n2, bandwidth: 4Mbit}
 workload:
-  - {submit: 50/s, from: n3, start: 6350ms, stop: 6750ms, size: 20000}
-  - {submit: 5/s, from: n1, start: 16s, stop: 25s}
+  - {submit: 50/s, from: n3, start: 6350ms, stop: 6750ms, size: 20000, clients: 0}
+  - {submit: 5/s, from: n1, start: 16s, stop: 25s, clients: 0}
 faults:
   - {at: 6300ms, cut: {from: n3, to: n1}, for: 8s}
   - {at: 7650ms, crash: n2, for: 50ms}

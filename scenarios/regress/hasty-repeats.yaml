@@ -10,6 +10,6 @@ nodes: 3
 timing: {retransmit: 5ms}
 network: {latency: 8ms, loss: 0%, bandwidth: 3Mbit}
 workload:
-  - {submit: 1/56ms, from: n1, start: 3s, stop: 5s, size: 10000}
+  - {submit: 1/56ms, from: n1, start: 3s, stop: 5s, size: 10000, clients: 0}
 expect:
   acked_within: 2s

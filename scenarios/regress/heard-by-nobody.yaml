@@ -10,7 +10,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n2, n3], start: 21s, stop: 30s}
+  - {submit: 5/s, from: [n2, n3], start: 21s, stop: 30s, clients: 0}
 faults:
   - {at: 5s, cut: {from: n5, to: [n2, n3, n4]}, for: 15s}
 expect: {leader_within: 4s, delivered: all}

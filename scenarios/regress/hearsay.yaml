@@ -15,7 +15,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 
 workload:
-  - {submit: 2/s, from: [n2, n3], stop: 12s}
+  - {submit: 2/s, from: [n2, n3], stop: 12s, clients: 0}
 
 faults:
   - {at: 3s, pause: n5}

@@ -21,7 +21,7 @@ network:
   default: {latency: 1ms..3ms, loss: 0%, duplicate: 25713ppm}
 disk: {latency: 0s..8ms}
 workload:
-  - {submit: 1/560ms, start: 1504ms, stop: 60s, size: 99}
+  - {submit: 1/560ms, start: 1504ms, stop: 60s, size: 99, clients: 0}
 faults:
   - {at: 7733ms, link: {from: n2, to: all, bandwidth: 8kbit}}
   - {at: 60001ms, calm: all}

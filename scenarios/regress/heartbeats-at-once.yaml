@@ -11,7 +11,7 @@ timing: {phi_acceptable_pause: 3s, phi_threshold: 30}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: n1, start: 1s, stop: 25s}
+  - {submit: 5/s, from: n1, start: 1s, stop: 25s, clients: 0}
 faults:
   - {at: 3s, pause: n2, for: 4s}
   - {at: 9s, isolate: n3}

@@ -36,10 +36,10 @@ network:
     - {from: n1, to: n2, both: true, latency: 2ms, loss: 26263ppm}
 
 workload:
-  - {submit: 100/s, start: 3335ms, stop: 3893ms, size: 73}
-  - {submit: 1/130ms, start: 248ms, stop: 8415ms, size: 45, chain: 5}
-  - {submit: 1/58ms, start: 3129ms, stop: 8415ms, size: 18125}
-  - {submit: 1/129ms, start: 5334ms, stop: 8415ms, size: 20000}
+  - {submit: 100/s, start: 3335ms, stop: 3893ms, size: 73, clients: 0}
+  - {submit: 1/130ms, start: 248ms, stop: 8415ms, size: 45, chain: 5, clients: 0}
+  - {submit: 1/58ms, start: 3129ms, stop: 8415ms, size: 18125, clients: 0}
+  - {submit: 1/129ms, start: 5334ms, stop: 8415ms, size: 20000, clients: 0}
   - {event: e1, from: n7, at: 2751ms, size: 221}
   - {event: e2, from: n5, at: 4907ms, size: 173}
   - {event: e3, from: n2, at: 9071ms, size: 128, after: [e1]}

@@ -23,7 +23,7 @@ timing:
 network:
   default: {loss: 0%, reorder: 100666ppm}
 workload:
-  - {submit: 1/627ms, from: [n2, n1], start: 186ms, stop: 60s, size: 281}
+  - {submit: 1/627ms, from: [n2, n1], start: 186ms, stop: 60s, size: 281, clients: 0}
 faults:
   - {at: 1156ms, link: {from: n3, to: all, latency: 9802ms}}
   - {at: 60001ms, calm: all}

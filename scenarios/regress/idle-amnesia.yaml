@@ -12,7 +12,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: all, start: 3s, stop: 6s}
+  - {submit: 5/s, from: all, start: 3s, stop: 6s, clients: 0}
 faults:
   - {at: 10s, crash: n2, for: 100ms}
   - {at: 10111ms, cut: {from: n1, to: n2, both: true}, for: 29s}   # n1 has answered, and cannot help out

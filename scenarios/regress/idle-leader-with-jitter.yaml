@@ -22,7 +22,7 @@ timing:
 network:
   default: {latency: 1ms, loss: 0%, reorder: 121979ppm, bandwidth: 100Mbit}
 workload:
-  - {submit: 1/156ms, from: [n2, n1], start: 8876ms, stop: 60s, size: 58}
+  - {submit: 1/156ms, from: [n2, n1], start: 8876ms, stop: 60s, size: 58, clients: 0}
 faults:
   - {at: 3709ms, link: {from: all, to: n3, both: true, latency: 1ms..2508ms}}
   - {at: 60001ms, calm: all}

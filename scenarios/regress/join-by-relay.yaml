@@ -8,7 +8,7 @@ description: A node that reaches the leader only through others gets a vote.
 duration: 60s
 nodes: 5
 workload:
-  - {submit: 20/s, from: [n4, n5], start: 2s, stop: 55s}
+  - {submit: 20/s, from: [n4, n5], start: 2s, stop: 55s, clients: 0}
   - {join: n1, at: 15s}
 faults:
   - {at: 10s, cut: {from: n1, to: n5, both: true}}

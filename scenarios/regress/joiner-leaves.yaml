@@ -9,7 +9,7 @@ duration: 60s
 nodes: 4
 group: {snapshot_every: 30}
 workload:
-  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 40s}
+  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 40s, clients: 0}
   - {join: n4, at: 10s}
 faults:
   - {at: 10030ms, partition: [[n3, n4], [n1, n2]], for: 15s}

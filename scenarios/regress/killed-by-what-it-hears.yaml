@@ -8,7 +8,7 @@ description: A node crashes in the middle of the step that its trigger belongs t
 duration: 6s
 nodes: 3
 workload:
-  - {submit: 20/s, start: 1500ms, stop: 5s}
+  - {submit: 20/s, start: 1500ms, stop: 5s, clients: 0}
 faults:
   - {when: {kind: recv, node: n3, nth: 20}, crash: it, for: 1s}
 expect:

@@ -11,7 +11,7 @@ network:
   default: {latency: 30ms, loss: 0%}
 
 workload:
-  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 19s, size: 20000}
+  - {submit: 20/s, from: [n1, n2], start: 2s, stop: 19s, size: 20000, clients: 0}
 
 faults:
   - {at: 2s, crash: n4, for: 18s}

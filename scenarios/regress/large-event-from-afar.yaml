@@ -11,7 +11,7 @@ timing: {heartbeat_interval: 160ms, answer_timeout: 340ms, election_timeout: 250
 network:
   default: {latency: 1ms, loss: 0%, bandwidth: 4Mbit}
 workload:
-  - {submit: 4/s, from: n1, stop: 52500ms}
+  - {submit: 4/s, from: n1, stop: 52500ms, clients: 0}
   - {event: large, from: n3, at: 9s, size: 450000}
 faults:
   - {at: 9270ms, link: {from: n3, to: all, latency: 329ms}}

@@ -8,7 +8,7 @@ duration: 40s
 nodes: 3
 network: {latency: 200us..2ms, loss: 0%}
 workload:
-  - {submit: 9/s, from: n1, start: 2s, stop: 35s, size: 102000}
+  - {submit: 9/s, from: n1, start: 2s, stop: 35s, size: 102000, clients: 0}
 faults:
   - {at: 5s, link: {from: n3, to: all, both: true, bandwidth: 3500kbit}, for: 25s}
 expect:

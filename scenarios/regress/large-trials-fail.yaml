@@ -8,7 +8,7 @@ duration: 60s
 nodes: 3
 network: {loss: 0%}
 workload:
-  - {submit: 20/s, from: n1, start: 2s, stop: 55s, size: 40000}
+  - {submit: 20/s, from: n1, start: 2s, stop: 55s, size: 40000, clients: 0}
 faults:
   - {at: 5s, link: {from: n3, to: all, bandwidth: 2Mbit}}
 expect:

@@ -10,8 +10,8 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 2/s, from: n3, start: 2s, stop: 12s}
-  - {submit: 4/s, from: n2, start: 28s, stop: 38s}
+  - {submit: 2/s, from: n3, start: 2s, stop: 12s, clients: 0}
+  - {submit: 4/s, from: n2, start: 28s, stop: 38s, clients: 0}
 faults:
   - {at: 5s, crash: n2, until: 15s}
   - {at: 8s, disk: {node: n1, fault: rollback}}

@@ -10,7 +10,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 workload:
   - {leave: n1, at: 3s}
-  - {submit: 5/s, from: n2, start: 6s, stop: 18s}
+  - {submit: 5/s, from: n2, start: 6s, stop: 18s, clients: 0}
 faults:
   - {at: 5s, crash: n2, for: 50ms}
 expect: {final_leader: n2, delivered: all}

@@ -13,9 +13,9 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1000/s, from: n4, start: 4990ms, stop: 4999ms}
-  - {submit: 20/s, from: n5, start: 14050ms, stop: 14650ms}
-  - {submit: 5/s, from: [n1, n2], start: 19s, stop: 25s}
+  - {submit: 1000/s, from: n4, start: 4990ms, stop: 4999ms, clients: 0}
+  - {submit: 20/s, from: n5, start: 14050ms, stop: 14650ms, clients: 0}
+  - {submit: 5/s, from: [n1, n2], start: 19s, stop: 25s, clients: 0}
 faults:
   - {at: 4994ms, cut: {from: [n4, n5], to: [n1, n2, n3], both: true}, for: 5s}
   - {at: 4999500us, link: {from: n4, to: n5, latency: 9300ms}, for: 450ms}   # the ACKs

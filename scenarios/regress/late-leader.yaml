@@ -11,7 +11,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1/100ms, from: n2, start: 2s, stop: 7s, size: 20000}
+  - {submit: 1/100ms, from: n2, start: 2s, stop: 7s, size: 20000, clients: 0}
   - {event: x, from: n1, at: 20s}
 faults:
   - {at: 2s, link: {from: n3, to: n1, bandwidth: 80kbit}, for: 5s}

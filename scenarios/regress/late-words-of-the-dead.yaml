@@ -12,7 +12,7 @@ timing: {answer_timeout: 380ms, election_timeout: 6041ms}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1/186ms, start: 1s, stop: 2500ms, size: 20000}
+  - {submit: 1/186ms, start: 1s, stop: 2500ms, size: 20000, clients: 0}
 faults:
   - {at: 0s, link: {from: highest, to: all, both: true, bandwidth: 230kbit}, for: 3s}
   - {at: 3s, pause: n3}

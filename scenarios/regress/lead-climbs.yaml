@@ -37,7 +37,7 @@ network:
 disk: {latency: 0s..3ms}
 
 workload:
-  - {submit: 1/352ms, from: [n4, n3, n2, n1], start: 5215ms, stop: 60s, size: 211}
+  - {submit: 1/352ms, from: [n4, n3, n2, n1], start: 5215ms, stop: 60s, size: 211, clients: 0}
 
 faults:
   - {at: 6486ms, link: {from: n6, to: all, latency: 1ms..156ms, bandwidth: 29kbit}}

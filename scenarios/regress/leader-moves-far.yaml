@@ -8,7 +8,7 @@ duration: 150s
 nodes: 3
 network: {loss: 0%}
 workload:
-  - {submit: 2/s, from: n1, start: 2s}
+  - {submit: 2/s, from: n1, start: 2s, clients: 0}
 faults:
   - {at: 10s, link: {from: n3, both: true, latency: 2s}}
 expect:

@@ -11,8 +11,8 @@ network:
   default: {latency: 5ms, loss: 0%}
 workload:
   - {join: n4, at: 5s}
-  - {submit: 1/s, from: n3, start: 5100ms, stop: 5101ms}
-  - {submit: 5/s, from: [n1, n2], start: 9s, stop: 20s}
+  - {submit: 1/s, from: n3, start: 5100ms, stop: 5101ms, clients: 0}
+  - {submit: 5/s, from: [n1, n2], start: 9s, stop: 20s, clients: 0}
 faults:
   - {at: 4990ms, cut: {from: n3, to: [n1, n2]}, for: 170ms}
   - {at: 5150ms, crash: [n3, n4], for: 10s}

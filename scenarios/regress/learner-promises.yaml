@@ -11,9 +11,9 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: n3, start: 5500ms, stop: 6s}
+  - {submit: 5/s, from: n3, start: 5500ms, stop: 6s, clients: 0}
   - {join: n4, at: 7s}
-  - {submit: 5/s, from: [n1, n2], start: 15s, stop: 25s}
+  - {submit: 5/s, from: [n1, n2], start: 15s, stop: 25s, clients: 0}
 messages:
   - {from: n1, to: n2, type: PROMISE, nth: all, at: 12s}
 faults:

@@ -8,7 +8,7 @@ description: A node that reaches the leader only through others wants to leave.
 duration: 60s
 nodes: 5
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 40s}
+  - {submit: 20/s, from: all, start: 2s, stop: 40s, clients: 0}
   - {leave: n1, at: 15s}
 faults:
   - {at: 10s, cut: {from: n1, to: n5, both: true}}

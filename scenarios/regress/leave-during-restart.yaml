@@ -10,8 +10,8 @@ nodes: 3
 group: {storage: volatile}
 network: {transport: tcp, latency: 5ms, loss: 0%, links: [{from: all, to: n1, bandwidth: 4Mbit}]}
 workload:
-  - {submit: 10/s, size: 20000, from: n3, stop: 20s}
-  - {submit: 1/s, from: n2, start: 20s}
+  - {submit: 10/s, size: 20000, from: n3, stop: 20s, clients: 0}
+  - {submit: 1/s, from: n2, start: 20s, clients: 0}
   - {leave: n3, at: 25s}
 faults: [{at: 22s, crash: n1, for: 1s}]
 expect: {delivered: all}

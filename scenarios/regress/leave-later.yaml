@@ -10,7 +10,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 workload:
   - {leave: n1, at: 6s}
-  - {submit: 5/s, from: n3, start: 8s, stop: 25s}
+  - {submit: 5/s, from: n3, start: 8s, stop: 25s, clients: 0}
 faults:
   - {at: 5s, crash: n2}
 expect: {final_leader: n3, delivered: all}

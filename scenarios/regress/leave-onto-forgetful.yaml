@@ -11,7 +11,7 @@ group: {storage: volatile, snapshot_every: 5, takeover: eager}
 network:
   default: {latency: 1ms..80ms, loss: 5%, duplicate: 0%, reorder: 10%}
 workload:
-  - {submit: 20/s, chain: 3, size: 10}
+  - {submit: 20/s, chain: 3, size: 10, clients: 0}
   - {join: n4, at: 5s}
   - {join: n3, at: 8s}
   - {leave: n1, at: 25s}

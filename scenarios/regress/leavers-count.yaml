@@ -7,5 +7,5 @@ name: leavers-count
 description: Two of three members leave at the same time, and the third goes on alone.
 duration: 60s
 nodes: 3
-workload: [{submit: 5/s, from: n1}, {leave: n3, at: 20s}, {leave: n2, at: 20s}]
+workload: [{submit: 5/s, from: n1, clients: 0}, {leave: n3, at: 20s}, {leave: n2, at: 20s}]
 expect: {delivered: all, final_leader: n1}

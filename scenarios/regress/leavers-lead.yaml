@@ -11,7 +11,7 @@ group: {storage: volatile, snapshot_every: 30, takeover: never}
 network:
   default: {latency: {exponential: 20ms}, loss: 5%, duplicate: 0%, reorder: 0%}
 workload:
-  - {submit: 10/s, chain: 3, size: 1000}
+  - {submit: 10/s, chain: 3, size: 1000, clients: 0}
   - {leave: n2, at: 19s}
   - {leave: n1, at: 20s}
   - {join: n1, at: 26s}

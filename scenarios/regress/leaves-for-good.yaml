@@ -12,7 +12,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 workload:
   - {leave: n1, at: 8s}
-  - {submit: 5/s, from: [n2, n3], start: 9s, stop: 30s}
+  - {submit: 5/s, from: [n2, n3], start: 9s, stop: 30s, clients: 0}
 faults:
   - {at: 7900ms, cut: {from: n6, to: [n2, n3, n4, n5]}, for: 800ms}
   - {at: 8650ms, isolate: n6, for: 5s}

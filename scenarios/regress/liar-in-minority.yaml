@@ -7,7 +7,7 @@ duration: 40s
 nodes: 5
 
 workload:
-  - {submit: 50/s, start: 4s, stop: 12s}
+  - {submit: 50/s, start: 4s, stop: 12s, clients: 0}
 
 faults:
   - {at: 4s, liar: n4, for: 10s}

@@ -11,7 +11,7 @@ network:
   default: {latency: 1ms, loss: 0%}
 
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 35s, stop: 55s, size: 20000}
+  - {submit: 5/s, from: [n1, n2], start: 35s, stop: 55s, size: 20000, clients: 0}
 
 faults:
   - {at: 2s, link: {from: n3, to: all, bandwidth: 400kbit}}

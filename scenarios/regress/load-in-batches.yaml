@@ -15,7 +15,7 @@ network:
   default: {latency: 1ms, loss: 0%, bandwidth: 4Mbit}
 
 workload:
-  - {submit: 1/155ms, from: n1, start: 2s, stop: 30s, size: 15000}
+  - {submit: 1/155ms, from: n1, start: 2s, stop: 30s, size: 15000, clients: 0}
 
 faults:
   - {at: 2s, link: {from: n3, to: all, bandwidth: 630kbit}}

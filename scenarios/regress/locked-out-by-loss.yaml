@@ -15,7 +15,7 @@ network:
   default: {loss: 10%}
 
 workload:
-  - {submit: 2/s, from: [n1, n2, n3], start: 2s}
+  - {submit: 2/s, from: [n1, n2, n3], start: 2s, clients: 0}
 
 faults:
   - {at: 3s, crash: n5, for: 2s}

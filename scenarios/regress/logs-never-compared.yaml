@@ -14,4 +14,4 @@ network:
     - {from: all, to: n1, bandwidth: 9kbit}
 disk: {latency: 0s..5ms}
 workload:
-  - {submit: 1/175ms, from: [n5, n2, n3], start: 4s, stop: 30s, size: 1092}
+  - {submit: 1/175ms, from: [n5, n2, n3], start: 4s, stop: 30s, size: 1092, clients: 0}

@@ -12,8 +12,8 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: n3, start: 6s, stop: 6500ms, size: 20000}
-  - {submit: 5/s, from: n1, start: 10s, stop: 15s}
+  - {submit: 20/s, from: n3, start: 6s, stop: 6500ms, size: 20000, clients: 0}
+  - {submit: 5/s, from: n1, start: 10s, stop: 15s, clients: 0}
 messages:
   - {from: n1, to: n2, type: ORDER, nth: all, at: 17s}
 faults:

@@ -28,7 +28,7 @@ network:
     - {from: all, to: n3, both: true, latency: 2954ms, loss: 95%}
 
 workload:
-  - {submit: 1/109ms, from: [n2, n1], start: 4878ms, stop: 15s, size: 34}
+  - {submit: 1/109ms, from: [n2, n1], start: 4878ms, stop: 15s, size: 34, clients: 0}
 
 faults:
   - {at: 60001ms, calm: all}

@@ -11,7 +11,7 @@ group: {takeover: eager}
 timing: {heartbeat_interval: 130ms, answer_timeout: 360ms, election_timeout: 2750ms}
 network: {loss: 0%}
 workload:
-  - {submit: 3/s, from: [n1, n2], start: 2s, stop: 85s}
+  - {submit: 3/s, from: [n1, n2], start: 2s, stop: 85s, clients: 0}
 faults:
   - {at: 0s, link: {from: n3, to: all, loss: 24%}}
 expect: {settle: 8250ms}

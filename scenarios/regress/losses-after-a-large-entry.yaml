@@ -12,7 +12,7 @@ network:
   default: {latency: 1ms, loss: 0%, bandwidth: 2Mbit}
 workload:
   - {event: large, from: n3, at: 2s, size: 900000}
-  - {submit: 20/s, from: n3, start: 11s, stop: 11800ms, size: 10000}
+  - {submit: 20/s, from: n3, start: 11s, stop: 11800ms, size: 10000, clients: 0}
 faults:
   - {at: 6s, pause: n3, for: 4s}
   - {at: 11s, cut: {from: n3, to: n2}, for: 900ms}

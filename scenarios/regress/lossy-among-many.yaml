@@ -23,7 +23,7 @@ network:
     - {from: n6, to: all, both: true, loss: 9%}
     - {from: n3, to: all, loss: 52%}
 workload:
-  - {submit: 1/762ms, from: [n4, n8, n5, n9, n7], start: 9109ms, stop: 30s, size: 59}
+  - {submit: 1/762ms, from: [n4, n8, n5, n9, n7], start: 9109ms, stop: 30s, size: 59, clients: 0}
 faults:
   - {at: 4533ms, link: {from: all, to: n1, latency: 1ms..3891ms}}
   - {at: 5401ms, link: {from: n2, to: all, loss: 37%}}

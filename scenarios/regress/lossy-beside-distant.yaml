@@ -22,5 +22,5 @@ network:
     - {from: n1, to: all, loss: 32%}
 disk: {latency: 0s..3ms}
 workload:
-  - {submit: 1/1317ms, start: 2291ms, stop: 60s, size: 19}
+  - {submit: 1/1317ms, start: 2291ms, stop: 60s, size: 19, clients: 0}
 expect: {settle: 8004ms}

@@ -29,7 +29,7 @@ network:
   default: {latency: 4ms, loss: 0%, duplicate: 50999ppm, bandwidth: 3Mbit}
 disk: {latency: 0s..5ms}
 workload:
-  - {submit: 1/551ms, from: [n4, n3, n2, n1], start: 2416ms, stop: 60s, size: 105}
+  - {submit: 1/551ms, from: [n4, n3, n2, n1], start: 2416ms, stop: 60s, size: 105, clients: 0}
 faults:
   - {at: 1ms, link: {from: n7, to: all, loss: 36%}}
   - {at: 961ms, link: {from: all, to: n6, latency: 1ms..147ms}}

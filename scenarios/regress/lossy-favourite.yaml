@@ -8,7 +8,7 @@ seed: 143
 duration: 180s
 nodes: 3
 network: {loss: 0%}
-workload: [{submit: 4/s, from: [n1, n2], start: 3s, stop: 160s}]
+workload: [{submit: 4/s, from: [n1, n2], start: 3s, stop: 160s, clients: 0}]
 faults:
   - {at: 0s, link: {from: n3, to: all, loss: 83%}}
 expect:

@@ -10,7 +10,7 @@ nodes: 5
 timing: {heartbeat_interval: 250ms, election_timeout: 2500ms}
 network: {loss: 7%}
 workload:
-  - {submit: 10/s, start: 1s, stop: 30s}
+  - {submit: 10/s, start: 1s, stop: 30s, clients: 0}
 faults:
   - {at: 5s, link: {from: all, to: n5, loss: 40%}, for: 10s}
 expect: {settle: 7500ms}

@@ -8,7 +8,7 @@ seed: 5
 duration: 45s
 nodes: 5
 workload:
-  - {submit: 20/s, from: [n1, n2, n3, n4], start: 5s, stop: 40s}
+  - {submit: 20/s, from: [n1, n2, n3, n4], start: 5s, stop: 40s, clients: 0}
 faults:
   - {at: 20s, link: {from: all, to: n5, loss: 45%}}
 expect:

@@ -15,7 +15,7 @@ network:
   default: {loss: 0%}
 
 workload:
-  - {submit: 2/s, from: [n1, n2, n3], start: 2s}
+  - {submit: 2/s, from: [n1, n2, n3], start: 2s, clients: 0}
 
 faults:
   - {at: 2s, link: {from: all, to: n4, loss: 40%}}

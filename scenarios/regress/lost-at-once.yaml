@@ -10,7 +10,7 @@ nodes: 5
 network:
   default: {latency: 50ms..100ms, loss: 20%}
 workload:
-  - {submit: 1500/s, from: [n1, n2, n3], start: 2s, stop: 39s}
+  - {submit: 1500/s, from: [n1, n2, n3], start: 2s, stop: 39s, clients: 0}
 expect:
   invariants: [prefix_agreement]
   at_least: {ack: 50000}

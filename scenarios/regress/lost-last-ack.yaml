@@ -10,7 +10,7 @@ timing: {detector: fixed, fixed_timeout: 2s, election_timeout: 1s, hold_timeout:
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1/s, from: n3, start: 5s, stop: 5001ms}
+  - {submit: 1/s, from: n3, start: 5s, stop: 5001ms, clients: 0}
 faults:
   - {at: 4s, crash: n1}
   - {at: 5003ms, cut: {from: n2, to: n3}, for: 10ms}

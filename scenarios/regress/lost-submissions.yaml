@@ -10,7 +10,7 @@ duration: 45s
 nodes: 5
 
 workload:
-  - {submit: 2000/s, from: all, start: 2s, stop: 24s, chain: 3}
+  - {submit: 2000/s, from: all, start: 2s, stop: 24s, chain: 3, clients: 0}
 
 faults:
   - {at: 20s, crash: leader, for: 5s}

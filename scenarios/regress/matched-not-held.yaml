@@ -15,9 +15,9 @@ network:
   links:
     - {from: n2, to: n1, bandwidth: 4Mbit}
 workload:
-  - {submit: 20/s, from: n3, start: 6780ms, stop: 6980ms, size: 800000}
-  - {submit: 20/s, from: n3, start: 7500ms, stop: 8s}
-  - {submit: 20/s, from: n2, start: 9s, stop: 12s}
+  - {submit: 20/s, from: n3, start: 6780ms, stop: 6980ms, size: 800000, clients: 0}
+  - {submit: 20/s, from: n3, start: 7500ms, stop: 8s, clients: 0}
+  - {submit: 20/s, from: n2, start: 9s, stop: 12s, clients: 0}
 faults:
   - {at: 6700ms, cut: {from: n3, to: n1}, for: 1s}
   - {at: 6990ms, isolate: n3, for: 1300ms}

@@ -9,7 +9,7 @@ nodes: [{name: n1, id: 3}, {name: n2, id: 4}, {name: n3, id: 2}, {name: n4, id: 
 network:
   default: {latency: {exponential: 750us}, loss: 0%, bandwidth: 4Mbit}
 workload:
-  - {submit: 1/110ms, from: [n1, n3, n4], start: 9549ms, stop: 60s, size: 35}
+  - {submit: 1/110ms, from: [n1, n3, n4], start: 9549ms, stop: 60s, size: 35, clients: 0}
 faults:
   - {at: 9767ms, disk: {node: n5, fault: slow, latency: 420ms}}
   - {at: 8304ms, disk: {node: n2, fault: slow, latency: 190ms}}

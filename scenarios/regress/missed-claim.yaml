@@ -28,7 +28,7 @@ network:
   default: {loss: 0%, bandwidth: 100Mbit}
 disk: {latency: 0s..7ms}
 workload:
-  - {submit: 1/175ms, from: [n7, n6, n3, n9, n4, n8], start: 5712ms, stop: 35s, size: 12}
+  - {submit: 1/175ms, from: [n7, n6, n3, n9, n4, n8], start: 5712ms, stop: 35s, size: 12, clients: 0}
 faults:
   - {at: 901ms, link: {from: all, to: n5, both: true, loss: 69%}}
   - {at: 4153ms, link: {from: all, to: n1, loss: 28%}}

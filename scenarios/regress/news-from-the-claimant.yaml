@@ -23,6 +23,6 @@ network:
   links:
     - {from: n3, to: all, loss: 39%}
 workload:
-  - {submit: 1/306ms, from: [n2, n1], start: 3858ms, stop: 60s, size: 28}
+  - {submit: 1/306ms, from: [n2, n1], start: 3858ms, stop: 60s, size: 28, clients: 0}
 faults:
 expect: {settle: 13830ms}

@@ -8,6 +8,6 @@ duration: 20s
 nodes: 3
 network: {latency: 10ms, loss: 0%}
 workload:
-  - {submit: 1/220ms, from: n1, start: 2s, stop: 13s}
+  - {submit: 1/220ms, from: n1, start: 2s, stop: 13s, clients: 0}
 expect:
   sent_at_most: {SUBMIT: 50}

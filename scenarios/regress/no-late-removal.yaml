@@ -8,7 +8,7 @@ description: A leader that cannot be removed now is not removed later either.
 duration: 60s
 nodes: 3
 workload:
-  - {submit: 10/s, from: n2, start: 2s, stop: 50s}
+  - {submit: 10/s, from: n2, start: 2s, stop: 50s, clients: 0}
 faults:
   - {at: 10s, crash: n1}
   - {at: 12s, remove: n3}

@@ -10,7 +10,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: n1, start: 8010ms, stop: 8150ms}
+  - {submit: 20/s, from: n1, start: 8010ms, stop: 8150ms, clients: 0}
 faults:
   - {at: 1ms, link: {from: n1, to: n3, latency: 100ms}}
   - {at: 7900ms, crash: n2, until: 8500ms}

@@ -10,7 +10,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 10/s, stop: 30s}
+  - {submit: 10/s, stop: 30s, clients: 0}
 faults:
   - {at: 8s, isolate: n1, until: 15100ms}
   - {at: 9s, disk: {node: n3, fault: rollback}}

@@ -10,7 +10,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, start: 2s, stop: 30s}
+  - {submit: 5/s, start: 2s, stop: 30s, clients: 0}
 faults:
   - {at: 5s, crash: n2, until: 15s}
   - {at: 8s, disk: {node: n1, fault: rollback}}

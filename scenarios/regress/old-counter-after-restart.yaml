@@ -10,7 +10,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 50/s, from: n2, start: 2s, stop: 15s}
+  - {submit: 50/s, from: n2, start: 2s, stop: 15s, clients: 0}
 faults:
   - {at: 5s, crash: n1}
   - {at: 10350ms, restart: n1}

@@ -15,8 +15,8 @@ network:
   links:
     - {from: n3, to: n1, bandwidth: 1Mbit}
 workload:
-  - {submit: 20/s, from: n3, start: 5050ms, stop: 5500ms, size: 20000}
-  - {submit: 5/s, from: n1, start: 16s, stop: 25s}
+  - {submit: 20/s, from: n3, start: 5050ms, stop: 5500ms, size: 20000, clients: 0}
+  - {submit: 5/s, from: n1, start: 16s, stop: 25s, clients: 0}
 messages:
   - {from: n1, to: n3, type: CLAIM, nth: all, drop: true}   # n1 does not lead before n3
 faults:

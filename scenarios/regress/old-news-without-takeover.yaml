@@ -11,7 +11,7 @@ group: {takeover: never}
 timing: {detector: fixed}
 network: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 10/s, from: n1, start: 8s, stop: 20s}
+  - {submit: 10/s, from: n1, start: 8s, stop: 20s, clients: 0}
 messages:
   - {from: n1, to: n3, type: HEARTBEAT, nth: 2, copy: 15600ms}
 faults:

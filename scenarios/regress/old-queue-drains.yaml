@@ -34,7 +34,7 @@ network:
     - {from: all, to: n2, bandwidth: 57kbit}
     - {from: n6, to: all, both: true, loss: 94%, bandwidth: 8kbit}
 workload:
-  - {submit: 1/483ms, from: [n4, n5, n7, n8, n1, n3], start: 7070ms, stop: 60s, size: 1224}
+  - {submit: 1/483ms, from: [n4, n5, n7, n8, n1, n3], start: 7070ms, stop: 60s, size: 1224, clients: 0}
 faults:
   - {at: 9529ms, link: {from: all, to: n9, latency: 223ms, bandwidth: 17kbit}}
 expect: {settle: 12354ms}

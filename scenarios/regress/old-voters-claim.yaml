@@ -14,8 +14,8 @@ network:
 workload:
   - {join: n4, at: 5s}
   - {join: n5, at: 7s}
-  - {submit: 10/s, from: [n3, n4, n5], start: 11s, stop: 12s}
-  - {submit: 5/s, from: [n3, n5], start: 22s, stop: 26s}
+  - {submit: 10/s, from: [n3, n4, n5], start: 11s, stop: 12s, clients: 0}
+  - {submit: 5/s, from: [n3, n5], start: 22s, stop: 26s, clients: 0}
 faults:
   - {at: 4s, isolate: n1, for: 9200ms}
   - {at: 10500ms, cut: {from: [n1, n2], to: [n3, n4, n5], both: true}, for: 9500ms}

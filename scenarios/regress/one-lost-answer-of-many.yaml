@@ -10,7 +10,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 40/s, from: n2, start: 5s, stop: 7s, size: 20000}
+  - {submit: 40/s, from: n2, start: 5s, stop: 7s, size: 20000, clients: 0}
 messages:
   - {from: n1, to: n3, type: ENTRIES, nth: 2, drop: true}
   - {from: n1, to: n3, type: ENTRIES, nth: 4, drop: true}

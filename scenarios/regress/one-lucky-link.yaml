@@ -28,7 +28,7 @@ network:
     - {from: n4, to: all, loss: 29%}
     - {from: all, to: n6, both: true, loss: 15%}
 workload:
-  - {submit: 1/572ms, from: [n5, n3, n2, n1], start: 8309ms, stop: 60s, size: 966}
+  - {submit: 1/572ms, from: [n5, n3, n2, n1], start: 8309ms, stop: 60s, size: 966, clients: 0}
 faults:
   - {at: 7318ms, link: {from: n7, to: all, both: true, latency: 908ms}}
 expect: {settle: 6900ms}

@@ -10,7 +10,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 8s, stop: 20s}
+  - {submit: 5/s, from: [n1, n2], start: 8s, stop: 20s, clients: 0}
 faults:
   - {at: 3s, cut: {from: n3, to: n4, both: true}, until: 12s}
   - {at: 7s, crash: n5, until: 15s}

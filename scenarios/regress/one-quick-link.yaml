@@ -29,7 +29,7 @@ network:
     - {from: n2, to: n1, both: true, latency: {normal: [35500us, 8875us]}, loss: 9265ppm}
 
 workload:
-  - {submit: 1/166ms, start: 2131ms, stop: 22572ms, size: 1207, chain: 9}
+  - {submit: 1/166ms, start: 2131ms, stop: 22572ms, size: 1207, chain: 9, clients: 0}
   - {event: e1, from: n1, at: 10387ms, size: 34}
   - {event: e2, from: n1, at: 16350ms, size: 121}
   - {event: big3, from: n5, at: 598ms, size: 351267}

@@ -7,7 +7,7 @@ name: outbox-backoff
 duration: 36s
 nodes: 5
 workload:
-  - {submit: 20/s, from: n1, start: 2s, stop: 12s, size: 60000}
+  - {submit: 20/s, from: n1, start: 2s, stop: 12s, size: 60000, clients: 0}
 faults:
   - {at: 5s, isolate: n1, for: 15s}
 expect:

@@ -9,7 +9,7 @@ duration: 48s
 nodes: 4
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3, clients: 0}
 
 faults:
   - {at: 10s, partition: [[n1, n2], [n3, n4]], for: 20s}

@@ -8,7 +8,7 @@ duration: 60s
 nodes: 3
 timing: {detector: fixed, fixed_timeout: 10s}
 workload:
-  - {submit: 5/s, from: n1, stop: 45s}
+  - {submit: 5/s, from: n1, stop: 45s, clients: 0}
 faults:
   - {at: 10s, pause: n3, for: 8s}
   - {at: 30s, isolate: n3, for: 8s}

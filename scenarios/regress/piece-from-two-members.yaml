@@ -12,7 +12,7 @@ timing: {heartbeat_interval: 500ms, retransmit: 30ms}
 network:
   default: {loss: 0%, reorder: 20%, bandwidth: 1600kbit}
 workload:
-  - {submit: 5/s, from: n2, start: 2s, stop: 14s, size: 6500, kv_keys: 60, kv_fill: true}
-  - {submit: 1/s, from: n1, start: 16s, stop: 35s}
+  - {submit: 5/s, from: n2, start: 2s, stop: 14s, size: 6500, kv_keys: 60, kv_fill: true, clients: 0}
+  - {submit: 1/s, from: n1, start: 16s, stop: 35s, clients: 0}
 faults:
   - {at: 2s, crash: n1, for: 13s}

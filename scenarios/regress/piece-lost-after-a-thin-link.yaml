@@ -11,7 +11,7 @@ timing: {heartbeat_interval: 150ms, answer_timeout: 200ms, election_timeout: 1s,
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 40/s, from: n2, start: 3s, stop: 5s, size: 15kB}
+  - {submit: 40/s, from: n2, start: 3s, stop: 5s, size: 15kB, clients: 0}
 faults:
   - {at: 2s, crash: n1, until: 6s}
   - {at: 2s, cut: {from: n1, to: n2, both: true}}

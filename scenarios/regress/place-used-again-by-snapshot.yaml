@@ -11,7 +11,7 @@ network:
   links:
     - {from: n4, to: [n1, n2, n3], latency: 80ms, both: true}
 workload:
-  - {submit: 100/s, from: [n1, n2], start: 9s, stop: 13s}
+  - {submit: 100/s, from: [n1, n2], start: 9s, stop: 13s, clients: 0}
 faults:
   - {at: 3s, crash: n4, for: 7s}
   - {at: 5s, remove: n4}

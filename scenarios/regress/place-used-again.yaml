@@ -7,7 +7,7 @@ description: A new member stays, though its predecessor in the same place was re
 duration: 50s
 nodes: 4
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 2s, stop: 30s}
+  - {submit: 5/s, from: [n1, n2], start: 2s, stop: 30s, clients: 0}
 faults:
   - {at: 5s, crash: n4, for: 20s}
   - {at: 6s, remove: n4}

@@ -11,7 +11,7 @@ nodes: [{name: n1, id: 5}, {name: n2, id: 1}, {name: n3, id: 2}, {name: n4, id: 
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n3, n4, n5], start: 12s, stop: 20s}
+  - {submit: 5/s, from: [n3, n4, n5], start: 12s, stop: 20s, clients: 0}
 faults:
   - {at: 0s, disk: {node: n1, fault: rollback}}
   - {at: 1s, partition: [[n1, n2], [n3, n4, n5]], for: 10s}

@@ -12,6 +12,6 @@ timing: {detector: fixed}
 network:
   default: {latency: {lognormal: [13ms, 19ms]}, loss: 0%, duplicate: 54342ppm, reorder: 17163ppm}
 workload:
-  - {submit: 1/767ms, from: [n2, n1], start: 3745ms, stop: 60s, size: 52}
+  - {submit: 1/767ms, from: [n2, n1], start: 3745ms, stop: 60s, size: 52, clients: 0}
 faults:
   - {at: 19ms, link: {from: all, to: n3, both: true, bandwidth: 8kbit}}

@@ -11,7 +11,7 @@ group: {takeover: eager}
 timing: {heartbeat_interval: 120ms, answer_timeout: 300ms, election_timeout: 2500ms}
 network: {loss: 0%, latency: 50ms..100ms}
 workload:
-  - {submit: 2/s, from: n1, start: 2s, stop: 55s}
+  - {submit: 2/s, from: n1, start: 2s, stop: 55s, clients: 0}
 faults:
   - {at: 0s, crash: n5, for: 3s}
   - {at: 0s, disk: {node: n5, fault: slow, latency: 0s..370ms}}

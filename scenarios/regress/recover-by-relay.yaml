@@ -9,7 +9,7 @@ duration: 60s
 nodes: 5
 group: {storage: volatile}
 workload:
-  - {submit: 20/s, from: [n4, n5], start: 2s, stop: 55s}
+  - {submit: 20/s, from: [n4, n5], start: 2s, stop: 55s, clients: 0}
 faults:
   - {at: 10s, cut: {from: n1, to: n5, both: true}}
   - {at: 15s, crash: n1, for: 1s}

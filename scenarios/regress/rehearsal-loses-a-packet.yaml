@@ -14,7 +14,7 @@ faults:
   - {at: 5s, disk: {node: n21, fault: slow, latency: 1s}, for: 10s}
   - {at: 15s, crash: [n1, n2, n3, n4, n5, n6, n7, n8, n9, n10]}
 workload:
-  - {submit: 1/s, from: n11, stop: 24500ms}
+  - {submit: 1/s, from: n11, stop: 24500ms, clients: 0}
 expect:
   final_leader: n21
   settle: 5500ms

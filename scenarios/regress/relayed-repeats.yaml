@@ -26,7 +26,7 @@ network:
   default: {loss: 0%}
 
 workload:
-  - {submit: 1/201ms, start: 1s, stop: 60s, size: 1100}
+  - {submit: 1/201ms, start: 1s, stop: 60s, size: 1100, clients: 0}
 
 faults:
   - {at: 3s, link: {from: all, to: n5, latency: 108ms, bandwidth: 5kbit}}

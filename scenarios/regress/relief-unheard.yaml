@@ -23,6 +23,6 @@ network:
     - {from: all, to: n2, loss: 29%}
 disk: {latency: 0s..4ms}
 workload:
-  - {submit: 1/885ms, start: 7724ms, stop: 60s, size: 902}
+  - {submit: 1/885ms, start: 7724ms, stop: 60s, size: 902, clients: 0}
 faults:
 expect: {settle: 7620ms}

@@ -22,7 +22,7 @@ timing:
 network:
   default: {latency: 1ms, loss: 0%, duplicate: 54471ppm}
 workload:
-  - {submit: 1/269ms, from: [n2, n5, n1, n3], start: 2041ms, stop: 60s, size: 53}
+  - {submit: 1/269ms, from: [n2, n5, n1, n3], start: 2041ms, stop: 60s, size: 53, clients: 0}
 faults:
   - {at: 7906ms, link: {from: all, to: n4, both: true, loss: 22%}}
   - {at: 60001ms, calm: all}

@@ -12,8 +12,8 @@ network:
   links:
     - {to: n1, bandwidth: 2Mbit}
 workload:
-  - {submit: 100/s, size: 10kB, kv_keys: 1000, kv_fill: true, from: [n2, n3], start: 3s, stop: 14s}
-  - {submit: 5/s, from: n3, start: 15s}
+  - {submit: 100/s, size: 10kB, kv_keys: 1000, kv_fill: true, from: [n2, n3], start: 3s, stop: 14s, clients: 0}
+  - {submit: 5/s, from: n3, start: 15s, clients: 0}
 faults:
   - {at: 2s, crash: n1, for: 18s}
   - {at: 22s, remove: n2}

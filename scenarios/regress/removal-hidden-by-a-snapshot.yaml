@@ -11,7 +11,7 @@ group: {snapshot_every: 20}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: [n3, n4, n5], stop: 15s}
+  - {submit: 20/s, from: [n3, n4, n5], stop: 15s, clients: 0}
 faults:
   - {at: 9900ms, isolate: n1, for: 8s}
   - {at: 10s, remove: n2}

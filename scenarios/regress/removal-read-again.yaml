@@ -7,7 +7,7 @@ description: A member that recovers its memory stays, though the log has a remov
 duration: 60s
 nodes: 4
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 2s, stop: 40s}
+  - {submit: 5/s, from: [n1, n2], start: 2s, stop: 40s, clients: 0}
   - {leave: n4, at: 5s}
   - {join: n4, at: 12s}
 faults:

@@ -8,7 +8,7 @@ description: A leader removes the members that it was itself asked to remove.
 duration: 50s
 nodes: 4
 workload:
-  - {submit: 10/s, from: n4, start: 2s, stop: 40s}
+  - {submit: 10/s, from: n4, start: 2s, stop: 40s, clients: 0}
 faults:
   - {at: 10s, crash: n1}
   - {at: 15s, crash: [n2, n3], for: 2s}

@@ -9,8 +9,8 @@ duration: 90s
 nodes: 3
 network: {latency: 5ms, loss: 0%, links: [{from: all, to: n1, bandwidth: 4Mbit}]}
 workload:
-  - {submit: 10/s, size: 20000, from: n3, stop: 20s}
-  - {submit: 1/s, from: n3, start: 20s}
+  - {submit: 10/s, size: 20000, from: n3, stop: 20s, clients: 0}
+  - {submit: 1/s, from: n3, start: 20s, clients: 0}
 faults:
   - {at: 22s, disk: {node: n1, fault: corrupt}}
   - {at: 22s, crash: n1, for: 1s}

@@ -8,7 +8,7 @@ description: A removed member comes back, learns of its removal and stops; then 
 duration: 70s
 nodes: 5
 workload:
-  - {submit: 20/s, from: [n4, n5], start: 2s, stop: 60s}
+  - {submit: 20/s, from: [n4, n5], start: 2s, stop: 60s, clients: 0}
 faults:
   - {at: 10s, crash: n1}
   - {at: 12s, remove: n1}

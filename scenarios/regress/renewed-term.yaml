@@ -21,6 +21,6 @@ network:
   links:
     - {from: all, to: n1, latency: 10174ms}
 workload:
-  - {submit: 1/527ms, from: [n9, n7, n6, n5, n4, n2, n8], start: 8209ms, stop: 32s, size: 35}
+  - {submit: 1/527ms, from: [n9, n7, n6, n5, n4, n2, n8], start: 8209ms, stop: 32s, size: 35, clients: 0}
 faults:
   - {at: 8011ms, link: {from: all, to: n3, both: true, loss: 93%}}

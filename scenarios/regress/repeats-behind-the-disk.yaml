@@ -9,6 +9,6 @@ nodes: 3
 group: {snapshot_every: 3}
 network: {loss: 0%, bandwidth: 190kbit}
 workload:
-  - {submit: 6/s, start: 4s, stop: 60s, size: 140}
+  - {submit: 6/s, start: 4s, stop: 60s, size: 140, clients: 0}
 faults:
   - {at: 5s, disk: {node: n1, fault: slow, latency: 3s}, for: 55s}

@@ -14,8 +14,8 @@ network:
   links: [{from: n5, to: n4, bandwidth: 2700kbit}]
 
 workload:
-  - {submit: 5/s, from: n5, start: 5s, stop: 45s, size: 20000}
-  - {submit: 100/s, from: n5, start: 10s, stop: 10100ms, size: 20000}
+  - {submit: 5/s, from: n5, start: 5s, stop: 45s, size: 20000, clients: 0}
+  - {submit: 100/s, from: n5, start: 10s, stop: 10100ms, size: 20000, clients: 0}
 
 expect:
   invariants: all

@@ -10,6 +10,6 @@ network:
   loss: 0%
   links: [{from: n5, to: all, bandwidth: 4kbit}]
 workload:
-  - {submit: 4/s, from: [n1, n2, n3, n4], start: 3s, stop: 5s}
+  - {submit: 4/s, from: [n1, n2, n3, n4], start: 3s, stop: 5s, clients: 0}
 expect:
   acked_within: 8s

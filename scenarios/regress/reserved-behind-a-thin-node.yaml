@@ -32,7 +32,7 @@ network:
     - {from: n3, to: all, bandwidth: 4kbit}
 disk: {latency: 0s..2ms}
 workload:
-  - {submit: 1/291ms, from: [n5, n4, n2, n1], start: 9566ms, stop: 15s, size: 52}
+  - {submit: 1/291ms, from: [n5, n4, n2, n1], start: 9566ms, stop: 15s, size: 52, clients: 0}
 faults:
   - {at: 1725ms, disk: {node: n6, fault: slow, latency: 3089ms}}
   - {at: 60001ms, calm: all}

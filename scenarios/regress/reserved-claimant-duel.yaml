@@ -25,10 +25,10 @@ network:
   default: {latency: {normal: [4ms, 1ms]}, loss: 0%, duplicate: 27978ppm, bandwidth: 4Mbit}
 
 workload:
-  - {submit: 1/223ms, from: [n1, n3], start: 1936ms, stop: 11616ms, size: 119}
-  - {submit: 1/238ms, from: [n1, n3], start: 1519ms, stop: 11616ms, size: 174}
-  - {submit: 1/708ms, start: 1462ms, stop: 25179ms, size: 187, chain: 8}
-  - {submit: 1/90ms, start: 4464ms, stop: 11616ms, size: 11250}
+  - {submit: 1/223ms, from: [n1, n3], start: 1936ms, stop: 11616ms, size: 119, clients: 0}
+  - {submit: 1/238ms, from: [n1, n3], start: 1519ms, stop: 11616ms, size: 174, clients: 0}
+  - {submit: 1/708ms, start: 1462ms, stop: 25179ms, size: 187, chain: 8, clients: 0}
+  - {submit: 1/90ms, start: 4464ms, stop: 11616ms, size: 11250, clients: 0}
   - {event: big1, from: n3, at: 8804ms, size: 295378}
   - {lights: {intersections: 3, green: 4140ms, yellow: 560ms, all_red: 1416ms, min_green: 1757ms}}
 

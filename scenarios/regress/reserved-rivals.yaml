@@ -8,6 +8,6 @@ duration: 40s
 nodes: 2
 timing: {heartbeat_interval: 126ms, detector: fixed, fixed_timeout: 900ms, answer_timeout: 215ms, retransmit: 50ms}
 workload:
-  - {submit: 4/s, stop: 25s}
+  - {submit: 4/s, stop: 25s, clients: 0}
 faults:
   - {at: 2556ms, link: {from: n2, to: n1, latency: 1251ms}, for: 20s}

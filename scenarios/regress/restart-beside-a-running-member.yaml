@@ -9,7 +9,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: n1, stop: 15s}
+  - {submit: 5/s, from: n1, stop: 15s, clients: 0}
 faults:
   - {at: 5s, crash: n3}
   - {at: 10s, crash: n2, for: 5s}

@@ -10,7 +10,7 @@ nodes: 5
 group: {takeover: never}
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3, clients: 0}
 
 faults:
   - {at: 10s, partition: {shape: ring}}

@@ -8,7 +8,7 @@ duration: 30s
 nodes: 3
 network: {loss: 0%}
 workload:
-  - {submit: 50/s, from: n1, start: 5s, size: 8000}
+  - {submit: 50/s, from: n1, start: 5s, size: 8000, clients: 0}
 faults:
   - {at: 3s, link: {from: n3, to: all, both: true, latency: 350ms}}
 expect:

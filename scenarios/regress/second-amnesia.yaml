@@ -13,7 +13,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 50/s, from: [n3, n4], start: 3s, stop: 20s}
+  - {submit: 50/s, from: [n3, n4], start: 3s, stop: 20s, clients: 0}
 faults:
   - {at: 1ms, isolate: n5, for: 7999ms}
   - {at: 7s, crash: n2, for: 20ms}

@@ -17,7 +17,7 @@ group: {takeover: eager}
 network:
   default: {latency: 1ms..3ms, loss: 0%, reorder: 153506ppm, bandwidth: 2Mbit}
 workload:
-  - {submit: 1/1166ms, from: [n1, n4, n5, n6], start: 827ms, stop: 60s, size: 63}
+  - {submit: 1/1166ms, from: [n1, n4, n5, n6], start: 827ms, stop: 60s, size: 63, clients: 0}
 faults:
   - {at: 9565ms, disk: {node: n2, fault: slow, latency: 1194ms}}
   - {at: 1ms, disk: {node: n3, fault: slow, latency: 660ms}}

@@ -22,7 +22,7 @@ timing:
 network:
   default: {latency: {exponential: 2250us}, loss: 0%, duplicate: 68861ppm, reorder: 236494ppm, bandwidth: 4Mbit}
 workload:
-  - {submit: 1/s, from: n3, start: 2886ms, stop: 60s, size: 1002}
+  - {submit: 1/s, from: n3, start: 2886ms, stop: 60s, size: 1002, clients: 0}
 faults:
   - {at: 6262ms, link: {from: all, to: n4, bandwidth: 25kbit}}
 expect: {settle: 9270ms, leader_changes: 0}

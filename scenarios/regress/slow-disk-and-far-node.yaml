@@ -22,8 +22,8 @@ network:
   links:
     - {from: n2, to: n3, latency: {normal: [500us, 125us]}, loss: 17773ppm}
 workload:
-  - {submit: 1/3ms, start: 13335ms, stop: 13545ms, size: 1943, chain: 6}
-  - {submit: 1/1294ms, start: 2073ms, stop: 17669ms, size: 63}
+  - {submit: 1/3ms, start: 13335ms, stop: 13545ms, size: 1943, chain: 6, clients: 0}
+  - {submit: 1/1294ms, start: 2073ms, stop: 17669ms, size: 63, clients: 0}
   - {event: e1, from: n1, at: 7287ms, size: 172}
   - {event: e2, from: n2, at: 7673ms, size: 276}
   - {event: e3, from: n1, at: 9959ms, size: 240}

@@ -9,7 +9,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 10/s, stop: 90s}
+  - {submit: 10/s, stop: 90s, clients: 0}
   - {leave: n3, at: 30s}
 faults:
   - {at: 10s, disk: {node: n3, fault: slow, latency: 1s}}

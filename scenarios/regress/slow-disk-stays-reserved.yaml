@@ -9,8 +9,8 @@ description: A node with a slow disk does not take over while there is little to
 duration: 60s
 nodes: 3
 workload:
-  - {submit: 20/s, from: [n1, n2], start: 1s, stop: 12s}
-  - {submit: 1/3s, from: [n1, n2], start: 12s, stop: 58s}
+  - {submit: 20/s, from: [n1, n2], start: 1s, stop: 12s, clients: 0}
+  - {submit: 1/3s, from: [n1, n2], start: 12s, stop: 58s, clients: 0}
 faults:
   - {at: 5s, disk: {node: n3, fault: slow, latency: 600ms}}
 expect:

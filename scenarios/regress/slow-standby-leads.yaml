@@ -11,7 +11,7 @@ timing: {heartbeat_interval: 143ms, answer_timeout: 328ms, election_timeout: 262
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1/219ms, from: n3, start: 5s, stop: 14500ms, size: 15000}
+  - {submit: 1/219ms, from: n3, start: 5s, stop: 14500ms, size: 15000, clients: 0}
   - {event: a, from: n2, at: 14s}
   - {event: b, from: n1, at: 25s}
 faults:

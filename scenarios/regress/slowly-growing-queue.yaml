@@ -11,6 +11,6 @@ group: {takeover: never}
 network:
   default: {latency: 1ms, loss: 0%, reorder: 21160ppm}
 workload:
-  - {submit: 1/328ms, from: [n2, n1], start: 9391ms, stop: 30s, size: 16}
+  - {submit: 1/328ms, from: [n2, n1], start: 9391ms, stop: 30s, size: 16, clients: 0}
 faults:
   - {at: 1ms, link: {from: all, to: n3, both: true, bandwidth: 5kbit}}

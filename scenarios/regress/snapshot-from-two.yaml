@@ -13,8 +13,8 @@ timing: {heartbeat_interval: 107ms, election_timeout: 2348ms, retransmit: 31ms}
 network:
   default: {latency: 5ms, loss: 0%, bandwidth: 1500kbit}
 workload:
-  - {submit: 5/s, kv_keys: 30, kv_fill: true, from: [n1, n2], start: 1s, stop: 7s, size: 7500}
-  - {submit: 2/s, from: n2, start: 11s, stop: 14s}
+  - {submit: 5/s, kv_keys: 30, kv_fill: true, from: [n1, n2], start: 1s, stop: 7s, size: 7500, clients: 0}
+  - {submit: 2/s, from: n2, start: 11s, stop: 14s, clients: 0}
 faults:
   - {at: 500ms, crash: n3, for: 8s}
 expect:

@@ -12,8 +12,8 @@ network:
   links:
     - {from: all, to: n1, bandwidth: 1Mbit}
 workload:
-  - {submit: 20/s, from: n3, start: 3s, stop: 7s, kv_keys: 80, kv_fill: true, size: 9000}
-  - {submit: 20/s, from: n3, start: 7s, stop: 40s}
+  - {submit: 20/s, from: n3, start: 3s, stop: 7s, kv_keys: 80, kv_fill: true, size: 9000, clients: 0}
+  - {submit: 20/s, from: n3, start: 7s, stop: 40s, clients: 0}
 faults:
   - {at: 2s, crash: n1, for: 6s}
 expect:

@@ -12,7 +12,7 @@ network:
   links:
     - {from: all, to: n1, bandwidth: 200kbit}
 workload:
-  - {submit: 20/s, from: n3, start: 3s, stop: 7s, kv_keys: 80, kv_fill: true, size: 3000}
+  - {submit: 20/s, from: n3, start: 3s, stop: 7s, kv_keys: 80, kv_fill: true, size: 3000, clients: 0}
 faults:
   - {at: 2s, crash: n1, for: 6s}
 expect:

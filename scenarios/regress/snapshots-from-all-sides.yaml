@@ -26,8 +26,8 @@ network:
   default: {loss: 0%, reorder: 194671ppm, bandwidth: 1300kbit}
 
 workload:
-  - {submit: 5/s, start: 5s, stop: 14600ms, size: 6467, kv_keys: 48, kv_fill: true}
-  - {submit: 1/180ms, start: 14600ms, stop: 45752ms, size: 20}
+  - {submit: 5/s, start: 5s, stop: 14600ms, size: 6467, kv_keys: 48, kv_fill: true, clients: 0}
+  - {submit: 1/180ms, start: 14600ms, stop: 45752ms, size: 20, clients: 0}
 
 faults:
   - {at: 5s, crash: n4, for: 9600ms}

@@ -9,7 +9,7 @@ duration: 24s
 nodes: 3
 group: {snapshot_every: 8}
 workload:
-  - {submit: 300/s, from: n2, start: 5s, stop: 6600ms}
+  - {submit: 300/s, from: n2, start: 5s, stop: 6600ms, clients: 0}
 faults:
   - {at: 2s, disk: {node: n1, fault: slow, latency: 440ms}}
 expect:

@@ -11,7 +11,7 @@ nodes: 5
 group: {quorum: none}
 
 workload:
-  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3}
+  - {submit: 20/s, from: all, start: 2s, stop: 38s, chain: 3, clients: 0}
 
 faults:
   - {at: 10s, partition: [[n1, n2], [n3, n4, n5]], for: 12s}

@@ -10,7 +10,7 @@ nodes: 3
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: all, start: 2s, stop: 30s}
+  - {submit: 5/s, from: all, start: 2s, stop: 30s, clients: 0}
 messages:
   - {from: n1, to: n3, type: HEARTBEAT, nth: 18, copy: 38s}
   - {from: n2, to: n3, type: HEARTBEAT, nth: 18, copy: 38s}

@@ -12,10 +12,10 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 60/s, from: n3, start: 5050ms, stop: 5550ms}
-  - {submit: 5/s, from: n1, start: 8s, stop: 9s}
-  - {submit: 1/s, from: n2, start: 10001ms, stop: 10002ms}
-  - {submit: 5/s, from: n1, start: 14s, stop: 20s}
+  - {submit: 60/s, from: n3, start: 5050ms, stop: 5550ms, clients: 0}
+  - {submit: 5/s, from: n1, start: 8s, stop: 9s, clients: 0}
+  - {submit: 1/s, from: n2, start: 10001ms, stop: 10002ms, clients: 0}
+  - {submit: 5/s, from: n1, start: 14s, stop: 20s, clients: 0}
 faults:
   - {at: 5s, isolate: n3, for: 5s}
   - {at: 9990ms, cut: {from: n2, to: n1}, for: 1s}

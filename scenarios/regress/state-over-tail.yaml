@@ -13,8 +13,8 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 60/s, from: n3, start: 5050ms, stop: 5750ms}
-  - {submit: 5/s, from: n1, start: 8s, stop: 12s}
+  - {submit: 60/s, from: n3, start: 5050ms, stop: 5750ms, clients: 0}
+  - {submit: 5/s, from: n1, start: 8s, stop: 12s, clients: 0}
 faults:
   - {at: 5s, isolate: n3, for: 7500ms}
   - {at: 12714ms, crash: n2, for: 12s}

@@ -11,7 +11,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n2, n3], start: 3s, stop: 30s}
+  - {submit: 5/s, from: [n2, n3], start: 3s, stop: 30s, clients: 0}
 faults:
   - {at: 500ms, isolate: n5, for: 7500ms}
   - {at: 8900ms, cut: {from: n5, to: [n2, n3, n4]}, for: 5s}

@@ -22,7 +22,7 @@ timing:
 network:
   default: {loss: 25421ppm, reorder: 247600ppm, bandwidth: 4Mbit}
 workload:
-  - {submit: 500/s, start: 6731ms, stop: 7653ms, size: 1848, chain: 10}
+  - {submit: 500/s, start: 6731ms, stop: 7653ms, size: 1848, chain: 10, clients: 0}
   - {dispatch: {cars: 1, ambulances: 1, hospitals: 3, beds: 2, crash_every: 591ms, start: 2169ms, stop: 9204ms, give_back: 6945ms, leg: 278ms, handover: 455ms, stay: 231ms, patience: 2190ms}}
   - {event: e1, from: n2, at: 2340ms, size: 36}
   - {event: e2, from: n1, at: 5131ms, size: 197}

@@ -27,7 +27,7 @@ network:
   links:
     - {from: all, to: n6, bandwidth: 47kbit}
 workload:
-  - {submit: 1/232ms, from: [n2, n4, n5, n1], start: 1227ms, stop: 60s, size: 543}
+  - {submit: 1/232ms, from: [n2, n4, n5, n1], start: 1227ms, stop: 60s, size: 543, clients: 0}
 faults:
   - {at: 6739ms, link: {from: all, to: n3, latency: 406ms}}
 expect: {settle: 6570ms}

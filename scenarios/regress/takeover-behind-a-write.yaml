@@ -22,7 +22,7 @@ network:
   default: {latency: {exponential: 1250us}, loss: 0%, duplicate: 97078ppm, reorder: 196380ppm}
 disk: {latency: 0s..3ms}
 workload:
-  - {submit: 1/1332ms, from: [n2, n1], start: 6380ms, stop: 60s, size: 401}
+  - {submit: 1/1332ms, from: [n2, n1], start: 6380ms, stop: 60s, size: 401, clients: 0}
 faults:
   - {at: 1ms, disk: {node: n3, fault: slow, latency: 5049ms}}
   - {at: 60001ms, calm: all}

@@ -23,8 +23,8 @@ network:
   default: {latency: 58ms, loss: 0%, reorder: 70315ppm, bandwidth: 4Mbit}
 
 workload:
-  - {submit: 1/285ms, start: 2575ms, stop: 27003ms, size: 723}
-  - {submit: 1/193ms, from: [n2, n4], start: 442ms, stop: 27003ms, size: 118, chain: 5}
+  - {submit: 1/285ms, start: 2575ms, stop: 27003ms, size: 723, clients: 0}
+  - {submit: 1/193ms, from: [n2, n4], start: 442ms, stop: 27003ms, size: 118, chain: 5, clients: 0}
 
 faults:
   - {when: {kind: ack, nth: 11}, crash: it, for: 970ms}

@@ -35,8 +35,8 @@ network:
 disk: {latency: 0s..7ms}
 
 workload:
-  - {submit: 1/9ms, from: [n3, n7, n9], start: 5237ms, stop: 6145ms, size: 54}
-  - {submit: 1/275ms, from: [n2, n3, n4, n6, n7, n8, n9], start: 372ms, stop: 34803ms, size: 195, chain: 9}
+  - {submit: 1/9ms, from: [n3, n7, n9], start: 5237ms, stop: 6145ms, size: 54, clients: 0}
+  - {submit: 1/275ms, from: [n2, n3, n4, n6, n7, n8, n9], start: 372ms, stop: 34803ms, size: 195, chain: 9, clients: 0}
 
 faults:
   - {every: 2161ms, from: 23818ms, until: 24255ms, heal: all}

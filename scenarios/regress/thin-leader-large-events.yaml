@@ -7,7 +7,7 @@ description: A leader whose links are filled by large events is replaced.
 duration: 50s
 nodes: 3
 workload:
-  - {submit: 1/s, size: 200000, from: [n1, n2], stop: 45s}
+  - {submit: 1/s, size: 200000, from: [n1, n2], stop: 45s, clients: 0}
 faults:
   - {at: 5s, link: {from: n3, to: all, both: true, bandwidth: 1Mbit}}
 expect:

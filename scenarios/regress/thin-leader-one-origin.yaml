@@ -12,7 +12,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 
 workload:
-  - {submit: 5/s, from: n1, start: 5s, stop: 45s, size: 20000}
+  - {submit: 5/s, from: n1, start: 5s, stop: 45s, size: 20000, clients: 0}
 
 faults:
   - {at: 2s, link: {from: n3, to: all, bandwidth: 650kbit}}

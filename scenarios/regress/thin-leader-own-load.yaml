@@ -11,8 +11,8 @@ timing: {heartbeat_interval: 160ms, answer_timeout: 240ms, election_timeout: 220
 network:
   default: {latency: 2ms, loss: 0%}
 workload:
-  - {submit: 4/s, stop: 30s, size: 20}
-  - {submit: 6/s, from: n3, start: 2s, stop: 30s, size: 15000}
+  - {submit: 4/s, stop: 30s, size: 20, clients: 0}
+  - {submit: 6/s, from: n3, start: 2s, stop: 30s, size: 15000, clients: 0}
 faults:
   - {at: 2s, link: {from: n3, to: all, bandwidth: 630kbit}}
 expect:

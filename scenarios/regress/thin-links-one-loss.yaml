@@ -12,7 +12,7 @@ network:
   default: {latency: 1ms..10ms, loss: 0.1%, bandwidth: 2Mbit}
 
 workload:
-  - {submit: 20/s, from: all, start: 3s, stop: 33s, size: 10000, chain: 3}
+  - {submit: 20/s, from: all, start: 3s, stop: 33s, size: 10000, chain: 3, clients: 0}
 
 expect:
   final_leader: n5

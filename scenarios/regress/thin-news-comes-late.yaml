@@ -13,7 +13,7 @@ network:
   default: {latency: 5ms, loss: 0%}
 
 workload:
-  - {submit: 9/s, from: [n1, n2, n4], start: 5s, stop: 20s, size: 20000}
+  - {submit: 9/s, from: [n1, n2, n4], start: 5s, stop: 20s, size: 20000, clients: 0}
 
 faults:
   - {at: 2s, link: {from: n5, to: all, bandwidth: 850kbit}}

@@ -8,7 +8,7 @@ duration: 60s
 nodes: 5
 network: {loss: 0%}
 workload:
-  - {submit: 10/s, from: n1, start: 2s, stop: 55s, size: 1000}
+  - {submit: 10/s, from: n1, start: 2s, stop: 55s, size: 1000, clients: 0}
 faults:
   - {at: 5s, link: {from: n1, to: all, bandwidth: 47kbit}}
 expect:

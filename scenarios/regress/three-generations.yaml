@@ -11,9 +11,9 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 20/s, from: n3, start: 5050ms, stop: 5150ms}
-  - {submit: 20/s, from: n2, start: 7100ms, stop: 7300ms}
-  - {submit: 5/s, from: n1, start: 16s, stop: 25s}
+  - {submit: 20/s, from: n3, start: 5050ms, stop: 5150ms, clients: 0}
+  - {submit: 20/s, from: n2, start: 7100ms, stop: 7300ms, clients: 0}
+  - {submit: 5/s, from: n1, start: 16s, stop: 25s, clients: 0}
 faults:
   - {at: 5s, isolate: n3, for: 5s}
   - {when: {kind: order, nth: 4}, cut: {from: it, to: all}, for: 1s}

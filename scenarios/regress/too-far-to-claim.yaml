@@ -30,7 +30,7 @@ timing:
 network:
   default: {loss: 0%, reorder: 185467ppm}
 workload:
-  - {submit: 1/955ms, from: [n1, n6, n7, n9, n2], start: 7360ms, stop: 60s, size: 121}
+  - {submit: 1/955ms, from: [n1, n6, n7, n9, n2], start: 7360ms, stop: 60s, size: 121, clients: 0}
 faults:
   - {at: 1ms, link: {from: n3, to: all, latency: 146ms}}
   - {at: 2119ms, link: {from: n8, to: all, both: true, latency: 218ms, loss: 16%}}

@@ -12,7 +12,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 50/s, from: [n3, n4], start: 3s, stop: 20s}
+  - {submit: 50/s, from: [n3, n4], start: 3s, stop: 20s, clients: 0}
 faults:
   - {at: 500ms, isolate: n5, for: 7500ms}
   - {at: 8900ms, cut: {from: [n1, n5], to: [n3, n4]}, for: 1s}

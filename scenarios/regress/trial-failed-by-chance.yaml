@@ -31,7 +31,7 @@ network:
     - {from: n8, to: all, both: true, loss: 7%}
 disk: {latency: 0s..3ms}
 workload:
-  - {submit: 1/327ms, from: [n6, n5, n4, n2, n1], start: 7333ms, stop: 14s, size: 936}
+  - {submit: 1/327ms, from: [n6, n5, n4, n2, n1], start: 7333ms, stop: 14s, size: 936, clients: 0}
 faults:
   - {at: 1ms, link: {from: all, to: n7, both: true, latency: 1211ms}}
   - {at: 1ms, link: {from: n3, to: all, both: true, bandwidth: 11kbit}}

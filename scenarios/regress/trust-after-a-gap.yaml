@@ -12,7 +12,7 @@ timing: {phi_acceptable_pause: 2178ms, election_timeout: 6149ms}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 1s, stop: 25s}
+  - {submit: 5/s, from: [n1, n2], start: 1s, stop: 25s, clients: 0}
 faults:
   - {at: 2s, isolate: n3, for: 2s}
   - {at: 5s, isolate: n3}

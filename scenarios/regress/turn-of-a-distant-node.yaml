@@ -22,7 +22,7 @@ network:
     - {from: n7, to: all, both: true, bandwidth: 205kbit}
 disk: {latency: 0s..6ms}
 workload:
-  - {submit: 1/105ms, from: [n6, n5, n4, n3, n2, n1], start: 1913ms, stop: 60s, size: 25}
+  - {submit: 1/105ms, from: [n6, n5, n4, n3, n2, n1], start: 1913ms, stop: 60s, size: 25, clients: 0}
 faults:
   - {at: 1ms, link: {from: all, to: n9, both: true, latency: 107ms, loss: 19%}}
   - {at: 1ms, link: {from: all, to: n8, latency: 368ms}}

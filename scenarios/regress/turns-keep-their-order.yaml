@@ -11,7 +11,7 @@ timing: {election_timeout: 3s}
 network:
   default: {latency: 1ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: n1, stop: 20s}
+  - {submit: 5/s, from: n1, stop: 20s, clients: 0}
 faults:
   - {at: 0s, disk: {node: [n10, n11, n12, n13], fault: slow, latency: 600ms}}
   - {at: 5s, isolate: [n8, n9], for: 5s}

@@ -10,7 +10,7 @@ nodes: 5
 timing: {heartbeat_interval: 134ms, detector: fixed, fixed_timeout: 1054ms, answer_timeout: 616ms, election_timeout: 2735ms}
 network: {latency: 8ms..47ms, loss: 0%}
 workload:
-  - {submit: 4/s, from: [n1, n2, n3], start: 9s, stop: 35s}
+  - {submit: 4/s, from: [n1, n2, n3], start: 9s, stop: 35s, clients: 0}
 faults:
   - {at: 2824ms, link: {from: all, to: n4, both: true, latency: 452ms}}
   - {at: 4616ms, link: {from: n5, to: all, latency: 1123ms}}

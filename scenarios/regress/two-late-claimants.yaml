@@ -22,7 +22,7 @@ network:
     - {from: all, to: n4, latency: 2491ms}
 disk: {latency: 0s..8ms}
 workload:
-  - {submit: 1/1067ms, from: [n1, n2, n5], start: 2633ms, stop: 20s, size: 460}
+  - {submit: 1/1067ms, from: [n1, n2, n5], start: 2633ms, stop: 20s, size: 460, clients: 0}
 faults:
   - {at: 1ms, link: {from: all, to: n3, bandwidth: 2kbit}}
 expect: {settle: 9939ms}

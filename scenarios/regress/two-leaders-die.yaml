@@ -11,8 +11,8 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 1/s, from: n5, start: 5010ms, stop: 5020ms}
-  - {submit: 5/s, from: [n1, n2], start: 10s, stop: 20s}
+  - {submit: 1/s, from: n5, start: 5010ms, stop: 5020ms, clients: 0}
+  - {submit: 5/s, from: [n1, n2], start: 10s, stop: 20s, clients: 0}
 faults:
   - {at: 5s, cut: {from: n5, to: [n1, n2]}, for: 99ms}
   - {at: 5016ms, cut: {from: n5, to: [n3, n4]}, for: 83ms}

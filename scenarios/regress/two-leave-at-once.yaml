@@ -11,7 +11,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n1, n2, n5], start: 9s, stop: 20s}
+  - {submit: 5/s, from: [n1, n2, n5], start: 9s, stop: 20s, clients: 0}
 faults:
   - {at: 7900ms, cut: {from: n5, to: all}, for: 1300ms}
   - {at: 7950ms, remove: [n3, n4]}

@@ -27,7 +27,7 @@ network:
 disk: {latency: 0s..6ms}
 
 workload:
-  - {submit: 1/481ms, start: 9142ms, stop: 60s, size: 182}
+  - {submit: 1/481ms, start: 9142ms, stop: 60s, size: 182, clients: 0}
 
 faults:
   - {at: 1ms, link: {from: all, to: n2, both: true, loss: 24%}}

@@ -12,7 +12,7 @@ network:
   default: {latency: 1ms..2ms, loss: 0%, reorder: 276819ppm, bandwidth: 10Mbit}
 disk: {latency: 0s..3ms}
 workload:
-  - {submit: 1/186ms, from: [n3, n2, n1], start: 4ms, stop: 60s, size: 20}
+  - {submit: 1/186ms, from: [n3, n2, n1], start: 4ms, stop: 60s, size: 20, clients: 0}
 faults:
   - {at: 8025ms, disk: {node: n5, fault: slow, latency: 410ms}}
   - {at: 436ms, disk: {node: n4, fault: slow, latency: 350ms}}

@@ -10,7 +10,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 5/s, from: [n1, n2], start: 8s, stop: 20s}
+  - {submit: 5/s, from: [n1, n2], start: 8s, stop: 20s, clients: 0}
 faults:
   - {at: 10ms, cut: {from: [n3, n4], to: [n2, n5], both: true}, for: 5s}
   - {at: 20ms, crash: n3, for: 800ms}

@@ -12,7 +12,7 @@ timing: {detector: fixed, fixed_timeout: 2s}
 network:
   default: {latency: 5ms, loss: 0%}
 workload:
-  - {submit: 50/s, from: n4, start: 3s, stop: 20s}
+  - {submit: 50/s, from: n4, start: 3s, stop: 20s, clients: 0}
 faults:
   - {at: 0s, isolate: n5, until: 8s}
   - {when: &claim {kind: send, type: CLAIM, node: n5}, partition: n1 n2 n4 | n3 n5, for: 30ms}

@@ -9,6 +9,6 @@ nodes: 3
 group: {takeover: eager}
 network: {loss: 0%, latency: 30ms..50ms}
 workload:
-  - {submit: 50/s, from: n1, start: 2s, stop: 50s, size: 40000}
+  - {submit: 50/s, from: n1, start: 2s, stop: 50s, size: 40000, clients: 0}
 faults:
   - {at: 0s, link: {from: n2, to: all, both: true, bandwidth: 20189kbit}}

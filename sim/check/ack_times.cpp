@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/check/load_requests.hpp"
 #include "sim/check/names.hpp"
 
 namespace sim {
@@ -17,20 +18,39 @@ AckTimes::AckTimes(const Scenario& scenario, const Connectivity& connectivity, c
       nodes_(on_ ? scenario.group.size() : 0) {}
 
 void AckTimes::on_submit(const core::Record& record, EventIndex event) {
-  if (on_) nodes_[record.node].open.emplace(event, nodes_[record.node].clock(record.at));
+  if (!on_) return;
+  if (history_.facts(event).is_copy) {
+    const auto request = requests_.find({record.event->client, record.event->client_number});
+    if (request == requests_.end()) return;
+    request->second.copies.push_back(event);
+  }
+  nodes_[record.node].open.emplace(event, nodes_[record.node].clock(record.at));
 }
 
 void AckTimes::on_decided(const core::Record& record, EventIndex event) {
-  if (!on_) return;
-  Node& node = nodes_[record.node];
+  if (on_) end_wait(record.node, event, record.at);
+}
+
+void AckTimes::end_wait(core::Member member, EventIndex event, core::Instant at) {
+  Node& node = nodes_[member];
   const auto found = node.open.find(event);
   if (found == node.open.end()) return;
-  measure_in_all(event, record.at);
+  measure_in_all(event, at);
   if (node.well)
-    measure({event, node.clock(record.at) - found->second, true, record.at});
+    measure({event, node.clock(at) - found->second, true, at});
   else
     skipped_.add(Exemption::no_quorum);
   node.open.erase(found);
+}
+
+void AckTimes::on_request(const core::Record& record) {
+  if (!on_) return;
+  const auto [request, is_new] =
+      requests_.try_emplace({load_client_name(record.id.client()), record.id.number}, Request{record.id, record.at});
+  if (is_new) return;
+  for (const EventIndex copy : request->second.copies) end_wait(history_.facts(copy).by, copy, record.at);
+  longest_request_ = std::max(longest_request_, {record.at - request->second.since, record.id});
+  requests_.erase(request);
 }
 
 // Nothing acknowledges the events that a received state contains: with it, their wait ends. If the node belonged to the
@@ -80,6 +100,8 @@ void AckTimes::end(core::Instant at) {
     if (node.well) leave(node, at);
     if (!node.open.empty()) measure_in_all(node.open.begin()->first, at);
   }
+  for (const auto& [key, request] : requests_)
+    longest_request_ = std::max(longest_request_, {at - request.since, request.id});
 }
 
 // The oldest open event has waited longest. Events that were lost with their node's memory wait no more.
@@ -99,10 +121,12 @@ void AckTimes::measure_in_all(EventIndex event, core::Instant until) {
 }
 
 void AckTimes::add_notes(std::vector<std::string>& notes) const {
-  if (!on_ || longest_in_all_.length <= std::max(longest_.length, *scenario_.expect.acked_within)) return;
+  const Duration length = std::max(longest_in_all_.length, longest_request_.first);
+  if (!on_ || length <= std::max(longest_.length, *scenario_.expect.acked_within)) return;
+  const core::EventId id =
+      length == longest_request_.first ? longest_request_.second : history_.facts(longest_in_all_.event).id;
   notes.push_back("acked_within counts no time in which a node is stopped, cut off or on bad links; with that time, " +
-                  Names{scenario_.group}.of(history_.facts(longest_in_all_.event).id) + " waited " +
-                  in_seconds(longest_in_all_.length));
+                  Names{scenario_.group}.of(id) + " waited " + in_seconds(length));
 }
 
 Expectation AckTimes::answer(const LivenessChecker& liveness) const {

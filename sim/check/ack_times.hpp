@@ -1,7 +1,7 @@
 // Measures how long events wait for their `ack` (or `reject`), for the expectation `acked_within`. An event waits only
 // while its node belongs to the well quorum (well_quorum.hpp; with `quorum: none`, while it runs): if the node crashes
 // or is cut off, its clock stops until it is back and has caught up. So it does while a link fault that has ended still
-// holds up its links. The load alone stops no clock.
+// holds up its links. The load alone stops no clock. The copy of a request waits only as long as its client does.
 #pragma once
 
 #include <map>
@@ -26,6 +26,7 @@ class AckTimes {
   void on_submit(const core::Record& record, EventIndex event);   // for the first time
   void on_decided(const core::Record& record, EventIndex event);  // `ack` or `reject`
   void on_snapshot(const core::Record& record);                   // after the history knows it
+  void on_request(const core::Record& record);                    // of a client of a load; or its answer
   // To be called when the well quorum may have changed.
   void update(core::Instant at);
   void end(core::Instant at);
@@ -50,6 +51,13 @@ class AckTimes {
     core::Instant until{};
   };
 
+  struct Request {
+    core::EventId id;
+    core::Instant since;
+    std::vector<EventIndex> copies{};
+  };
+
+  void end_wait(core::Member member, EventIndex event, core::Instant at);
   BitSet well_members();
   void measure(const Wait& wait);
   void measure_in_all(EventIndex event, core::Instant until);
@@ -64,6 +72,8 @@ class AckTimes {
   std::vector<Node> nodes_;
   Wait longest_;
   Wait longest_in_all_;  // with the time in which the clock stood still
+  std::map<std::pair<std::string, std::uint64_t>, Request> requests_;  // without an answer, by client and number
+  std::pair<Duration, core::EventId> longest_request_;
   std::uint64_t measured_ = 0;
   Skipped skipped_;
 };

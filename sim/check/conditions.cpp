@@ -64,7 +64,7 @@ void Conditions::begin(const core::Record& record, Member leader) {
     network_.lift_among(members), devices_.end_at(members);
   } else if (const LinkPatch* patch = patch_of(action)) {
     const Links links = links_of(action, *record.more, leader);
-    const Links silenced = patch->loss_ppm == kTotalLoss ? links : Links{};
+    const Links silenced = patch->loss_ppm == kTotalLoss && patch->types.empty() ? links : Links{};
     active_.push_back({fault, members, network_.patch(links, *patch), true, silenced, record.at});
   } else if (has_effect(action, effect::kOnMachine)) {
     active_.push_back({fault, members, devices_.begin(fault, members), false});

@@ -206,16 +206,20 @@ Expectation completed_all(const RunFacts& run) {
           "not completed"};
 }
 
+std::uint64_t count_of(const Expect::Count& wanted, const RunFacts& run) {
+  if (wanted.type.empty()) return run.counts[static_cast<std::size_t>(wanted.kind)];
+  return run.sent.contains(wanted.type) ? run.sent.at(wanted.type) : 0;
+}
+
 Expectation at_least(const RunFacts& run) {
   Expectation answer{"at_least", true, ""};
-  for (const auto& [kind, wanted] : run.scenario.expect.at_least) {
-    const std::uint64_t count = run.counts[static_cast<std::size_t>(kind)];
-    const std::string name{name_of(kind)};
-    answer.detail +=
-        (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + name + ", wanted " + std::to_string(wanted);
-    if (count > 0 && count >= wanted) continue;
-    if (answer.held) answer.reason = "too few " + name, answer.reached = count;
-    if (answer.held) answer.evidence.kind = kind;
+  for (const Expect::Count& wanted : run.scenario.expect.at_least) {
+    const std::uint64_t count = count_of(wanted, run);
+    answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + wanted.name() + ", wanted " +
+                     std::to_string(wanted.count);
+    if (count > 0 && count >= wanted.count) continue;
+    if (answer.held) answer.reason = "too few " + wanted.name(), answer.reached = count;
+    if (answer.held) answer.evidence = {.kind = wanted.kind, .type = wanted.type};
     answer.held = false;
   }
   return answer;
@@ -223,16 +227,15 @@ Expectation at_least(const RunFacts& run) {
 
 Expectation at_most(const RunFacts& run) {
   Expectation answer{"at_most", true, ""};
-  for (const auto& [kind, allowed] : run.scenario.expect.at_most) {
-    const std::uint64_t count = run.counts[static_cast<std::size_t>(kind)];
-    const std::string name{name_of(kind)};
-    answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + name + ", allowed " +
-                     std::to_string(allowed);
-    if (count <= allowed) continue;
-    if (kind == core::Kind::leader)
+  for (const Expect::Count& allowed : run.scenario.expect.at_most) {
+    const std::uint64_t count = count_of(allowed, run);
+    answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + allowed.name() + ", allowed " +
+                     std::to_string(allowed.count);
+    if (count <= allowed.count) continue;
+    if (allowed.kind == core::Kind::leader)
       answer.detail += " (each node records whom it takes for the leader; to count elections, use `leader_changes`)";
-    if (answer.held) answer.reason = "too many " + name;
-    if (answer.held) answer.evidence.kind = kind;
+    if (answer.held) answer.reason = "too many " + allowed.name();
+    if (answer.held) answer.evidence = {.kind = allowed.kind, .type = allowed.type};
     answer.held = false;
   }
   return answer;
@@ -283,6 +286,12 @@ Expectation order(const RunFacts& run) {
 }
 
 }  // namespace
+
+bool counts_types_of_message(const Expect& expect) {
+  const auto is_of_type = [](const Expect::Count& count) { return !count.type.empty(); };
+  return !expect.sent_at_most.empty() || std::ranges::any_of(expect.at_least, is_of_type) ||
+         std::ranges::any_of(expect.at_most, is_of_type);
+}
 
 std::vector<std::string> rules_without_case(const Expect& expect, const Judgement& judgement) {
   std::vector<std::string> untested = expect.judged;

@@ -49,6 +49,8 @@ struct RunFacts {
   const LeaderOverlaps& overlaps;
 };
 
+bool counts_types_of_message(const Expect& expect);  // it needs RunFacts::sent
+
 Expectation expected_violations(const std::vector<std::string>& names, const Findings& findings);
 
 // The expectations that the scenario contains, and last whether its faults have struck.

@@ -27,6 +27,7 @@ struct EventFacts {
   core::Seq acked = 0;         // the number in its acknowledgement; 0: not acknowledged
   EventIndex rejected_by = 0;  // the entry that rejects it
   bool refused = false;        // its submitter was told that it is rejected
+  bool is_copy = false;        // of the request of a client of a load
   bool forgotten = false;      // its node lost its memory before the event was decided there, so it may be lost
   [[nodiscard]] bool was_submitted() const { return submitted != core::Instant::never(); }
 };

@@ -14,6 +14,13 @@ Duration length_of(const Fault& fault) {
   return fault.lasts.value_or(only_jumps ? jump_of(fault) : Duration::forever());
 }
 
+// With error 0, an adapter or a proxy says that it has got no answer itself.
+bool is_refusal(const core::Record& answer) {
+  return error_code(answer).value_or(0) != 0;
+}
+
+}  // namespace
+
 std::optional<int> error_code(const core::Record& answer) {
   constexpr std::string_view kCode = "\"code\":";
   if (answer.more->detail != "error") return std::nullopt;
@@ -23,13 +30,6 @@ std::optional<int> error_code(const core::Record& answer) {
     std::from_chars(body.data() + at + kCode.size(), body.data() + body.size(), code);
   return code;
 }
-
-// With error 0, an adapter or a proxy says that it has got no answer itself.
-bool is_refusal(const core::Record& answer) {
-  return error_code(answer).value_or(0) != 0;
-}
-
-}  // namespace
 
 bool sets_up(const core::Record& record) {
   return record.id.origin == core::EventId::asked_by(0, 0).origin;

@@ -13,6 +13,7 @@ namespace sim {
 
 // It is a request that sets a node up, such as `init`, or the answer to one.
 bool sets_up(const core::Record& record);
+std::optional<int> error_code(const core::Record& answer);  // no value: it is no error
 // It is an `answer` to a client of the test, and has a result or a refusal that tells the state of the data.
 bool is_served(const core::Record& record);
 

@@ -121,16 +121,6 @@ void OrderChecker::check_first_delivery(const Record& record, EventIndex event) 
       return names_.of(record.node) + " delivers " + names_.of(record.id) + ", which nobody submitted";
     });
   }
-  if (record.event != nullptr && !record.event->client.empty() && !record.id.internal()) {
-    const core::Event& made = *record.event;
-    const auto [first, fresh] = client_events_.try_emplace({made.client, made.client_number}, record.id);
-    if (!fresh) {
-      findings_->violated(Invariant::integrity, record.at, [&] {
-        return names_.of(record.node) + " delivers " + names_.of(record.id) + ", which its client " + made.client +
-               " had submitted before as " + names_.of(first->second);
-      });
-    }
-  }
   if (facts.rejected_by != 0) {
     findings_->violated(Invariant::integrity, record.at, [&] {
       return names_.of(record.node) + " delivers " + names_.of(record.id) + at_number(record.seq) + ", which " +

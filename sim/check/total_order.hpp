@@ -50,7 +50,6 @@ class OrderChecker {
   BitSet without_leader_;  // since a restart that may have been with an old disk
   std::map<core::Member, std::pair<core::Record, EventIndex>> reused_;  // by these: the first such `submit`
   std::map<core::EventId, std::string> long_texts_;                     // of observed events whose names are cut
-  std::map<std::pair<std::string, std::uint64_t>, core::EventId> client_events_;  // delivered, by client and number
 };
 
 }  // namespace sim

@@ -41,6 +41,24 @@ std::vector<std::uint32_t> as_submitted(const std::vector<std::uint32_t>& expect
   return order;
 }
 
+// The items that name an event follow it to its new name. If it was never submitted, they have struck nothing.
+void rename_events_in(std::vector<MessageFate>& items, const Scenario& before, const DecisionLog& decisions,
+                      const std::vector<PlannedEvent>& events) {
+  std::map<std::string, std::string> names{{"", ""}};
+  for (const auto& [event, place] : decisions.planned) names[before.events[event].name] = events[place].name;
+  std::erase_if(items, [&](const MessageFate& item) { return !names.contains(item.event); });
+  for (MessageFate& item : items) item.event = names[item.event];
+}
+
+// Not for clients: what they submit follows from what they are told, which single events cannot say.
+void name_each_event(Scenario& out, const Scenario& scenario, DecisionLog& decisions) {
+  out.workload.clear();
+  out.expect.order = as_submitted(scenario.expect.order, scenario, decisions);
+  out.expect.delivered = as_submitted(scenario.expect.delivered, scenario, decisions);
+  out.events = named_events(std::move(decisions.events));
+  rename_events_in(out.messages, scenario, decisions, out.events);
+}
+
 // Turns the injections of a run into faults that are each injected once.
 class FaultsAsInjected {
  public:
@@ -175,10 +193,7 @@ Scenario concrete(const Scenario& scenario, std::uint64_t seed, Concrete how) {
   out.file.clear();
   out.seed = seed;
   out.faults = FaultsAsInjected(scenario, decisions, how == Concrete::faults).faults();
-  out.workload.clear();
-  out.expect.order = as_submitted(scenario.expect.order, scenario, decisions);
-  out.expect.delivered = as_submitted(scenario.expect.delivered, scenario, decisions);
-  out.events = named_events(std::move(decisions.events));
+  if (!has_load_clients(scenario)) name_each_event(out, scenario, decisions);
   out.membership = std::move(decisions.membership);
   if (how == Concrete::messages) plan_messages(out, decisions.transmissions);
   return out;

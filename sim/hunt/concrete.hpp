@@ -19,7 +19,9 @@ enum class Concrete : std::uint8_t {
 //   messages  the same; without link faults the judge may consider more periods as settled; messages that would arrive
 //             after the end are dropped
 // Submissions that were skipped because their node was down are left out, and so are faults that were never injected.
-// REQUIRES: no check fails in the replay of `scenario` with `seed`. `messages` needs `transport: messages`.
+// If a load has clients, all loads and events stay as they are.
+// REQUIRES: no check fails in the replay of `scenario` with `seed`. `messages` needs `transport: messages`, and no
+// clients, whose latency is that of the network.
 Scenario concrete(const Scenario& scenario, std::uint64_t seed, Concrete how);
 
 }  // namespace sim

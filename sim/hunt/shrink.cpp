@@ -1,6 +1,7 @@
 #include "sim/hunt/shrink.hpp"
 
 #include <algorithm>
+#include <map>
 #include <array>
 #include <span>
 #include <string>
@@ -125,7 +126,10 @@ Shrunk shrink_steps(ShrinkSearch& search) {
 Scenario with_new_names(Scenario scenario) {
   for (Fault& fault : scenario.faults) fault.line = 0;
   scenario.overrides.clear();
-  for (std::size_t i = 0; i < scenario.events.size(); ++i) scenario.events[i].name = letters(i);
+  std::map<std::string, std::string> names;
+  for (std::size_t i = 0; i < scenario.events.size(); ++i)
+    names[std::exchange(scenario.events[i].name, letters(i))] = letters(i);
+  for (MessageFate& item : scenario.messages) item.event = names[item.event];
   return scenario;
 }
 

@@ -151,6 +151,9 @@ Scenario without(Scenario scenario, const Parts& parts) {
   erase_marked(scenario.faults, gone(PartKind::fault));
   erase_marked(scenario.membership, gone(PartKind::membership));
   erase_marked(scenario.messages, gone(PartKind::fate));
+  std::erase_if(scenario.messages, [&](const MessageFate& item) {
+    return !item.event.empty() && std::ranges::count(scenario.events, item.event, &PlannedEvent::name) == 0;
+  });
   erase_marked(scenario.steps, gone(PartKind::step));
   if (!scenario.steps.empty()) scenario.duration = time_of(scenario.steps.size());
   return scenario;

@@ -107,7 +107,7 @@ struct Simpler {
     if (!action.drift_ppm || action.step == Duration{}) return {};
     return {ClockFault{action.who, action.drift_ppm, {}}, ClockFault{action.who, {}, action.step}};
   }
-  Actions operator()(const RollingRestart& action) const { return {Crash{action.who}}; }
+  Actions operator()(const RollingRestart& action) const { return {action.stop_of(action.who)}; }
   Actions operator()(const DiskFault& action) const {
     return {DiskFault{.what = action.what, .who = action.who, .file = action.file, .offset = action.offset}};
   }

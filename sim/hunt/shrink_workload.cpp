@@ -50,6 +50,7 @@ std::vector<Scenario> with_less_load(const Scenario& scenario, std::size_t which
     if (changed.workload[which].start < changed.workload[which].stop) out.push_back(changed);
   };
   const SubmitLoad& load = scenario.workload[which];
+  with([](SubmitLoad& changed) { changed.clients = 0, changed.patience = SubmitLoad{}.patience; });
   for (const std::int64_t part : {8, 4, 2}) {
     const Duration length = (load.stop - load.start) / part;
     with([&](SubmitLoad& changed) { changed.stop = load.start + length; });
@@ -59,6 +60,9 @@ std::vector<Scenario> with_less_load(const Scenario& scenario, std::size_t which
     with([&](SubmitLoad& changed) { changed.interval = load.interval * factor; });
   with([](SubmitLoad& changed) { changed.size = SubmitLoad{}.size; });
   with([](SubmitLoad& changed) { changed.chain = 1; });
+  with([](SubmitLoad& changed) { changed.patience = SubmitLoad{}.patience; });
+  for (const std::uint32_t clients : {1U, 2U})
+    if (clients < load.clients) with([&](SubmitLoad& changed) { changed.clients = clients; });
   for (std::size_t i = 0; i < scenario.group.size(); ++i)
     with([&](SubmitLoad& changed) { changed.from = {Atom{Atom::Who::member, static_cast<Member>(i), 1}}; });
   if (const auto events = as_events(scenario, which)) out.insert(out.begin(), *events);

@@ -2,6 +2,7 @@
 // forgotten their client.
 #include <algorithm>
 
+#include "core/group/settings.hpp"
 #include "sim/hunt/swarm_parts.hpp"
 
 namespace sim {
@@ -24,6 +25,24 @@ void draw_forgotten_clients(std::uint64_t seed, Scenario& out, Duration end) {
                             .client = "job" + std::to_string(client + 1),
                             .number = numbers[client]});
   }
+}
+
+// Short timeouts make clients leave nodes that still work, so that copies overtake each other. With a tiny table and
+// short logs, the group forgets clients that have requests on their way.
+void draw_load_clients(std::uint64_t seed, Scenario& out) {
+  constexpr std::uint64_t kLoadClients = 44;  // the stream's key
+  Random random{core::Rng::stream(seed, core::Purpose::fault, {kLoadClients})};
+  if (out.workload.empty() || !random.one_in(3)) return;
+  const bool is_forgetful = random.one_in(3);
+  for (SubmitLoad& load : out.workload) {
+    if (random.one_in(5)) continue;
+    load.clients = static_cast<std::uint32_t>(random.between(is_forgetful ? 2 : 1, 8));
+    if (random.one_in(2)) load.patience = random.ms(300, 12'000);
+  }
+  if (!is_forgetful) return;
+  out.group.remembered_clients = 1 + random.below(2);
+  out.group.snapshot_every = std::min<std::uint64_t>(out.group.snapshot_every, 3 + random.below(20));
+  core::seal(out.group);
 }
 
 }  // namespace sim

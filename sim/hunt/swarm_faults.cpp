@@ -282,4 +282,15 @@ void draw_fault_when(Random& random, Scenario& scenario, const When& when) {
   scenario.faults.push_back(std::move(fault));
 }
 
+// Not those of the calm: the nodes that it leaves out have to be down at once. Nor beside an old copy of a disk: a
+// leader that hands over begins an epoch, which that copy would take back before any peer could object.
+void draw_planned_stops(std::uint64_t seed, Scenario& out) {
+  constexpr std::uint64_t kPlannedStops = 45;  // the stream's key
+  Random random{core::Rng::stream(seed, core::Purpose::fault, {kPlannedStops})};
+  if (!random.one_in(6) || has_disk_fault(out, DiskFault::What::rollback)) return;
+  for (Fault& fault : out.faults)
+    if (auto* crash = std::get_if<Crash>(&fault.action); crash != nullptr && fault.lasts && !random.one_in(3))
+      *crash = {.who = std::move(crash->who), .orderly = true};
+}
+
 }  // namespace sim

@@ -65,6 +65,10 @@ void draw_long_run(Random& random, Scenario& out, Duration calm);
 void draw_exchanges(Random& random, Scenario& scenario, Duration end);
 // In some scenarios: a tiny client table, and more clients than it holds, which submit their events at several nodes.
 void draw_forgotten_clients(std::uint64_t seed, Scenario& out, Duration end);
+// These two change some scenarios that are complete, and use random streams of their own. Loads get clients; crashes
+// become planned stops.
+void draw_load_clients(std::uint64_t seed, Scenario& out);
+void draw_planned_stops(std::uint64_t seed, Scenario& out);
 
 // About the silence after which a node is suspected.
 Duration rough_detection_time(const core::Timing& timing);

@@ -80,6 +80,8 @@ Scenario swarm(std::uint64_t seed) {
   if (out.messages.empty() && random.one_in(8)) out.transport = TransportModel::tcp;
   out.group.check_state = random.one_in(8);
   draw_standbys(seed, out.group);
+  draw_load_clients(seed, out);
+  draw_planned_stops(seed, out);
   return out;
 }
 

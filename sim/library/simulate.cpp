@@ -101,9 +101,10 @@ class Runs {
   bool changed_ = false;
 };
 
+// A program submits at its own member, without a client.
 std::vector<sim::Scenario> variants_in(std::string_view yaml, const std::string& file) {
   const Files files;
-  auto decoded = sim::decode_all(yaml, file, {.files = &files});
+  auto decoded = sim::decode_all(yaml, file, {.files = &files, .clients_by_default = false});
   if (const auto* problems = std::get_if<std::vector<sim::Problem>>(&decoded)) {
     std::string text;
     for (const sim::Problem& problem : *problems) text += sim::describe(problem, file);
@@ -135,7 +136,7 @@ sim::Scenario random_scenario(std::uint64_t seed, const sim::ApplicationTest& te
   scenario.dispatch.reset();
   scenario.lights.reset();
   scenario.expect.completed_all = false;
-  for (sim::SubmitLoad& load : scenario.workload) load.kv_keys = 0;
+  for (sim::SubmitLoad& load : scenario.workload) load.kv_keys = load.clients = 0;
   if (!test.history.source) return scenario;
   for (sim::SubmitLoad& load : scenario.workload) load.chain = 1;
   for (sim::PlannedEvent& event : scenario.events) event.after.clear();

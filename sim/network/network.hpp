@@ -6,6 +6,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <span>
+#include <string>
 #include <vector>
 
 #include "core/base/rng.hpp"
@@ -46,13 +49,16 @@ class Network {
   // message (found by its type), that replaces the random one, and later messages do not wait for its arrival.
   // REQUIRES: on each link, `now` never goes back.
   Fate send(core::Instant now, Member from, Member to, std::size_t bytes, core::MessageType type = {},
-            std::string_view called = {});
+            std::string_view called = {}, std::span<const std::string> carried = {});
 
   // No fault in force closes the link. A node always reaches itself.
   [[nodiscard]] bool open(Member from, Member to) const { return closed_[from].empty() || !closed_[from][to]; }
 
-  // How the link behaves now: its usual model with all changes in force.
+  // How the link behaves now: its usual model with all changes in force. Those for some types of message count where
+  // they make it worse.
   LinkModels::Ready model(Member from, Member to);
+  // The median for messages of any type.
+  Duration usual_latency(Member from, Member to) { return models_[link(from, to).model].latency->at(UINT64_MAX / 2); }
   // Some link does not behave like the default one.
   [[nodiscard]] bool has_changes() const { return !overlays_.empty(); }
 
@@ -100,6 +106,9 @@ class Network {
     if (links_[from].empty()) create_links(from);
     return links_[from][to];
   }
+  Fate send_on(LinkState& state, const PlannedFate* plan, core::Instant now, std::size_t bytes, std::uint64_t word);
+  // Null: no change for this type is in force.
+  LinkState* lane_of_type(core::Link link, std::string_view type);
   static Fate prescribed_fate(const PlannedFate& plan, LinkState& state, Duration latency);
   void create_links(Member from);
   void choose_models(Member from);
@@ -116,6 +125,8 @@ class Network {
   std::vector<Closure> closures_;              // in force, oldest first
   std::vector<Overlay> overlays_;              // in force, oldest first; network.links before all others
   Handle last_handle_ = kPermanent;
+  bool has_types_ = false;                                       // some change was only for some types of message
+  std::map<std::pair<core::Link, std::string>, LinkState> lanes_;  // of these, by link and type
 };
 
 }  // namespace sim

@@ -30,13 +30,13 @@ PlannedFates::PlannedFates(const std::vector<MessageFate>& fates) {
   std::vector<const MessageFate*> sorted;
   for (const MessageFate& fate : fates) sorted.push_back(&fate);
   std::sort(sorted.begin(), sorted.end(), [](const MessageFate* a, const MessageFate* b) {
-    return std::tuple{key_of(*a), a->called, a->nth} < std::tuple{key_of(*b), b->called, b->nth};
+    return std::tuple{key_of(*a), a->lane(), a->nth} < std::tuple{key_of(*b), b->lane(), b->nth};
   });
   for (const MessageFate* fate : sorted) {
-    const bool new_lane = lanes_.empty() || lanes_.back().key != key_of(*fate) || lanes_.back().called != fate->called;
+    const bool new_lane = lanes_.empty() || lanes_.back().key != key_of(*fate) || lanes_.back().called != fate->lane();
     if (new_lane)
       lanes_.push_back(
-          {.key = key_of(*fate), .called = fate->called, .sent = 0, .next = planned_.size(), .end = planned_.size()});
+          {.key = key_of(*fate), .called = fate->lane(), .sent = 0, .next = planned_.size(), .end = planned_.size()});
     Lane& lane = lanes_.back();
     const auto item = static_cast<std::uint32_t>(fate - fates.data());
     if (fate->nth == MessageFate::kAll) {
@@ -49,15 +49,18 @@ PlannedFates::PlannedFates(const std::vector<MessageFate>& fates) {
   }
 }
 
-// An item for the program's own type comes before one for all its messages.
-const PlannedFate* PlannedFates::next(core::Link link, std::optional<core::MessageType> type, std::string_view called) {
+// An item for the program's own type, or for an event, comes before one for all such messages.
+const PlannedFate* PlannedFates::next(core::Link link, std::optional<core::MessageType> type, std::string_view called,
+                                      std::span<const std::string> carried) {
   const PlannedFate* const of_any = next_in_lane(key_of(link, type), {});
-  const PlannedFate* const own = called.empty() ? nullptr : next_in_lane(key_of(link, type), called);
+  const PlannedFate* own = called.empty() ? nullptr : next_in_lane(key_of(link, type), called);
+  for (const std::string& event : carried)
+    if (const PlannedFate* const of_event = next_in_lane(key_of(link, type), event); own == nullptr) own = of_event;
   return own != nullptr ? own : of_any;
 }
 
 std::uint64_t PlannedFates::counted(const MessageFate& item) const {
-  return lanes_.at(lane_of(key_of(item), item.called)).sent;
+  return lanes_.at(lane_of(key_of(item), item.lane())).sent;
 }
 
 std::size_t PlannedFates::lane_of(std::uint64_t key, std::string_view called) const {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "core/base/time.hpp"
@@ -29,7 +30,9 @@ class PlannedFates {
 
   // To be called exactly once for each message that is sent, and (without a type) for each notice of a broken
   // connection. Null: the scenario prescribes nothing for it. Valid as long as this object. `called`: see MessageFate.
-  const PlannedFate* next(core::Link link, std::optional<core::MessageType> type, std::string_view called = {});
+  // `carried`: the names of its single events.
+  const PlannedFate* next(core::Link link, std::optional<core::MessageType> type, std::string_view called = {},
+                          std::span<const std::string> carried = {});
   // How many messages that this item could mean next() has counted.
   [[nodiscard]] std::uint64_t counted(const MessageFate& item) const;
 
@@ -41,7 +44,7 @@ class PlannedFates {
   // The messages of one type on one link.
   struct Lane {
     std::uint64_t key = 0;  // see key_of()
-    std::string called;
+    std::string called;                   // see MessageFate::lane()
     std::uint64_t sent = 0;               // messages so far
     std::size_t next = 0, end = 0;        // range in planned_ of the fates that are still to come
     std::optional<PlannedFate> others{};  // by `nth: all`

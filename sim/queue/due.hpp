@@ -27,9 +27,10 @@ class Due {
     traffic,        // cars wait at a traffic light
     device_timer,   // a timer of a device of `node` runs out; arg: the device
     device_report,  // a device reports to `node`; arg: slot of the report
-    client,  // a client of dispatch polls its server; arg: the client, or the number of clients: a car has a crash
-    kernel,  // a packet reaches the computer `node`, or a timer of its sockets runs out; see sim/socket/lan.hpp
-    tcp,     // a packet or a timer of the connections of built-in nodes; see sim/world/tcp_mesh.hpp
+    client,       // a client of dispatch polls its server; arg: the client, or the number of clients: a car has a crash
+    kernel,       // a packet reaches the computer `node`, or a timer of its sockets runs out; see sim/socket/lan.hpp
+    tcp,          // a packet or a timer of the connections of built-in nodes; see sim/world/tcp_mesh.hpp
+    load_client,  // see sim/world/load_clients.hpp
   };
   static constexpr std::uint64_t kInsertionsMax = std::uint64_t{1} << 56;  // more than any run needs
   static constexpr std::uint32_t kMembersMax = 1U << 14;

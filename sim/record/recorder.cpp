@@ -87,7 +87,8 @@ void Recorder::on_send(const core::Record& record) {
 
 void Recorder::strike(core::Link link, std::optional<core::MessageType> type, std::string_view called,
                       const core::Details* contents) {
-  for (const std::uint32_t item : items_.on_sent(link, type, called))
+  const auto carried = contents == nullptr ? std::span<const std::string>{} : contents->carried;
+  for (const std::uint32_t item : items_.on_sent(link, type, called, carried))
     on({.kind = core::Kind::fate, .node = link.from, .peer = link.to, .number = item, .more = contents});
 }
 

@@ -7,9 +7,9 @@
 namespace sim {
 
 std::vector<std::uint32_t> StruckItems::on_sent(core::Link link, std::optional<core::MessageType> type,
-                                                std::string_view called) {
+                                                std::string_view called, std::span<const std::string> carried) {
   std::vector<std::uint32_t> first;
-  const PlannedFate* const fate = fates_.next(link, type, called);
+  const PlannedFate* const fate = fates_.next(link, type, called, carried);
   if (fate == nullptr) return first;
   for (const std::uint32_t item : {fate->item, fate->item_of_copy}) {
     if (item == PlannedFate::kNoItem || struck_[item]) continue;

@@ -18,7 +18,8 @@ class StruckItems {
 
   [[nodiscard]] bool empty() const { return struck_.empty(); }
   // As PlannedFates::next(). Returns the places of the items for which this is the first message.
-  std::vector<std::uint32_t> on_sent(core::Link link, std::optional<core::MessageType> type, std::string_view called);
+  std::vector<std::uint32_t> on_sent(core::Link link, std::optional<core::MessageType> type, std::string_view called,
+                                     std::span<const std::string> carried);
   // For the verdict, if some items have struck nothing.
   void add_note(std::vector<std::string>& notes) const;
 

@@ -37,6 +37,7 @@ struct DecodeOptions {
   std::vector<std::string> overrides{};  // "PATH=VALUE", as in "group.quorum=none"; they beat the file and its matrix
   bool first_only = false;               // of the variants of a matrix
   std::vector<Problem>* warnings = nullptr;
+  bool clients_by_default = true;  // of the `submit` loads that do not say
 };
 
 // A scenario for each variant of the file's `matrix`, or the problems of the first one that has any. decode() gives

@@ -1,5 +1,6 @@
 // faults: what a fault does, and to which nodes.
 #include <set>
+#include <utility>
 
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/faults.hpp"
@@ -26,10 +27,11 @@ std::optional<Action> decode_groups(const yaml::Node& list, Allowed allowed, Con
     return std::nullopt;
   }
   Partition partition;
-  std::set<std::string_view> seen;
+  std::set<std::pair<Atom::Who, Member>> seen;
   const auto note = [&](const yaml::Node& item) {
-    if (!item.text.starts_with("random") && !seen.insert(item.text).second)
-      context.problems.add(item, "partition: " + quoted(item.text) + " is in two groups");
+    for (const Atom& atom : decode_target(item, "partition", allowed, context).value_or(Target{}))
+      if (atom.who != Atom::Who::random && !seen.emplace(atom.who, atom.member).second)
+        context.problems.add(item, "partition: " + quoted(name_in_list(atom, item, context)) + " is in two groups");
   };
   for (const yaml::Node& node : list.items) {
     const auto group = decode_group(node, allowed, context);
@@ -55,9 +57,9 @@ void check(const Cut& cut, const Fields& fields, Context& context) {
   check_ends(fields, cut.from, cut.to, context.problems);
 }
 
-void check(const LinkFault& link, const Fields& fields, Context& context) {
+void check(LinkFault& link, const Fields& fields, Context& context) {
   check_ends(fields, link.from, link.to, context.problems);
-  need_link_keys(fields);
+  complete_link(fields, std::exchange(link.round_trip, std::nullopt), link.patch, link.both, context);
 }
 
 void check(const ClockFault&, const Fields& fields, Context&) {

@@ -72,11 +72,22 @@ std::optional<Expect::FinalLeader> decode_leader(const yaml::Node& node, std::st
 // {20s: n4, 30s: none}. The keys are times, so they are read here and not by Fields.
 // A record cannot appear more often than `at_most` and at least as often as `at_least`.
 void check_counts(const Fields& fields, const Expect& expect, Problems& problems) {
-  for (const auto& [kind, most] : expect.at_most)
-    for (const auto& [same, least] : expect.at_least)
-      if (kind == same && most < least)
-        problems.add(fields.key("at_most"), "at_most: " + std::to_string(most) + " " + std::string{name_of(kind)} +
-                                                " are fewer than at_least asks for (" + std::to_string(least) + ")");
+  for (const Expect::Count& most : expect.at_most)
+    for (const Expect::Count& least : expect.at_least)
+      if (most.name() == least.name() && most.count < least.count)
+        problems.add(fields.key("at_most"), "at_most: " + std::to_string(most.count) + " " + most.name() +
+                                                " are fewer than at_least asks for (" + std::to_string(least.count) +
+                                                ")");
+}
+
+// Programs choose their own types. A word that is nearly a kind of record is taken for a mistake.
+Words countable_types(const yaml::Node& counts, const Context& context) {
+  if (!context.programs) return built_in_message_types();
+  Words types;
+  const Words kinds = format::texts_of(format::kRecordKinds);
+  for (const yaml::Node& key : counts.keys)
+    if (!context.servers && !key.text.starts_with("x-") && nearest(key.text, kinds).empty()) types.push_back(key.text);
+  return types;
 }
 
 std::vector<std::uint32_t> decode_events(const yaml::Node& list, const std::string& key, Context& context) {
@@ -133,7 +144,11 @@ void KeyReader::read(std::string_view key, Expect::Counts& out, format::Counts c
   Fields fields(*node, "expect." + std::string{key}, context_.problems);
   for (const auto& kind : format::kRecordKinds) {
     std::uint64_t count = 0;
-    if (fields.count(kind.text, count, counts.least, UINT64_MAX)) out.emplace_back(kind.value, count);
+    if (fields.count(kind.text, count, counts.least, UINT64_MAX)) out.push_back({kind.value, count});
+  }
+  for (const std::string& type : countable_types(*node, context_)) {
+    std::uint64_t count = 0;
+    if (fields.count(type, count, counts.least, UINT64_MAX)) out.push_back({core::Kind::send, count, type});
   }
   fields.finish();
 }
@@ -149,8 +164,7 @@ void KeyReader::read(std::string_view key, Expect::MessageCounts& out, format::M
   };
   for (const yaml::Node& type : node->keys)
     if (context_.programs && !type.text.starts_with("x-")) read_count(type.text);
-  for (const auto& type : format::kSentTypes)
-    if (!context_.programs && type.value && type.value != core::MessageType::program) read_count(type.text);
+  if (!context_.programs) std::ranges::for_each(built_in_message_types(), read_count);
   fields.finish();
 }
 

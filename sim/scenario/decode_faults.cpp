@@ -54,7 +54,8 @@ std::optional<Trigger> decode_record(Fields& fields, Context& context) {
 void check_other_keys(const Fields& fields, Problems& problems) {
   using Pair = std::pair<std::string_view, std::string_view>;
   for (const auto& [key, trigger] :
-       {Pair{"from", "every"}, Pair{"until", "every"}, Pair{"plus", "when"}, Pair{"wait", "rolling_restart"}}) {
+       {Pair{"from", "every"}, Pair{"until", "every"}, Pair{"plus", "when"}, Pair{"wait", "rolling_restart"},
+        Pair{"by", "rolling_restart"}}) {
     if (fields.has(key) && !fields.has(trigger) && !(key == "until" && fields.has("at"))) {
       problems.add(fields.key(key), quoted(key) + " goes with " + quoted(trigger) + ", which is not given");
     }

@@ -25,13 +25,23 @@ using Fates = std::set<std::tuple<core::Link, std::optional<core::MessageType>, 
 
 // A message has each fate once at most, and one that is dropped has no other.
 void check_others(const yaml::Node& item, const MessageFate& fate, Fates& fates, Problems& problems) {
-  const auto has = [&](What what) { return fates.contains({fate.link, fate.type, fate.called, fate.nth, what}); };
+  const auto has = [&](What what) { return fates.contains({fate.link, fate.type, fate.lane(), fate.nth, what}); };
   if (has(fate.what)) {
     problems.add(item, "messages: another item does the same to this message; keep one");
   } else if (has(What::drop) || (fate.what == What::drop && (has(What::arrive) || has(What::copy)))) {
     problems.add(item, "messages: another item drops this message or lets it arrive; keep one of them");
   }
-  fates.insert({fate.link, fate.type, fate.called, fate.nth, fate.what});
+  fates.insert({fate.link, fate.type, fate.lane(), fate.nth, fate.what});
+}
+
+void check_event(const Fields& fields, const MessageFate& fate, Context& context) {
+  if (fate.event.empty()) return;
+  if (context.programs)
+    return context.problems.add(fields.key("event"), "event: which message of a program carries what is not known; "
+                                                     "use `nth`");
+  if (fate.type != core::MessageType::submit && fate.type != core::MessageType::order)
+    context.problems.add(fields.key("event"), "event: only SUBMIT and ORDER carry events; use `nth`");
+  decode_event_name(fields.value("event"), "event", context);
 }
 
 void decode_fate(const yaml::Node& item, Fates& fates, Context& context) {
@@ -47,6 +57,7 @@ void decode_fate(const yaml::Node& item, Fates& fates, Context& context) {
   format::message_keys(fate, reader, context.programs);
   if (context.programs) fate.type = core::MessageType::program;
   if (fate.called == name_of(core::MessageType::program)) fate.called.clear();
+  check_event(fields, fate, context);
   decode_result(fields, fate, context);
   fields.finish();
   const auto [from, to] = fate.link;

@@ -1,4 +1,7 @@
 // network: how messages travel.
+#include <algorithm>
+#include <utility>
+
 #include "sim/scenario/format_network.hpp"
 #include "sim/scenario/key_reader.hpp"
 
@@ -76,9 +79,21 @@ void decode_override(const yaml::Node& item, Context& context) {
   LinkOverride link;
   format::changed_link_keys(link, KeyReader{fields, context, Allowed::fixed});
   check_ends(fields, link.from, link.to, context.problems);
-  need_link_keys(fields);
+  complete_link(fields, std::exchange(link.round_trip, std::nullopt), link.patch, link.both, context);
   fields.finish();
   context.scenario.links.push_back(std::move(link));
+}
+
+void check_types(const Fields& fields, const LinkPatch& patch, Context& context) {
+  const auto report = [&](const std::string& text) { context.problems.add(fields.value("type"), "type: " + text); };
+  if (patch.types.empty()) return;
+  if (context.servers) return report("servers send packets, which have no type; leave it out");
+  if (context.scenario.transport == TransportModel::tcp)
+    return report("with `transport: tcp`, links act on packets, which have no type; leave out one of the two");
+  const Words known = built_in_message_types();
+  for (const std::string& type : patch.types)
+    if (!context.programs && std::ranges::count(known, type) == 0)
+      report("unknown type of message " + sim::quoted(type) + hint(type, known));
 }
 
 void check_tcp(const yaml::Node& transport, Context& context) {
@@ -117,10 +132,29 @@ void need_link_keys(const Fields& fields) {
     fields.report("changes nothing; give latency, loss, duplicate, reorder or bandwidth");
 }
 
+Words built_in_message_types() {
+  Words types(core::kMessageNames.begin(), core::kMessageNames.end());
+  std::erase(types, name_of(core::MessageType::program));
+  return types;
+}
+
+void complete_link(const Fields& fields, std::optional<Latency> round_trip, LinkPatch& patch, bool& both,
+                   Context& context) {
+  check_types(fields, patch, context);
+  if (!fields.has("round_trip")) return need_link_keys(fields);
+  for (const std::string key : {"latency", "both"})
+    if (fields.has(key))
+      context.problems.add(fields.key(key), key + ": `round_trip` sets the latency of both directions; keep one");
+  if (!round_trip) return;
+  patch.latency = {round_trip->shape, round_trip->a / 2, round_trip->b / 2};
+  both = true;
+}
+
 void decode_network(const yaml::Node& node, Context& context) {
   Fields fields(node, "network", context.problems);
   format::network_keys(context.scenario, KeyReader{fields, context});
   if (context.scenario.transport == TransportModel::tcp) check_tcp(fields.value("transport"), context);
+  if (const yaml::Node* regions = fields.find("regions")) decode_regions(*regions, context);
   if (const yaml::Node* standard = fields.find("default")) {
     Fields keys(*standard, "network.default", context.problems);
     format::link_keys(context.scenario.network, KeyReader{keys, context});

@@ -101,7 +101,9 @@ void check_fault(const Fault& fault, const yaml::Node& item, const Scenario& sce
     problems.add(value_in(item, type.key), type.key + (": " + std::string{why}));
   };
   const bool of_group = type.played_by == PlayedBy::group_members;
-  if (type.played_by == PlayedBy::built_in_nodes || (of_group && !scenario.servers))
+  const bool lacks_signals =
+      type.played_by == PlayedBy::servers_and_built_in_nodes && !scenario.servers && !names_built_in(*scenario.test);
+  if (type.played_by == PlayedBy::built_in_nodes || (of_group && !scenario.servers) || lacks_signals)
     refuse_for(type.refusal);
   else if (of_group && scenario.servers->removal.empty())
     refuse_for("say which command removes a server from its group, with `removal`");

@@ -90,14 +90,8 @@ void refuse_server_keys(const yaml::Node& root, Problems& problems) {
   for (const char* key : format::names_in(format::kServerKeys, Servers{})) refuse_in(root, key);
   for (const yaml::Node& fault : value_in(root, "faults").items) {
     refuse_in(value_in(fault, "when"), "bytes");
-    for (const FaultType& type : fault_types()) {
-      const yaml::Node* value = type.played_by == PlayedBy::servers ? given_in(fault, type.key) : nullptr;
-      if (value == nullptr) continue;
-      if (type.refusal.empty())
-        refuse_in(fault, type.key);
-      else
-        problems.add(*value, type.key + (": " + std::string{type.refusal}));
-    }
+    for (const FaultType& type : fault_types())
+      if (type.played_by == PlayedBy::servers) refuse_in(fault, type.key);
   }
   for (const yaml::Node& node : value_in(root, "nodes").items)
     for (const char* key : format::own_server_keys()) refuse_in(node, key);

@@ -6,11 +6,37 @@
 namespace sim {
 namespace {
 
+// In a group in which all nodes run.
+std::size_t nodes_meant_by(const Atom& atom, std::size_t nodes) {
+  switch (atom.who) {
+    case Atom::Who::all:
+      return nodes;
+    case Atom::Who::followers:
+      return nodes - 1;
+    case Atom::Who::majority:
+      return (nodes / 2) + 1;
+    case Atom::Who::minority:
+      return (nodes - 1) / 2;
+    default:
+      return atom.count;
+  }
+}
+
+std::uint32_t default_clients(const SubmitLoad& load, const Scenario& scenario) {
+  const std::size_t nodes = std::max<std::size_t>(scenario.group.size(), 1);
+  std::size_t meant = 0;
+  for (const Atom& atom : load.from) meant += nodes_meant_by(atom, nodes);
+  return static_cast<std::uint32_t>(std::clamp<std::size_t>(meant, 1, nodes));
+}
+
 void decode_submit(Fields& fields, Context& context) {
   SubmitLoad load;
   load.stop = kNoStop;
   format::submit_keys(load, KeyReader{fields, context});
   decode_stop(fields, load, context);
+  if (!fields.has("clients") && context.clients_by_default) load.clients = default_clients(load, context.scenario);
+  if (fields.has("patience") && load.clients == 0)
+    context.problems.add(fields.key("patience"), "patience: this load has no clients; give `clients`, or leave it out");
   context.scenario.workload.push_back(std::move(load));
 }
 

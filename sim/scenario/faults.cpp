@@ -11,6 +11,7 @@ namespace {
 struct RowNumber {
   std::size_t operator()(const Crash& crash) const { return crash.orderly ? 2 : std::size_t{crash.power_off}; }
   std::size_t operator()(const DiskFault& disk) const { return static_cast<std::size_t>(disk.what); }
+  std::size_t operator()(const RollingRestart& restart) const { return static_cast<std::size_t>(restart.by); }
   std::size_t operator()(const auto&) const { return 0; }
 };
 

@@ -28,7 +28,7 @@ constexpr FaultEffects kHeal = 1U << 12;  // ends all that is kLasting
 constexpr FaultEffects kCalm = 1U << 13;  // the same at its nodes, which also start; no later fault strikes
 
 // These go with one of the above.
-constexpr FaultEffects kSignal = 1U << 14;      // servers are asked to stop
+constexpr FaultEffects kSignal = 1U << 14;      // the nodes are asked to stop
 constexpr FaultEffects kLoseWrites = 1U << 15;  // that are not synced when the node stops
 constexpr FaultEffects kFailWrites = 1U << 16;
 constexpr FaultEffects kOneFile = 1U << 17;
@@ -77,11 +77,11 @@ constexpr std::string_view name_of(FaultKind kind) {
   return kFaultKindNames.at(static_cast<std::size_t>(kind));
 }
 
-enum class PlayedBy : std::uint8_t { all_nodes, built_in_nodes, servers, group_members };
+enum class PlayedBy : std::uint8_t { all_nodes, built_in_nodes, servers, servers_and_built_in_nodes, group_members };
 
 struct FaultType {
   const char* key = "";        // in files and in `fault` records
-  std::string_view variant{};  // of a disk fault, the value of `fault`
+  std::string_view variant{};  // of a disk fault, the value of `fault`; of a rolling restart, that of `by`
   Action blank{};              // with all defaults
   FaultEffects effects = 0;
 

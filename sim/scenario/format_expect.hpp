@@ -63,8 +63,10 @@ inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
 };
 
 inline constexpr auto trace_keys = [](auto&& expect, auto&& key) {
-  key("at_least", expect.at_least, Counts{1}, {"The trace has at least so many records of each of these kinds."});
-  key("at_most", expect.at_most, Counts{0}, {"The trace has at most so many records of each of these kinds."});
+  key("at_least", expect.at_least, Counts{1},
+      {"The run has at least so many records of each of these kinds, or sends so many messages of each of these types. "
+       "Of a load with clients, `submit`, `ack` and `reject` count requests and their outcomes, not each copy."});
+  key("at_most", expect.at_most, Counts{0}, {"The same, but at most so many."});
   key("sent_at_most", expect.sent_at_most, MessageCounts{},
       {"All nodes together send at most so many messages of each of these types.", "{ELECTION: 10}"});
   key("order", expect.order, Events{},

@@ -52,7 +52,12 @@ inline constexpr auto record_keys = [](auto&& when, auto&& key) {
   key("after", when.after, WithinRun{}, {"Only records from this time on count.", "10s"});
 };
 
+inline constexpr std::array kWaysToStop{Word{"crash", RollingRestart::By::crash},
+                                        Word{"terminate", RollingRestart::By::terminate},
+                                        Word{"power_off", RollingRestart::By::power_off}};
+
 inline constexpr auto rolling_keys = [](auto&& restart, auto&& key) {
+  key("by", restart.by, kWaysToStop, About{"The fault by which each node stops."}.sparse());
   key("wait", restart.wait, Span{Duration::ms(1)},
       {"How long each node has to run again before the next one stops.", "10s"});
 };

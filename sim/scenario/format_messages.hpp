@@ -36,6 +36,8 @@ void message_keys(auto&& fate, auto&& key, bool of_programs) {
       .examples = "PROMISE",
       .needed = true};
   of_programs ? key("type", fate.called, Text{}, type) : key("type", fate.type, kSentTypes, type);
+  key("event", fate.event, Text{},
+      {"With SUBMIT or ORDER: only messages that carry this single event of the workload count.", "b", "any"});
   key("nth", fate.nth, Whole{1}, {"Which one of them, counted from 1; or all that no other item names.", "50, all"});
 }
 

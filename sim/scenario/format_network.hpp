@@ -48,7 +48,13 @@ inline constexpr auto ends_keys = [](auto&& link, auto&& key) {
 // Of a LinkOverride or a LinkFault.
 inline constexpr auto changed_link_keys = [](auto&& link, auto&& key) {
   ends_keys(link, key);
+  key("type", link.patch.types, Texts{},
+      About{"Only messages of these types are changed, and others overtake them. Of programs: the `type` in the body.",
+            "HEARTBEAT, [ORDER, ACK]", "all"}
+          .sparse());
   link_keys(link.patch, key);
+  key("round_trip", link.round_trip, Delay{},
+      {"In place of `latency` and `both`: each direction takes half of it.", "70ms, 90ms..110ms"});
 };
 
 }  // namespace sim::format

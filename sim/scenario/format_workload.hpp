@@ -8,6 +8,8 @@ namespace sim::format {
 
 inline constexpr Bytes kPayload{{0, 1 << 20}};
 
+inline constexpr std::uint32_t kMostClients = 10'000;  // of one load
+
 // An operation of the key-value store.
 Parsed<std::string> parse_operation(std::string_view text);
 inline constexpr Form<std::string> kOperation{parse_operation, [](std::string text) { return text; },
@@ -18,6 +20,14 @@ inline constexpr auto submit_keys = [](auto&& load, auto&& key) {
       About{"Events at a steady rate, that of all `from` nodes together; they submit in turn.", "1200/m, 1/130ms"}
           .always());
   key("from", load.from, Nodes{}, {"The nodes that submit.", "n1"});
+  key("clients", load.clients, Whole{0, kMostClients},
+      About{"How many clients take turns. They begin at the `from` nodes, and behave as `bellwether submit`. With 0, "
+            "each event goes straight to its node, and a node that is down or paused misses its turn.",
+            "50, 0", "one for each node of `from`; in a saved failure, 0"}
+          .always());
+  key("patience", load.patience, Span{Duration::ms(1), Duration::s(360'000)},
+      About{"How long a client waits for an answer before it tries another node, as `submit --timeout`.", "5s"}.only_if(
+          load.clients > 0));
   key("start", load.start, WithinRun{}, {"When it begins.", "2s"});
   key("stop", load.stop, WithinRun{},
       {"When it ends.", "50s", "15s before the end, or 5s after the last fault if that is later"});

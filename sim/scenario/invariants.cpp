@@ -12,7 +12,8 @@ const std::vector<InvariantRule>& invariants() {
        "Each node delivers the sequence numbers 1, 2, 3 and so on without a gap. After a restart it continues where "
        "its surviving state ends."},
       {"integrity",
-       "An event has one sequence number, is delivered at most once by each node, and only if it was submitted."},
+       "An event has one sequence number, is delivered at most once by each node, and only if it was submitted. A "
+       "request that is answered as ordered, or as a repetition, is in the order once."},
       {"fifo", "The events of one node are delivered in the order in which they were submitted."},
       {"causal", "An event is delivered after all events that it depends on."},
       {"durability", "An acknowledged event is never lost and keeps its sequence number."},

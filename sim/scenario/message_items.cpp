@@ -1,5 +1,7 @@
 #include "sim/scenario/message_items.hpp"
 
+#include <algorithm>
+
 #include "core/group/names.hpp"
 #include "sim/scenario/units.hpp"
 
@@ -17,10 +19,15 @@ std::optional<core::Instant> acts_until(const MessageFate& item, core::Instant n
   return std::nullopt;
 }
 
+bool chooses_messages_by_event(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.messages, [](const MessageFate& item) { return !item.event.empty(); });
+}
+
 std::string messages_text(const MessageFate& item, const core::Config& group) {
   const std::string which =
       item.nth == MessageFate::kAll ? "every " + type_of(item) : type_of(item) + " no. " + std::to_string(item.nth);
-  return which + " from " + core::name_of(group, item.link.from) + " to " + core::name_of(group, item.link.to);
+  return which + (item.event.empty() ? "" : " with " + item.event) + " from " + core::name_of(group, item.link.from) +
+         " to " + core::name_of(group, item.link.to);
 }
 
 std::string fate_text(const MessageFate& item, core::Instant now, const core::Config& group) {

@@ -19,6 +19,8 @@ inline bool troubles_link(const MessageFate& item, core::Instant now) {
   return item.nth == MessageFate::kAll && acts_until(item, now);
 }
 
+bool chooses_messages_by_event(const Scenario& scenario);
+
 // "every ORDER from n3 to n1", "ORDER no. 2 from n3 to n1".
 std::string messages_text(const MessageFate& item, const core::Config& group);
 

@@ -62,13 +62,15 @@ inline NodeTraits node_traits(const Scenario& scenario) {
   NodeTraits traits = kProgramNodes;
   traits.are_observed = scenario.observe.judges() || !scenario.expect.command.empty() || scenario.test->has_monitor ||
                         scenario.test->judges_agreement;
-  traits.make_calls = !scenario.test->in_process;
+  traits.make_calls = !scenario.test->in_process && !scenario.test->is_built_in;
+  traits.use_simulated_disk = scenario.test->is_built_in;
   return traits;
 }
 
 // Programs and servers that can wait for a sync, and can lose what it has not covered.
 inline bool may_sync(const Scenario& scenario) {
-  return node_traits(scenario).make_calls || (scenario.test && scenario.test->saves_later);
+  return node_traits(scenario).make_calls ||
+         (scenario.test && (scenario.test->saves_later || scenario.test->is_built_in));
 }
 
 inline bool observes_leaders(const Scenario& scenario) {

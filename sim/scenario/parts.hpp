@@ -22,12 +22,16 @@ struct Context {
   std::map<std::string, std::uint32_t, std::less<>> events{};      // indices in Scenario::events, by name
   Items items{};                                                   // where its lists stand in the file
   bool programs = false;                                           // the nodes are programs; see TestLoad
+  bool clients_by_default = true;                                  // see DecodeOptions
+  bool servers = false;                                            // these are servers
+  std::map<std::string, Target, std::less<>> regions{};            // by name
 };
 
 void decode_nodes(const yaml::Node& node, Context& context);
 void decode_group(const yaml::Node& node, Context& context);
 void decode_timing(const yaml::Node& node, core::Timing& timing, Context& context);
 void decode_own_timing(Context& context);  // after the group's
+void decode_regions(const yaml::Node& map, Context& context);  // before all that names nodes
 void decode_network(const yaml::Node& node, Context& context);
 void decode_disk(const yaml::Node& node, Context& context);
 void decode_expect(const yaml::Node* node, Context& context);  // nullptr: not given, so the defaults
@@ -59,8 +63,12 @@ void decode_messages(const yaml::Node& list, Context& context);
 void decode_faults(const yaml::Node& list, Context& context);
 void decode_steps(const yaml::Node& list, Fields& file, Context& context);  // `file`: the keys of the whole file
 
+Words built_in_message_types();
 // Reports a link without latency, loss, duplicate, reorder and bandwidth.
 void need_link_keys(const Fields& fields);
+// Checks the keys of an item of `network.links` or of a `link` fault, and writes out its `round_trip`.
+void complete_link(const Fields& fields, std::optional<Latency> round_trip, LinkPatch& patch, bool& both,
+                   Context& context);
 
 // 5ms, 1ms..10ms, {normal: [mean, stddev]}, ...
 std::optional<Latency> decode_latency(const yaml::Node& node, Context& context);
@@ -72,6 +80,9 @@ void need_durable_storage(const Fields& disk, Context& context);
 // node of the record in `when`.
 enum class Allowed : std::uint8_t { fixed, words, words_and_it };
 std::optional<Target> decode_target(const yaml::Node& node, std::string_view key, Allowed allowed, Context& context);
+
+// For messages: the name of the node, which `item` may give by its region; or the word.
+std::string name_in_list(const Atom& atom, const yaml::Node& item, const Context& context);
 
 // Reports a link from a node to itself.
 void check_ends(const Fields& fields, const Target& from, const Target& to, Problems& problems);

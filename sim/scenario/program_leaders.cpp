@@ -8,6 +8,10 @@
 
 namespace sim {
 
+bool names_built_in(const TestLoad& test) {
+  return std::ranges::count(test.program, kBuiltInProgram) > 0;
+}
+
 bool may_be_compiled_node(const std::string& command) {
   const auto words = parse_command(command).value;
   if (!words) return false;
@@ -17,7 +21,7 @@ bool may_be_compiled_node(const std::string& command) {
 }
 
 bool may_tell_leaders(const Scenario& scenario) {
-  return observes_leaders(scenario) ||
+  return observes_leaders(scenario) || names_built_in(*scenario.test) ||
          (!scenario.servers && std::ranges::all_of(scenario.test->program, may_be_compiled_node));
 }
 

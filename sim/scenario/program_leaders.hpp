@@ -6,6 +6,10 @@
 
 namespace sim {
 
+// In place of a command line: the built-in nodes serve the test.
+constexpr std::string_view kBuiltInProgram = "built-in";
+bool names_built_in(const TestLoad& test);
+
 // The command line begins with the path of something that is no script.
 bool may_be_compiled_node(const std::string& command);
 

@@ -92,6 +92,8 @@ Limit program_limit(const Scenario& scenario, Kind kind) {
   constexpr std::array events{Kind::submit, Kind::ack, Kind::reject, Kind::deliver, Kind::snapshot};
   constexpr std::array always{Kind::start, Kind::restart, Kind::crash, Kind::pause, Kind::resume,   Kind::send,
                               Kind::recv,  Kind::drop,    Kind::fault, Kind::heal,  Kind::violation};
+  if (!node_traits(scenario).serve_requests && (kind == Kind::request || kind == Kind::answer))
+    return none_if(!has_load_clients(scenario), "no load has clients");
   if (!node_traits(scenario).serve_requests)
     return none_if(contains(said, kind) && kind != Kind::log, "the nodes are no programs");
   if ((kind == Kind::role && may_tell_leaders(scenario)) || (kind == Kind::deliver && observes_deliveries(scenario)))

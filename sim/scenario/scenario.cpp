@@ -111,6 +111,10 @@ bool simulates_files(const Scenario& scenario) {
          std::ranges::any_of(scenario.faults, waits_for_call);
 }
 
+bool has_load_clients(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.workload, [](const SubmitLoad& load) { return load.clients > 0; });
+}
+
 bool has_liar(const Scenario& scenario) {
   return any_fault(scenario, effect::kLie);
 }

@@ -50,6 +50,7 @@ struct LinkPatch {
   std::optional<Latency> latency;
   std::optional<std::uint32_t> loss_ppm, duplicate_ppm, reorder_ppm;
   std::optional<std::uint64_t> bits_per_second;
+  std::vector<std::string> types{};  // of the messages that it changes, which others may overtake; empty: all
 
   void apply_to(LinkModel& model) const {
     model.latency = latency.value_or(model.latency);
@@ -87,22 +88,28 @@ struct LinkOverride {  // an item of network.links; later items win
   Target from, to;
   LinkPatch patch;
   bool both = false;
+  std::optional<Latency> round_trip{};  // only while it is decoded: it becomes `both` and half the latency
 };
 
 // The values of each fault. All else about it is in its row of fault_table.cpp.
 struct Crash {
   Target who;
   bool power_off = false;  // the machine stops, too: nobody is told, and what was not synced is lost
-  bool orderly = false;    // `terminate`: servers get SIGTERM first
+  bool orderly = false;    // `terminate`: the nodes get SIGTERM first
 };
 struct Restart {
   Target who;
 };
-// Each node in turn crashes and restarts (after the fault's `for`). The next one follows when the last has run for
+// Each node in turn stops and restarts (after the fault's `for`). The next one follows when the last has run for
 // `wait` again.
 struct RollingRestart {
   Target who;
   Duration wait = Duration::s(5);
+  enum class By : std::uint8_t { crash, power_off, terminate } by = By::crash;
+
+  [[nodiscard]] Crash stop_of(Target nodes) const {
+    return {.who = std::move(nodes), .power_off = by == By::power_off, .orderly = by == By::terminate};
+  }
 };
 struct Pause {
   Target who;
@@ -125,6 +132,7 @@ struct LinkFault {
   Target from, to;
   LinkPatch patch;
   bool both = false;
+  std::optional<Latency> round_trip{};  // see LinkOverride
 };
 struct ClockFault {
   Target who;
@@ -227,6 +235,8 @@ struct SubmitLoad {
   std::uint32_t chain = 1;    // events that depend on one another
   std::uint32_t kv_keys = 0;  // > 0: they are operations of the key-value store, on so many keys
   bool kv_fill = false;       // they put `size` bytes into these keys, in turn
+  std::uint32_t clients = 0;  // they begin at the `from` nodes; 0: each event goes straight to its node
+  Duration patience = Duration::s(30);  // the timeout of the clients
 };
 
 // The clients of emergency dispatch: "car1", "ambulance1", "hospital1" and so on. Each is connected to one node, its
@@ -305,6 +315,7 @@ struct TestLoad {
   std::optional<Duration> stop_writes{};  // from then on, they only read
   bool bounds_drift = false;              // the file gives `timing.clock_drift_max`, so searches keep to it
   bool saves_later = false;               // they call save_later(); set with `launcher`
+  bool is_built_in = false;               // `program: built-in`: the built-in nodes serve the test
 };
 
 // The node that a request is for, whichever that is in a run: see sim/record/role_tracker.hpp.
@@ -338,6 +349,10 @@ struct MessageFate {
   enum class What : std::uint8_t { drop, arrive, copy } what = What::drop;
   Duration at;           // arrive: when, in order or not; copy: when it arrives again. Never before it is sent.
   std::string called{};  // with MessageType::program: the type that the programs give it; "": any
+  std::string event{};   // only messages that carry the single event of this name count; "": all
+
+  // What sets its messages apart from the others of their type.
+  [[nodiscard]] const std::string& lane() const { return event.empty() ? called : event; }
 };
 
 // A node joins the group or leaves it. A node that joins and has not left before does not run until then.
@@ -369,7 +384,16 @@ struct Expect {
   std::optional<Duration> acked_within, available_within;
   bool delivered_all = false;
   bool completed_all = false;  // `completed: all`
-  using Counts = std::vector<std::pair<core::Kind, std::uint64_t>>;
+  struct Count {
+    core::Kind kind{};
+    std::uint64_t count = 0;
+    std::string type{};  // with Kind::send: only messages of this type count
+
+    [[nodiscard]] std::string name() const { return type.empty() ? std::string{name_of(kind)} : type; }
+    [[nodiscard]] bool is_of_all(core::Kind wanted) const { return kind == wanted && type.empty(); }
+    friend bool operator==(const Count&, const Count&) = default;
+  };
+  using Counts = std::vector<Count>;
   Counts at_least, at_most;
   std::vector<std::uint32_t> order;        // indices in Scenario::events: each is delivered before the next one
   std::vector<std::uint32_t> delivered{};  // likewise: each is delivered at every live node
@@ -455,6 +479,9 @@ void seal(Scenario& scenario);
 inline bool has_clients(const Scenario& scenario) {
   return scenario.test && !scenario.test->test.empty();
 }
+
+// Some `submit` load has clients.
+bool has_load_clients(const Scenario& scenario);
 
 // Some fault can take back writes that were not synced.
 bool can_lose_writes(const Scenario& scenario);

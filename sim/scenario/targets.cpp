@@ -1,5 +1,6 @@
 // The nodes that a fault, a link or a workload concerns: names, lists, words, random(k).
 #include <algorithm>
+#include <set>
 
 #include "sim/scenario/format_nodes.hpp"
 #include "sim/scenario/parts.hpp"
@@ -56,40 +57,58 @@ std::optional<Atom> decode_atom(const yaml::Node& node, std::string_view key, Al
   return member ? std::optional{Atom{Who::member, *member, 1}} : std::nullopt;
 }
 
+// One name or word; a region stands for its nodes.
+std::optional<Target> decode_part(const yaml::Node& node, std::string_view key, Allowed allowed, Context& context) {
+  if (const auto region = context.regions.find(node.text); node.scalar() && region != context.regions.end())
+    return region->second;
+  const auto atom = decode_atom(node, key, allowed, context);
+  return atom ? std::optional{Target{*atom}} : std::nullopt;
+}
+
 }  // namespace
 
 std::optional<Member> decode_member(const yaml::Node& node, std::string_view key, const Words& other_words,
                                     Context& context) {
   const auto found = context.members.find(node.text);
   if (found != context.members.end()) return found->second;
+  if (const auto region = context.regions.find(node.text); region != context.regions.end()) {
+    if (region->second.size() == 1) return region->second.front().member;
+    context.problems.add(node, std::string{key} + ": " + quoted(node.text) + " is a region; name one of its nodes");
+    return std::nullopt;
+  }
   if (!context.members_known || context.problems.full()) return std::nullopt;
   Words known;
   for (const auto& [name, member] : context.members) known.push_back(name);
+  for (const auto& [name, nodes] : context.regions) known.push_back(name);
   known.insert(known.end(), other_words.begin(), other_words.end());
   context.problems.add(node, std::string{key} + ": unknown node " + quoted(node.text) + hint(node.text, known));
   return std::nullopt;
 }
 
+std::string name_in_list(const Atom& atom, const yaml::Node& item, const Context& context) {
+  return atom.who == Who::member ? context.scenario.group.members[atom.member].name : item.text;
+}
+
 std::optional<Target> decode_target(const yaml::Node& node, std::string_view key, Allowed allowed, Context& context) {
-  if (!node.list()) {
-    const auto atom = decode_atom(node, key, allowed, context);
-    return atom ? std::optional{Target{*atom}} : std::nullopt;
-  }
+  if (!node.list()) return decode_part(node, key, allowed, context);
   if (node.items.empty()) {
     context.problems.add(node, std::string{key} + ": an empty list means nobody; name at least one node");
     return std::nullopt;
   }
   Target target;
-  std::map<std::string_view, bool> seen;
+  std::set<std::pair<Who, Member>> seen;
+  bool is_complete = true;
   for (const yaml::Node& item : node.items) {
-    const auto atom = decode_atom(item, key, allowed, context);
-    if (!atom) continue;
-    if (!seen.try_emplace(item.text, true).second && atom->who != Who::random) {
-      context.problems.add(item, std::string{key} + ": " + quoted(item.text) + " is in the list twice");
+    const std::optional<Target> part = decode_part(item, key, allowed, context);
+    is_complete = is_complete && part;
+    for (const Atom& atom : part.value_or(Target{})) {
+      if (atom.who != Who::random && !seen.emplace(atom.who, atom.member).second)
+        context.problems.add(item, std::string{key} + ": " + quoted(name_in_list(atom, item, context)) +
+                                       " is in the list twice");
+      target.push_back(atom);
     }
-    target.push_back(*atom);
   }
-  return target.size() == node.items.size() ? std::optional{target} : std::nullopt;
+  return is_complete ? std::optional{target} : std::nullopt;
 }
 
 void check_ends(const Fields& fields, const Target& from, const Target& to, Problems& problems) {

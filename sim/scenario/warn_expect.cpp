@@ -80,19 +80,19 @@ void warn_of_deliveries(const DecodedFile& file, const yaml::Node& expect, Probl
 }
 
 void warn_of_counts(const Scenario& scenario, const yaml::Node& expect, Problems& warnings) {
-  const auto warn = [&](std::string_view list, core::Kind kind, std::uint64_t count, const std::string& why) {
-    const std::string name{name_of(kind)};
+  const auto warn = [&](std::string_view list, const Expect::Count& one, const std::string& why) {
+    const std::string name = one.name();
     warnings.add(value_in(value_in(expect, list), name),
-                 std::string{list} + ": " + std::to_string(count) + " " + name + " cannot be met: " + why);
+                 std::string{list} + ": " + std::to_string(one.count) + " " + name + " cannot be met: " + why);
   };
-  for (const auto& [kind, least] : scenario.expect.at_least)
+  for (const auto& [kind, least, type] : scenario.expect.at_least)
     if (const std::string why = impossible_records(scenario, {.kind = kind, .nth = least, .plus = {}}); !why.empty())
-      warn("at_least", kind, least, why);
+      warn("at_least", {kind, least, type}, why);
   const auto founders =
       static_cast<std::uint64_t>(std::count_if(scenario.group.members.begin(), scenario.group.members.end(),
                                                [](const core::MemberInfo& member) { return member.founder; }));
-  for (const auto& [kind, most] : scenario.expect.at_most)
-    if (kind == core::Kind::start && most < founders) warn("at_most", kind, most, "each node starts");
+  for (const auto& [kind, most, type] : scenario.expect.at_most)
+    if (kind == core::Kind::start && most < founders) warn("at_most", {kind, most}, "each node starts");
 }
 
 // Why nothing in the run can concern the invariant; "": something can.

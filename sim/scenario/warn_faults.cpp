@@ -125,7 +125,7 @@ void warn_of_faults(const DecodedFile& file, Problems& warnings) {
     warn_of_fault(all, file.scenario.faults[i], *file.items.faults[i], warnings);
   if (file.scenario.messages.empty()) return;
   for (const yaml::Node& item : value_in(file.root, "messages").items)
-    if (&value_in(item, "nth") == &item)
+    if (&value_in(item, "nth") == &item && &value_in(item, "event") == &item)
       warnings.add(item,
                    "messages: without `nth`, this means only the first such message; write 'nth: 1', or 'nth: all' for "
                    "each of them");

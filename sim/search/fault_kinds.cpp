@@ -63,7 +63,8 @@ std::string kinds_left_out(const Scenario& scenario, const FaultKinds& kinds) {
   for (std::size_t i = 0; i < kFaultKindNames.size(); ++i) {
     const auto kind = static_cast<FaultKind>(i);
     const PlayedBy nodes = type_of(kind).played_by;
-    const bool possible = nodes == PlayedBy::all_nodes || (nodes == PlayedBy::servers && scenario.servers);
+    const bool possible =
+        nodes == PlayedBy::all_nodes || (nodes == PlayedBy::servers_and_built_in_nodes && scenario.servers);
     const bool matters = !lacks_files_for(type_of(kind), scenario);
     if (possible && matters && !kinds.contains(kind))
       names.append(names.empty() ? "" : ", ").append(kFaultKindNames[i]);

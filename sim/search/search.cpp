@@ -184,7 +184,7 @@ void end_draft(Draft& draft) {
                              out.expect.leader_within || draft.has_fixed_load() || !out.expect.command.empty();
   const Duration rest = given.file.empty() ? out.expect.settle : given.duration - given.test->stop;
   out.duration = out.test->stop + (judged_at_end ? rest : Duration::s(1));
-  for (auto& [kind, most] : out.expect.at_most)
+  for (auto& [kind, most, type] : out.expect.at_most)
     most *= static_cast<std::uint64_t>(std::max<std::int64_t>(1, busy_time(out).ns / busy_time(given).ns));
   if (!has_clients(out) || !out.events.empty()) return;
   TestLoad& test = *out.test;

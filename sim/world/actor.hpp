@@ -24,7 +24,7 @@ class Actor {
   // What not every protocol has. Without it, nothing happens.
   virtual void on_link_down(core::Instant, core::Member /*peer*/, core::Effects&) {}
   virtual void on_own_messages(core::Instant, core::Effects&) {}  // see core::Node
-  virtual core::EventId submit(core::Instant, const core::Submission&, core::Effects&) { return {}; }
+  virtual core::EventId submit(core::Instant, core::Submission&&, core::Effects&) { return {}; }
   virtual void leave(core::Instant, core::Effects&) {}
   virtual void remove(core::Instant, core::Member, core::Effects&) {}
   virtual void operate(core::Instant, std::uint32_t /*fault*/, core::Effects&) {}  // see Machines
@@ -33,6 +33,7 @@ class Actor {
   virtual void prefetch() const {}  // see core::Node
   virtual void prefetch(core::Member /*from*/) const {}
   [[nodiscard]] virtual core::Epoch epoch() const { return 0; }
+  [[nodiscard]] virtual const core::Node* built_in() const { return nullptr; }
   // As it shows it to its clients. Null: it has no such application, or knows no leader.
   [[nodiscard]] virtual const core::Application* application(std::string_view /*name*/) const { return nullptr; }
 };
@@ -56,11 +57,13 @@ class NodeActor : public Actor {
     node_.on_link_down(now, peer, out);
   }
   void on_own_messages(core::Instant now, core::Effects& out) override { node_.on_own_messages(now, out); }
-  core::EventId submit(core::Instant now, const core::Submission& event, core::Effects& out) override {
-    return node_.submit(now, event, out);
+  core::EventId submit(core::Instant now, core::Submission&& event, core::Effects& out) override {
+    return node_.submit(now, std::move(event), out);
   }
   void leave(core::Instant now, core::Effects& out) override { node_.leave(now, out); }
   void remove(core::Instant now, core::Member member, core::Effects& out) override { node_.remove(now, member, out); }
+  void operate(core::Instant now, std::uint32_t, core::Effects& out) override { node_.retire(now, out); }
+  [[nodiscard]] const core::Node* built_in() const override { return &node_; }
   void prefetch() const override { node_.prefetch(); }
   void prefetch(core::Member from) const override { node_.prefetch(from); }
   [[nodiscard]] core::Epoch epoch() const override { return node_.epoch(); }

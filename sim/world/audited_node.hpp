@@ -35,6 +35,9 @@ class AuditedNode final : public NodeActor {
   void remove(core::Instant now, core::Member member, core::Effects& out) override {
     step(nullptr, out, [&] { NodeActor::remove(now, member, out); });
   }
+  void operate(core::Instant now, std::uint32_t fault, core::Effects& out) override {
+    step(nullptr, out, [&] { NodeActor::operate(now, fault, out); });
+  }
   // Submissions and devices lead only to SUBMIT, which is judged where it arrives.
 
  private:

@@ -64,7 +64,7 @@ std::optional<Action> FaultInjector::present_action(std::uint32_t fault, const s
   std::optional<RollingRestartCourse>& rolling = progress_[fault].rolling;
   if (!rolling) rolling.emplace(*restart, targets);
   const Member next = rolling->take_next(statuses);
-  return next == core::kNobody ? std::nullopt : std::optional<Action>{Crash{named({next})}};
+  return next == core::kNobody ? std::nullopt : std::optional<Action>{restart->stop_of(named({next}))};
 }
 
 void FaultInjector::inject(std::uint32_t fault) {

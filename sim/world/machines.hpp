@@ -8,6 +8,7 @@
 #include "core/node/node.hpp"
 #include "sim/machine/disk.hpp"
 #include "sim/network/network.hpp"
+#include "sim/world/client_lines.hpp"
 #include "sim/world/target_resolver.hpp"
 
 namespace sim {
@@ -34,9 +35,9 @@ class Machines {
 
   // Tells all nodes that are up to ask for the removal of the member.
   virtual void remove(Member member) = 0;
-  // For servers: this fault of the scenario is a `run`, an `input` or a `terminate`. REQUIRES: not down.
-  virtual void operate(Member /*member*/, std::uint32_t /*fault*/) {}
-  virtual void kill_if_terminating(Member /*member*/) {}
+  // This fault of the scenario sends SIGTERM; or, for servers, it is a `run` or an `input`. REQUIRES: not down.
+  virtual void operate(Member member, std::uint32_t fault) = 0;
+  virtual void kill_if_terminating(Member member) = 0;
 
   // Effects of faults, in force until the next call. For change_links() see Network::apply.
   virtual Network::Handle change_links(const LinkChange& change) = 0;
@@ -59,6 +60,13 @@ class Machines {
   [[nodiscard]] virtual bool submitted(core::EventId id) const = 0;
   // The highest sequence number that any node has delivered.
   [[nodiscard]] virtual core::Seq delivered() const = 0;
+
+  // For the clients of loads. A line to a member that is down is lost.
+  virtual void send(Member member, ClientLine&& line) = 0;
+  // What the members have said to them; the caller takes it out.
+  virtual std::vector<MemberLine>& told() = 0;
+  // It is down, and refuses no connection.
+  [[nodiscard]] virtual bool is_without_power(Member member) const = 0;
 
   [[nodiscard]] virtual std::vector<NodeStatus> statuses() const = 0;
   [[nodiscard]] virtual ProcessState state(Member member) const = 0;

@@ -8,8 +8,9 @@
 namespace sim {
 
 std::optional<std::uint64_t> send_limit_of(const Scenario& scenario) {
-  for (const auto& [kind, most] : scenario.expect.at_most)
-    if (node_traits(scenario).are_processes && kind == core::Kind::send && most >= kLeastSendLimit) return most;
+  for (const Expect::Count& most : scenario.expect.at_most)
+    if (node_traits(scenario).are_processes && most.is_of_all(core::Kind::send) && most.count >= kLeastSendLimit)
+      return most.count;
   return std::nullopt;
 }
 

@@ -57,6 +57,7 @@ struct alignas(core::kCacheLine) SimulatedHost {
   std::size_t all_written = 0;      // so many of them, from the front, have written all they can
   HostBacklog backlog;
   std::uint64_t kill_event = 0, restart_event = 0;  // insertion numbers, by `terminate` and `restart_after`; 0: none
+  std::uint64_t hand_over_event = 0;                // likewise: the next look at a built-in node that is to stop
 
   [[nodiscard]] bool accepts_input() const { return status.state == ProcessState::up; }
 };

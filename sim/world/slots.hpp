@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace sim {
@@ -19,6 +20,15 @@ struct Slots {
     const std::uint32_t index = unused.back();
     unused.pop_back();
     return index;
+  }
+  std::uint32_t put(T value) {
+    const std::uint32_t index = take();
+    entries[index] = std::move(value);
+    return index;
+  }
+  T release(std::uint32_t index) {
+    unused.push_back(index);
+    return std::move(entries[index]);
   }
   [[nodiscard]] std::size_t in_use() const { return entries.size() - unused.size(); }
 };

@@ -33,6 +33,8 @@ class StepRunner {
   void prefetch(std::span<const Due> events) const;
   // Submits an event of a load, now or as soon as the host accepts input. REQUIRES: the process is up.
   void submit(Member member, std::uint32_t load, const core::Submission& submission);
+  // The same for a client of a load. Returns the id of the event; null: the node has refused it.
+  core::EventId accept(Member member, core::Submission&& submission);
   // Id of the load's newest submission; null while that waits, or when the node has refused it.
   [[nodiscard]] core::EventId newest_submission(std::uint32_t load) const { return newest_[load].id; }
 

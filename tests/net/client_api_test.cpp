@@ -344,6 +344,6 @@ TEST_CASE("a rejected event is not among those that a snapshot acknowledges") {
   core::PersistentState disk;
   disk.apply(core::SnapshotTaken{core::keep(snapshot), snapshot.at});
   const core::Node node{group, 0, disk, core::Rng{1}};
-  CHECK(tools::is_ordered(node, ordered.id));
-  CHECK_FALSE(tools::is_ordered(node, rejected.id));
+  CHECK(core::is_ordered(node, ordered.id));
+  CHECK_FALSE(core::is_ordered(node, rejected.id));
 }

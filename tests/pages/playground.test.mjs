@@ -243,7 +243,7 @@ test('a report tells its story and its results, answers "why?" of a fault, and c
   visit(
     'crash.html',
     async (page) => {
-      assert.match(await page.textContent('.results'), /✓ at_least: .*78\d ack, wanted 780/);
+      assert.match(await page.textContent('.results'), /✓ at_least: .*860 ack, wanted 780/);
       await page.click('.story button:text-is("n5 crashes")');
       await page.keyboard.press('w');
       assert.match(await page.textContent('.notice'), /The scenario asks for it: .*nth: 200.*crash: leader/);

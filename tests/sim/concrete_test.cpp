@@ -116,6 +116,8 @@ TEST_CASE("a random run is the same when its random decisions are written into t
   Scenario scenario = sim::swarm(seed);
   scenario.transport = sim::TransportModel::messages;  // only these have fates
   scenario.expect = {};                                // link faults that became fates disturb the judge no more
+  if (has_load_clients(scenario)) require_same_story(scenario, sim::concrete(scenario, seed, Concrete::faults));
+  for (sim::SubmitLoad& load : scenario.workload) load.clients = 0;
   check_concrete(scenario);
 }
 

@@ -66,5 +66,5 @@ TEST_CASE("dispatch: its records, invariants and expectation can be named") {
       "expect: {invariants: [no_double_dispatch, beds, workflow_order], completed: all, at_least: {dispatch: 9}}\n"));
   CHECK(scenario.expect.completed_all);
   CHECK(scenario.expect.invariants.size() == 3);
-  CHECK(scenario.expect.at_least == std::vector{std::pair{core::Kind::dispatch, std::uint64_t{9}}});
+  CHECK(scenario.expect.at_least == sim::Expect::Counts{{core::Kind::dispatch, 9}});
 }

@@ -162,8 +162,7 @@ TEST_CASE("expectations are decoded") {
   CHECK(expect.final_leader->member == 4);
   CHECK(expect.leader_within == Duration::s(8));
   CHECK(expect.delivered_all);
-  using Counts = std::vector<std::pair<core::Kind, std::uint64_t>>;
-  CHECK(expect.at_least == Counts{{core::Kind::order, 1}, {core::Kind::deliver, 500}});
+  CHECK(expect.at_least == sim::Expect::Counts{{core::Kind::order, 1}, {core::Kind::deliver, 500}});
 }
 
 TEST_CASE("what is left out gets its default") {

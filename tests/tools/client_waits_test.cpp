@@ -64,7 +64,7 @@ Times gaps_between_acks(const std::vector<core::Record>& records) {
   return gaps;
 }
 
-const std::string kThree = "nodes: 3\nworkload: [{submit: 5/s}]\n";
+const std::string kThree = "nodes: 3\nworkload: [{submit: 5/s, clients: 0}]\n";
 
 }  // namespace
 
@@ -72,7 +72,7 @@ TEST_CASE("stalls and the longest wait are those of the records") {
   const std::uint64_t seed = GENERATE(range(1U, 6U));
   const Told run{R"(nodes: 5
 network: {loss: 3%}
-workload: [{submit: 7/s, start: 3s}]
+workload: [{submit: 7/s, start: 3s, clients: 0}]
 faults:
   - {at: 8s, isolate: leader, for: 6s}
   - {at: 22s, partition: [[n1, n2], [n3, n4], [n5]], for: 9s}
@@ -168,7 +168,8 @@ TEST_CASE("clients that no node accepts are a stall, too") {
 }
 
 TEST_CASE("a node that serves nobody is told once, and the pauses of the others' clients are no stalls of note") {
-  const Told run{"nodes: 3\nworkload: [{submit: 2/s, start: 2s}]\nfaults: [{at: 5s, isolate: n3, for: 20s}]\n"};
+  const Told run{
+      "nodes: 3\nworkload: [{submit: 2/s, start: 2s, clients: 0}]\nfaults: [{at: 5s, isolate: n3, for: 20s}]\n"};
   CHECK(run.result.waits->stalls.size() == 1);
   CHECK(has(run.text, "; n3 served nobody for 19."));
   CHECK(run.json["clients"]["longest_node_stall"]["node"] == "n3");
@@ -178,7 +179,7 @@ TEST_CASE("an event stays unanswered if its node crashes, and returns by a snaps
   const Told run{R"(nodes: 3
 group: {snapshot_every: 20}
 network: {loss: 0%}
-workload: [{submit: 30/s, start: 2s, stop: 45s}]
+workload: [{submit: 30/s, start: 2s, stop: 45s, clients: 0}]
 faults: [{when: {kind: send, node: n1, type: SUBMIT, nth: 30}, crash: n1, for: 20s}]
 )"};
   REQUIRE(run.result.outcome.count(Kind::snapshot) > 0);
@@ -222,4 +223,23 @@ TEST_CASE("a size may have a unit") {
                         "3:32: size: 2000000 is out of range; it must be from 0 to 1048576");
   decode_support::wrong("workload: [{submit: 1/s, size: 10k}]",
                         "3:32: size: unknown unit 'k' in '10k'; units: B kB KiB MB MiB");
+}
+
+TEST_CASE("the summary has the median and the p99, and names each node that served nobody for long") {
+  const Told told{
+      "duration: 40s\nnodes: 5\nworkload: [{submit: 50/s, start: 3s, stop: 30s, clients: 0}]\n"
+      "faults: [{at: 6s, pause: n1, for: 12s}, {at: 7s, pause: n2, for: 8s}, {at: 20s, pause: n3, for: 8s}]"};
+  CHECK(has(told.text, "median "));
+  CHECK(has(told.text, ", p99 "));
+  CHECK(has(told.text, "n1 served nobody for 12."));
+  CHECK(has(told.text, "n2 and n3 served nobody for up to 8."));
+  CHECK(told.json["clients"]["node_stalls"].size() == 3);
+}
+
+TEST_CASE("a wait counts from when the request was due") {
+  const Told told{
+      "duration: 25s\nnodes: 3\nnetwork: {latency: 100us, loss: 0%}\n"
+      "workload: [{submit: 30/s, start: 3s, stop: 19s}]\nfaults: [{at: 6s, pause: n1, for: 8s}]"};
+  CHECK(told.figure("ack_p99_ms") == Approx(4'600).margin(100));
+  CHECK(has(told.text, "481 submitted, 481 acknowledged\n"));
 }

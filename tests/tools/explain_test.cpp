@@ -189,7 +189,7 @@ TEST_CASE("what is told is true of the run") {
   };
   SECTION("a crash that is long over is no reason for a suspicion") {
     const std::string text = told(
-        "nodes: 3\nduration: 60s\ngroup: {quorum: none}\nworkload: [{submit: 5/s, stop: 40s}]\nfaults:\n"
+        "nodes: 3\nduration: 60s\ngroup: {quorum: none}\nworkload: [{submit: 5/s, stop: 40s, clients: 0}]\nfaults:\n"
         "  - {at: 5s, crash: n3, for: 2s}\n"
         "  - {at: 20s, link: {from: n3, to: [n1, n2], both: true, loss: 100%}, for: 10s}\n");
     CHECK(tests::has(text, "suspects n3"));

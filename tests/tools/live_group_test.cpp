@@ -89,7 +89,7 @@ TEST_CASE("submit goes on without a node that answers nothing, and submits the u
   group.found(3);
   group.until([&] { return group.leader(0, 3) == "n3"; });
   Pipe pipe;
-  tests::Child submit({"submit", "--to", group.at(2), "--timeout", kSilence}, group.path("acks"), group.path("refused"),
+  tests::Child submit({"submit", "--to", group.at(2), "--timeout", "12s"}, group.path("acks"), group.path("refused"),
                       pipe.ends[0]);
   pipe.write("one\n");
   group.until([&] { return group.lines("acks") == 1; });
@@ -100,8 +100,7 @@ TEST_CASE("submit goes on without a node that answers nothing, and submits the u
   pipe.finish();
   CHECK(submit.end(0) == 0);
   CHECK(group.lines("acks") == 4);
-  CHECK(has(group.folder.read("refused"),
-            group.at(2) + " has answered nothing for " + kSilence + "; unanswered lines, "));
+  CHECK(has(group.folder.read("refused"), group.at(2) + " does not answer; unanswered lines, "));
   CHECK(has(group.folder.read("refused"), "submitted again: 2\n"));
 }
 

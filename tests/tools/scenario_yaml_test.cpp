@@ -50,7 +50,7 @@ network:
 disk: {latency: 2ms}
 
 workload:
-  - {submit: 1/137ms, start: 2s, stop: 75s, chain: 3}
+  - {submit: 1/137ms, clients: 3, start: 2s, stop: 75s, chain: 3}
   - {dispatch: {cars: 2, stop: 75s, give_back: 7s, away: [{who: car1, at: 5s, for: 2s}]}}
   - {join: c, at: 5s}
   - {event: e1, from: a, at: 12s}

@@ -39,7 +39,8 @@ std::vector<Place> places() {
       {"/properties/workload/items/properties/lights", around(R"("workload": [{"lights": $}])")},
       {dispatch, around(R"("workload": [{"dispatch": $}])")},
       {dispatch + "/properties/away/items", around(R"("workload": [{"dispatch": {"away": [$]}}])")},
-      {"/properties/messages/items", around(R"("messages": [$])")},
+      {"/properties/messages/items",
+       around(R"("workload": [{"event": "b", "from": "n1", "at": "1s"}], "messages": [$])")},
       {"/properties/steps/items", R"({"version": 1, "nodes": 4, "steps": [$]})"},
       {fault, around(R"("faults": [$])")},
       {fault + "/properties/when", around(R"("faults": [{"crash": "n1", "when": $}])")},
@@ -115,7 +116,7 @@ Json companions(const std::string& pointer, const std::string& key) {
   if (key == "plus") return {{"when", {{"kind", "ack"}}}, {"crash", "n1"}};
   if (key == "for") return {{"at", "1s"}, {"crash", "n1"}};
   if (key == "rolling_restart") return {{"at", "1s"}, {"for", "1s"}};
-  if (key == "wait") return {{"at", "1s"}, {"for", "1s"}, {"rolling_restart", "all"}};
+  if (key == "wait" || key == "by") return {{"at", "1s"}, {"for", "1s"}, {"rolling_restart", "all"}};
   return {{"at", "1s"}};
 }
 
@@ -126,7 +127,7 @@ std::string problems_of(const Place& place, const std::string& map) {
   for (const char* of_servers :
        {"env",     "files",  "localhost", "removal",       "here",   "date",     "program_seed",
         "command", "server", "call",      "file",          "offset", "once",     "bytes",
-        "log",     "copy",   "setup",     "restart_after", "tested", "terminate"}) {
+        "log",     "copy",   "setup",     "restart_after", "tested"}) {
     if (map.find('"' + std::string{of_servers} + "\":") == std::string::npos ||
         place.pointer.ends_with("/messages/items"))
       continue;
@@ -168,6 +169,12 @@ bool takes(const Place& place, const std::string& key, std::uint64_t number) {
   return problems_of(place, map.dump()).empty();
 }
 
+// `at_least` and `at_most`, beside the kinds of record. Programs choose their own types.
+bool takes_types_of_message(const Json& map) {
+  return map["properties"].contains("suspect") && map["properties"].contains("deliver") &&
+         map["additionalProperties"].is_object();
+}
+
 // Calls `use` with the schema of every map below `schema`.
 void each_map(const Json& schema, const auto& use) {
   if (schema.is_object() && schema.contains("properties") && schema["properties"].is_object()) use(schema);
@@ -181,6 +188,7 @@ TEST_CASE("schema and decoder take the same keys") {
   const Json schema = Json::parse(tools::scenario_schema());
   for (const Place& place : places()) {
     CAPTURE(place.pointer);
+    if (takes_types_of_message(schema.at_pointer(place.pointer))) continue;  // the next test tries each of its keys
     std::set<std::string> keys;
     for (const auto& property : schema.at_pointer(place.pointer).at("properties").items()) {
       keys.insert(property.key);
@@ -232,7 +240,7 @@ TEST_CASE("every map of the schema explains its keys, and takes no others but x-
   std::size_t maps = 0;
   each_map(schema, [&](const Json& map) {
     ++maps;
-    CHECK(map["additionalProperties"] == false);
+    CHECK((map["additionalProperties"] == false || takes_types_of_message(map)));
     CHECK(map["patternProperties"].contains("^x-"));
     for (const auto& property : map["properties"].items()) {
       CAPTURE(property.key);

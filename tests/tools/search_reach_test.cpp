@@ -49,8 +49,10 @@ TEST_CASE("some search draws each fault of the table") {
     for (const sim::Fault& fault : run.faults) drawn.insert(&type_of(fault.action));
   for (const sim::FaultType& type : sim::fault_types()) {
     CAPTURE(type.name());
-    if (type.has(sim::effect::kUse)) continue;  // only the file knows the commands
-    const bool is_for_servers = type.played_by == sim::PlayedBy::all_nodes || type.played_by == sim::PlayedBy::servers;
+    if (type.has(sim::effect::kUse)) continue;                                 // only the file knows the commands
+    if (type.has(sim::effect::kStopInTurn) && !type.has_own_form()) continue;  // the faults of `by` are drawn singly
+    const bool is_for_servers =
+        type.played_by == sim::PlayedBy::all_nodes || type.played_by == sim::PlayedBy::servers_and_built_in_nodes;
     if (is_for_servers && !type.has(sim::effect::kStart))  // their restarts are drawn as `for`
       CHECK(drawn.contains(&type));
     else

@@ -96,8 +96,8 @@ TEST_CASE("the shrunk scenario fails for the reason of the given one, not becaus
   }));
   CAPTURE(kind.signature, kind.faults);
   const auto decoded = sim::decode("version: 1\nduration: 40s\nnodes: 5\ngroup: " + std::string{kind.group} +
-                                       "\nworkload: [{submit: 3/s, start: 3s, stop: 25s}]\nfaults: [" + kind.faults +
-                                       "]\nexpect: " + kind.expect + "\n",
+                                       "\nworkload: [{submit: 3/s, clients: 0, start: 3s, stop: 25s}]\nfaults: [" +
+                                       kind.faults + "]\nexpect: " + kind.expect + "\n",
                                    "given.yaml");
   REQUIRE(std::holds_alternative<sim::Scenario>(decoded));
   const auto result = tools::shrink_failure({.scenario = &std::get<sim::Scenario>(decoded), .seed = 3, .threads = 2});

@@ -5,7 +5,7 @@
 #include "tests/tools/folder.hpp"
 #include "tests/tools/lin_kv_requests.hpp"
 #include "tests/tools/programs.hpp"
-#include "tools/live/node/stdio/lin_kv.hpp"
+#include "sim/workload/store_requests.hpp"
 
 using tests::cas_of, tests::read_of, tests::write_of;
 using tools::Json;

@@ -178,13 +178,27 @@ class Figures(WithFolder):
         for fault in "crash: n5", "power_off: n5", "pause: n5", "isolate: n5", "partition: [[n1, n2, n3, n4], [n5]]":
             with self.subTest(fault):
                 flags = "--json", "--trace", self.trace, "--csv", self.csv
-                output = answer(LOAD + f"faults: [{{at: 10s, {fault}}}]", *flags, nodes=5)
+                load = LOAD.replace("}", ", clients: 0}")
+                output = answer(load + f"faults: [{{at: 10s, {fault}}}]", *flags, nodes=5)
                 figures = json.loads(output[output.index('{"results"') :])["results"][0]["figures"]
                 records = self.records()
                 counted = count_messages(records) | count_waits(records) | count_holds(records)
                 counted |= count_failover(records, "n5") | count_clients(records)
                 self.assertEqual(set(figures) - set(counted), {"submitted", "acknowledged"})
                 self.assert_figures(figures, counted)
+
+    def test_with_clients_the_figures_are_those_of_their_requests(self):
+        for fault in "crash: n5", "pause: n1", "isolate: n5", "terminate: n5":
+            with self.subTest(fault):
+                flags = "--json", "--trace", self.trace, "--csv", self.csv
+                output = answer(LOAD + f"faults: [{{at: 10s, {fault}, for: 8s}}]", *flags, nodes=5)
+                figures = json.loads(output[output.index('{"results"') :])["results"][0]["figures"]
+                asked = {record["request"]: record["at"] for record in of_kind(self.records(), "request")}
+                answers = of_kind(self.records(), "answer")
+                waits = [one["at"] - asked[one["request"]] for one in answers if one["type"] == "submit_ok"]
+                counts = {"submitted": len(asked), "acknowledged": len(waits), "refused": len(answers) - len(waits)}
+                none = {"unanswered": 0, "timed_out": 0, "turned_away": 0}
+                self.assert_figures(figures, percentiles("ack", waits) | counts | none)
 
     def test_only_served_requests_are_acknowledged(self):
         node = self.folder / "node.py"

@@ -16,6 +16,7 @@ struct MergedRun final : tools::NodeOutputListener {
   MergedRun() { log.set_origin(net::machine_time()); }
   void on_record(core::Record& /*record*/) override {}
   void on_lamp_command(const core::LampCommand& /*command*/) override {}
+  void on_member_line(sim::MemberLine /*line*/) override {}
 
   void let_time_pass() const {
     const core::Instant before = log.now();

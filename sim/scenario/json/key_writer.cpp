@@ -39,7 +39,7 @@ Json KeyWriter::json(const std::vector<sim::RateChange>& value, sim::format::Rat
 
 Json KeyWriter::json(const sim::Expect::Counts& value, sim::format::Counts) const {
   Json map;
-  for (const auto& [kind, count] : value) map[std::string(core::name_of(kind))] = count;
+  for (const sim::Expect::Count& one : value) map[one.name()] = one.count;
   return map;
 }
 

@@ -175,6 +175,10 @@ Json scenario_json_without_defaults(const sim::Scenario& scenario) {
 std::variant<sim::Scenario, std::vector<sim::Problem>> scenario_of_json(Json json, const std::string& file) {
   // A file says nothing rather than this.
   if (json.is_object() && json.value("description", Json()) == "") json.erase("description");
+  // The loads of older traces had no clients, and did not say so.
+  if (json.is_object() && json.value("workload", Json()).is_array())
+    for (Json& item : json["workload"])
+      if (item.contains("submit") && !item.contains("clients")) item["clients"] = 0;
   return sim::decode(json_text(json), file);
 }
 

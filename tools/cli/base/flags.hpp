@@ -57,7 +57,8 @@ inline void add_threads(CLI::App& command, unsigned& threads) {
 
 inline void add_program_flag(CLI::App& command, std::string& program) {
   command
-      .add_option("--program", program, "The command line of the program or server to test; overrides the scenario's")
+      .add_option("--program", program,
+                  "The command line of the program or server to test, or built-in; overrides the scenario's")
       ->type_name("CMD");
 }
 

@@ -11,40 +11,39 @@ namespace {
 
 using Length = std::uint32_t;
 
-struct Put {
-  core::Writer& out;
-  void operator()(const EnvironmentChanged&) const {}
-  void operator()(const LeaveGroup&) const {}
-  void operator()(const SubmitEvent& message) const {
-    const core::Submission& event = message.submission;
-    out.put(message.ticket), out.put(event.depends_on), out.put(event.type), out.put(event.payload);
-    out.put(event.client), out.put(event.client_number);
-    out.put(event.since);
-  }
-  void operator()(const core::LampReport& report) const { out.put(report); }
-  void operator()(const RemoveMember& request) const { out.put(request.member); }
-};
+void event_fields(auto& event, auto&& visit) {
+  visit(event.depends_on), visit(event.type), visit(event.payload);
+  visit(event.client), visit(event.client_number), visit(event.since);
+}
 
-struct Get {
-  core::Reader& in;
-  void operator()(EnvironmentChanged&) const {}
-  void operator()(LeaveGroup&) const {}
-  void operator()(SubmitEvent& message) const {
-    core::Submission& event = message.submission;
-    in.get(message.ticket), in.get(event.depends_on), in.get(event.type), in.get(event.payload);
-    in.get(event.client), in.get(event.client_number);
-    in.get(event.since);
+// In the order of the bytes. `Message` may be const.
+template <class Message>
+void fields_of(Message& message, auto&& visit) {
+  using Plain = std::remove_const_t<Message>;
+  if constexpr (std::is_same_v<Plain, SubmitEvent>) {
+    visit(message.ticket), visit(message.single);
+    event_fields(message.submission, visit);
+  } else if constexpr (std::is_same_v<Plain, sim::ClientLine>) {
+    bool has_event = message.event.has_value();
+    visit(message.connection.client), visit(message.connection.number), visit(message.wants_id), visit(has_event);
+    if constexpr (!std::is_const_v<Message>)
+      if (has_event) message.event.emplace();
+    if (has_event) event_fields(*message.event, visit);
+  } else if constexpr (std::is_same_v<Plain, core::LampReport>) {
+    visit(message);
+  } else if constexpr (std::is_same_v<Plain, RemoveMember>) {
+    visit(message.member);
   }
-  void operator()(core::LampReport& report) const { in.get(report); }
-  void operator()(RemoveMember& request) const { in.get(request.member); }
-};
+}
 
 ControlMessage empty_message(std::size_t index) {
   if (index == 0) return EnvironmentChanged{};
   if (index == 1) return LeaveGroup{};
   if (index == 2) return SubmitEvent{};
   if (index == 3) return core::LampReport{};
-  return RemoveMember{};
+  if (index == 4) return RemoveMember{};
+  if (index == 5) return Terminate{};
+  return sim::ClientLine{};
 }
 
 ControlMessage message_from(std::string_view bytes) {
@@ -52,7 +51,7 @@ ControlMessage message_from(std::string_view bytes) {
   std::size_t index = 0;
   in.get(index);
   ControlMessage message = empty_message(index);
-  std::visit(Get{in}, message);
+  std::visit([&](auto& one) { fields_of(one, [&](auto& field) { in.get(field); }); }, message);
   core::check(in.done(), "a control message is complete");
   return message;
 }
@@ -62,7 +61,7 @@ ControlMessage message_from(std::string_view bytes) {
 std::string to_bytes(const ControlMessage& message) {
   core::Writer out;
   out.put(message.index());
-  std::visit(Put{out}, message);
+  std::visit([&](const auto& one) { fields_of(one, [&](const auto& field) { out.put(field); }); }, message);
   const std::string body = out.take();
   const auto length = static_cast<Length>(body.size());
   std::string bytes(sizeof length, '\0');

@@ -9,20 +9,24 @@
 
 #include "core/apps/city/lamp.hpp"
 #include "core/node/node.hpp"
+#include "sim/world/client_lines.hpp"
 
 namespace tools {
 
 struct EnvironmentChanged {};  // the shared memory log has new changes
 struct LeaveGroup {};
+struct Terminate {};
 struct RemoveMember {
   core::Member member = core::kNobody;
 };
 struct SubmitEvent {
   core::Submission submission;
   std::uint64_t ticket = 0;  // returned as `number` of the `submit` or `reject` record that answers this
+  std::optional<std::uint32_t> single{};  // its place in Scenario::events
 };
 // A LampReport comes from a lamp of the node.
-using ControlMessage = std::variant<EnvironmentChanged, LeaveGroup, SubmitEvent, core::LampReport, RemoveMember>;
+using ControlMessage = std::variant<EnvironmentChanged, LeaveGroup, SubmitEvent, core::LampReport, RemoveMember,
+                                    Terminate, sim::ClientLine>;
 
 std::string to_bytes(const ControlMessage& message);
 

@@ -1,5 +1,8 @@
 #include "tools/live/emulator/emulated_environment.hpp"
 
+#include "sim/record/carried_events.hpp"
+#include "sim/scenario/message_items.hpp"
+
 namespace tools {
 
 EmulatedEnvironment::EmulatedEnvironment(const sim::Scenario& scenario, std::uint64_t seed, core::Member self,
@@ -53,6 +56,14 @@ std::chrono::steady_clock::time_point EmulatedEnvironment::machine_time_of(core:
 core::Duration EmulatedEnvironment::draw_disk_latency() {
   const auto& table = slow_ ? slow_ : usual_;
   return table ? table->at(disk_rng_.next()) : core::Duration{};
+}
+
+std::vector<std::string> EmulatedEnvironment::carried_by(const core::Message& message) const {
+  if (!sim::chooses_messages_by_event(scenario_)) return {};
+  core::EventNames names;
+  for (std::size_t event = 0; event < scenario_.events.size(); ++event)
+    names[log_.id_of(event)] = scenario_.events[event].name;
+  return sim::names_in(message, names).value_or(std::vector<std::string>{});
 }
 
 }  // namespace tools

@@ -42,6 +42,8 @@ class EmulatedEnvironment final : public net::Clock {
   [[nodiscard]] bool disk_hangs() const { return disk_.hangs; }
   // How much longer than the real disk the emulated one takes for the next sync.
   core::Duration draw_disk_latency();
+  // The names of its single events, if an item of `messages` may ask for them.
+  [[nodiscard]] std::vector<std::string> carried_by(const core::Message& message) const;
 
  private:
   void apply(const sim::LinkChange& change) { network_.apply(change, scenario_.faults); }

@@ -19,7 +19,7 @@ void LinkLayer::update_environment() {
 void LinkLayer::send(core::Member to, const core::Message& message, std::string_view written) {
   update_environment();
   const bool leaves = open({self_, to});
-  trace_.sent(message, to, engine_->node().epoch(), [&] {
+  trace_.sent(message, to, engine_->node().epoch(), environment_.carried_by(message), [&] {
     if (leaves) sockets_.send(to, message, written);
   });
   if (!leaves) trace_.dropped(message, {self_, to}, "closed");
@@ -28,7 +28,8 @@ void LinkLayer::send(core::Member to, const core::Message& message, std::string_
 void LinkLayer::on_message(core::Message message, std::string_view) {
   update_environment();
   const core::Instant now = environment_.run_time();
-  const Fate fate = environment_.network().send(now, message.from, self_, size_of(message), message.type());
+  const Fate fate = environment_.network().send(now, message.from, self_, size_of(message), message.type(), {},
+                                                environment_.carried_by(message));
   if (fate.kind != Fate::Kind::arrives)
     return trace_.dropped(message, {message.from, self_}, fate.kind == Fate::Kind::lost ? "lost" : "closed");
   delay_until(fate.at, message);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/client/hand_over.hpp"
 #include "net/port/clock.hpp"
 #include "sim/machine/clock.hpp"
 #include "tools/live/emulator/node_process.hpp"
@@ -78,6 +79,7 @@ void LiveCluster::let_restarted_go() {
 
 void LiveCluster::start(Member member) {
   Node& node = nodes_[member];
+  if (std::exchange(node.is_without_power, false)) reset_connections(member);
   const NodeSetting setting{.run = run_,
                             .addresses = addresses_,
                             .self = member,
@@ -92,10 +94,26 @@ void LiveCluster::start(Member member) {
 void LiveCluster::poll() {
   let_restarted_go();
   records_.collect(running(statuses()), *this);
-  for (const core::LampReport& report : lamps_.on_timer()) send(lamps_.keeper_of(report.lamp), report);
+  for (const core::LampReport& report : lamps_.on_timer()) send_control(lamps_.keeper_of(report.lamp), report);
   for (Node& node : nodes_) node.process.flush();
-  for (std::size_t i = 0; i < nodes_.size(); ++i)
-    if (const auto status = nodes_[i].process.exit_status()) on_exit(static_cast<Member>(i), *status);
+  for (Member member = 0; member < nodes_.size(); ++member) {
+    if (const auto status = nodes_[member].process.exit_status()) on_exit(member, *status);
+    if (log_.now() >= nodes_[member].kill_at) crash(member);
+  }
+}
+
+void LiveCluster::reset_connections(Member member) {
+  told_.push_back({.kind = sim::MemberLine::Kind::reset, .member = member});
+}
+
+void LiveCluster::operate(Member member, std::uint32_t) {
+  if (nodes_[member].kill_at != core::Instant::never()) return;
+  nodes_[member].kill_at = log_.now() + core::kLongestHandOver;
+  send_control(member, Terminate{});
+}
+
+void LiveCluster::kill_if_terminating(Member member) {
+  if (nodes_[member].kill_at != core::Instant::never()) crash(member);
 }
 
 void LiveCluster::on_record(core::Record& record) {
@@ -114,11 +132,11 @@ void LiveCluster::on_record(core::Record& record) {
 
 void LiveCluster::on_lamp_command(const core::LampCommand& command) {
   const core::LampReport answer = lamps_.execute(command);
-  send(lamps_.keeper_of(answer.lamp), answer);
+  send_control(lamps_.keeper_of(answer.lamp), answer);
 }
 
 // A message to a node that is down is lost.
-void LiveCluster::send(Member member, const ControlMessage& message) {
+void LiveCluster::send_control(Member member, const ControlMessage& message) {
   let_restarted_go();
   if (nodes_[member].process.started()) nodes_[member].process.send(to_bytes(message));
 }
@@ -140,6 +158,8 @@ void LiveCluster::record_end(Member member, bool left, core::Instant since) {
   node.status = {.state = ProcessState::down, .leads = 0, .present = !left};
   records_.collect_last(member, *this);
   node.status.leads = 0;  // the last records may say that it led
+  node.kill_at = core::Instant::never();
+  if (!node.is_without_power) reset_connections(member);
   core::Record record{.kind = Kind::crash, .node = member};
   record.left = left;
   records_.on_stop(record, since);
@@ -153,6 +173,7 @@ void LiveCluster::crash(Member member) {
 // The silence outlasts a restart, because a peer may notice the end of the old connection at any later time.
 void LiveCluster::power_off(Member member) {
   log_.write_change(to_bytes(SilenceChange{member, true}));
+  nodes_[member].is_without_power = true;
   kill(member);
 }
 
@@ -191,13 +212,13 @@ void LiveCluster::resume(Member member) {
   node.status.state = ProcessState::up;
   records_.on(core::Record{.kind = Kind::resume, .node = member});
   node.process.resume();
-  send(member, EnvironmentChanged{});
+  send_control(member, EnvironmentChanged{});
 }
 
 void LiveCluster::write_change(const EnvironmentChange& change) {
   records_.on_change();
   log_.write_change(to_bytes(change));
-  for (const Member member : running(statuses())) send(member, EnvironmentChanged{});
+  for (const Member member : running(statuses())) send_control(member, EnvironmentChanged{});
 }
 
 sim::Network::Handle LiveCluster::change_links(const sim::LinkChange& change) {
@@ -206,7 +227,7 @@ sim::Network::Handle LiveCluster::change_links(const sim::LinkChange& change) {
 }
 
 void LiveCluster::remove(Member member) {
-  for (const Member one : running(statuses())) send(one, RemoveMember{member});
+  for (const Member one : running(statuses())) send_control(one, RemoveMember{member});
 }
 
 void LiveCluster::set_condition(Member member, const sim::MachineCondition& condition) {
@@ -231,7 +252,10 @@ void LiveCluster::submit(Member member, std::uint32_t load, const core::Submissi
   const sim::Disk::Condition& disk = nodes_[member].condition.disk;
   if (disk.hangs || disk.slow != nullptr) block(member, core::kBlockedByDisk);
   newest_[load] = {++ticket_, {}};
-  send(member, SubmitEvent{submission, ticket_});
+  SubmitEvent message{submission, ticket_};
+  if (const std::size_t loads = scenario_.workload.size(); load >= loads && load < sim::traffic_load(scenario_))
+    message.single = static_cast<std::uint32_t>(load - loads);
+  send_control(member, message);
 }
 
 void LiveCluster::block(Member member, const char* reason) {

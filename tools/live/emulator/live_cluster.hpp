@@ -36,8 +36,10 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   void pause(core::Member member) override;
   void resume(core::Member member) override;
   void join(core::Member member) override { restart(member); }
-  void leave(core::Member member) override { send(member, LeaveGroup{}); }
+  void leave(core::Member member) override { send_control(member, LeaveGroup{}); }
   void remove(core::Member member) override;
+  void operate(core::Member member, std::uint32_t fault) override;
+  void kill_if_terminating(core::Member member) override;
   sim::Network::Handle change_links(const sim::LinkChange& change) override;
   void set_condition(core::Member member, const sim::MachineCondition& condition) override;
   void damage_disk(core::Member member, sim::DiskFault::What how) override;
@@ -46,6 +48,9 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   [[nodiscard]] core::EventId newest_submission(std::uint32_t load) const override { return newest_[load].id; }
   [[nodiscard]] bool submitted(core::EventId id) const override;
   [[nodiscard]] core::Seq delivered() const override { return delivered_; }
+  void send(core::Member member, sim::ClientLine&& line) override { send_control(member, std::move(line)); }
+  std::vector<sim::MemberLine>& told() override { return told_; }
+  [[nodiscard]] bool is_without_power(core::Member member) const override { return nodes_[member].is_without_power; }
   [[nodiscard]] std::vector<sim::NodeStatus> statuses() const override;
   [[nodiscard]] sim::ProcessState state(core::Member member) const override { return nodes_[member].status.state; }
   [[nodiscard]] bool present(core::Member member) const override { return nodes_[member].status.present; }
@@ -62,6 +67,8 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
     bool damaged = false;           // its next process damages the stored state before it reads it
     sim::MachineCondition condition;
     core::EventId submitted;  // of its newest `submit` record
+    bool is_without_power = false;
+    core::Instant kill_at = core::Instant::never();  // after SIGTERM
   };
   // The newest submission of a load.
   struct Newest {
@@ -71,7 +78,9 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
 
   void on_record(core::Record& record) override;
   void on_lamp_command(const core::LampCommand& command) override;
-  void send(core::Member member, const ControlMessage& message);
+  void on_member_line(sim::MemberLine line) override { told_.push_back(std::move(line)); }
+  void reset_connections(core::Member member);
+  void send_control(core::Member member, const ControlMessage& message);
   void start(core::Member member);
   void let_restarted_go();
   void kill(core::Member member);
@@ -92,6 +101,7 @@ class LiveCluster final : public sim::Machines, private NodeOutputListener {
   std::vector<Newest> newest_;  // by load
   std::uint64_t ticket_ = 0;    // of the newest submission
   core::Seq delivered_ = 0;
+  std::vector<sim::MemberLine> told_;
   std::vector<std::string> problems_;
 };
 

@@ -39,7 +39,7 @@ class LiveRun {
   LiveRun(const LiveRunOptions& options, std::span<core::RecordSink* const> sinks)
       : scenario_{*options.scenario},
         end_{Instant{} + scenario_.duration},
-        log_{scenario_.group.size(), scenario_.faults.size()},
+        log_{scenario_.group.size(), scenario_.faults.size(), scenario_.events.size()},
         network_{scenario_, options.seed},
         recorder_{scenario_, past_, sinks},
         merger_{scenario_.group.size(), log_},
@@ -47,7 +47,8 @@ class LiveRun {
         ports_{scenario_.group.size()},
         cluster_{options, ports_.addresses(), network_, log_, merger_, lamps_, recorder_},
         faults_{scenario_, options.seed, future_, network_, cluster_, merger_, nullptr},
-        workload_{scenario_, options.seed, future_, network_, cluster_, nullptr},
+        load_clients_{scenario_, future_, cluster_, merger_},
+        workload_{scenario_, options.seed, future_, network_, cluster_, load_clients_, nullptr},
         membership_{scenario_, options.seed, future_, cluster_, nullptr},
         traffic_{scenario_, options.seed, future_, cluster_},
         clients_{scenario_, options.seed, ports_.addresses()} {
@@ -65,6 +66,7 @@ class LiveRun {
       cluster_.poll();
       clients_.update(log_.now() - Instant{});
       apply_due();
+      load_clients_.take_lines();
       process_records();
       std::this_thread::sleep_for(std::chrono::microseconds(500));
     }
@@ -92,6 +94,7 @@ class LiveRun {
     if (due.kind() == Due::Kind::heal) return faults_.on_expired(due);
     if (due.kind() == Due::Kind::workload) return workload_.on_due(due);
     if (due.kind() == Due::Kind::traffic) return traffic_.on_due();
+    if (due.kind() == Due::Kind::load_client) return load_clients_.on_due(due);
     membership_.on_due(due);
   }
 
@@ -137,6 +140,7 @@ class LiveRun {
   Ports ports_;
   LiveCluster cluster_;
   sim::FaultInjector faults_;
+  sim::LoadClients load_clients_;
   sim::Workload workload_;
   sim::MembershipDriver membership_;
   sim::Traffic traffic_;

@@ -20,7 +20,7 @@ void flat_fields(auto& record, auto&& visit) {
 // The details that a record of a node can have; the others are of faults, which the run records.
 void more_fields(auto& details, auto&& visit) {
   visit(details.text), visit(details.detail), visit(details.fact);
-  visit(details.awaited);
+  visit(details.awaited), visit(details.carried);
 }
 
 void command_fields(auto& command, auto&& visit) {
@@ -28,8 +28,14 @@ void command_fields(auto& command, auto&& visit) {
   visit(command.green.ns), visit(command.yellow.ns), visit(command.min_green.ns);
 }
 
+void line_fields(auto& line, auto&& visit) {
+  visit(line.kind), visit(line.member), visit(line.connection.client), visit(line.connection.number);
+  visit(line.report.trouble), visit(line.report.serves), visit(line.report.delivered);
+  visit(line.number), visit(line.event), visit(line.reply), visit(line.seq), visit(line.reason);
+}
+
 // The first number of the bytes; the alternatives of NodeOutput.
-enum Content : std::size_t { kRecord, kLampCommand };
+enum Content : std::size_t { kRecord, kLampCommand, kMemberLine };
 
 OwnedRecord record_in(core::Reader& in) {
   OwnedRecord owned;
@@ -54,6 +60,12 @@ core::LampCommand lamp_command_in(core::Reader& in) {
   return command;
 }
 
+sim::MemberLine member_line_in(core::Reader& in) {
+  sim::MemberLine line;
+  line_fields(line, [&](auto& field) { in.get(field); });
+  return line;
+}
+
 }  // namespace
 
 std::string to_bytes(const core::Record& record) {
@@ -74,11 +86,20 @@ std::string to_bytes(const core::LampCommand& command) {
   return out.take();
 }
 
+std::string to_bytes(const sim::MemberLine& line) {
+  core::Writer out;
+  out.put(kMemberLine);
+  line_fields(line, [&](const auto& field) { out.put(field); });
+  return out.take();
+}
+
 NodeOutput node_output_from(std::string_view bytes) {
   core::Reader in(bytes);
   std::size_t content = kRecord;
   in.get(content);
-  NodeOutput output = content == kLampCommand ? NodeOutput(lamp_command_in(in)) : NodeOutput(record_in(in));
+  NodeOutput output = content == kLampCommand  ? NodeOutput(lamp_command_in(in))
+                      : content == kMemberLine ? NodeOutput(member_line_in(in))
+                                               : NodeOutput(record_in(in));
   core::check(in.done(), "a record of another process is complete");
   return output;
 }

@@ -1,4 +1,5 @@
-// What the process of a node sends to the run, as bytes: records, and commands for the node's lamps.
+// What the process of a node sends to the run, as bytes: records, commands for the node's lamps, and lines for the
+// clients of loads.
 #pragma once
 
 #include <memory>
@@ -8,11 +9,13 @@
 
 #include "core/apps/city/lamp.hpp"
 #include "core/trace/record.hpp"
+#include "sim/world/client_lines.hpp"
 
 namespace tools {
 
 std::string to_bytes(const core::Record& record);
 std::string to_bytes(const core::LampCommand& command);
+std::string to_bytes(const sim::MemberLine& line);
 
 // A record with the event and the details that it points to.
 struct OwnedRecord {
@@ -22,7 +25,7 @@ struct OwnedRecord {
 };
 OwnedRecord copy_of(const core::Record& record);
 
-using NodeOutput = std::variant<OwnedRecord, core::LampCommand>;
+using NodeOutput = std::variant<OwnedRecord, core::LampCommand, sim::MemberLine>;
 
 // REQUIRES: `bytes` were made by to_bytes().
 NodeOutput node_output_from(std::string_view bytes);

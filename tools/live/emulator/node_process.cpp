@@ -5,6 +5,7 @@
 #include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/read.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 #include <cstdio>
 #include <exception>
@@ -12,6 +13,7 @@
 #include <thread>
 
 #include "core/base/check.hpp"
+#include "core/client/hand_over.hpp"
 #include "core/trace/stored_entries.hpp"
 #include "net/member/live_node.hpp"
 #include "net/store/recover_store.hpp"
@@ -20,6 +22,7 @@
 #include "tools/live/emulator/client_gateway.hpp"
 #include "tools/live/emulator/control_messages.hpp"
 #include "tools/live/emulator/link_layer.hpp"
+#include "tools/live/emulator/live_desk.hpp"
 
 namespace tools {
 namespace {
@@ -102,7 +105,8 @@ class NodeProcess {
         triggers_{*setting.run.scenario, log},
         trace_{setting.self, log, triggers_, sockets_},
         links_{io_, setting.self, environment_, trace_, sockets_},
-        client_gateway_{trace_} {
+        desk_{io_, log, trace_},
+        client_gateway_{desk_} {
     load(stored_, setting);
     disk_.emplace(stored_.store.get(), setting, log);
   }
@@ -148,6 +152,7 @@ class NodeProcess {
                                             .notes = &trace_},
                   RecordingOptions{setting_.run.folder, log_.origin()});
     links_.connect(node_->engine);
+    desk_.start(node_->engine, config_of(setting_), setting_.self);
     client_gateway_.start(io_, node_->engine, config_of(setting_), setting_.self, setting_.addresses);
   }
 
@@ -184,8 +189,29 @@ class NodeProcess {
   void on_message(const EnvironmentChanged&) { links_.update_environment(); }
   void on_message(const LeaveGroup&) { node_->engine.step(net::Leave{}); }
   void on_message(const RemoveMember& request) { node_->engine.step(net::Remove{request.member}); }
-  void on_message(const SubmitEvent& submit) { trace_.expect(submit.ticket, node_->engine.step(submit.submission)); }
+  void on_message(const SubmitEvent& submit) {
+    const core::EventId id = node_->engine.step(submit.submission);
+    trace_.expect(submit.ticket, id);
+    if (submit.single) log_.set_id_of(*submit.single, id);
+  }
+  void on_message(const sim::ClientLine& line) { desk_.on_line(line); }
+  void on_message(const Terminate&) {
+    node_->engine.step(net::Retire{});
+    stop_when_handed_over();
+  }
   void on_message(const core::LampReport& report) { node_->engine.step(net::DeviceReport{core::bytes_of(report)}); }
+
+  // If that takes too long, the run kills the process.
+  void stop_when_handed_over() {
+    const bool is_done = core::has_handed_over(node_->engine.node(), setting_.self, desk_.has_waiting_clients());
+    hand_over_timer_.expires_after(std::chrono::nanoseconds(core::kHandOverCheck.ns));
+    hand_over_timer_.async_wait([this, is_done](error_code error) {
+      if (error) return;
+      if (!is_done) return stop_when_handed_over();
+      log_.begin_record(setting_.self);
+      _exit(static_cast<int>(NodeEnd::halted));
+    });
+  }
 
   const NodeSetting& setting_;
   SharedMemoryLog& log_;
@@ -197,7 +223,9 @@ class NodeProcess {
   TriggerWatch triggers_;
   TraceWriter trace_;
   LinkLayer links_;
+  LiveDesk desk_;
   ClientGateway client_gateway_;
+  asio::steady_timer hand_over_timer_{io_};
   StoredState stored_;
   std::optional<EmulatedDisk> disk_;
   std::optional<LiveNode> node_;

@@ -50,26 +50,42 @@ struct alignas(64) SharedMemoryLog::Ring {
 };
 
 // The start of the shared memory. The rings follow it, one for each member, then the changes, then a count for each
-// fault.
+// fault, then the origin and the number of each single event.
 struct alignas(64) SharedMemoryLog::Shared {
   std::atomic<std::int64_t> origin{0};
   std::atomic<std::int64_t> held{0}, released{0};  // run times
   Count changes{0};                                // bytes written
 };
 
-SharedMemoryLog::SharedMemoryLog(std::size_t members, std::size_t faults)
-    : members_{members}, size_{sizeof(Shared) + members * sizeof(Ring) + kChangesBytes + faults * sizeof(Count)} {
+SharedMemoryLog::SharedMemoryLog(std::size_t members, std::size_t faults, std::size_t events)
+    : members_{members},
+      faults_{faults},
+      size_{sizeof(Shared) + members * sizeof(Ring) + kChangesBytes + (faults + 2 * events) * sizeof(Count)} {
   void* memory = mmap(nullptr, size_, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (memory == MAP_FAILED)
     throw std::system_error(errno, std::generic_category(), "cannot allocate the shared memory of the live run");
   shared_ = new (memory) Shared;
   for (std::size_t i = 0; i < members; ++i)
     new (reinterpret_cast<Ring*>(shared_ + 1) + i) Ring;  // the memory of its buffer is not touched yet
-  std::uninitialized_value_construct_n(reinterpret_cast<Count*>(changes() + kChangesBytes), faults);
+  std::uninitialized_value_construct_n(counts(), faults + 2 * events);
 }
 
 SharedMemoryLog::~SharedMemoryLog() {
   munmap(shared_, size_);
+}
+
+Count* SharedMemoryLog::counts() const {
+  return reinterpret_cast<Count*>(changes() + kChangesBytes);
+}
+
+void SharedMemoryLog::set_id_of(std::size_t event, core::EventId id) {
+  counts()[faults_ + 2 * event] = id.origin;
+  counts()[faults_ + 2 * event + 1] = id.number;
+}
+
+core::EventId SharedMemoryLog::id_of(std::size_t event) const {
+  const std::uint64_t number = counts()[faults_ + 2 * event + 1];
+  return {counts()[faults_ + 2 * event], number};
 }
 
 SharedMemoryLog::Ring& SharedMemoryLog::ring(core::Member member) const {
@@ -131,7 +147,7 @@ void SharedMemoryLog::end_record(core::Member member) {
 }
 
 std::uint64_t SharedMemoryLog::count_for(std::size_t fault) {
-  return ++reinterpret_cast<Count*>(changes() + kChangesBytes)[fault];
+  return ++counts()[fault];
 }
 
 void SharedMemoryLog::hold() {

@@ -29,7 +29,7 @@ class SharedMemoryLog {
   static constexpr std::size_t kRingBytes = 8 << 20, kChangesBytes = 4 << 20;
 
   // Throws std::system_error if there is not enough memory.
-  SharedMemoryLog(std::size_t members, std::size_t faults);
+  SharedMemoryLog(std::size_t members, std::size_t faults, std::size_t events = 0);
   ~SharedMemoryLog();
   SharedMemoryLog(const SharedMemoryLog&) = delete;
   SharedMemoryLog& operator=(const SharedMemoryLog&) = delete;
@@ -59,6 +59,10 @@ class SharedMemoryLog {
   // For the run: all faults that records up to this time trigger have struck.
   void release(core::Instant until);
 
+  // The ids of the scenario's single events, by their places. A node tells one before it sends the event to others.
+  void set_id_of(std::size_t event, core::EventId id);
+  [[nodiscard]] core::EventId id_of(std::size_t event) const;  // null: it is not accepted yet
+
   void write_change(std::string_view change);
   // The change at this position, which moves on to the next one. Empty: there is none yet.
   [[nodiscard]] std::string_view read_change(std::size_t& position) const;
@@ -68,8 +72,9 @@ class SharedMemoryLog {
   struct Ring;
   [[nodiscard]] Ring& ring(core::Member member) const;
   [[nodiscard]] char* changes() const;
+  [[nodiscard]] std::atomic<std::uint64_t>* counts() const;
 
-  std::size_t members_, size_;
+  std::size_t members_, faults_, size_;
   Shared* shared_;
 };
 

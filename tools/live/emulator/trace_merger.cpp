@@ -48,6 +48,10 @@ void TraceMerger::read(core::Member member, NodeOutputListener& listener) {
       listener.on_lamp_command(*command);
       continue;
     }
+    if (auto* line = std::get_if<sim::MemberLine>(&output)) {
+      listener.on_member_line(std::move(*line));
+      continue;
+    }
     OwnedRecord owned = std::get<OwnedRecord>(std::move(output));
     owned.record.at = earliest_[member] = std::max(owned.record.at, earliest_[member]);
     listener.on_record(owned.record);

@@ -16,6 +16,7 @@ namespace tools {
 struct NodeOutputListener {
   virtual void on_record(core::Record& record) = 0;
   virtual void on_lamp_command(const core::LampCommand& command) = 0;
+  virtual void on_member_line(sim::MemberLine line) = 0;
 
  protected:
   ~NodeOutputListener() = default;

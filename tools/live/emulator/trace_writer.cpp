@@ -42,10 +42,12 @@ void TraceWriter::accepted_before(const core::Event& event) {
 }
 
 void TraceWriter::sent(const core::Message& message, core::Member to, core::Epoch epoch,
-                       const std::function<void()>& transmit) {
+                       std::vector<std::string> carried, const std::function<void()>& transmit) {
   core::Record record{.kind = core::Kind::send, .type = message.type(), .node = self_, .peer = to, .epoch = epoch};
   record.number = message.number;
   record.seq = size_of(message);
+  const core::Details details{.carried = std::move(carried)};
+  if (!details.carried.empty()) record.more = &details;
   write(record, transmit);
 }
 

@@ -34,7 +34,8 @@ class TraceWriter final : public core::RecordSink, public net::DeviceTransport {
   // Writes the `submit` record of an event that an earlier process accepted but did not record before it was killed.
   void accepted_before(const core::Event& event);
   // `transmit` runs when the record is written, and before a fault that it triggers.
-  void sent(const core::Message& message, core::Member to, core::Epoch epoch, const std::function<void()>& transmit);
+  void sent(const core::Message& message, core::Member to, core::Epoch epoch, std::vector<std::string> carried,
+            const std::function<void()>& transmit);
   void received(const core::Message& message);
   void dropped(const core::Message& message, core::Link link, const char* reason);
 

@@ -4,9 +4,12 @@
 
 #include <iostream>
 
+#include "net/mesh/endpoint_text.hpp"
+#include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/base/inert_text.hpp"
-#include "tools/live/remote/serving_node.hpp"
+#include "tools/base/interrupt.hpp"
+#include "tools/live/remote/remote_client.hpp"
 
 namespace tools {
 namespace {
@@ -40,26 +43,73 @@ ExitCode print_outcome(const KeyValueOptions& options, net::Json answer) {
   return ok ? ExitCode::held : ExitCode::failed;
 }
 
+// A write has a number, so it can be submitted again. A read needs none.
+class Operation final : private RemoteClient::User {
+ public:
+  explicit Operation(const KeyValueOptions& options)
+      : options_{options},
+        remote_{*this,
+                options.contact,
+                NodeList{options.contact, options.timeout},
+                {.timeout = std::max(options.timeout, kLeastPatience),
+                 .give_up_after = options.timeout,
+                 .waits_at_any_node = false}},
+        end_{net::machine_time() + options.timeout} {}
+
+  ExitCode run() {
+    core::Client& client = remote_.client();
+    client.add({.depends_on = {}, .type = {}, .payload = {}, .client_number = 1});
+    while (!client.is_idle() && has_time() && !interrupted() && remote_.step()) {
+    }
+    if (net::text_or_empty(answer_, "type") == "ACK") return print_outcome(options_, answer_);
+    const std::string problem = this->problem();
+    client.on_closed();
+    if (!client.is_idle()) may_be_ordered_ = client.queued().front().was_submitted;
+    if (!may_be_ordered_ || reads()) throw BadInput("bellwether: kv: nothing was done: " + problem);
+    std::cerr << inert_text(problem) << "; it is uncertain whether the write takes effect, now or later\n";
+    return ExitCode::uncertain;
+  }
+
+ private:
+  static constexpr core::Duration kLeastPatience = core::Duration::s(3);  // with a request that is sent
+
+  [[nodiscard]] bool reads() const { return options_.operation.kind == Verb::get; }
+  [[nodiscard]] bool has_time() const {
+    return net::machine_time() < (remote_.client().pending().empty() ? end_ : std::max(end_, sent_ + kLeastPatience));
+  }
+  [[nodiscard]] std::string problem() const {
+    const std::string node = net::text_of(remote_.node());
+    if (answer_.contains("reason")) return node + ": " + net::text_or_empty(answer_, "reason");
+    return remote_.client().pending().empty() ? remote_.problem() : node + " does not answer";
+  }
+
+  std::string_view line_of(const RemoteClient::Request& request) override {
+    sent_ = net::machine_time();
+    net::Json json = request_for(options_.operation);
+    json.update({{"group", options_.contact.group}, {"request", request.number()}});
+    if (!reads())
+      json.update(
+          {{"client", name_}, {"number", request.number()}, {"since", *request.event.since}, {"may_skip", true}});
+    return line_ = net::dumped(json);
+  }
+  void on_outcome(const net::Json& answer, const RemoteClient::Request& request) override {
+    answer_ = answer;
+    may_be_ordered_ = request.was_submitted;
+  }
+
+  const KeyValueOptions& options_;
+  const std::string name_ = random_client_name();
+  RemoteClient remote_;
+  core::Instant end_, sent_;
+  std::string line_;
+  net::Json answer_ = net::Json::object();
+  bool may_be_ordered_ = false;
+};
+
 }  // namespace
 
-// A write is sent again only if it was certainly not accepted. It has no client's number, so the group could not
-// recognise a repetition.
 ExitCode run_key_value(const KeyValueOptions& options) {
-  const bool reads = options.operation.kind == Verb::get;
-  ServingNode node{options.contact, options.timeout};
-  while (node.next()) {
-    const core::Duration patience = std::max(reads ? core::Duration{} : node.time_left(), core::Duration::s(3));
-    const net::Json answer = node.ask(request_for(options.operation), patience);
-    const std::string type = net::text_or_empty(answer, "type");
-    if (type == "ACK") return print_outcome(options, answer);
-    const bool uncertain = type.empty() || answer.contains("uncertain");
-    if (uncertain && !reads) {
-      std::cerr << inert_text(node.problem()) << "; it is uncertain whether the write takes effect, now or later\n";
-      return ExitCode::uncertain;
-    }
-    if (answer.contains("final") || (type == "ERROR" && !uncertain && !answer.contains("closed"))) break;
-  }
-  throw BadInput("bellwether: kv: nothing was done: " + node.problem());
+  return Operation{options}.run();
 }
 
 }  // namespace tools

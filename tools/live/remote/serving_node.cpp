@@ -2,6 +2,7 @@
 
 #include <thread>
 
+#include "core/client/progress.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
@@ -9,11 +10,23 @@
 
 namespace tools {
 
-std::string why_not_serving(const net::Json& status) {
-  if (status.contains("stalled")) return "is stalled";
-  if (!status.value("leader", net::Json()).is_string()) return "knows no leader";
+core::NodeReport report_in(const net::Json& status) {
   const std::string not_ready = net::text_or_empty(status, "not_ready");
-  return not_ready == "has no vote" ? "" : not_ready;
+  const net::Json delivered = status.value("delivered", net::Json());
+  return core::report_of(status.contains("stalled"), status.value("leader", net::Json()).is_string(),
+                         !not_ready.empty() && not_ready != "has no vote",
+                         delivered.is_number_unsigned() ? delivered.get<core::Seq>() : 0);
+}
+
+const char* text_of(core::Trouble trouble) {
+  if (trouble == core::Trouble::mute) return "does not answer";
+  return trouble == core::Trouble::stalled ? "is stalled" : "knows no leader";
+}
+
+std::string why_not_serving(const net::Json& status) {
+  const core::NodeReport report = report_in(status);
+  if (report.serves) return "";
+  return report.trouble == core::Trouble::none ? net::text_or_empty(status, "not_ready") : text_of(report.trouble);
 }
 
 ServingNode::ServingNode(const ContactOptions& contact, core::Duration timeout)

@@ -1,11 +1,15 @@
 // A connection to a node that follows a leader, for commands that ask and wait for the answer.
 #pragma once
 
+#include "core/client/reply.hpp"
 #include "tools/live/remote/find_nodes.hpp"
 #include "tools/live/remote/line_socket.hpp"
 
 namespace tools {
 
+core::NodeReport report_in(const net::Json& status);
+// As a clause that follows the address of the node.
+const char* text_of(core::Trouble trouble);
 // Why events would have to wait at the node with this status, as a clause that follows its address; empty: it serves.
 std::string why_not_serving(const net::Json& status);
 

@@ -1,10 +1,6 @@
-// Submits each line of an input as an event, and prints the outcome. Uses one node at a time; when that node fails, or
-// answers nothing for too long, it goes on with the next one, and submits the unanswered lines again: the group knows
-// them by their numbers, and orders none of them twice. If no node answers any more, it reports them as uncertain.
+// Submits each line of an input as an event, and prints the outcome. If no node answers any more, it reports the lines
+// that may be ordered as uncertain.
 #pragma once
-
-#include <deque>
-#include <set>
 
 #include "core/apps/key_value/operation.hpp"
 #include "core/base/time.hpp"
@@ -12,17 +8,14 @@
 #include "net/discovery/peer.hpp"
 #include "net/member/node_options.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/live/remote/find_nodes.hpp"
-#include "tools/live/remote/line_socket.hpp"
 #include "tools/live/remote/line_source.hpp"
+#include "tools/live/remote/remote_client.hpp"
 #include "tools/live/remote/result_lookup.hpp"
 
 namespace tools {
 
-class Submitter {
+class Submitter final : private RemoteClient::User {
  public:
-  using Endpoint = boost::asio::ip::tcp::endpoint;
-
   // `input`: a file descriptor.
   Submitter(const SubmitOptions& options, NodeList nodes, int input);
 
@@ -30,53 +23,35 @@ class Submitter {
   ExitCode run();
 
  private:
-  struct Line {
-    std::uint64_t number = 0;  // from 1
-    std::string text;
-    bool submitted = false;  // it may be ordered, by way of an earlier connection
-    core::Seq since = 0;     // the group's position before any copy was sent that may be ordered
-  };
+  using Line = RemoteClient::Request;  // its number counts from 1
   // The connection to the present node.
   struct Session {
-    Endpoint node;
-    core::Instant connected{}, last_answer{};  // last_answer: or since lines are pending
-    bool is_node = false;                      // it has answered STATUS as a node does
-    bool submitted = false;                    // a line, since it was connected
-    bool repeated = false;                     // the last line was submitted before
-    bool closing = false;                      // the node accepts no more lines
-    const char* trouble = nullptr;             // by its last status: why it may answer nothing
-    bool without_store = false;                // its group runs none, so kv.* events belong to another application
+    bool submitted = false;      // a line, since it was connected
+    bool repeated = false;       // the last line was submitted before
+    bool without_store = false;  // its group runs none, so kv.* events belong to another application
   };
 
+  void on_connected() override;
+  std::string_view line_of(const Line& line) override;
+  bool takes_line(std::string_view text) override;
+  bool takes_answer(const net::Json& answer) override;
+  void on_outcome(const net::Json& answer, const Line& line) override;
+  void on_answers_read() override;
+  void on_input() override { input_.read(); }
+  void on_leaving() override;
+
   [[nodiscard]] bool done() const {
-    return pending_.empty() && (held_back_from_ != 0 || (input_.ended() && queued_.empty()));
+    return client_.pending().empty() && (held_back_from_ != 0 || (input_.ended() && client_.queued().empty()));
   }
   [[nodiscard]] bool uses_store() const { return operation_ && !session_.without_store; }
-  [[nodiscard]] bool has_room() const;
-  bool connect();
-  void greet();
-  void read_meanwhile();
-  void disconnect(const std::string& why);
-  void wait_for_input();
-  void read_answers();
-  void on_timeout();
-  void on_answer(const std::string& answer);
-  void on_status(const net::Json& status);
-  bool looks_for_serving_node();
-  void on_store_probe(const net::Json& answer);
-  bool on_plain_ack(std::string_view text);
-  void on_success();
-  void on_decision(const net::Json& answer, const Line& line);
+  void on_rejection(const net::Json& answer, const Line& line);
   net::Json with_result(const net::Json& ack, const Line& line);
   [[nodiscard]] std::string problem_with_operation(const net::Json& ack, const Line& line) const;
-  void on_refusal(Line line, const std::string& reason);
   void queue_lines();
-  void send_lines();
-  void submit(Line line);
-  void show_problem(core::Instant now);
+  void show_problem();
   void give_up();
   void report_held_back();
-  std::deque<Line>::iterator first_unsent();
+  [[nodiscard]] std::deque<Line>::const_iterator first_unsent() const;
   void report_uncertain();
   // `seq`: 0 if it is unknown. `result`: as JSON; empty: there is none.
   void print_accepted(std::uint64_t line, core::Seq seq, std::string_view result);
@@ -87,27 +62,14 @@ class Submitter {
   const std::optional<core::KeyValueOperation::Kind> operation_;  // by the type of the events
   const std::string head_;                                        // with which all requests begin
   std::string request_, output_;  // buffers; the output is printed once all answers that have come are read
-  NodeList nodes_;
   LineSource input_;
-  LineSocket socket_;
+  RemoteClient remote_;
+  core::Client& client_ = remote_.client();
   ResultLookup lookup_;
   Session session_;
-  std::deque<Line> queued_;     // read, but not submitted
-  std::deque<Line> pending_;    // submitted, but not answered; by number
-  std::size_t held_bytes_ = 0;  // of both
-  // These nodes cannot compare that line with the event that has its number. Each further try would add rejections.
-  struct {
-    std::uint64_t line = 0;
-    std::set<Endpoint> nodes;
-  } lacking_;
   std::uint64_t lines_read_ = 0;
   std::uint64_t held_back_from_ = 0;  // this line was refused, and could not be repeated if a later one were ordered
   std::string last_event_;            // the id of the last accepted event
-  std::size_t timeouts_ = 0;          // of how many nodes in a row
-  core::Instant last_success_{}, next_connect_{};
-  std::optional<core::Instant> search_ends_;  // see looks_for_serving_node()
-  core::Seq position_ = 0;                    // the group has delivered at least this far
-  std::string problem_;                       // why the last node accepted nothing
   bool problem_shown_ = false, failed_ = false;
 };
 

@@ -8,6 +8,7 @@
 #include "sim/process/computer/copied_files.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
@@ -163,6 +164,7 @@ void complete_commands(sim::Scenario& scenario, const std::string& program) {
   if (!program.empty()) commands = {program};
   if (commands.empty())
     throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
+  if (sim::names_built_in(*scenario.test)) return;
   for (std::string& command : commands) command = with_whole_paths(command, program.empty() ? beside : fs::path());
 }
 

@@ -22,6 +22,7 @@
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/mean_latency.hpp"
+#include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/request_commands.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/workloads.hpp"
@@ -36,6 +37,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/programs/hosted/hosted_nodes.hpp"
 #include "tools/programs/hosted/node_binary.hpp"
+#include "tools/programs/launch/built_in_nodes.hpp"
 #include "tools/programs/launch/commands.hpp"
 #include "tools/programs/launch/judging_command.hpp"
 #include "tools/programs/launch/live_limits.hpp"
@@ -120,6 +122,7 @@ void warn_at_once(const program::Warning& warning) {
 }
 
 std::unique_ptr<Computers> computers_for(const ComputerRun& run, const TestOptions& options) {
+  if (run.scenario.test->is_built_in) return make_built_in_nodes(run);
   if (options.mode == Mode::live) return live::make_live_computers(run, options.abilities);
   return run.scenario.test->in_process ? make_hosted_nodes(run, options.failures) : make_computers(run);
 }
@@ -296,7 +299,15 @@ void attach(sim::Scenario& scenario, const std::string& program, TestOptions opt
   complete_commands(scenario, program);
   if (!scenario.expect.command.empty()) attach_command(scenario, options.mode);
   if (!scenario.test) return;
-  if (scenario.servers)
+  const bool is_built_in = program == sim::kBuiltInProgram || sim::names_built_in(*scenario.test);
+  const auto sets_program = [](const std::string& assignment) { return assignment.starts_with("program="); };
+  if (program == sim::kBuiltInProgram && std::ranges::any_of(scenario.overrides, sets_program))
+    throw BadInput("its matrix or --set names the program, which --program would replace; use --set program=built-in");
+  if (is_built_in && (options.mode == Mode::live || options.breakpoint))
+    throw BadInput("the built-in nodes play a test only in a simulation, without a debugger; use `run`");
+  if (is_built_in)
+    fit_to_built_in_nodes(scenario);
+  else if (scenario.servers)
     check_servers(scenario);
   else
     for (const std::string& warning : inspect_programs(scenario)) warn_once(warning, warning);

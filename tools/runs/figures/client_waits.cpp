@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/load_requests.hpp"
 #include "sim/check/outages.hpp"
 #include "sim/network/latency_table.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -31,6 +32,7 @@ Duration least_long_wait(const sim::Scenario& scenario) {
 WaitMeter::WaitMeter(const sim::Scenario& scenario)
     : scenario_{scenario},
       has_events_{!node_traits(scenario).serve_requests},
+      has_load_clients_{sim::has_load_clients(scenario)},
       stalls_{scenario.group.size(), least_long_wait(scenario)} {
   waits_.long_from = least_long_wait(scenario);
 }
@@ -67,6 +69,9 @@ void WaitMeter::on(const Record& record) {
 }
 
 void WaitMeter::on_event(const Record& record) {
+  if (record.kind == Kind::submit && has_load_clients_ && record.event != nullptr &&
+      sim::is_copy_of_request(*record.event))
+    return;
   if (record.kind == Kind::submit) return on_request(record);
   if (record.kind == Kind::snapshot) return on_snapshot(record);
   if (record.id.number != 0) return on_answer(record);
@@ -91,7 +96,7 @@ void WaitMeter::on_blocked(const Record& record) {
 // When the client has asked for what this record accepts or refuses. A node takes its events in their order.
 Instant WaitMeter::take_begin(const Record& record) {
   const auto blocked = before_disk_.find(record.node);
-  if (blocked == before_disk_.end()) {
+  if (blocked == before_disk_.end() || record.kind == Kind::request) {
     stalls_.on_begin(record.node, record.at);
     return record.at;
   }
@@ -123,14 +128,15 @@ WaitMeter::Part WaitMeter::part_of(const Record& request) const {
 void WaitMeter::on_answer(const Record& record) {
   const auto request = open_.find(record.id);
   if (request == open_.end()) return;
-  const bool is_served = has_events_ ? record.kind == Kind::ack : sim::is_served(record);
-  request->second.timed_out = !has_events_ && record.more->fact.empty();
+  const bool is_answer = record.kind == Kind::answer;
+  const bool is_served = is_answer ? sim::is_served(record) : record.kind == Kind::ack;
+  request->second.timed_out = is_answer && record.more->fact.empty();
   const Part part = request->second.part;
   if (part != Part::overtime && is_served) waits_.answered.add(record.at - request->second.since);
   if (part != Part::overtime && !is_served) ++(request->second.timed_out ? waits_.timed_out : waits_.refused);
   if (part == Part::load) waits_.answering = record.at - first_request_;
   if (part == Part::load && is_served) ++waits_.served_of_load;
-  close(request, record.at, has_events_ || is_served);
+  close(request, record.at, is_served || (has_events_ && !request->second.timed_out));
 }
 
 // The events of a node that its snapshot covers have no `ack`, but their clients learn that they are ordered,
@@ -153,11 +159,11 @@ void WaitMeter::close(Requests::iterator request, Instant at, bool is_served) {
 }
 
 // The events of the node fail for their clients, although it may acknowledge them after a restart. The client of a
-// program waits for its timeout.
+// load moves on, and that of a program waits for its timeout.
 void WaitMeter::on_crash(const Record& record) {
   if (!has_events_) return;
   for (auto& [id, event] : open_) {
-    if (event.node != record.node || event.saw_crash) continue;
+    if (event.node != record.node || event.saw_crash || id.of_client()) continue;
     note_wait(event, record.at);
     event.saw_crash = true;
     stalls_.on_failed(record.node, record.at);
@@ -203,7 +209,7 @@ ClientWaits WaitMeter::end(Instant at) {
   stalls_.end(at);
   waits_.stalls = stalls_.long_ones();
   waits_.longest_stall = stalls_.longest();
-  waits_.longest_stall_of_a_node = stalls_.longest_of_a_node();
+  waits_.stalls_of_nodes = stalls_.longest_of_each_node();
   return std::move(waits_);
 }
 

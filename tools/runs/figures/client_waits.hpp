@@ -33,14 +33,14 @@ struct ClientWaits {
   };
 
   // Each wait counts from the first leader on; `for_first_leader` is the longest before that.
-  Distribution answered;        // until the first `ack`; of programs, until an answer that serves the request
+  Distribution answered;        // until the first `ack`; of clients, until an answer that serves the request
   std::optional<Wait> longest;  // of those, of failed ones, and of those that still wait
   core::Duration for_first_leader;
   core::Duration answering;   // from the load's first request to its last request or answer
   core::Duration long_from;   // a wait or a stall beyond this is worth telling
   std::vector<Stall> stalls;  // the long ones
   core::Duration longest_stall;
-  std::optional<Stall> longest_stall_of_a_node;
+  std::vector<Stall> stalls_of_nodes;  // see StallWatch::longest_of_each_node()
   std::vector<Unanswered> unanswered;  // by node
   std::uint64_t turned_away = 0;       // events that a node has not accepted
   std::uint64_t requests = 0;          // without those that set programs up, and those in overtime
@@ -84,6 +84,7 @@ class WaitMeter final : public core::RecordSink {
 
   const sim::Scenario& scenario_;
   bool has_events_;  // otherwise requests
+  bool has_load_clients_;
   ClientWaits waits_;
   StallWatch stalls_;
   Requests open_;

@@ -163,12 +163,12 @@ Value mean_bytes(const Result& result) {
 }
 
 Value submitted(const Result& result) {
-  if (is_built_in(result)) return count_if(true, result.outcome.count(core::Kind::submit));
+  if (is_built_in(result)) return count_if(true, result.outcome.judgement.events.submitted);
   return result.waits ? count_if(true, result.waits->requests) : std::nullopt;
 }
 
 Value acknowledged(const Result& result) {
-  if (is_built_in(result)) return count_if(true, result.outcome.count(core::Kind::ack));
+  if (is_built_in(result)) return count_if(true, result.outcome.judgement.events.acknowledged);
   return result.waits ? count_if(true, result.waits->answered.count()) : std::nullopt;
 }
 
@@ -177,7 +177,8 @@ Value refused(const Result& result) {
 }
 
 Value timed_out(const Result& result) {
-  return has_clients(result) ? count_if(!is_built_in(result), result.waits->timed_out) : std::nullopt;
+  const bool can_time_out = !is_built_in(result) || sim::has_load_clients(*result.job.scenario);
+  return has_clients(result) ? count_if(can_time_out, result.waits->timed_out) : std::nullopt;
 }
 
 Value longest_overlap(const Result& result) {

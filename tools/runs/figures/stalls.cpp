@@ -101,8 +101,18 @@ void StallWatch::add(const Stall& stall) {
 }
 
 void StallWatch::add_own(core::Member node, const Stall& stall) {
-  if (longest_of_a_node_ && stall.length() <= longest_of_a_node_->length()) return;
-  longest_of_a_node_ = {stall.from, stall.to, stall.has_ended, {node}};
+  std::optional<Stall>& longest = longest_of_nodes_[node];
+  if (!longest || stall.length() > longest->length()) longest = {stall.from, stall.to, stall.has_ended, {node}};
+}
+
+std::vector<Stall> StallWatch::longest_of_each_node() const {
+  std::vector<Stall> all;
+  for (const std::optional<Stall>& stall : longest_of_nodes_)
+    if (stall) all.push_back(*stall);
+  std::ranges::sort(all, [](const Stall& a, const Stall& b) {
+    return std::pair{b.length(), a.only_at} < std::pair{a.length(), b.only_at};
+  });
+  return all;
 }
 
 }  // namespace tools

@@ -25,7 +25,8 @@ struct Stall {
 class StallWatch {
  public:
   // Only stalls beyond `long_from` are listed.
-  StallWatch(std::size_t nodes, core::Duration long_from) : long_from_{long_from}, nodes_(nodes) {}
+  StallWatch(std::size_t nodes, core::Duration long_from)
+      : long_from_{long_from}, nodes_(nodes), longest_of_nodes_(nodes) {}
 
   // Each request that begins ends with one of the two others, unless the run ends first. The node may be kNobody.
   void on_begin(core::Member node, core::Instant at);
@@ -38,8 +39,8 @@ class StallWatch {
 
   [[nodiscard]] const std::vector<Stall>& long_ones() const { return long_ones_; }
   [[nodiscard]] core::Duration longest() const { return longest_; }  // of all, also the short ones
-  // Of a single node, which is its `only_at`; empty if no client has asked.
-  [[nodiscard]] const std::optional<Stall>& longest_of_a_node() const { return longest_of_a_node_; }
+  // The longest first. The node of each is its `only_at`; one at which no client has asked has none.
+  [[nodiscard]] std::vector<Stall> longest_of_each_node() const;
 
  private:
   // Of one node, or of all.
@@ -69,7 +70,7 @@ class StallWatch {
   std::vector<Clients> nodes_;
   std::vector<Stall> long_ones_;
   core::Duration longest_;
-  std::optional<Stall> longest_of_a_node_;
+  std::vector<std::optional<Stall>> longest_of_nodes_;
 };
 
 }  // namespace tools

@@ -58,11 +58,12 @@ void add_two_leaders(const Result& result, std::vector<Figure>& figures) {
 }
 
 void add_counts(const sim::Outcome& outcome, std::vector<Figure>& figures) {
-  const auto count = [&](Kind kind) { return std::to_string(outcome.count(kind)); };
-  const std::string rejected = outcome.count(Kind::reject) == 0 ? "" : ", " + count(Kind::reject) + " rejected";
-  figures.push_back({"events", outcome.count(Kind::submit) == 0 ? "none submitted" + rejected
-                                                                : count(Kind::submit) + " submitted, " +
-                                                                      count(Kind::ack) + " acknowledged" + rejected});
+  const auto& [submitted, acknowledged, rejected] = outcome.judgement.events;
+  std::string text = submitted == 0
+                         ? "none submitted"
+                         : std::to_string(submitted) + " submitted, " + std::to_string(acknowledged) + " acknowledged";
+  if (rejected > 0) text += ", " + std::to_string(rejected) + " rejected";
+  figures.push_back({"events", text});
 }
 
 void add_waits(const Result& result, std::vector<Figure>& figures) {

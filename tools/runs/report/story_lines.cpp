@@ -8,6 +8,7 @@
 #include "sim/check/leader_overlaps.hpp"
 #include "sim/check/names.hpp"
 #include "sim/check/outages.hpp"
+#include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/group_text.hpp"
 #include "tools/runs/figures/client_waits.hpp"
@@ -79,10 +80,12 @@ void StoryLines::on(const Record& record) {
 
 void StoryLines::on_node(const Record& record) {
   const Record& first = group_.first;
-  const bool same = first.kind == record.kind && first.forgot == record.forgot && first.left == record.left;
+  const bool is_planned = record.kind == Kind::crash && told_to_stop_.erase(record.node) > 0;
+  const bool same = first.kind == record.kind && first.forgot == record.forgot && first.left == record.left &&
+                    group_.is_planned == is_planned;
   if (group_.members.empty() || !same || first.at != record.at) {
     flush_group();
-    group_ = {record, {}};
+    group_ = {record, {}, is_planned};
   }
   group_.members.push_back(record.node);
   if (record.kind == Kind::crash || record.kind == Kind::pause)
@@ -138,7 +141,7 @@ std::string StoryLines::why_it_steps_down(const Record& record) const {
     case Reason::stalling_leader:
       return "it stalls, so " + name + " takes over";
     case Reason::retiring:
-      return "it leaves the group";
+      return told_to_stop_.contains(record.node) ? "it is about to stop" : "it leaves the group";
     case Reason::no_quorum:
       return hears_quorum(record.node) ? "no quorum hears it" : "it hears no quorum";
     case Reason::later_epoch:
@@ -165,6 +168,8 @@ void StoryLines::on_leader_lost(const Record& record, core::Epoch led, const std
 }
 
 void StoryLines::on_fault(const Record& record) {
+  if (record.kind == Kind::fault && type_of(record, scenario_).has(sim::effect::kSignal))
+    told_to_stop_.insert(record.more->nodes.begin(), record.more->nodes.end());
   const std::string text = faults_.on(record);
   if (!text.empty()) add_line(record, text);
 }
@@ -175,7 +180,7 @@ void StoryLines::on_event(const Record& record) {
 
 // An overtime in which all requests succeed is not worth a line.
 void StoryLines::on_answer(const Record& record) {
-  const bool is_late = record.at > core::Instant{} + scenario_.duration;
+  const bool is_late = scenario_.test && record.at > core::Instant{} + scenario_.duration;
   if (is_late && !sim::is_served(record) && !std::exchange(told_overtime_, true))
     add_line(record, "a request fails after the run's time; clients go on asking until recovery is decided");
 }
@@ -221,9 +226,12 @@ void StoryLines::on_loss(const Record& record) {
 }
 
 void StoryLines::flush_group() {
-  if (!group_.members.empty())
-    lines_.push_back(
-        {group_.first.at, group_.first.kind, group_.first.node, record_text_.sentence(group_.first, group_.members)});
+  if (const std::vector<core::Member>& nodes = group_.members; !nodes.empty()) {
+    const char* const stop = nodes.size() == 1 ? " stops" : " stop";
+    std::string text =
+        group_.is_planned ? members_text(nodes, scenario_.group) + stop : record_text_.sentence(group_.first, nodes);
+    lines_.push_back({group_.first.at, group_.first.kind, group_.first.node, std::move(text)});
+  }
   group_.members.clear();
   lines_.insert(lines_.end(), losses_.begin(), losses_.end());
   losses_.clear();

@@ -39,6 +39,7 @@ class StoryLines : public core::RecordSink {
   struct Group {
     core::Record first{};  // of their records, which carry no event and no details
     std::vector<core::Member> members;
+    bool is_planned = false;  // they end after SIGTERM
   };
 
   // The line of a new leader, without what it says about the old one.
@@ -73,6 +74,7 @@ class StoryLines : public core::RecordSink {
   std::vector<Line> lines_;
   std::size_t told_ = 0;  // of these, by end()
   Group group_;
+  std::set<core::Member> told_to_stop_;  // by SIGTERM; they have not ended yet
   std::vector<core::Epoch> leads_;  // the epoch that each member leads; 0: none
   std::set<std::string> violated_;  // invariants
   core::Epoch newest_ = 0;          // highest epoch that had a leader

@@ -20,6 +20,13 @@ double in_s(core::Instant at) {
   return in_s(at - core::Instant{});
 }
 
+// Most waits are shorter than the three decimals of a second show.
+std::string wait_text(core::Duration time) {
+  const std::int64_t tenths = (time.ns + 50'000) / 100'000;  // of a millisecond
+  if (time >= core::Duration::s(1)) return sim::in_seconds(time);
+  return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " ms";
+}
+
 // Null: the judge has no excuse for these.
 const sim::Excuse* excuse_for(const Unanswered& events, const sim::Judgement& judgement) {
   const auto excuse = std::ranges::find(judgement.excuses, events.node, &sim::Excuse::node);
@@ -73,24 +80,43 @@ std::string stalls_text(const ClientWaits& waits) {
          sim::in_seconds(in_all) + " in all)";
 }
 
+// Those that outlast the stalls of the whole group; nodes with about the same length together.
+void add_stalls_of_nodes(const ClientWaits& waits, const core::Config& group, std::vector<std::string>& parts) {
+  const auto is_told = [&](const Stall& stall) { return stall.length() > waits.longest_stall + waits.long_from; };
+  const auto end = std::ranges::find_if_not(waits.stalls_of_nodes, is_told);
+  for (auto first = waits.stalls_of_nodes.begin(), next = first; first != end; first = next) {
+    std::vector<core::Member> nodes;
+    for (; next != end && first->length() - next->length() <= first->length() / 10; ++next)
+      nodes.push_back(next->only_at.front());
+    std::ranges::sort(nodes);
+    parts.push_back(members_text(nodes, group) + " served nobody for " + (nodes.size() > 1 ? "up to " : "") +
+                    sim::in_seconds(first->length()));
+  }
+}
+
 }  // namespace
 
 std::string waits_text(const Result& result) {
   const ClientWaits& waits = *result.waits;
   std::vector<std::string> parts;
+  if (waits.answered.count() > 0) {
+    const auto quantile = [&](std::uint64_t per_mille) {  // which is rounded up
+      return wait_text(std::min(waits.answered.quantile(per_mille), waits.longest->length));
+    };
+    parts.push_back("median " + quantile(500) + ", p99 " + quantile(990));
+  }
   if (waits.longest) {
+    const char* const gave_up = result.job.scenario->test ? " until the timeout" : " until its client gave up";
     const std::string& node = result.job.scenario->group.members.at(waits.longest->node).name;
-    parts.push_back("longest " + sim::in_seconds(waits.longest->length) + ", at " + node +
-                    (waits.longest->saw_crash ? " across its crash" : "") +
-                    (waits.longest->timed_out ? " until the timeout" : ""));
+    parts.push_back("longest " + wait_text(waits.longest->length) + ", at " + node +
+                    (waits.longest->saw_crash ? " across its crash" : "") + (waits.longest->timed_out ? gave_up : ""));
   }
   if (waits.for_first_leader > core::Duration{})
     parts.push_back(sim::in_seconds(waits.for_first_leader) + " for the first leader");
   if (!waits.stalls.empty()) parts.push_back(stalls_text(waits));
-  if (const auto& own = waits.longest_stall_of_a_node; own && own->length() > waits.longest_stall + waits.long_from)
-    parts.push_back(members_text(own->only_at, result.job.scenario->group) + " served nobody for " +
-                    sim::in_seconds(own->length()));
+  add_stalls_of_nodes(waits, result.job.scenario->group, parts);
   if (waits.turned_away > 0) parts.push_back(std::to_string(waits.turned_away) + " turned away");
+  if (waits.timed_out > 0 && !result.job.scenario->test) parts.push_back(std::to_string(waits.timed_out) + " given up");
   std::string text;
   for (const std::string& part : parts) text.append(text.empty() ? "" : "; ").append(part);
   return text;
@@ -110,13 +136,16 @@ Json waits_json(const Result& result) {
   const auto name = [&](core::Member node) { return result.job.scenario->group.members.at(node).name; };
   Json json{{"longest_wait", nullptr},
             {"longest_node_stall", nullptr},
+            {"node_stalls", Json::array()},
             {"stalls", Json::array()},
             {"unanswered", Json::array()}};
   if (const auto& wait = waits.longest)
     json["longest_wait"] = {{"node", name(wait->node)}, {"from_s", in_s(wait->from)}, {"length_s", in_s(wait->length)}};
-  if (const auto& own = waits.longest_stall_of_a_node)
-    json["longest_node_stall"] = {
-        {"node", name(own->only_at.front())}, {"from_s", in_s(own->from)}, {"length_s", in_s(own->length())}};
+  for (const Stall& own : waits.stalls_of_nodes) {
+    const Json stall{{"node", name(own.only_at.front())}, {"from_s", in_s(own.from)}, {"length_s", in_s(own.length())}};
+    if (json["longest_node_stall"].is_null()) json["longest_node_stall"] = stall;
+    if (own.length() > waits.long_from) json["node_stalls"].push_back(stall);
+  }
   for (const Stall& stall : waits.stalls)
     json["stalls"].push_back({{"from_s", in_s(stall.from)}, {"to_s", in_s(stall.to)}, {"ended", stall.has_ended}});
   for (const Unanswered& events : waits.unanswered) {

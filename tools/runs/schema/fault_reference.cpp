@@ -24,6 +24,8 @@ std::string nodes_in_words(sim::PlayedBy nodes) {
       return "built-in nodes";
     case sim::PlayedBy::servers:
       return "servers";
+    case sim::PlayedBy::servers_and_built_in_nodes:
+      return "built-in nodes; servers";
     case sim::PlayedBy::group_members:
       return "built-in nodes; servers with `removal`";
     case sim::PlayedBy::all_nodes:

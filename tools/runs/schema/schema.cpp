@@ -86,6 +86,9 @@ Json network() {
   format::link_keys(sim::LinkModel{}, standard);
   format::changed_link_keys(sim::LinkOverride{}, link);
   format::network_keys(sim::Scenario{}, keys);
+  const Json regions{{"type", "object"}, {"additionalProperties", SchemaOf{}(format::Nodes{})}};
+  keys.add("regions", value("Names for some nodes. Each stands for its nodes wherever nodes are written.", regions,
+                            "{east: [n1, n2], west: n3}"));
   keys.add("default", standard.schema("All links that are not listed in `links`."))
       .add("links",
            list("Links that differ; a later item wins.",

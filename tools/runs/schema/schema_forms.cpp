@@ -76,6 +76,7 @@ Json SchemaOf::operator()(format::Counts counts) const {
     kinds.add(record_kinds()[i].name, value(record_kinds()[i].meaning, (*this)(format::Whole{counts.least}), "1"));
   Json rules = kinds.schema("");
   rules.erase("description");
+  rules["additionalProperties"] = (*this)(format::Whole{counts.least});  // types of message
   return rules;
 }
 

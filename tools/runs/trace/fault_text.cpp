@@ -36,7 +36,7 @@ struct ValuesText {
           if (value)
             text += (text.empty() ? "" : ", ") + without_quotes(KeyWriter{scenario}.json(value, kind)) + " " + key;
         });
-    return text;
+    return link.patch.types.empty() ? text : text + " for " + list_text(link.patch.types);
   }
   std::string operator()(const sim::ClockFault& clock) const {
     const bool steps = clock.step != core::Duration{} || !clock.drift_ppm;

@@ -117,8 +117,10 @@ ReplayOracle::Fingerprint ReplayOracle::fingerprint(sim::Scenario scenario) {
     absorb(hasher, role.has_value(), role.value_or(sim::AskedRole{}));
     for (const std::uint32_t cause : after) absorb(hasher, cause);
   }
-  for (const auto& [link, type, nth, what, at, called] : scenario.messages)
-    absorb(hasher, link.from, link.to, type.has_value(), type.value_or(core::MessageType{}), nth, what, at.ns, called);
+  for (const auto& [link, type, nth, what, at, called, event] : scenario.messages) {
+    absorb(hasher, link.from, link.to, type.has_value(), type.value_or(core::MessageType{}), nth, what, at.ns);
+    absorb(hasher, called, event);
+  }
   for (const std::uint32_t event : scenario.expect.order) absorb(hasher, event);
   for (const std::uint32_t event : scenario.expect.delivered) absorb(hasher, event);
   scenario.expect.delivered.clear();

@@ -40,7 +40,7 @@ sim::Shrunk shrink_from_simplest(const sim::Scenario& scenario, const sim::Failu
   const sim::Scenario perfect = with_perfect_network(faults);
   if (fails(perfect)) return sim::shrink(perfect, bench);
   const sim::Scenario rough = sim::shrink(fails(faults) ? faults : scenario, bench, Effort::rough).scenario;
-  if (rough.transport == sim::TransportModel::tcp) return sim::shrink(rough, bench);
+  if (rough.transport == sim::TransportModel::tcp || has_load_clients(rough)) return sim::shrink(rough, bench);
   const sim::Scenario messages = concrete(rough, rough.seed, Concrete::messages);
   if (!fails(messages)) return sim::shrink(rough, bench);
   sim::Shrunk fixed = sim::shrink(messages, bench);

@@ -13,7 +13,7 @@ namespace tools {
 namespace {
 
 sim::Scenario with_send_limit(sim::Scenario scenario, std::uint64_t most) {
-  scenario.expect.at_most.emplace_back(core::Kind::send, most);
+  scenario.expect.at_most.push_back({core::Kind::send, most});
   return scenario;
 }
 
@@ -102,7 +102,7 @@ std::uint64_t TestRuns::limit_for(const Drawn& drawn, Siblings siblings) {
 
 // Few runs reach the least limit, so the siblings are measured only then.
 std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint64_t seed, bool twice) try {
-  const auto of_sends = [](const auto& bound) { return bound.first == core::Kind::send; };
+  const auto of_sends = [](const auto& bound) { return bound.is_of_all(core::Kind::send); };
   if (std::ranges::any_of(drawn.scenario.expect.at_most, of_sends)) return run_drawn(drawn, seed, twice);
   const auto within = [&](std::uint64_t most) {
     Drawn limited = drawn;

@@ -28,7 +28,7 @@ function(unit name)
 endfunction()
 
 foreach(folder core/base core/json core/group core/detect core/order core/message core/store core/app
-    core/step core/replicate core/elect core/placement core/node core/apps/city
+    core/step core/replicate core/elect core/placement core/node core/client core/apps/city
     core/apps/key_value sim/text sim/scenario sim/scenario/json sim/scenario/write sim/network sim/machine sim/tcp
     sim/queue sim/check sim/audit sim/record sim/explore sim/world sim/hunt
     tools/runs/figures tools/runs/report tools/runs/explain)

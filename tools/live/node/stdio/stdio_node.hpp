@@ -14,7 +14,7 @@
 #include "net/member/data_directory.hpp"
 #include "net/member/live_node.hpp"
 #include "tools/base/exit_code.hpp"
-#include "tools/live/node/stdio/lin_kv.hpp"
+#include "sim/workload/store_requests.hpp"
 
 namespace tools {
 

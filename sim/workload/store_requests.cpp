@@ -1,4 +1,4 @@
-#include "tools/live/node/stdio/lin_kv.hpp"
+#include "sim/workload/store_requests.hpp"
 
 #include <initializer_list>
 #include <utility>
@@ -36,6 +36,7 @@ std::variant<core::Submission, Json> event_for(const Json& request) {
 }
 
 Json answer_for(const Json& request, std::string_view result) {
+  if (request["type"] == "submit") return {{"type", "submit_ok"}};
   constexpr std::string_view equals = " = ", differs = ", not ";  // no word has a space
   std::string_view value = result.substr(result.find(equals) + equals.size());
   const std::size_t end = value.find(differs);

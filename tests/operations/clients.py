@@ -1,0 +1,132 @@
+"""What real clients do when a member fails, and whether the simulator predicts their waits."""
+import json
+import math
+import pathlib
+import signal
+import subprocess
+import threading
+import time
+
+from lab import ALL, until
+from links import firewall, found_on_machines
+
+RATE, LOAD_SECONDS, FAULT_AT, FAULT_SECONDS = 30, 16, 3, 8
+FAULTS = ("crash", 3), ("pause", 3), ("pause", 1), ("isolate", 3), ("terminate", 3)
+
+
+def begin_submit(lab, first):
+    order = ",".join(lab.at(i) for i in [first, *(other for other in ALL if other != first)])
+    client = subprocess.Popen([lab.program, "submit", "--json", "--to", order], text=True, bufsize=1,
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    lab.children.append(client)
+    return client
+
+
+def wait_until_ready(lab):
+    until(lambda: lab.leader() == "n3" and not any("not_ready" in lab.status(i) for i in ALL))
+
+
+def case_submit_leaves_a_frozen_member(lab):
+    lab.found()
+    wait_until_ready(lab)
+    client = begin_submit(lab, 1)
+    print("before", file=client.stdin)
+    assert "seq" in json.loads(client.stdout.readline())
+    lab.nodes[1].send_signal(signal.SIGSTOP)
+    print("after", file=client.stdin)
+    assert "seq" in json.loads(client.stdout.readline())
+    lab.nodes[1].send_signal(signal.SIGCONT)
+    assert "does not answer; unanswered lines, which are submitted again: 1" in client.communicate()[1]
+    last = lab.put(1, "last")
+    until(lambda: lab.status(2)["delivered"] >= last)
+    assert list(lab.events(2).values()) == ["before", "after", "last"]
+
+
+def case_kv_finishes_a_write_whose_member_dies(lab):
+    """The write is ordered while its member is frozen, so only the answer to a repetition can tell its result."""
+    lab.found()
+    wait_until_ready(lab)
+    assert lab.kv(1, "put colour red") == (0, "")
+    lab.nodes[3].send_signal(signal.SIGSTOP)
+    client = subprocess.Popen([lab.program, "kv", "--to", lab.at(1), "cas", "colour", "red", "green"])
+    lab.children.append(client)
+    time.sleep(0.7)  # less than the leader needs to be suspected
+    lab.stop(1)
+    lab.nodes[3].send_signal(signal.SIGCONT)
+    assert client.wait() == 0
+    assert lab.kv(2, "get colour") == (0, "green\n")
+
+
+def strike(lab, fault, victim):
+    time.sleep(FAULT_AT)
+    if fault == "isolate":
+        firewall("add", victim)
+    else:
+        signals = {"crash": signal.SIGKILL, "pause": signal.SIGSTOP, "terminate": signal.SIGTERM}
+        lab.nodes[victim].send_signal(signals[fault])
+    time.sleep(FAULT_SECONDS)
+    if fault == "isolate":
+        firewall("del", victim)
+    elif fault == "pause":
+        lab.nodes[victim].send_signal(signal.SIGCONT)
+    else:
+        lab.nodes[victim].wait()
+        lab.start(victim)
+
+
+def real_p99(lab, fault, victim):
+    wait_until_ready(lab)
+    clients = {i: begin_submit(lab, i) for i in ALL}
+    due = {i: [] for i in ALL}
+    waits = []
+
+    def read(i):
+        for line in clients[i].stdout:
+            answer = json.loads(line)
+            if "seq" in answer:
+                waits.append(time.monotonic() - due[i][answer["line"] - 1])
+
+    def write():
+        begin = time.monotonic()
+        for turn in range(RATE * LOAD_SECONDS):
+            i = ALL[turn % len(ALL)]
+            due[i].append(begin + turn / RATE)
+            time.sleep(max(0, due[i][-1] - time.monotonic()))
+            print("." * 100, file=clients[i].stdin)
+        for client in clients.values():
+            client.stdin.close()
+
+    threads = [threading.Thread(target=write), *(threading.Thread(target=read, args=(i,)) for i in ALL)]
+    for thread in threads:
+        thread.start()
+    strike(lab, fault, victim)  # in this thread, since a node ends with the one that has started it
+    for thread in threads:
+        thread.join()
+    assert len(waits) == RATE * LOAD_SECONDS
+    return sorted(waits)[math.ceil(len(waits) * 0.99) - 1]
+
+
+def predicted_p99(lab, command, fault, victim):
+    pathlib.Path("waits.yaml").write_text(f"""version: 1
+duration: {LOAD_SECONDS + 6}s
+nodes: 3
+network: {{latency: 100us, loss: 0%}}
+workload: [{{submit: {RATE}/s, start: 3s, stop: {3 + LOAD_SECONDS}s}}]
+faults: [{{at: {3 + FAULT_AT}s, {fault}: n{victim}, for: {FAULT_SECONDS}s}}]
+""")
+    done = lab.call(f"{command} waits.yaml --json")
+    assert done.returncode == 0, done.stdout + done.stderr
+    return json.loads(done.stdout)["results"][0]["figures"]["ack_p99_ms"] / 1000
+
+
+def case_long_client_waits(lab):
+    """The table in benchmarks.md."""
+    found_on_machines(lab)
+    far_off = []
+    print("| fault | `submit` | `run` | `live` |")
+    for fault, victim in FAULTS:
+        real = real_p99(lab, fault, victim)
+        predicted = [predicted_p99(lab, command, fault, victim) for command in ("run", "live")]
+        print(f"| {fault} n{victim} | " + " | ".join(f"{p99:.3f} s" for p99 in (real, *predicted)) + " |", flush=True)
+        far_off += [(fault, victim) for p99 in predicted if abs(p99 - real) > max(0.2, real / 10)]
+    assert not far_off, far_off
