@@ -16,23 +16,43 @@ bool repeats_requests(const TestPlan& plan) {
   return !plan.requests.empty() && model != events && model != locks && model != accounts;
 }
 
+// Even a large group of mute nodes must be asked several times before overtime ends.
+core::Duration head_start_in(const TestPlan& plan) {
+  return std::min(core::Duration::s(1), core::Duration::s(8) / static_cast<std::int64_t>(plan.node_names.size()));
+}
+
 }  // namespace
 
 FurtherRequests::FurtherRequests(const TestPlan& plan, RequestGenerator& generator, std::uint64_t seed)
     : generator_{generator},
       repeats_{repeats_requests(plan)},
+      head_start_{head_start_in(plan)},
       rng_{core::Rng::stream(seed, core::Purpose::client, {4})} {}
 
 std::vector<sim::Question> FurtherRequests::in_turn(const sim::Questions& questions) const {
   std::vector<sim::Question> sorted{questions.begin(), questions.end()};
   std::ranges::sort(sorted, {}, [&](const sim::Question& one) {
-    return std::pair<std::uint64_t, const sim::Question&>{asked_.contains(one) ? asked_.at(one) : 0, one};
+    return std::pair<std::size_t, const sim::Question&>{asked_.contains(one) ? asked_.at(one).operation + 1 : 0, one};
   });
   return sorted;
 }
 
+bool FurtherRequests::went_unanswered(const sim::Question& question, const History& history) const {
+  if (!asked_.contains(question)) return false;
+  const Operation& last = history[asked_.at(question).operation];
+  return last.answer.is_null() || last.result == Operation::Result::unknown;
+}
+
+bool FurtherRequests::must_wait(const sim::Question& question, core::Instant now, const History& history) const {
+  const bool is_alone = went_unanswered(question, history);
+  return std::ranges::any_of(asked_, [&](const auto& other) {
+    const Operation& rival = history[other.second.operation];
+    return (is_alone || other.second.is_alone) && rival.answer.is_null() && now < rival.begin + head_start_;
+  });
+}
+
 Json FurtherRequests::make(const sim::Question& question, std::uint32_t client, const History& history) {
-  asked_[question] = ++made_;
+  asked_.insert_or_assign(question, Asked{history.size(), went_unanswered(question, history)});
   Json request = of_type(question.type, client, history);
   if (!question.key.empty()) request["key"] = Json::parse(question.key);
   return request;

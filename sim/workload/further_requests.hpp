@@ -17,18 +17,26 @@ class FurtherRequests {
 
   // Those that were asked longest ago come first.
   [[nodiscard]] std::vector<sim::Question> in_turn(const sim::Questions& questions) const;
-  // REQUIRES: the history has a request of that type.
+  // Rivals may abort each other in a right system. So a question that went unanswered is asked again with none.
+  [[nodiscard]] bool must_wait(const sim::Question& question, core::Instant now, const History& history) const;
+  // REQUIRES: the history has a request of that type, and gets the new one next.
   Json make(const sim::Question& question, std::uint32_t client, const History& history);
 
  private:
+  struct Asked {
+    std::size_t operation = 0;  // in the history
+    bool is_alone = false;
+  };
+
+  [[nodiscard]] bool went_unanswered(const sim::Question& question, const History& history) const;
   Json of_type(const std::string& type, std::uint32_t client, const History& history);
   Json draw(const std::string& type, std::uint32_t client);
 
   RequestGenerator& generator_;
   bool repeats_;
+  core::Duration head_start_;  // of a request that is alone
   core::Rng rng_;
-  std::map<sim::Question, std::uint64_t> asked_;  // the number of its last request
-  std::uint64_t made_ = 0;
+  std::map<sim::Question, Asked> asked_;  // its last request
 };
 
 }  // namespace tools

@@ -155,6 +155,7 @@ void MaelstromClients::ask(core::Instant now, const sim::Questions& questions, O
     Client& client = clients_[question.node];
     const bool reads = question.type == sim::kFinalRead;
     if (client.busy || !setup_.ready(client.node) || (only_reads && !reads)) continue;
+    if (overtime_ && further_.must_wait(question, now, history_)) return;
     const bool last = overtime_ && reads && plan_.has_final_reads() && overtime_->judged == history_.size();
     start_operation(now, client, further_.make(question, client.number, history_), last, out);
     if (!last) continue;

@@ -1,6 +1,8 @@
 """After the end of a run, clients go on asking until it is known whether each node serves each type of request."""
 import json
+import shutil
 import sys
+from pathlib import Path
 
 from judge_test import status
 from lab import Lab
@@ -93,6 +95,12 @@ class Overtime(Nodes):
     def test_a_search_does_not_blame_followers_that_refuse(self):
         file = self.file('"serve" if me == "n3" else REFUSAL', nodes=5)
         self.call("fuzz", file, "--runs", 40, "--no-shrink", "-j", 1)
+
+    def test_rivals_that_abort_each_other_are_not_blamed(self):
+        for source in "tests/planted/paxos.py", "scenarios/programs/node.py":
+            shutil.copy(Path(__file__).resolve().parents[2] / source, self.directory)
+        self.call("fuzz", "--program", f"{sys.executable} -S paxos.py", "-w", "lin-kv", "--crashes", "--runs", 3,
+                  "--no-shrink")
 
     def test_a_slow_recovery_passes(self):
         run = self.holds('None if 5 < age < 22 else "serve"')
