@@ -13,7 +13,7 @@ nodes: 5
 group: {takeover: never}
 
 workload:
-  - {submit: 20/s, start: 2s, stop: 52s}
+  - {submit: 20/s, clients: 5, start: 2s, stop: 52s}
 
 faults:
   - {at: 10s, rolling_restart: all, by: terminate, for: 3s, wait: 4s}
