@@ -80,7 +80,7 @@ void BuiltInServer::on_request(core::Instant now, WireMessage request, core::Eff
   if (type == "submit") return held_.push_back({std::move(request), now + config_.timing.hold_timeout});
   auto event = event_for(request.body);
   if (const Json* error = std::get_if<Json>(&event)) return answer(request, *error, out);
-  submit(now, std::get<core::Submission>(std::move(event)), std::move(request), out);
+  order(now, std::get<core::Submission>(std::move(event)), std::move(request), out);
 }
 
 // The events of one client keep their order.
@@ -94,7 +94,7 @@ void BuiltInServer::submit_held(core::Instant now, core::Effects& out) {
       if (const auto cause = delivered_.find(name.get<std::string>()); cause != delivered_.end())
         event.depends_on.push_back(cause->second);
     if (event.depends_on.size() == names.size() && !held_clients.contains(held.request.src)) {
-      submit(now, std::move(event), std::move(held.request), out);
+      order(now, std::move(event), std::move(held.request), out);
     } else if (now >= held.until) {
       answer(held.request, service_error(kUnavailable, "its causes did not come within hold_timeout"), out);
     } else {
@@ -104,7 +104,7 @@ void BuiltInServer::submit_held(core::Instant now, core::Effects& out) {
   }
 }
 
-void BuiltInServer::submit(core::Instant now, core::Submission event, WireMessage request, core::Effects& out) {
+void BuiltInServer::order(core::Instant now, core::Submission event, WireMessage request, core::Effects& out) {
   if (!node_.takes_events()) return answer(request, service_error(kUnavailable, "this node takes no events now"), out);
   pending_.add(node_.submit(now, std::move(event), out), std::move(request));
 }

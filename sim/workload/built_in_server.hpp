@@ -40,7 +40,7 @@ class BuiltInServer final : public sim::Actor {
   void on_fact(const core::Record& fact, core::Effects& out);
   void on_request(core::Instant now, WireMessage request, core::Effects& out);
   void submit_held(core::Instant now, core::Effects& out);
-  void submit(core::Instant now, core::Submission event, WireMessage request, core::Effects& out);
+  void order(core::Instant now, core::Submission event, WireMessage request, core::Effects& out);
   void answer(const WireMessage& request, Json body, core::Effects& out) const;
   void write(const std::string& to, const Json& body, core::Effects& out) const;
 
