@@ -128,7 +128,9 @@ class Programs(Lab):
 
     def test_a_barely_tested_expectation_gets_no_tick(self):
         faults = [{"at": "1s", "link": {"loss": "50%"}}]
-        output = self.call("run", self.file(GIVES_UP, nodes=3, expect={"available_within": "10s"}, faults=faults))
+        file = self.file(GIVES_UP, nodes=3, expect={"available_within": "10s"}, faults=faults)
+        output = self.call("run", file, code=1)
+        self.assertIn("✗ no-recovery", output)  # overtime mends the links
         self.assertRegex(output, "barely tested: .*available_within")
         self.assertNotIn("✓ available_within", output)
 
