@@ -78,6 +78,15 @@ TEST_CASE("`acked_within` does not judge a copy that its client has left behind"
   CHECK_THAT(judgement.notes[0], Catch::Contains("with that time, c1:") && Catch::Contains(" waited 5.0"));
 }
 
+TEST_CASE("`acked_within` judges the copies of clients that leave a slow group, too") {
+  sim::Scenario scenario = with_fault("{at: 6s, pause: n3, for: 20s}", ", patience: 300ms");
+  scenario.expect.acked_within = Duration::ms(500);
+  const sim::Judgement judgement = run(scenario).outcome.judgement;
+  const auto acked = std::ranges::find(judgement.expectations, "acked_within", &sim::Expectation::name);
+  REQUIRE(acked != judgement.expectations.end());
+  CHECK_FALSE(acked->held);
+}
+
 TEST_CASE("`patience` is the timeout of the clients") {
   const Run played = run(with_fault("{at: 6s, pause: n1, for: 8s}", ", patience: 1s"));
   CHECK(longest_wait_ms(played) == Approx(1'000).margin(100));
