@@ -5,7 +5,7 @@
 
 namespace core {
 
-// It looks so often. Once it has handed over, one more interval passes, in which its last answers leave.
+// The member checks has_handed_over() at this interval. It then waits for one more, so that its last answers leave.
 constexpr Duration kHandOverCheck = Duration::ms(100);
 constexpr Duration kLongestHandOver = Duration::s(2);
 

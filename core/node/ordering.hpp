@@ -38,8 +38,8 @@ void match(NodeParts& node, const Context& c, Seq seq);
 void start_applications(NodeParts& node, const Context& c);
 // Submits what the applications propose.
 void ask_applications(NodeParts& node, const Context& c);
-// `gathers`: the caller will call submit_pending().
 bool takes_events(const NodeParts& node);
+// `gathers`: the caller will call submit_pending().
 EventId submit(NodeParts& node, const Context& c, Submission submission, bool gathers = false);
 
 }  // namespace core

@@ -13,8 +13,6 @@
 namespace bellwether {
 namespace {
 
-// A member that is to stop waits for up to two seconds until another one leads.
-
 // A reader waits for so long until the member has caught up.
 constexpr std::chrono::seconds kReadPatience{10};
 constexpr std::chrono::milliseconds kReadCheck{5};

@@ -17,7 +17,7 @@ class FurtherRequests {
 
   // Those that were asked longest ago come first.
   [[nodiscard]] std::vector<sim::Question> in_turn(const sim::Questions& questions) const;
-  // Rivals may abort each other in a right system. So a question that went unanswered is asked again with none.
+  // Concurrent requests may abort each other even in a right system, so an unanswered question is repeated alone.
   [[nodiscard]] bool must_wait(const sim::Question& question, core::Instant now, const History& history) const;
   // REQUIRES: the history has a request of that type, and gets the new one next.
   Json make(const sim::Question& question, std::uint32_t client, const History& history);
