@@ -71,6 +71,7 @@ class NodeProcess {
     std::string reason{};                // if the host has stopped it: a clause for its author that follows its name
     std::vector<std::string> refused{};  // the system calls that it was refused
     std::string place{};                 // of an instruction that has failed: "server+0x1139"
+    std::vector<std::string> frames{};   // of its native code at a crash, the innermost first
   };
 
   virtual ~NodeProcess() = default;  // kills its processes

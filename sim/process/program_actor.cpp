@@ -9,6 +9,7 @@
 #include "core/group/names.hpp"
 #include "sim/check/names.hpp"
 #include "sim/history/wire.hpp"
+#include "sim/process/cause_of_end.hpp"
 #include "sim/scenario/program_names.hpp"
 #include "sim/text/excerpt.hpp"
 
@@ -125,11 +126,30 @@ void ProgramActor::pass_on(const std::string& line, core::Instant now, core::Eff
 }
 
 void ProgramActor::report_end(core::Instant now, const NodeProcess::End& end, core::Effects& out) const {
-  std::string how = way_of(end) + " at " + sim::in_seconds(now);
-  if (!last_line_.empty()) how += "; the last line for it was " + cut(last_line_, kMaxQuoted);
-  std::string said;
-  for (const std::string& line : output_.last_words(self_)) said += "\n  " + line;
-  stop("program-ended", how + (said.empty() ? "; it wrote nothing to stderr" : "; the end of its stderr:" + said), out);
+  const sim::CrashCause cause = program::cause_of_end(output_, self_, now, end);
+  const bool is_named = !cause.message.empty();
+  std::string how = group_.members[self_].name + " " + way_of(end) + " at " + sim::in_seconds(now) +
+                    (is_named ? ": " + cause.text() : "") + program::frames_text(cause);
+  const std::string gap = is_named || !cause.frames.empty() ? "\n  " : "; ";
+  if (!last_line_.empty()) how += gap + "the last line for it was " + cut(last_line_, kMaxQuoted);
+  if (!cause.other_lines.empty())
+    how += gap + (is_named ? "its other last lines on stderr:" : "the end of its stderr:") +
+           program::other_lines_text(cause);
+  else if (!is_named)
+    how += gap + "it wrote nothing to stderr";
+  out.fact(core::Record{.kind = core::Kind::violation, .node = self_},
+           core::Details{.text = "program-ended", .detail = how, .fact = signature_of(cause, now, end)});
+  out.fact(core::Record{.kind = core::Kind::crash, .node = self_});
+}
+
+// A program may end in one place for many reasons, or print only a line of its own, so its words count too.
+std::string ProgramActor::signature_of(const sim::CrashCause& cause, core::Instant now,
+                                       const NodeProcess::End& end) const {
+  if (!cause.frames.empty()) return cause.frames.front() + " " + sim::lasting_words(cause.message);
+  if (!cause.message.empty()) return cause.signature();
+  const std::vector<std::string> lines = program::recent_lines(output_, self_, now);
+  return sim::lasting_words(end.reason) + std::to_string(end.signal) + " " + std::to_string(end.code) + " " +
+         (lines.empty() || end.signal != 0 ? "" : cut(sim::lasting_words(lines.back()), kMaxQuoted));
 }
 
 std::string stop_storm(core::Instant now, std::string_view last_input, ProgramOutput& output) {

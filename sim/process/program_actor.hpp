@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/observe/crash_cause.hpp"
 #include "sim/process/program_output.hpp"
 #include "sim/process/virtual_process.hpp"
 #include "sim/world/actor.hpp"
@@ -44,6 +45,8 @@ class ProgramActor final : public sim::Actor {
   void run(core::Instant now, core::Effects& out);
   void pass_on(const std::string& line, core::Instant now, core::Effects& out);
   void report_end(core::Instant now, const NodeProcess::End& end, core::Effects& out) const;
+  [[nodiscard]] std::string signature_of(const sim::CrashCause& cause, core::Instant now,
+                                         const NodeProcess::End& end) const;
   // `rule`: that it has violated.
   void stop(const std::string& rule, const std::string& detail, core::Effects& out) const;
 

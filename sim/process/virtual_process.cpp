@@ -279,6 +279,7 @@ std::optional<VirtualProcess::End> VirtualProcess::ended() const {
   End end{.code = WEXITSTATUS(status), .signal = WTERMSIG(status)};
   if (end.signal != 0 && !program_->excess.empty()) end.reason = "was stopped, since it " + program_->excess;
   end.place = program_->crash_place;
+  if (end.signal != 0) end.frames = program_->crash_frames;
   end.refused.assign(program_->refused.begin(), program_->refused.end());
   return end;
 }

@@ -71,6 +71,8 @@ std::map<std::string, std::string> usual_variables(const std::filesystem::path& 
           {"NO_COLOR", "1"},
           {"PYTHONDONTWRITEBYTECODE", "1"},
           {"PYTHONFAULTHANDLER", "1"},
+          {"RUST_BACKTRACE", "1"},
+          {"RUST_LIB_BACKTRACE", "0"},
           {"ERL_AFLAGS", kErlangFlags},
           {"LSAN_OPTIONS", "detect_leaks=0"},
           {"DOTNET_EnableDiagnostics", "0"}};

@@ -40,10 +40,11 @@ struct Program {
   // All others end with it. To the real kernel they stay in its process group, by which the host waits for them.
   const Process* first = nullptr;
   std::size_t threads = 0;
-  bool has_run = false;                // since its output was taken
-  std::set<std::string_view> refused;  // names of system calls
-  std::string crash_place;             // of the last instruction that has failed with a fatal signal
-  std::string excess;                  // for which the host has stopped it: "took more than 100 MB of memory"
+  bool has_run = false;                   // since its output was taken
+  std::set<std::string_view> refused;     // names of system calls
+  std::string crash_place;                // of the last instruction that has failed with a fatal signal
+  std::vector<std::string> crash_frames;  // at the last signal that has killed a process for its own fault
+  std::string excess;                     // for which the host has stopped it: "took more than 100 MB of memory"
 
   // Until its first line a program starts its runtime, and has no requests that could race.
   [[nodiscard]] bool can_race() const { return threads > 1 && (on_terminal || streams.has_printed()); }

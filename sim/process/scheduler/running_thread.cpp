@@ -20,6 +20,7 @@
 #include "sim/process/system/file_view.hpp"
 #include "sim/process/table/call_table.hpp"
 #include "sim/process/tracee/memory_map.hpp"
+#include "sim/process/tracee/native_frames.hpp"
 
 namespace tools::program {
 namespace {
@@ -251,6 +252,7 @@ void Scheduler::deliver(Thread& thread, int signal) {
   if (disposition == Disposition::ends) {
     if (machine_.debugger != nullptr) machine_.debugger->on_fatal_signal({machine_, thread}, signal);
     if (info.si_code > 0) thread.process->program->crash_place = code_place(thread.id);
+    if (info.si_code > 0 || signal == SIGABRT) thread.process->program->crash_frames = own_frames(stack_of(thread.id));
     release_robust_futexes(machine_.threads, *thread.process);
   }
   info = shown_signal(machine_, info);

@@ -228,6 +228,8 @@ std::vector<std::string> make_environment() {
                            "PYTHONFAULTHANDLER=1", "TMPDIR=.", "TZ=UTC"})
     values[std::string(text, std::strchr(text, '='))] = text;
   values.try_emplace("ERL_AFLAGS", "ERL_AFLAGS=" + std::string{kErlangFlags});
+  values.try_emplace("RUST_BACKTRACE", "RUST_BACKTRACE=1");
+  values.try_emplace("RUST_LIB_BACKTRACE", "RUST_LIB_BACKTRACE=0");  // for panics only, not for each error
   values.try_emplace("LSAN_OPTIONS", "LSAN_OPTIONS=detect_leaks=0");  // the leak check needs ptrace
   values["PATH"] = "PATH=" + programs_path();
   std::vector<std::string> all;

@@ -14,12 +14,13 @@
 #include <csetjmp>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 #include <mutex>
 #include <span>
-#include <sstream>
 #include <system_error>
 #include <utility>
 
+#include "sim/process/tracee/native_frames.hpp"
 #include "tools/programs/hosted/copy_names.hpp"
 
 namespace tools {
@@ -165,28 +166,32 @@ void install_handlers() {
   std::set_terminate([] { is_in_call != 0 ? std::abort() : kOuter(); });
 }
 
-// The innermost frame of the node. In a deep recursion, that depends on where the stack has ended, and would differ
-// between two runs; so it is the recursive call with the lowest address.
-auto frame_to_show(std::span<void* const> frames) {
-  const auto recurs = [&](const void* frame) { return is_of_node(frame) && std::ranges::count(frames, frame) > 1; };
-  if (frames.empty() || !recurs(frames.back())) return std::ranges::find_if(frames, is_of_node);
-  return std::ranges::min_element(frames.subspan(1), {}, [&](const void* frame) {
-    return std::pair{!recurs(frame), frame};
-  });
+// All frames but the first have the address after their call.
+program::CodePlace code_place(const void* frame, bool is_first) {
+  const Dl_info owner = owner_of(frame);
+  if (owner.dli_fname == nullptr || base_of_first_copy(owner.dli_fname) == nullptr) return {};  // of the simulator
+  const std::ptrdiff_t offset = static_cast<const char*>(frame) - static_cast<const char*>(owner.dli_fbase);
+  return {std::filesystem::absolute(with_original_paths(owner.dli_fname)),
+          static_cast<std::uint64_t>(offset) - (is_first ? 0 : 1)};
 }
 
-// All frames but the first have the address after their call.
+// In a deep recursion, the innermost frames depend on where the stack has ended, and would differ between two runs. So
+// only the recursive call with the lowest address is shown.
+std::vector<program::CodePlace> stack_to_show(std::span<void* const> frames) {
+  const auto recurs = [&](const void* frame) { return is_of_node(frame) && std::ranges::count(frames, frame) > 1; };
+  const auto lowest_call = [&](const void* frame) { return std::pair{!recurs(frame), frame}; };
+  if (!frames.empty() && recurs(frames.back()))
+    return {code_place(std::ranges::min(frames.subspan(1), {}, lowest_call), false)};
+  std::vector<program::CodePlace> stack;
+  for (const void* frame : frames) stack.push_back(code_place(frame, stack.empty()));
+  return stack;
+}
+
 std::string place_of_crash() {
-  const std::span<void* const> frames = guarded.frames();
-  const auto frame = frame_to_show(frames);
-  if (frame == frames.end()) return "";
-  const Dl_info owner = owner_of(*frame);
-  const std::string path = with_original_paths(owner.dli_fname);
-  std::ostringstream text;
-  text << "; `addr2line -Cfip -e " << path.substr(path.rfind('/') + 1) << " 0x" << std::hex
-       << static_cast<char*>(*frame) - static_cast<char*>(owner.dli_fbase) - (frame == frames.begin() ? 0 : 1)
-       << "` shows where";
-  return text.str();
+  std::string text;
+  for (const std::string& frame : program::own_frames(stack_to_show(guarded.frames())))
+    text += (text.empty() ? " in " : "\n  in ") + frame;
+  return text;
 }
 
 }  // namespace
