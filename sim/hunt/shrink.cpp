@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/hunt/failure.hpp"
+#include "core/json/json.hpp"
 #include "sim/hunt/shrink_edit.hpp"
 #include "sim/hunt/shrink_passes.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -87,6 +88,27 @@ std::string letters(std::size_t number) {
   return number < 26 ? last : letters(number / 26 - 1) + last;
 }
 
+// Programs get names such as c3:5, by client and request. In a smaller test these belong to other events.
+void rename_submitted(std::vector<PlannedEvent>& requests) {
+  std::map<std::string, std::string> names;
+  std::vector<core::Json> bodies;
+  for (const PlannedEvent& request : requests) {
+    const core::Json& body = bodies.emplace_back(core::Json::parse_or_discard(request.request));
+    if (!body.is_object() || !body.contains("depends_on") || body.value("event", "").find(':') == std::string::npos)
+      return;
+    names.try_emplace(body.value("event", ""), letters(names.size()));
+  }
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    core::Json causes = core::Json::array();
+    for (const core::Json& cause : bodies[i]["depends_on"])
+      if (const auto found = names.find(cause.get<std::string>()); found != names.end())
+        causes.push_back(found->second);
+    bodies[i]["event"] = names.at(bodies[i].value("event", ""));
+    bodies[i]["depends_on"] = std::move(causes);
+    requests[i].request = bodies[i].dump_lossy();
+  }
+}
+
 // Sorts faults by time; the order of faults with equal times stays.
 Scenario sorted(const Scenario& scenario) {
   std::vector<std::pair<Duration, std::size_t>> places;
@@ -130,6 +152,7 @@ Scenario with_new_names(Scenario scenario) {
   for (std::size_t i = 0; i < scenario.events.size(); ++i)
     names[std::exchange(scenario.events[i].name, letters(i))] = letters(i);
   for (MessageFate& item : scenario.messages) item.event = names[item.event];
+  rename_submitted(scenario.events);
   return scenario;
 }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/hunt/shrink_edit.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 namespace {
@@ -105,6 +106,22 @@ void renumber_leaders(Expect& expect, const Become& become) {
   std::erase_if(expect.leader_at, [&](Expect::LeaderAt& wanted) { return !renumbered(wanted.leader, become); });
 }
 
+// Programs rely on such names: on n0 as a hub, or on the number as an index.
+bool counts_without_gaps(const std::vector<core::MemberInfo>& members) {
+  const std::string& first = members.front().name;
+  if (!first.ends_with('0') && !first.ends_with('1')) return false;
+  const std::size_t from = first.ends_with('1') ? 1 : 0;
+  for (std::size_t i = 0; i < members.size(); ++i)
+    if (members[i].name != first.substr(0, first.size() - 1) + std::to_string(from + i)) return false;
+  return true;
+}
+
+Scenario with_first_names(const Scenario& given, Scenario smaller) {
+  if (!node_traits(given).are_processes || !counts_without_gaps(given.group.members)) return smaller;
+  std::copy_n(given.group.members.begin(), smaller.group.size(), smaller.group.members.begin());
+  return smaller;
+}
+
 }  // namespace
 
 Scenario renumbered(const Scenario& scenario, const Become& become) {
@@ -136,7 +153,7 @@ Scenario without_nodes(const Scenario& scenario, const std::vector<Member>& node
     const bool gone = std::find(nodes.begin(), nodes.end(), static_cast<Member>(i)) != nodes.end();
     become[i] = gone ? core::kNobody : next++;
   }
-  return renumbered(scenario, become);
+  return with_first_names(scenario, renumbered(scenario, become));
 }
 
 Scenario merged(const Scenario& scenario, Member from, Member to) {
@@ -147,7 +164,7 @@ Scenario merged(const Scenario& scenario, Member from, Member to) {
   become[from] = become[to];
   Scenario out = renumbered(scenario, become);
   out.group.members[become[to]] = scenario.group.members[to];
-  return out;
+  return with_first_names(scenario, std::move(out));
 }
 
 }  // namespace sim
