@@ -78,10 +78,12 @@ Expectation Availability::answer() const {
                      .skipped = outages_.skipped()};
   if (answer.judged == 0) return answer;
   Duration longest;
+  std::string last_failure;
   answer.detail = "no node failed two judged requests in a row";
   const auto consider = [&](const Outages::Group& group, const std::string& what) {
     if (group.longest.length() <= longest) return;
     longest = group.longest.length();
+    last_failure = group.longest.last->text(scenario_.group);
     answer.detail = what + " for " + in_seconds(longest) + ", from " + in_seconds(group.longest.first) +
                     " on, in a connected majority";
   };
@@ -94,7 +96,7 @@ Expectation Availability::answer() const {
       consider(demanded(type, node), names.of(member) + " served no \"" + name + '"');
   }
   answer.held = longest <= limit;
-  answer.detail += "; the limit is " + in_seconds(limit);
+  answer.detail += "; the limit is " + in_seconds(limit) + (answer.held ? "" : "; " + last_failure);
   answer.reason = "outage";
   return answer;
 }

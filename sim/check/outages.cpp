@@ -4,6 +4,9 @@
 #include <array>
 #include <charconv>
 
+#include "sim/check/names.hpp"
+#include "sim/text/excerpt.hpp"
+
 namespace sim {
 namespace {
 
@@ -42,6 +45,13 @@ bool is_served(const core::Record& record) {
   return code ? std::ranges::find(kAboutData, *code) != kAboutData.end() : !record.more->fact.empty();
 }
 
+std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at,
+                              const std::string& answer) {
+  constexpr std::size_t kMost = 200;
+  return "the last, " + tools::cut(request, kMost) + " to " + node + " at " + in_seconds(at) + ", " +
+         (answer.empty() ? "timed out" : "got " + tools::cut(answer, kMost));
+}
+
 Duration jump_of(const Fault& fault) {
   const auto* clock = std::get_if<ClockFault>(&fault.action);
   return clock == nullptr ? Duration{} : std::max(clock->step, Duration{} - clock->step);
@@ -70,6 +80,10 @@ bool links_are_usable(const Connectivity& connectivity, Conditions& conditions) 
   return usable;
 }
 
+std::string Outages::Failed::text(const core::Config& group) const {
+  return last_failure_text(request, Names{group}.of(node), begin, answer);
+}
+
 void Outages::each_group(const auto& visit) {
   for (auto& named : nodes_) visit(named.second);
   for (auto& [name, type] : types_) {
@@ -89,19 +103,23 @@ void Outages::on_request(const core::Record& record, std::optional<Exemption> ex
   if (is_new_type)
     for (const auto& named : nodes_) type->second.nodes.try_emplace(named.first);
   ++type->second.nodes.at(record.node).open;
-  open_.insert_or_assign(record.id, Request{&type->second, record.node, record.at, exemption, std::move(key)});
+  open_.insert_or_assign(record.id,
+                         Request{&type->second, record.node, record.at, exemption, std::move(key), record.more->fact});
 }
 
 void Outages::on_answer(const core::Record& record) {
   constexpr std::uint32_t kTurnsOfPeers = 4;  // no leadership moves so often without a failed request
-  const auto found = open_.extract(record.id);
+  auto found = open_.extract(record.id);
   if (found.empty()) return;
-  const Request& request = found.mapped();
+  Request& request = found.mapped();
   if (request.exemption)
     skipped_.add(*request.exemption);
   else
     ++judged_;
   const auto served = is_served(record) ? std::optional{record.at} : std::nullopt;
+  if (!served)
+    request.failed =
+        std::make_shared<const Failed>(Failed{request.node, request.begin, std::move(request.body), record.more->fact});
   OfType& type = *request.type;
   AtNode& node = type.nodes.at(request.node);
   --node.open;
@@ -136,6 +154,7 @@ void Outages::add(Group& group, const Request& request, std::optional<core::Inst
   if (!overtime_) outage.from = std::min(outage.from, request.begin);
   outage.to = std::max(outage.to, request.begin);
   ++outage.failures;
+  outage.last = request.failed;
   if (overtime_) ++outage.in_overtime;
   if (outage.failures >= least_failures && outage.length() > group.longest.length()) group.longest = outage;
 }

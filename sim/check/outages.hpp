@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -16,6 +17,9 @@ bool sets_up(const core::Record& record);
 std::optional<int> error_code(const core::Record& answer);  // no value: it is no error
 // It is an `answer` to a client of the test, and has a result or a refusal that tells the state of the data.
 bool is_served(const core::Record& record);
+// `the last, {"type":"read"} to n1 at 4.000s, got ...`; without an answer, it has timed out.
+std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at,
+                              const std::string& answer);
 
 // By how much the fault makes a clock jump, in either direction.
 Duration jump_of(const Fault& fault);
@@ -30,11 +34,19 @@ bool links_are_usable(const Connectivity& connectivity, Conditions& conditions);
 
 class Outages {
  public:
+  struct Failed {
+    Member node;
+    core::Instant begin;
+    std::string request, answer;  // "": it has timed out
+
+    [[nodiscard]] std::string text(const core::Config& group) const;
+  };
   struct Outage {
     core::Instant first;     // request
     core::Instant from, to;  // without the time that is excused, or in which nobody asked
     std::uint64_t failures = 0;
     std::uint64_t in_overtime = 0;  // of these
+    std::shared_ptr<const Failed> last{};
 
     [[nodiscard]] Duration length() const { return to - from; }
   };
@@ -85,7 +97,8 @@ class Outages {
     Member node;
     core::Instant begin;
     std::optional<Exemption> exemption;
-    std::string key;
+    std::string key, body;
+    std::shared_ptr<const Failed> failed{};
   };
 
   void add(Group& group, const Request& request, std::optional<core::Instant> served, std::uint64_t least_failures);

@@ -165,32 +165,34 @@ Undecided RecoveryChecker::undecided() const {
 }
 
 // A single node is judged only in overtime, since the load may ask it too rarely.
-std::optional<std::string> RecoveryChecker::overdue_outage() const {
+std::optional<RecoveryChecker::Overdue> RecoveryChecker::overdue_outage() const {
   for (const auto& [name, type] : outages_.types())
     if (type.service.served && is_overdue(type.service))
-      return text_of("no " + quoted(name) + " succeeded", type.service);
+      return Overdue{"no " + quoted(name) + " succeeded", &type.service};
   for (const auto& [name, type] : outages_.types()) {
     if (!overtime_ || !type.service.is_well()) continue;
     for (const auto& [member, node] : type.nodes) {
       if (removed_.has(member)) continue;
       if (is_overdue(node.answers) && !is_silent_by_design(type))
-        return text_of(Names{scenario_.group}.of(member) + " answered no " + quoted(name), node.answers);
+        return Overdue{Names{scenario_.group}.of(member) + " answered no " + quoted(name), &node.answers};
       if (is_overdue(node.service) && must_serve(name, type, node))
-        return text_of(Names{scenario_.group}.of(member) + " served no " + quoted(name), node.service);
+        return Overdue{Names{scenario_.group}.of(member) + " served no " + quoted(name), &node.service};
       for (const auto& [key, requests] : node.keys)
         if (is_overdue(requests) && !is_silent_by_design(type))
-          return text_of(Names{scenario_.group}.of(member) + " answered no " + quoted(name) + " of key " + key,
-                         requests);
+          return Overdue{Names{scenario_.group}.of(member) + " answered no " + quoted(name) + " of key " + key,
+                         &requests};
     }
   }
   return std::nullopt;
 }
 
 void RecoveryChecker::end(core::Instant at, Findings& findings) {
-  const std::optional<std::string> outage = violated_ ? std::nullopt : overdue_outage();
+  const std::optional<Overdue> outage = violated_ ? std::nullopt : overdue_outage();
   if (!outage) return;
   violated_ = true;
-  findings.add({kNoRecovery, at, *outage + " with no fault in force; recovery may take " + in_seconds(limit())});
+  findings.add({kNoRecovery, at,
+                text_of(outage->what, *outage->group) + " with no fault in force; recovery may take " +
+                    in_seconds(limit()) + "; " + outage->group->present->last->text(scenario_.group)});
 }
 
 // A node may refuse by design, and a group may need all its nodes. A former leader that refuses is not worth a note.

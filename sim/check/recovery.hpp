@@ -29,6 +29,11 @@ class RecoveryChecker {
   void add_to(Judgement& judgement) const;
 
  private:
+  struct Overdue {
+    std::string what;  // `no "read" succeeded`
+    const Outages::Group* group;
+  };
+
   using OfType = Outages::OfType;
 
   void note_removals(const core::Record& record);
@@ -38,7 +43,7 @@ class RecoveryChecker {
   [[nodiscard]] bool is_silent_by_design(const OfType& type) const;
   [[nodiscard]] bool must_serve(const std::string& name, const OfType& type, const Outages::AtNode& node) const;
   [[nodiscard]] Questions questions() const;
-  [[nodiscard]] std::optional<std::string> overdue_outage() const;
+  [[nodiscard]] std::optional<Overdue> overdue_outage() const;
   [[nodiscard]] std::optional<std::string> allowed_outage() const;
   [[nodiscard]] std::string why_undecided() const;
   [[nodiscard]] bool has_served() const;

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/check/names.hpp"
+#include "sim/check/outages.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/history/wire.hpp"
 #include "sim/scenario/workloads.hpp"
@@ -44,6 +45,15 @@ sim::Outside::Problem problem_of(const Contradiction& contradiction, const Histo
   }
   if (!names.empty()) problem.detail += (names.size() == 1 ? " (request " : " (requests ") + list_text(names) + ")";
   return problem;
+}
+
+void quote_last_read(sim::Outside::Problem& problem, const History& history, const TestPlan& plan) {
+  const auto is_read = [](const Operation& one) { return one.last || type_in(one.request) == sim::kFinalRead; };
+  const auto last = std::ranges::find_if(history.rbegin(), history.rend(), is_read);
+  if (last == history.rend() || last->result == Operation::Result::ok) return;
+  const std::string answer = last->answer.is_null() ? "" : body_text(last->answer);
+  problem.detail +=
+      "; " + sim::last_failure_text(body_text(last->request), plan.node_names.at(last->node), last->begin, answer);
 }
 
 Unanswered unanswered_types(const History& history, const TestPlan& plan) {

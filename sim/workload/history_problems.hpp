@@ -12,6 +12,8 @@ namespace tools {
 
 // It is dated when its last operation ends, and names the requests as the trace does.
 sim::Outside::Problem problem_of(const Contradiction& contradiction, const History& history);
+// Adds how the last read has failed, if it has.
+void quote_last_read(sim::Outside::Problem& problem, const History& history, const TestPlan& plan);
 
 // A test says nothing about a type of operation that never succeeds: `nothing-answered`. It is only a note if the
 // requests are planned, since a fault may be there to prevent one; or if a store has refused, which the checker judges.
