@@ -200,7 +200,9 @@ void MaelstromClients::ask_planned(core::Instant now, Output& out) {
   for (const std::size_t i : free_clients()) {
     Client& client = clients_[i];
     if (client.node != request.node) continue;
-    Json body = generator_->planned(client.number, Json::parse(mark_long_integers(request.body)));
+    const Json written = Json::parse(mark_long_integers(request.body));
+    Json body = generator_->planned(client.number, written);
+    if (events_) events_->name_next(written["event"]);
     return start_operation(now, client, std::move(body), false, out);
   }
 }
@@ -426,6 +428,8 @@ std::vector<sim::Outside::Problem> MaelstromClients::judge_history() {
   for (const Contradiction& contradiction : check_(plan_.workload, history_))
     (contradiction.operations.empty() || contradiction.rule == "not-available" ? unanswered : wrong)
         .push_back(problem_of(contradiction, history_));
+  for (Problem& problem : unanswered)
+    if (problem.rule == "not-decided" && plan_.has_final_reads()) quote_last_read(problem, history_, plan_);
   std::ranges::move(unanswered, std::back_inserter(wrong));
   return wrong;
 }

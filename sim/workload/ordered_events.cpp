@@ -16,6 +16,11 @@ std::string reason_in(const Json& error) {
 
 }  // namespace
 
+core::Record OrderedEvents::named(core::Record record) const {
+  if (!names_.empty()) record.names = &names_;
+  return record;
+}
+
 void OrderedEvents::on_request(const Operation& operation, Facts& out) {
   const std::string name = operation.request["event"];
   core::check(name == operation.name(), "an event has the name of its request");
@@ -26,9 +31,10 @@ void OrderedEvents::on_request(const Operation& operation, Facts& out) {
                     .rejects = {}};
   for (const Json& cause : operation.request["depends_on"])
     event.depends_on.push_back(events_.at(cause.get<std::string>()).event->id);
+  if (const std::string own = std::exchange(next_name_, {}); !own.empty() && own != name) names_[event.id] = own;
   Submitted& submitted = events_[name];
   submitted.event = std::make_shared<const core::Event>(std::move(event));
-  out.push_back({.record = {.kind = core::Kind::submit, .node = operation.node, .id = submitted.event->id},
+  out.push_back({.record = named({.kind = core::Kind::submit, .node = operation.node, .id = submitted.event->id}),
                  .event = submitted.event});
 }
 
@@ -37,9 +43,9 @@ void OrderedEvents::on_result(const Operation& operation, Facts& out) const {
   const Submitted& submitted = events_.at(operation.name());
   if (operation.result == Operation::Result::ok) {
     const core::EventId id = submitted.event->id;
-    out.push_back({.record = {.kind = core::Kind::ack, .node = operation.node, .seq = submitted.seq, .id = id}});
+    out.push_back({.record = named({.kind = core::Kind::ack, .node = operation.node, .seq = submitted.seq, .id = id})});
   } else {
-    out.push_back({.record = {.kind = core::Kind::reject, .node = operation.node, .id = submitted.event->id},
+    out.push_back({.record = named({.kind = core::Kind::reject, .node = operation.node, .id = submitted.event->id}),
                    .more = {.text = reason_in(operation.answer)}});
   }
 }
@@ -52,7 +58,8 @@ std::string OrderedEvents::on_delivery(core::Member member, const Delivery& deli
   const core::Seq place = delivery.seq;
   const bool goes_on = std::exchange(node.starts, false) && place > 1 && place - 1 <= node.last;
   if (goes_on) out.push_back({.record = {.kind = core::Kind::snapshot, .node = member, .seq = place - 1}});
-  out.push_back({.record = {.kind = core::Kind::deliver, .node = member, .seq = place, .id = submitted.event->id},
+  const core::EventId id = submitted.event->id;
+  out.push_back({.record = named({.kind = core::Kind::deliver, .node = member, .seq = place, .id = id}),
                  .event = submitted.event});
   node.last = place;
   if (submitted.seq == 0) submitted.seq = place;

@@ -27,6 +27,8 @@ class OrderedEvents {
   explicit OrderedEvents(std::size_t nodes) : nodes_(nodes) {}
 
   void on_start(core::Member node) { nodes_[node].starts = true; }
+  // What the scenario calls the event of the next request.
+  void name_next(std::string name) { next_name_ = std::move(name); }
   // A client has sent the request of this operation, or it has got its result.
   void on_request(const Operation& operation, Facts& out);
   void on_result(const Operation& operation, Facts& out) const;
@@ -45,7 +47,11 @@ class OrderedEvents {
     bool starts = false;  // it has delivered nothing since its last start
   };
 
+  [[nodiscard]] core::Record named(core::Record record) const;
+
   std::map<std::string, Submitted> events_;  // by name
+  core::EventNames names_;                   // in the scenario
+  std::string next_name_;
   std::vector<Node> nodes_;
   bool any_delivered_ = false;
 };

@@ -8,6 +8,7 @@
 #include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/text/excerpt.hpp"
+#include "tools/runs/explain/carrying_messages.hpp"
 #include "tools/runs/explain/completion.hpp"
 #include "tools/runs/explain/deciding_messages.hpp"
 #include "tools/runs/explain/step_text.hpp"
@@ -154,8 +155,7 @@ class ProgramBranches {
 
   // Before the evidence, or else before the last line of a node that a command names. Of repeated ones, only the
   // newest.
-  [[nodiscard]] Branch last_messages(const std::vector<RecordIndex>& evidence) const {
-    constexpr std::size_t kMost = 20;
+  [[nodiscard]] Branch last_messages(const std::vector<RecordIndex>& evidence, std::size_t most) const {
     const auto is_line = [&](const Record& r) {
       return r.kind == Kind::log &&
              graph_.at(violation_).more->detail.find(scenario_.group.members[r.node].name) != std::string::npos;
@@ -164,7 +164,7 @@ class ProgramBranches {
     const RecordIndex until = !evidence.empty() ? evidence.back() : of_command ? graph_.last(is_line, end_) : end_;
     Branch branch{"The last messages that arrived", kNoRecord, {}};
     std::set<std::tuple<core::Member, core::Member, std::string>> seen;
-    for (RecordIndex index = std::min(until, end_); index-- > 0 && seen.size() < kMost;)
+    for (RecordIndex index = std::min(until, end_); index-- > 0 && seen.size() < most;)
       if (const Record& r = graph_.at(index);
           r.kind == Kind::recv && r.more != nullptr && seen.emplace(r.peer, r.node, r.more->fact).second)
         branch.records.insert(index);
@@ -227,13 +227,15 @@ void add_causes(std::vector<Branch>& branches, const ProgramBranches& finder, co
 
 std::vector<Branch> program_branches(const CausalGraph& graph, RecordIndex violation, core::Instant at,
                                      const sim::Scenario& scenario) {
+  constexpr std::size_t kManyMessages = 20, kFewMessages = 6;  // few beside those that carried the events
   const ProgramBranches finder{graph, violation, at, scenario};
   std::vector<Branch> branches{finder.disturbances(), finder.message_faults()};
   const std::vector<RecordIndex> evidence = completion_of(graph, violation, scenario).evidence;
   if (violation != kNoRecord && sim::is_monitor_rule(graph.at(violation).more->text))
     branches.insert(branches.begin(), finder.facts());
+  if (!node_traits(scenario).use_sockets) branches.push_back(carrying_messages(graph, evidence, scenario));
   if (!node_traits(scenario).use_sockets && violation != kNoRecord && graph.at(violation).more->requests.empty())
-    branches.push_back(finder.last_messages(evidence));
+    branches.push_back(finder.last_messages(evidence, branches.back().records.empty() ? kManyMessages : kFewMessages));
   add_causes(branches, finder, graph, evidence);
   const bool has_line = !evidence.empty() && graph.at(evidence.back()).kind != Kind::answer;
   if (node_traits(scenario).are_observed && (!has_line || graph.at(evidence.back()).at < at))
