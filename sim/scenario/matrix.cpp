@@ -30,6 +30,15 @@ std::string flow_text(const yaml::Node& node) {
   return node.map() ? "{" + text + "}" : "[" + text + "]";
 }
 
+// A key may have dots of its own, as the name of a file does.
+std::string_view first_step(const yaml::Node& parent, std::string_view path) {
+  std::string_view step = path.substr(0, path.find('.'));
+  for (const yaml::Node& key : parent.keys)
+    if (key.text.size() > step.size() && (path == key.text || path.starts_with(key.text + '.')))
+      step = path.substr(0, key.text.size());
+  return step;
+}
+
 }  // namespace
 
 Matrix::Matrix(const yaml::Node& root, Problems& problems) : problems_{problems} {
@@ -107,7 +116,8 @@ std::vector<std::string> Matrix::apply(std::size_t variant, yaml::Node& root) co
 // Maps on the way are made, items of lists are not. `null` removes a key or an item.
 void Matrix::assign(yaml::Node& parent, std::string_view rest, const Axis& axis, const yaml::Node& value) const {
   const yaml::Node& path = axis.path;
-  const std::string_view step = rest.substr(0, rest.find('.'));
+  const bool names_file = path.text == "files." + std::string{rest};
+  const std::string_view step = names_file ? rest : first_step(parent, rest);
   const bool last = step.size() == rest.size();
   const bool removes = last && value.kind == yaml::Node::Kind::null;
   if (removes && parent.map()) {
