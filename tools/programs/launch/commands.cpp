@@ -10,6 +10,7 @@
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/servers.hpp"
+#include "tools/programs/launch/moved_failure.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {
@@ -22,7 +23,7 @@ namespace fs = std::filesystem;
 std::string whole_path(const std::string& word, bool program, const fs::path& folder) {
   if (word.starts_with('/') || (program && word.find('/') == std::string::npos && !word.ends_with(".so"))) return word;
   std::error_code error;  // it may be any text
-  if (const fs::path file = folder / word; fs::is_regular_file(file, error))
+  if (const fs::path file = (folder / word).lexically_normal(); fs::is_regular_file(file, error))
     return fs::absolute(file).lexically_normal();
   if (!program && !fs::is_regular_file(word, error)) return word;
   throw BadInput("there is no file " + word + " in " + (folder.empty() ? "this folder" : folder.string()) +
@@ -38,15 +39,33 @@ std::string with_words(const std::string& command, const auto& change) {
 }
 
 std::string with_whole_paths(const std::string& command, const fs::path& folder) {
-  return with_words(command, [&](const std::string& word, bool program) { return whole_path(word, program, folder); });
+  const fs::path here = fs::absolute(folder / ".").lexically_normal().parent_path();
+  return with_words(command, [&](const std::string& word, bool program) {
+    return whole_path(sim::replaced(word, sim::kHerePlaceholder, here.native()), program, folder);
+  });
+}
+
+bool is_set(const sim::Scenario& scenario, const std::string& key) {
+  return std::ranges::any_of(scenario.overrides, [&](const std::string& one) { return one.starts_with(key + "="); });
+}
+
+// A single word is another build: it replaces the file of its kind, such as the script, and the arguments stay.
+std::string with_other_build(const std::string& variant, const std::string& program) {
+  const std::vector<std::string> given = sim::parse_command(program).value.value();
+  if (given.size() > 1 || program == sim::kBuiltInProgram) return program;
+  std::vector<std::string> words = sim::parse_command(variant).value.value();
+  const auto same_kind = std::ranges::find_if(
+      words, [&](const fs::path& word) { return word.extension() == fs::path{given.front()}.extension(); });
+  (same_kind == words.end() ? words.front() : *same_kind) = given.front();
+  return command_line(words);
 }
 
 // Files are named from {here}, which servers see under a fixed name (sim/process/system/here_alias.hpp).
 class ServerCommands {
  public:
-  explicit ServerCommands(const sim::Scenario& scenario)
+  ServerCommands(const sim::Scenario& scenario, const fs::path& folder)
       : scenario_{scenario},
-        beside_{fs::absolute(scenario.file.empty() ? "." : scenario.file).lexically_normal().parent_path()},
+        beside_{fs::absolute(folder / ".").lexically_normal().parent_path()},
         here_{(beside_ / scenario.servers->here / "").lexically_normal().parent_path()} {
     if (std::error_code any_text; !fs::is_directory(here_, any_text))
       throw BadInput("here: there is no directory " + here_.native() + "; name the one that has the servers' files");
@@ -74,8 +93,8 @@ class ServerCommands {
         return word;
       std::error_code any_text;
       const bool must_be_beside = program && node.setup.empty();
-      return must_be_beside || fs::is_regular_file(beside_ / meaning(word), any_text) ? from_here(beside_ / word)
-                                                                                      : word;
+      const bool is_beside = fs::is_regular_file((beside_ / meaning(word)).lexically_normal(), any_text);
+      return must_be_beside || is_beside ? from_here(beside_ / word) : word;
     });
   }
 
@@ -124,14 +143,15 @@ void put_in_program(sim::Scenario& scenario, sim::Servers& servers, const std::s
                       is_own ? command_line({fs::read_symlink("/proc/self/exe")}) : program);
   servers.tested = has_place ? program : "";
   for (sim::ServerSetup& node : servers.nodes)
-    if (!has_place && !program.empty() && !node.commands.empty()) node.commands.front() = program;
+    if (!has_place && !program.empty() && !node.commands.empty())
+      node.commands.front() = is_set(scenario, "server") ? with_other_build(node.commands.front(), program) : program;
 }
 
-void complete_servers(sim::Scenario& scenario, const std::string& program) {
+void complete_servers(sim::Scenario& scenario, const std::string& program, const fs::path& folder) {
   if (const std::string problem = sim::placeholder_problem(program); !problem.empty())
     throw BadInput("--program: " + problem);
   sim::Servers servers = *scenario.servers;
-  const ServerCommands complete{scenario};
+  const ServerCommands complete{scenario, folder};
   servers.here = complete.here();
   std::deque<std::string> written;
   each_command(scenario, servers,
@@ -152,20 +172,25 @@ void complete_servers(sim::Scenario& scenario, const std::string& program) {
 }  // namespace
 
 void complete_commands(sim::Scenario& scenario, const std::string& program) {
-  if (scenario.servers) return complete_servers(scenario, program);
-  const fs::path beside = fs::path(scenario.file).parent_path();
-  if (std::string& command = scenario.expect.command; !command.empty())
-    command = with_words(command, [&](const std::string& word, bool is_program) {
-      const fs::path here = fs::absolute(beside / ".").lexically_normal().parent_path();
-      return whole_path(sim::replaced(word, sim::kHerePlaceholder, here.native()), is_program, beside);
-    });
+  const std::optional<fs::path> found = folder_of_paths(scenario);
+  if (!found && program.empty()) refuse_moved(scenario);
+  const fs::path beside = found.value_or(fs::path(scenario.file).parent_path());
+  if (scenario.servers) return complete_servers(scenario, program, beside);
+  if (std::string& command = scenario.expect.command; !command.empty()) command = with_whole_paths(command, beside);
   if (!scenario.test) return;
   std::vector<std::string>& commands = scenario.test->program;
-  if (!program.empty()) commands = {program};
+  if (!program.empty()) {
+    const std::string other = program == sim::kBuiltInProgram ? program : with_whole_paths(program, {});
+    if (!is_set(scenario, "program") || commands.empty())
+      commands = {other};
+    else
+      for (std::string& command : commands) command = with_whole_paths(with_other_build(command, other), beside);
+    return;
+  }
   if (commands.empty())
     throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
   if (sim::names_built_in(*scenario.test)) return;
-  for (std::string& command : commands) command = with_whole_paths(command, program.empty() ? beside : fs::path());
+  for (std::string& command : commands) command = with_whole_paths(command, beside);
 }
 
 }  // namespace tools

@@ -8,7 +8,8 @@
 namespace tools {
 
 // Gives whole paths to the files that they name. `program`: from --program, or "". It replaces `program`; with servers,
-// it replaces {program} in their commands, or else the first server of each node. Throws BadInput.
+// it replaces {program} in their commands, or else the first server of each node. If a matrix or --set has
+// chosen that command, a single word replaces only its file. Throws BadInput.
 void complete_commands(sim::Scenario& scenario, const std::string& program);
 
 }  // namespace tools

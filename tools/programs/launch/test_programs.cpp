@@ -318,6 +318,16 @@ void attach(sim::Scenario& scenario, const std::string& program, TestOptions opt
   scenario.test->launcher = std::make_shared<TestLauncher>(options);
 }
 
+// How many different programs the variants of each file have.
+std::map<std::string, std::size_t> count_programs(const std::vector<sim::Scenario>& scenarios) {
+  std::map<std::string, std::set<std::vector<std::string>>> programs;
+  for (const sim::Scenario& scenario : scenarios)
+    if (scenario.test && !scenario.servers) programs[scenario.file].insert(scenario.test->program);
+  std::map<std::string, std::size_t> counts;
+  for (const auto& [file, different] : programs) counts[file] = different.size();
+  return counts;
+}
+
 }  // namespace
 
 TestPlan plan_of(const sim::Scenario& scenario) {
@@ -363,6 +373,7 @@ void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& p
     return std::ranges::any_of(scenarios, trait, sim::node_traits);
   };
   if (options.mode == Mode::live && any(&sim::NodeTraits::are_processes)) options.abilities = live::leave_host();
+  const std::map<std::string, std::size_t> as_written = count_programs(scenarios);
   for (sim::Scenario& scenario : scenarios) {
     try {
       attach(scenario, program, options);
@@ -370,6 +381,10 @@ void attach_programs(std::vector<sim::Scenario>& scenarios, const std::string& p
       throw BadInput((scenario.file.empty() ? "bellwether" : scenario.file) + ": " + problem.what());
     }
   }
+  for (const auto& [file, count] : count_programs(scenarios))
+    if (!program.empty() && as_written.contains(file) && count < as_written.at(file))
+      throw BadInput("--program: would replace what the matrix of " + file +
+                     " varies; name only another build, in one word, or choose a variant with --set program=…");
   if (any(&sim::NodeTraits::are_processes) && !options.store.empty()) make_store(options.store);
   if (!any(&sim::NodeTraits::make_calls) || options.mode == Mode::live) return;
   if (const std::string problem = virtual_time_problem(); !problem.empty()) throw BadInput("bellwether: " + problem);

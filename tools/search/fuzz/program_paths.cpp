@@ -33,6 +33,7 @@ std::string written_word(const std::string& word, const std::string& before) {
 // `file_of`: the whole path that a word may name, or "".
 std::string words_from(const fs::path& file, const std::string& command, const auto& file_of) {
   const fs::path folder = fs::absolute(file).lexically_normal().parent_path();
+  constexpr std::string_view here = sim::kHerePlaceholder;
   std::string line;
   const std::vector<std::string> words = sim::parse_command(command).value.value();
   for (const std::string& word : words) {
@@ -40,7 +41,10 @@ std::string words_from(const fs::path& file, const std::string& command, const a
     const std::string path = file_of(word);
     const std::string near =
         fs::is_regular_file(path, any_text) ? path_from(folder, path, &word == &words.front()) : path;
-    line += (line.empty() ? "" : " ") + written_word(near == path ? word : near, line);
+    const bool shows_it_is_a_file = near.starts_with("../") || line.empty();
+    const std::string named = shows_it_is_a_file ? near : std::string{here} + "/" + near;
+    const bool stays = near == path || (!shows_it_is_a_file && word.starts_with(here));
+    line += (line.empty() ? "" : " ") + written_word(stays ? word : named, line);
   }
   return line;
 }
