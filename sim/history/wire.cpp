@@ -6,6 +6,7 @@
 
 #include "core/base/json_scan.hpp"
 #include "sim/scenario/text_check.hpp"
+#include "sim/text/excerpt.hpp"
 
 namespace tools {
 namespace {
@@ -41,6 +42,15 @@ std::string unexpected_key(const Json& message) {
   return {};
 }
 
+// The excerpt of a long line may end before its mistake.
+std::string mistake_in(std::string_view line) try {
+  if (line.starts_with('{')) Json::parse(line);
+  return "Other output belongs on stderr.";
+} catch (const Json::Error& error) {
+  const std::string what = as_utf8(error.what());
+  return "The mistake is at " + cut(what.substr(std::min(what.find("column "), what.size())), 200) + ".";
+}
+
 }  // namespace
 
 std::optional<std::size_t> size_of_value(std::string_view text) {
@@ -55,7 +65,7 @@ NodeLine read_line(std::string_view line) {
                 " deep, which no test needs: " + excerpt_of(line)};
   Json json = Json::parse_or_discard(line);
   if (json.is_discarded())
-    return {{}, "not-json", "a line that is not JSON: " + excerpt_of(line) + ". Other output belongs on stderr."};
+    return {{}, "not-json", "a line that is not JSON: " + excerpt_of(line) + ". " + mistake_in(line)};
   if (!json.is_object() || !has_text(json, "src") || !has_text(json, "dest") || !json.contains("body") ||
       !json["body"].is_object())
     return {

@@ -43,6 +43,10 @@ bool is_caret(std::string_view line) {
 
 }  // namespace
 
+std::string own_java_place(std::string_view line) {
+  return line.starts_with("\tat ") && !mentions(line, {"at java.", "at jdk.", "at sun."}) ? frame_place(line) : "";
+}
+
 std::string PrintedException::signature() const {
   if (!place.empty()) return place;
   std::string words = message;

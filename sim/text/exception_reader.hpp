@@ -19,6 +19,9 @@ struct PrintedException {
   [[nodiscard]] std::string signature() const;
 };
 
+// Java names an uncaught exception first, and then its frames. "": the line is no frame of the user's code.
+std::string own_java_place(std::string_view line);
+
 class ExceptionReader {
  public:
   // The exception that is known with this line.

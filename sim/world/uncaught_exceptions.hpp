@@ -24,7 +24,11 @@ class UncaughtExceptions final : public core::RecordSink {
     core::Member node;
     core::Instant at;
     std::uint64_t count = 1;
+    std::string later_place{};  // if the lines after it have named that
   };
+
+  void note_place(const core::Record& line);
+
   std::map<core::Member, tools::ExceptionReader> readers_;
   std::vector<Printed> printed_;
 };

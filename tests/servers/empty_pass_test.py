@@ -27,7 +27,8 @@ class Exceptions(Lab):
     def test_they_are_shown_and_can_be_forbidden(self):
         for text, told in EXCEPTIONS.items():
             with self.subTest(text):
-                self.assertIn(told + "; 2 times", self.printing(text).warnings)
+                place = " (Node.java:12)" if text.startswith("Exception in thread") else ""  # it comes after the rule
+                self.assertIn(told + place + "; 2 times", self.printing(text).warnings)
                 self.assertIn(told, self.printing(text, observe={"never": "{exception}"}, code=1).details)
 
     def test_a_logged_one_is_not_called_uncaught(self):
