@@ -33,6 +33,7 @@ void add_fuzz(CLI::App& command, Invocation& invocation) {
   command.add_flag("--no-shrink", options->as_drawn, "Save failing scenarios without shrinking them");
   command.add_flag("--details", options->details, "Also print the counts of faults, records and tested rules");
   command.add_flag("--json", options->json, "Print the report as one JSON document");
+  command.add_option("--junit", options->junit, "Write the results as JUnit XML, for CI")->type_name("FILE");
   add_set_flag(command, options->overrides);
   add_threads(command, options->threads);
   command

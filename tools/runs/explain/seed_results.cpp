@@ -33,17 +33,19 @@ std::string text_of(const FailedRun& failed, const std::string& indent) {
          "repeat: " + failed.repeat + "\n";
 }
 
+JunitFailure junit_failure(const FailedRun& failed, const std::string& how_often) {
+  return {.type = failed.violated,
+          .message = failed.violated + " with seed " + std::to_string(failed.seed) + ": " +
+                     failed.detail.substr(0, failed.detail.find('\n')),
+          .text = how_often + "\n" + text_of(failed, "")};
+}
+
 JunitCase junit_case(const std::string& group, const sim::Scenario& scenario, const SeedResults& results) {
   JunitCase one{.group = group, .name = with_variant(scenario.name, scenario), .seconds = results.wall_s};
   for (const sim::RuleAccount& rule : results.rules) one.output += rule.name + ": " + account_text(rule) + "\n";
   for (const auto& [topic, note] : results.notes) one.output += note + "\n";
-  if (!results.first_failed) return one;
-  const FailedRun& failed = *results.first_failed;
-  one.failure = {.type = failed.violated,
-                 .message = failed.violated + " with seed " + std::to_string(failed.seed) + ": " +
-                            failed.detail.substr(0, failed.detail.find('\n')),
-                 .text = std::to_string(results.passed) + " of " + sim::counted(results.runs, "run") + " passed\n" +
-                         text_of(failed, "")};
+  const std::string how_often = std::to_string(results.passed) + " of " + sim::counted(results.runs, "run") + " passed";
+  if (results.first_failed) one.failure = junit_failure(*results.first_failed, how_often);
   return one;
 }
 

@@ -34,6 +34,8 @@ struct SeedResults {
 // Rule, detail and command, a line for each, which begins with `indent`.
 std::string text_of(const FailedRun& failed, const std::string& indent);
 
+// `how_often`: its first line.
+JunitFailure junit_failure(const FailedRun& failed, const std::string& how_often);
 // `group`: see JunitCase.
 JunitCase junit_case(const std::string& group, const sim::Scenario& scenario, const SeedResults& results);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "tools/base/annotation.hpp"
 #include "tools/runs/report/markup_text.hpp"
 
 namespace tools {
@@ -48,6 +49,14 @@ std::string junit_xml(const std::vector<JunitSuite>& suites) {
   std::string out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n";
   for (const JunitSuite& suite : suites) out += suite_xml(suite);
   return out + "</testsuites>\n";
+}
+
+void report_to_ci(const JunitSuite& suite, std::optional<OutputFile>& file) {
+  for (const JunitCase& one : suite.cases)
+    if (one.failure) annotate({.file = one.group, .message = one.failure->message + "\n" + one.failure->text});
+  if (!file) return;
+  file->write(junit_xml({suite}));
+  file->commit();
 }
 
 }  // namespace tools

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/base/output_file.hpp"
+
 namespace tools {
 
 struct JunitFailure {
@@ -27,5 +29,8 @@ struct JunitSuite {
 };
 
 std::string junit_xml(const std::vector<JunitSuite>& suites);
+
+// An annotation for each failed case, whose group is its file, and the XML if there is a `file`.
+void report_to_ci(const JunitSuite& suite, std::optional<OutputFile>& file);
 
 }  // namespace tools

@@ -1,6 +1,5 @@
 #include "tools/runs/statistics/result_files.hpp"
 
-#include "tools/base/annotation.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 
 namespace tools {
@@ -27,12 +26,9 @@ void ResultFiles::add(const Result& result) {
 
 void ResultFiles::end() {
   JunitSuite suite{"bellwether", {}};
-  for (const ScenarioResults& results : results_) {
-    const JunitCase& one =
-        suite.cases.emplace_back(junit_case(results.scenario->file, *results.scenario, results.seeds));
-    if (one.failure) annotate({.file = one.group, .message = one.failure->message + "\n" + one.failure->text});
-  }
-  if (junit_) junit_->write(junit_xml({suite})), junit_->commit();
+  for (const ScenarioResults& results : results_)
+    suite.cases.push_back(junit_case(results.scenario->file, *results.scenario, results.seeds));
+  report_to_ci(suite, junit_);
   if (csv_) csv_->write(rows_.end());
   if (csv_) csv_->commit();
   if (page_) page_->write(statistics_page(results_)), page_->commit();

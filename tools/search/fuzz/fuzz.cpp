@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iostream>
 
+#include "sim/check/names.hpp"
 #include "sim/process/computer/copied_files.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -51,11 +52,15 @@ void print(const Campaign& campaign, const FuzzOptions& options) {
     std::cout << inert_json(json_text(fuzz_json(campaign), 2)) << '\n';
   else
     print_text(std::cout, fuzz_text(campaign, Style::of_stdout(), options.details));
+  std::optional<OutputFile> junit;
+  if (!options.junit.empty()) junit.emplace(options.junit);
+  report_to_ci(fuzz_suite(campaign), junit);
 }
 
 ExitCode merge(const FuzzOptions& options) {
   if (!options.file.empty() || options.runs || options.time || !options.shard.empty())
     throw BadInput("bellwether: --merge reads results and runs nothing; leave out FILE, --runs, --time and --shard");
+  prepare_outputs({{"--junit", options.junit}}, {"the shards", {options.merge}}, options.json);
   const Merged merged = merge_shards(options.merge, options.program);
   print({merged.plan, merged.stats, options.merge, options.program}, options);
   return exit_code(merged.stats);
@@ -107,8 +112,8 @@ Shard checked_shard(const ShardChoice& choice, const FuzzOptions& options) {
 
 std::string progress_text(const CampaignStats& stats, double seconds) {
   char text[200];
-  std::snprintf(text, sizeof text, "%llu runs, %.0f/s, %.0f s of virtual time, %zu features, %llu failed",
-                static_cast<unsigned long long>(stats.runs), static_cast<double>(stats.runs) / seconds,
+  std::snprintf(text, sizeof text, "%s, %.0f/s, %.0f s of virtual time, %zu features, %llu failed",
+                sim::counted(stats.runs, "run").c_str(), static_cast<double>(stats.runs) / seconds,
                 static_cast<double>(stats.simulated.ns) / 1e9, stats.features.count(),
                 static_cast<unsigned long long>(stats.failed()));
   std::string out = text;
@@ -266,8 +271,6 @@ std::vector<sim::Scenario> variants_of_file(const FuzzOptions& options) {
       throw BadInput(options.file + ": has steps, which leave nothing to vary; `check` explores its group");
     if (variant.test.has_value() != first.test.has_value())
       throw BadInput(options.file + ": only some variants of its matrix have programs; choose some with --set");
-    if (!options.tested.empty() && variant.test && variant.test->program != first.test->program)
-      throw BadInput("--program: would replace what the matrix of " + options.file + " varies; use --set program=…");
   }
   return variants;
 }
@@ -295,6 +298,7 @@ ExitCode fuzz(const FuzzOptions& options) {
   attach_programs(files, options.tested, {.failures = options.out});
   const Shard shard = checked_shard(choice, options);
   const ResultFolder folder(options.out);
+  prepare_outputs({{"--junit", options.junit}}, {"the scenario", files_of(files)}, options.json);
   for (const sim::Scenario& variant : files)
     if (variant.servers) folder.exclude_from_copies(*variant.servers);
   catch_interrupts();

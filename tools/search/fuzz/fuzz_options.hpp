@@ -36,6 +36,7 @@ struct FuzzOptions {
   std::string faults{};                  // the kinds to draw, with commas; "": see sim::kinds_allowed_by()
   bool fresh_starts = false;             // see sim::Shortcuts::shared_starts
   bool details = false;
+  std::string junit{};  // the file for the results as JUnit XML; "": none
 };
 
 }  // namespace tools

@@ -3,9 +3,12 @@
 #include <filesystem>
 
 #include "sim/check/names.hpp"
+#include "sim/scenario/placeholders.hpp"
 #include "sim/text/group_text.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
+#include "tools/runs/explain/rules.hpp"
+#include "tools/runs/explain/seed_results.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
 #include "tools/runs/report/sometimes.hpp"
@@ -120,7 +123,7 @@ std::string failure_text(const Campaign& campaign, const std::string& signature,
     for (const auto& [cause, seeds] : causes) out += "    cause: " + inert_text(cause) + "; seeds" + seeds + "\n";
   for (const auto& [key, run] : failures.first) {
     out += std::string{key.is_drawn ? "    " : "    as written, "} + "seed " + std::to_string(key.seed) + " at " +
-           sim::in_seconds(run.at) + ": " + run.detail + "\n";
+           sim::in_seconds(run.at) + ": " + sim::replaced(run.detail, "\n", "\n      ") + "\n";
     out += variant_text(run);
     if (run.saved) out += "      file: " + path_of(campaign, *run.saved) + " (" + run.saved->size + ")\n";
     out += "      repeat: " + repeat_run(campaign, key, run) + "\n";
@@ -146,6 +149,23 @@ Json failure_json(const Campaign& campaign, const std::string& signature, const 
   Json json{{"signature", signature}, {"runs", failures.count}, {"first", std::move(first)}};
   if (!failures.values.empty()) json["values"] = failures.values;
   return json;
+}
+
+std::string searched_file(const Campaign& campaign) {
+  return campaign.plan.file.empty() ? "fuzz" : campaign.plan.file;
+}
+
+JunitCase failure_case(const Campaign& campaign, const std::string& signature, const FailureGroup& failures) {
+  const auto& [key, run] = *failures.first.begin();
+  const std::string file = run.saved ? path_of(campaign, *run.saved) : searched_file(campaign);
+  const std::string repeat =
+      run.saved ? shell_word(campaign.program) + " run " + shell_word(file) : repeat_run(campaign, key, run);
+  const std::string runs = sim::counted(campaign.stats.runs + campaign.stats.as_written, "run");
+  const std::string how_often = std::to_string(failures.count) + " of " + runs + " failed in this way";
+  return {.group = file,
+          .name = signature,
+          .failure = junit_failure({key.seed, signature, rule_of(signature), run.detail, repeat}, how_often),
+          .output = failure_text(campaign, signature, failures, Style{})};
 }
 
 }  // namespace
@@ -174,6 +194,17 @@ std::string fuzz_text(const Campaign& campaign, const Style& style, bool details
   if (stats.has_judged_nothing()) return out + style.mark(false) + " nothing was tested\n";
   return out + style.mark(stats.failures.empty()) + " " +
          (stats.failures.empty() ? "nothing failed" : sim::counted(stats.failed(), "run") + " failed") + "\n";
+}
+
+JunitSuite fuzz_suite(const Campaign& campaign) {
+  JunitSuite suite{"bellwether", {}};
+  for (const auto& [signature, same] : campaign.stats.failures)
+    suite.cases.push_back(failure_case(campaign, signature, same));
+  if (!suite.cases.empty() || !campaign.complete) return suite;
+  JunitCase whole{.group = searched_file(campaign), .name = "fuzz", .output = fuzz_text(campaign, Style{})};
+  if (campaign.stats.has_judged_nothing()) whole.failure = {"nothing-tested", "nothing was tested", whole.output};
+  suite.cases.push_back(std::move(whole));
+  return suite;
 }
 
 Json fuzz_json(const Campaign& campaign) {

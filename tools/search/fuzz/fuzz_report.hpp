@@ -1,10 +1,11 @@
-// The report of a campaign, as text and as JSON. It does not depend on threads or shards.
+// The report of a campaign, as text, as JSON and for CI. It does not depend on threads or shards.
 #pragma once
 
 #include <string>
 
 #include "core/json/json.hpp"
 #include "tools/base/style.hpp"
+#include "tools/runs/report/junit.hpp"
 #include "tools/search/fuzz/campaign_stats.hpp"
 #include "tools/search/fuzz/plan.hpp"
 
@@ -20,6 +21,8 @@ struct Campaign {
 
 std::string fuzz_text(const Campaign& campaign, const Style& style, bool details = false);
 Json fuzz_json(const Campaign& campaign);
+// A case for each kind of failure, under the name of its saved file. Without failures, one for the whole search.
+JunitSuite fuzz_suite(const Campaign& campaign);
 
 // The command that repeats one run of the campaign.
 std::string repeat_fuzz(const std::string& program, const Plan& plan, std::uint64_t seed);
