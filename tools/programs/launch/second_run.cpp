@@ -74,7 +74,10 @@ void compare(Result& result, const sim::Outcome& again) {
   if (first == report.printed.end() && second == again.programs.printed.end()) return;
   const sim::PrintedLine& line = first != report.printed.end() ? *first : *second;
   report.warnings.push_back("the two runs differ from " + sim::in_seconds(line.at) + " on, when " +
-                            group.members[line.node].name + " printed something else or at another time");
+                            group.members[line.node].name + " printed something else or at another time" +
+                            (result.job.scenario->test->in_process
+                                 ? "; a shared object usually does so because it reads uninitialised memory"
+                                 : ""));
 }
 
 void confirm(const Job& job, Result& first) {

@@ -66,8 +66,7 @@ Counts aims_of(const sim::ProgramSearch& search) {
   const bool is_group = search.given.group.size() > 1;
   Counts aims;
   for (const sim::FaultKind kind : search.kinds)
-    if (is_group || !type_of(kind).has(sim::effect::kCloseLinks | sim::effect::kDegradeLinks))
-      aims.emplace(name_of(kind), 0);
+    if (can_have_effect(kind, search)) aims.emplace(name_of(kind), 0);
   if (kinds_with(search.kinds, kAbsences | sim::effect::kFailWrites).empty()) return aims;
   aims.insert({{kInFirstStart, 0}, {kOverlap, 0}});
   if (!kinds_with(search.kinds, sim::effect::kStop).empty()) aims.emplace(kInRestart, 0);
