@@ -41,6 +41,7 @@ endif()
 suite(one_program quick 5 ${with_ptrace} ${program} run scenarios/programs/broadcast.yaml scenarios/programs/broadcast-once.yaml)
 suite(programs rest 150 ${with_ptrace} $<TARGET_FILE:tools_tests> [programs])
 suite(planted programs 100 ${with_ptrace} ${tests}/planted/run ${program} --quick)
+suite(findings programs 20 ${with_ptrace} ${python} ${tests}/tools/findings.py ${program})
 suite(shrunk_sample programs 15 ${with_ptrace} ${tests}/planted/run ${program} --shrink raft-votes-twice)
 suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
 if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # a node cannot bring a second sanitizer into the simulator's process
