@@ -3,6 +3,7 @@
 #include <charconv>
 #include <string_view>
 
+#include "sim/scenario/exponents.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "sim/scenario/units.hpp"
 
@@ -82,6 +83,7 @@ Parsed<std::uint64_t> parse_whole(std::string_view text) {
         std::from_chars(text.data() + 2, text.data() + text.size(), value, text[1] == 'x' ? 16 : 8);
     if (error == std::errc{} && end == text.data() + text.size()) return value;
   }
+  if (const std::string plain = without_exponent(text); plain != text) return parse_count(plain);
   std::string_view digits = text.substr(text.starts_with('+') ? 1 : 0);
   if (digits.ends_with(".0")) digits.remove_suffix(2);
   return parse_count(all_digits(digits) ? digits : text);
@@ -105,6 +107,7 @@ Parsed<bool> parse_bool(std::string_view text) {
 
 Parsed<core::Id128> parse_id(std::string_view text) {
   using Result = Parsed<core::Id128>;
+  if (const std::string plain = without_exponent(text); plain != text) return parse_id(plain);
   if (!looks_like_uuid(text)) {
     if (text.empty() || !is_digit(text[0]))
       return Result::wrong(quoted(text) + " is neither a whole number nor a UUID");

@@ -50,11 +50,18 @@ std::vector<std::string_view> lines_of(std::string_view text) {
 }
 
 // Text from a web page or a word processor has them where YAML needs a space: in the indentation, or after a sign.
-bool has_no_break_space(std::string_view line) {
-  const std::size_t at = line.substr(0, line.find('#')).find("\xC2\xA0");
+constexpr std::pair<std::string_view, std::string_view> kOtherSpaces[]{
+    {"\u00A0", "a no-break space (U+00A0)"}, {"\u202F", "a narrow no-break space (U+202F)"},
+    {"\u2007", "a figure space (U+2007)"},   {"\u2002", "an en space (U+2002)"},
+    {"\u2003", "an em space (U+2003)"},      {"\u2009", "a thin space (U+2009)"},
+    {"\u200B", "a zero-width space (U+200B)"}, {"\u3000", "an ideographic space (U+3000)"}};
+
+bool has_in_place_of_space(std::string_view line, std::string_view other) {
+  const std::size_t at = line.substr(0, line.find('#')).find(other);
   if (at == std::string_view::npos) return false;
-  return at == 0 || std::string_view{" :-,"}.find(line[at - 1]) != std::string_view::npos || at + 2 == line.size() ||
-         line[at + 2] == ':';
+  const auto is_sign = [](char c) { return std::string_view{" :-,\"'[]{}#"}.find(c) != std::string_view::npos; };
+  const std::size_t end = at + other.size();
+  return at == 0 || is_sign(line[at - 1]) || end == line.size() || is_sign(line[end]);
 }
 
 void quote_line(Problem& problem, const std::vector<std::string_view>& lines) {
@@ -62,10 +69,9 @@ void quote_line(Problem& problem, const std::vector<std::string_view>& lines) {
   if (index >= lines.size()) return;
   problem.source = lines[index];
   problem.column = in_characters(problem.source, problem.column);
-  const std::size_t cause = index > 0 && !has_no_break_space(lines[index]) ? index - 1 : index;
-  if (has_no_break_space(lines[cause]))
-    problem.message +=
-        "; line " + std::to_string(cause + 1) + " has a no-break space (U+00A0): replace it with a plain space";
+  for (const auto& [bytes, name] : kOtherSpaces)
+    if (has_in_place_of_space(problem.source, bytes))
+      problem.message += "; this line has " + std::string{name} + ": replace it with a plain space";
 }
 
 }  // namespace

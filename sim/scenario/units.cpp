@@ -5,6 +5,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/scenario/exponents.hpp"
 #include "sim/scenario/suggest.hpp"
 
 namespace sim {
@@ -60,6 +61,11 @@ struct Decimal {
 
 Decimal read_decimal(std::string_view text) {
   Decimal number;
+  if (const std::size_t length = length_with_exponent(text); length > 0) {
+    number = read_decimal(without_exponent(text.substr(0, length)));
+    number.rest = text.substr(length);
+    return number;
+  }
   std::size_t at = 0;
   bool point = false;
   for (; at < text.size() && at < 19 && (is_digit(text[at]) || (text[at] == '.' && !point)); ++at) {

@@ -9,14 +9,6 @@
 namespace sim::yaml {
 namespace {
 
-// Outside its strings it has only punctuation, numbers and JSON's three words: so no comments, and no other quotes.
-bool looks_like_json(std::string_view text) {
-  constexpr std::string_view kOutside = "{}[],: \t\r\n0123456789+-.Etruefalsn";
-  for (std::size_t at = 0; at < text.size(); at = text[at] == '"' ? core::end_of_json_string(text, at) : at + 1)
-    if (text[at] != '"' && kOutside.find(text[at]) == std::string_view::npos) return false;
-  return true;
-}
-
 // The ten bits of the \u escape at the start of the text, if it is a surrogate from `first` on.
 std::optional<unsigned> surrogate_bits(std::string_view text, unsigned first) {
   unsigned unit = 0;
@@ -32,8 +24,15 @@ bool begins_block_scalar(std::string_view line) {
 
 }  // namespace
 
+std::size_t length_of_json(std::string_view text) {
+  constexpr std::string_view kOutside = "{}[],: \t\r\n0123456789+-.Etruefalsn";
+  for (std::size_t at = 0; at < text.size(); at = text[at] == '"' ? core::end_of_json_string(text, at) : at + 1)
+    if (text[at] != '"' && kOutside.find(text[at]) == std::string_view::npos) return at;
+  return text.size();
+}
+
 std::string with_joined_surrogates(std::string_view text) {
-  if (text.find("\\u") == std::string_view::npos || !looks_like_json(text)) return std::string{text};
+  if (text.find("\\u") == std::string_view::npos || length_of_json(text) < text.size()) return std::string{text};
   std::string out;
   while (!text.empty()) {
     const auto high = surrogate_bits(text, 0xD800), low = high ? surrogate_bits(text.substr(6), 0xDC00) : std::nullopt;

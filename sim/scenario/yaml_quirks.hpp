@@ -7,6 +7,9 @@
 
 namespace sim::yaml {
 
+// How far the text has only strings, punctuation, numbers and JSON's three words: so no comments, and no other quotes.
+std::size_t length_of_json(std::string_view text);
+
 // JSON writes characters beyond U+FFFF as pairs of escapes, which the parser refuses. They become YAML's \U escapes.
 std::string with_joined_surrogates(std::string_view text);
 

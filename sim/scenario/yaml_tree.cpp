@@ -14,6 +14,7 @@
 
 #include "sim/scenario/text_check.hpp"
 #include "sim/scenario/yaml_quirks.hpp"
+#include "sim/scenario/yaml_slips.hpp"
 
 namespace sim::yaml {
 namespace {
@@ -206,8 +207,8 @@ std::string in_plain_words(const std::string& message) {
       {"illegal map value", "a ':' where none can stand; is the line indented rightly, or a quote missing?"},
       {"end of map not found", "this line does not fit the keys above it; indent it as they are, as 'key: value'"},
       {"end of sequence not found", "this line does not fit the list above it; indent it as the other '- ' lines are"},
-      {"end of map flow not found", "a '{' is not closed; a '}' or a ',' is missing before this"},
-      {"end of sequence flow not found", "a '[' is not closed; a ']' or a ',' is missing before this"},
+      {"end of map flow not found", "a ',' or a '}' is missing before this"},
+      {"end of sequence flow not found", "a ',' or a ']' is missing before this"},
       {"illegal EOF in scalar", "the file ends inside a quoted text; a closing quote is missing"},
       {"the referenced anchor is not defined", "no anchor (&) of this name stands before the alias"},
       {"unknown token", "this character cannot begin a value; put the value in quotes"},
@@ -215,6 +216,22 @@ std::string in_plain_words(const std::string& message) {
   if (message.starts_with("invalid unicode")) return "this escape is no character; write it as in \\U0001F600";
   const auto found = words.find(message.substr(0, message.find(": ")));  // yaml-cpp 0.9 adds the anchor's name
   return found == words.end() ? "not valid YAML: " + message : found->second;
+}
+
+// The parser takes `seed 5` or `seed:5` for a key without a value, if no other key follows in its map or in its item.
+bool has_glued_key(const Node& node, std::optional<int> line = std::nullopt) {
+  for (std::size_t i = 0; i < node.keys.size(); ++i) {
+    const Node& key = node.keys[i];
+    const bool is_glued = key.plain && key.text.find_first_of(" :=\xC2") != std::string::npos;
+    if (is_glued && node.items[i].kind == Node::Kind::null && key.line == line.value_or(key.line)) return true;
+  }
+  return std::ranges::any_of(node.items, [&](const Node& item) { return has_glued_key(item, line); });
+}
+
+// The slip that has led to a refusal, or else that itself.
+Refusal where_it_began(std::string_view text, const Refusal& noticed) {
+  const std::optional<Refusal> slip = first_slip(text);
+  return slip && slip->line <= noticed.line ? *slip : noticed;
 }
 
 // At the last character that is no blank.
@@ -259,24 +276,32 @@ std::variant<Node, Refusal> parse(std::string_view text, const Source* source) {
                       "this is a Markdown fence, not YAML; keep only the lines between the two ```"};
   const bool may_be_in_a_value = text.find_first_of("\"'[{") < text.find("\n```") && fence.line > 1;
   if (fence.line > 0 && !may_be_in_a_value) return fence;
+  if (const auto comment = comment_in_json(text)) return *comment;
   if (const auto refused = early_refusal(text)) return *refused;
   Builder builder(text, source);
   try {
     feed(text, builder);
-  } catch (const Refusal& refused) {
+  } catch (const OverLimit& refused) {
     return refused;
+  } catch (const Refusal& refused) {
+    return where_it_began(text, refused);
   } catch (const YAML::Exception& error) {
     if (fence.line > 0 && error.mark.line + 1 >= fence.line && error.mark.line <= fence.line) return fence;
     const int line = error.mark.line + 1, tab = column_of_indenting_tab(text, line);
     if (tab > 0 && error.msg.starts_with("illegal") && error.msg != "illegal EOF in scalar") {
       const std::string mended = without_tabs_in_empty_lines(text);
-      return mended != text ? parse(mended, source) : Refusal{line, tab, "a tab in the indentation; YAML wants spaces"};
+      if (mended != text) return parse(mended, source);
+      return where_it_began(text, {line, tab, "a tab in the indentation; YAML wants spaces"});
     }
     const bool at_end = error.mark.pos >= static_cast<int>(text.size());
-    return at_end ? refusal_at_end(text, in_plain_words(error.msg)) : refusal(error.mark, in_plain_words(error.msg));
+    const std::string message = in_plain_words(error.msg);
+    return where_it_began(text, at_end ? refusal_at_end(text, message) : refusal(error.mark, message));
   }
   if (builder.empty()) return Refusal{1, 1, "the file is empty; the smallest scenario has 'version: 1' and 'nodes: 3'"};
-  return builder.take();
+  Node root = builder.take();
+  if (has_glued_key(root))
+    if (const auto slip = first_slip(text); slip && has_glued_key(root, slip->line)) return *slip;
+  return root;
 }
 
 }  // namespace sim::yaml

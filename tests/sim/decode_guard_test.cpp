@@ -103,9 +103,7 @@ TEST_CASE("what is no text is refused where it begins") {
 
 TEST_CASE("YAML that is broken or more than we read is refused in plain words") {
   refused("a: b: c\n", "1:5: a ':' where none can stand; is the line indented rightly, or a quote missing?");
-  refused("a: [1, 2\nb: 3\n", "2:2: a '[' is not closed; a ']' or a ',' is missing before this");
-  refused("a: {b: 1\nc: 3\n", "2:2: a '{' is not closed; a '}' or a ',' is missing before this");
-  refused("a: \"b\nc: 1\n", "2:4: the file ends inside a quoted text; a closing quote is missing");
+  refused("a: {b: 1 c: 3}\n", "1:11: a ',' or a '}' is missing before this");
   wrong("seed:", "3:1: 'seed' has no value; give one or leave the key out");
   refused("a: @b\n", "1:4: this character cannot begin a value; put the value in quotes");
   refused("a: !Ref b\n", "1:4: of tags only those of JSON's types are supported, such as !!str; leave it out");
@@ -113,6 +111,79 @@ TEST_CASE("YAML that is broken or more than we read is refused in plain words") 
   refused(
       "a: 1\n---\nb: 1\n",
       "2:1: what follows here is a second document; a file holds one scenario (is a ':' without a space after it?)");
+}
+
+TEST_CASE("a bracket that is not closed is named where it opens") {
+  const std::string brace = "this '{' is not closed; a '}' is missing";
+  refused("a: [1, 2\nb: 3\n", "1:4: this '[' is not closed; a ']' is missing");
+  refused("a: {b: 1\nc: 3\n", "1:4: " + brace);
+  wrong("faults:\n  - {at: 1s, crash: n1\n  - {at: 2s, crash: [n2]}\nname: it's\n", "4:5: " + brace);
+  wrong("faults: [\n  {at: 1s, crash: n1,\n  {at: 2s, crash: n2},\n]\n", "4:3: " + brace);
+  wrong("faults:\n  - {at: 1s, crash: [n1, n2}\n", "4:21: this '[' is not closed; a ']' is missing");
+  refused("{\n  \"group\": {\"quorum\": \"none\",\n  \"nodes\": 3\n}\n", "2:12: " + brace);
+}
+
+TEST_CASE("a quote that is not closed is named where it opens") {
+  refused("a: \"b\nc: 1\n", "1:4: this quote is not closed; a \" is missing");
+  wrong("name: 'it''s\nseed: 1\ndescription: 'y'\n", "3:7: this quote is not closed; a ' is missing");
+  refused("{\n  \"name\": \"x\\\",\n  \"nodes\": 3\n}\n", "2:11: this quote is not closed; a \" is missing");
+}
+
+TEST_CASE("a missing colon, comma or space is named in its own line") {
+  const std::string colon = "a ':' is missing here; write 'key: value'", space = "a space is missing after this ':'";
+  refused("version 1\nnodes: 3\n", "1:8: " + colon);
+  wrong("seed 5\n\n# why\nname: x\n", "3:5: " + colon);
+  wrong("seed 5\n", "3:5: " + colon);
+  wrong("seed:5\r\nname: x\r\n", "3:5: " + space);
+  wrong("faults\n  - {at: 1s, crash: n1}\n", "3:7: " + colon);
+  wrong("timing:\n  retransmit 1s\n  hold_timeout: 2s\n", "4:13: " + colon);
+  wrong("faults:\n  - at 1s\n    crash: n1\n", "4:7: " + colon);
+  wrong("faults:\n  - {at:1s, crash: n1}\n", "4:8: " + space);
+  wrong("faults:\n  -at: 1s\n   crash: n1\n", "4:3: a space is missing after this '-'");
+  refused("{\n  \"version\": 1\n  \"nodes\": 3\n}\n", "2:15: a ',' is missing here");
+}
+
+TEST_CASE("right lines are not blamed for a later mistake") {
+  const std::string right =
+      "description: |\n  it's {\n  no key\nname: two\n  lines\nx-a: &a \"b\n  c\" # 'd\nx-b:\n  on its own line\n"
+      "x-c: [a,\n  b: //c]\n";
+  CHECK(good(with_nodes(right)).name == "two lines");
+  wrong(right + "seed: @\n", "14:7: this character cannot begin a value; put the value in quotes");
+}
+
+TEST_CASE("a space that is none to YAML is named as the cause") {
+  const std::string cause = "; this line has a no-break space (U+00A0): replace it with a plain space";
+  wrong("seed:\u00A07\n\nname: x\n", "3:5: a space is missing after this ':'" + cause);
+  wrong("faults:\u00A0\n  # why\n  - {at: 1s, crash: n1}\n", "3:7: a space is missing after this ':'" + cause);
+  wrong("faults: \u00A0\n- {at: 1s, crash: n1}\n",
+        "3:9: nothing can stand here, since indented keys or items follow" + cause);
+}
+
+TEST_CASE("a comment of another language is named as the cause") {
+  const std::string cause = "' begins no comment in JSON or YAML; delete the comment, or begin it with '#'";
+  refused("// why\n{\"version\": 1, \"nodes\": 3}\n", "1:1: '//" + cause);
+  refused("{\n  \"version\": 1, /* why */\n  \"nodes\": 3\n}\n", "2:17: '/*" + cause);
+  refused("{\n  \"version\": 1,\n  \"nodes\": 3 // why\n}\n", "3:14: '//" + cause);
+  wrong("// why\nseed: 2\n", "3:1: '//" + cause);
+  wrong("faults: // why\n  - {at: 1s, crash: n1}\n", "3:9: '//" + cause);
+  CHECK(good(R"({"version": 1, "nodes": 3, "name": "a // b"})").name == "a // b");
+}
+
+TEST_CASE("a number may have an exponent") {
+  const sim::Scenario scenario = good(
+      "version: 1\nnodes: 0.5E+1\nseed: 1.8446744073709551615e19\nduration: 1e4ms\nnetwork: {loss: 5e-1%}\n"
+      "timing: {phi_threshold: 1e1, phi_window: 2500e-2}\nworkload: [{submit: 1e1/s, size: 1e3}]\n");
+  CHECK(scenario.group.size() == 5);
+  CHECK(scenario.seed == UINT64_MAX);
+  CHECK(scenario.duration == core::Duration::s(10));
+  CHECK(scenario.network.loss_ppm == 5'000);
+  CHECK(scenario.group.timing.phi_threshold_milli == 10'000);
+  CHECK(scenario.group.timing.phi_window == 25);
+  CHECK(scenario.workload.at(0).interval == core::Duration::ms(100));
+  CHECK(scenario.workload.at(0).size == 1'000);
+  wrong("seed: 15e-1\n", "3:7: seed: '1.5' is not a whole number");
+  wrong("seed: 1e20\n", "3:7: seed: '100000000000000000000' does not fit into 64 bits");
+  wrong("timing: {phi_threshold: 1e-4}\n", "3:25: phi_threshold: '1e-4' is finer than 0.001");
 }
 
 TEST_CASE("costly files cost little") {

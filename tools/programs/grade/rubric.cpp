@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "sim/scenario/command_words.hpp"
+#include "sim/scenario/exponents.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tools/base/exit_code.hpp"
@@ -43,6 +44,7 @@ void read_scenario(sim::Fields& fields, const std::string& rubric_file, RubricIt
 }
 
 sim::Parsed<Points> parse_points(std::string_view text) {
+  if (const std::string plain = sim::without_exponent(text); plain != text) return parse_points(plain);
   const std::size_t point = std::min(text.find('.'), text.size());
   const std::string fraction = std::string{text.substr(std::min(point + 1, text.size()))} + "00";
   const auto whole = sim::parse_count(text.substr(0, point)).value,
