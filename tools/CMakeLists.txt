@@ -12,7 +12,7 @@ folder(runs/figures HOT NO_DECODER USES tools/runs/jobs)
 folder(runs/report NO_DECODER USES tools/runs/figures tools/runs/trace)
 folder(runs/explain USES tools/runs/report)
 folder(runs/page LINKS ZLIB::ZLIB USES tools/runs/explain)
-folder(runs/statistics USES tools/runs/page)
+folder(runs/statistics USES sim/scenario/write tools/runs/page)
 folder(runs/runner NO_DECODER USES tools/runs/statistics)
 folder(cli/base LINKS CLI11::CLI11 USES tools/runs/runner)
 

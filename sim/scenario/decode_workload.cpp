@@ -1,33 +1,11 @@
 // workload: events at a steady rate, and the other kinds of items.
+#include "sim/scenario/default_clients.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/key_reader.hpp"
 
 namespace sim {
 namespace {
-
-// In a group in which all nodes run.
-std::size_t nodes_meant_by(const Atom& atom, std::size_t nodes) {
-  switch (atom.who) {
-    case Atom::Who::all:
-      return nodes;
-    case Atom::Who::followers:
-      return nodes - 1;
-    case Atom::Who::majority:
-      return (nodes / 2) + 1;
-    case Atom::Who::minority:
-      return (nodes - 1) / 2;
-    default:
-      return atom.count;
-  }
-}
-
-std::uint32_t default_clients(const SubmitLoad& load, const Scenario& scenario) {
-  const std::size_t nodes = std::max<std::size_t>(scenario.group.size(), 1);
-  std::size_t meant = 0;
-  for (const Atom& atom : load.from) meant += nodes_meant_by(atom, nodes);
-  return static_cast<std::uint32_t>(std::clamp<std::size_t>(meant, 1, nodes));
-}
 
 void decode_submit(Fields& fields, Context& context) {
   SubmitLoad load;

@@ -88,6 +88,12 @@ test('the points are the means of the CSV file, against either key, with a line 
     assert.equal(byInterval.x.title, `${INTERVAL} (ms)`);
   }));
 
+test('a study begins with what its variants share', () =>
+  visit('study.html', async (page) => {
+    const setup = await page.locator('.setup').innerText();
+    assert.match(setup, /network\s+latency 1ms\.\.40ms; defaults: loss 1%.*seeds 1\.\.4/s);
+  }));
+
 test('a study shows a few plots and figures, and folds the others', () =>
   visit('study.html', async (page) => {
     for (const [selector, most] of [['.plots figure', 7], ['.figures tbody tr', 7]]) {

@@ -10,6 +10,7 @@ import itertools
 import json
 import math
 import pathlib
+import re
 import statistics
 import subprocess
 import sys
@@ -272,6 +273,63 @@ for number, line in enumerate(sys.stdin):
 
     def test_control_characters_do_not_reach_a_csv_file(self):
         self.assertIn("\nred [31m,", answer('name: "red\\e[31m"', "--csv", "-"))
+
+
+class Quotable(WithFolder):
+    PAUSE = (
+        "workload: [{submit: 5/s, from: [n1, n2], start: 2s, stop: 14s}]\nfaults: [{at: 8s, pause: leader}]\n"
+        "matrix: {timing.heartbeat_interval: [500ms, 100ms], timing.phi_acceptable_pause: [2s, 500ms]}"
+    )
+
+    @staticmethod
+    def figures(text):
+        return re.findall(r"^ +(\w+) +[\d.-]+ +[\d.-]+(?: |$)", text, re.MULTILINE)
+
+    def test_terminal_and_page_begin_with_what_the_variants_share(self):
+        page = self.folder / "study.html"
+        text = answer(self.PAUSE + "\nnetwork: {latency: 5ms}", "--seeds", "3..4", "--report", page, duration="20s")
+        head = text[: text.index("✓")]
+        for line in (
+            "nodes    count 3; defaults: quorum majority, takeover caught_up, storage durable, disk.latency 0s",
+            "network  latency 5ms; defaults: loss 1%, bandwidth 1Gbit",
+            "timers   defaults: phi_threshold 8; varies: heartbeat_interval, phi_acceptable_pause",
+            "load     submit 5/s, from [n1, n2], start 2s, stop 14s; defaults: clients 2, size 100",
+            "faults   at 8s, pause leader",
+            "runs     seeds 3..4, duration 20s",
+        ):
+            self.assertIn(f"\n  {line}\n", head)
+        setup = json.loads(re.search('id="study">(.*?)</script>', page.read_text())[1])["files"][0]["setup"]
+        in_terminal = [line[11:] for line in head.splitlines() if line.startswith("  ")]
+        self.assertEqual([line for topic in setup for line in topic["lines"]], in_terminal)
+
+    def test_without_a_matrix_the_end_of_the_load_is_named_too(self):
+        text = answer("workload: [{submit: 5/s}]", "--seeds", "1..2")
+        self.assertRegex(text, r"(?s)load +submit 5/s; defaults: [^\n]*stop 25s.*faults +none\n.*✓")
+
+    def test_a_program_is_named_without_its_folder_and_has_no_timers(self):
+        text = bellwether("run", ROOT / "scenarios/programs/broadcast-calm.yaml", "--seeds", "1..2").stdout
+        self.assertRegex(text, r'nodes +count 3\n +program "python3 broadcast_once.py"\n +network .*\n +load +test')
+
+    def test_a_suite_of_files_is_no_study(self):
+        files = [ROOT / "scenarios" / name for name in ("leader-crash.yaml", "chain.yaml")]
+        self.assertTrue(bellwether("run", *files, "--seeds", "1..2").stdout.startswith("✓"))
+
+    def test_main_figures_are_common_and_distinct_and_have_the_wait(self):
+        text = answer(self.PAUSE, "--seeds", "1..100", nodes=5, duration="20s")
+        main = ["detection_p50_ms", "failover_max_ms", "ack_p99_ms", "delivery_p99_ms", "bytes_per_node", "messages"]
+        self.assertEqual(self.figures(text), main)
+        phi = self.figures(bellwether("run", ROOT / "scenarios/studies/phi-threshold.yaml", "--seeds", "1..5").stdout)
+        self.assertIn("false_suspicions", phi)
+        self.assertNotIn("suspicions_taken_back", phi)
+
+    def test_compare_folds_as_run_does(self):
+        study = self.PAUSE.replace(", timing.phi_acceptable_pause: [2s, 500ms]", "")
+        of_run = self.figures(answer(study, "--seeds", "1..4", "--csv", self.csv, duration="20s"))
+        folded, whole = (bellwether("compare", self.csv, *flags).stdout for flags in ([], ["--details"]))
+        self.assertEqual(sorted(self.figures(folded)), sorted([*of_run, "failed_percent"]))
+        more = len(whole.splitlines()) - len(folded.splitlines()) + 1
+        self.assertIn(f"--details has {more} more", folded)
+        self.assertIn("leaderless_max_ms", whole)
 
 
 class Messages(unittest.TestCase):

@@ -12,6 +12,7 @@ void add_compare(CLI::App& command, Invocation& invocation) {
   command.add_option("A", options->a, "Results, as `run --csv` writes them")->required();
   command.add_option("B", options->b,
                      "Other results; without B, each scenario or variant in A is compared with the first");
+  command.add_flag("--details", options->details, "Print all figures that differ, not only the main ones");
   command.add_flag("--json", options->json, "Print the comparisons as one JSON document");
   command.footer(
       "Examples:\n"

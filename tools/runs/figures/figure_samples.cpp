@@ -33,9 +33,9 @@ Spread spread_of(const ValueCounts& counts) {
 
 }  // namespace
 
-void FigureSamples::add(const Result& result) {
+void FigureSamples::add_run(const FigureValues& values) {
   ++runs_;
-  for (const auto& [name, value] : figure_values(result)) ++values_[name][value];
+  for (const auto& [name, value] : values) ++values_[name][value];
 }
 
 // A run without a count for a type has sent no such message.

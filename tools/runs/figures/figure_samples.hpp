@@ -20,8 +20,10 @@ struct Spread {
 
 class FigureSamples {
  public:
-  void add(const Result& result);
+  void add(const Result& result) { add_run(figure_values(result)); }
+  void add_run(const FigureValues& values);
 
+  [[nodiscard]] std::uint64_t runs() const { return runs_; }
   // No value: no run has measured it.
   [[nodiscard]] std::optional<Spread> spread(const std::string& name) const;
 

@@ -1,6 +1,8 @@
 #include "tools/runs/figures/leading_figures.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cmath>
 #include <set>
 
 #include "tools/runs/figures/brief_overlap.hpp"
@@ -36,25 +38,84 @@ bool is_minor(const std::string& name, Variants variants) {
   return figure_kind(name).is_by_type() || (name == "two_leaders_max_ms" && std::ranges::all_of(variants, is_brief));
 }
 
-}  // namespace
+bool is_in_most_runs(const std::string& name, Variants variants) {
+  std::uint64_t runs = 0, measured = 0;
+  for (const FigureSamples* samples : variants) {
+    runs += samples->runs();
+    measured += samples->spread(name).value_or(Spread{}).runs;
+  }
+  return measured * 2 > runs;
+}
 
-std::vector<std::string> leading_figures(Variants variants) {
-  constexpr std::size_t kMost = 6;
+// Those that vary enough, from the most to the least.
+std::vector<std::string> ranked_figures(Variants variants) {
   constexpr double kLeastShare = 0.25;  // of the greatest variation
   std::vector<std::pair<double, std::string>> ranked;
   for (const std::string& name : names_in(variants))
-    if (!is_minor(name, variants)) ranked.emplace_back(variation_of(name, variants), name);
+    if (!is_minor(name, variants) && is_in_most_runs(name, variants))
+      ranked.emplace_back(variation_of(name, variants), name);
   std::ranges::sort(ranked, [](const auto& a, const auto& b) {
     return a.first != b.first ? a.first > b.first : is_shown_before(a.second, b.second);
   });
   std::vector<std::string> names;
+  for (const auto& [variation, name] : ranked)
+    if (variation > ranked.front().first * kLeastShare) names.push_back(name);
+  return names;
+}
+
+// Where clients are seldom served, there is only the longest wait. Empty: there are no clients.
+std::string wait_of_clients(Variants variants) {
+  for (const char* name : {"ack_p99_ms", "wait_max_ms"})
+    if (is_in_most_runs(name, variants)) return name;
+  return "";
+}
+
+// Their plots would look the same.
+bool are_alike(const std::string& a, const std::string& b, Variants variants) {
+  constexpr double kTolerance = 0.05;  // of the greatest mean
+  double greatest = 0, widest_gap = 0;
+  for (const FigureSamples* samples : variants) {
+    const double of_a = mean_of(a, *samples), of_b = mean_of(b, *samples);
+    greatest = std::max({greatest, of_a, of_b});
+    widest_gap = std::max(widest_gap, std::abs(of_a - of_b));
+  }
+  return figure_kind(a).unit == figure_kind(b).unit && widest_gap <= greatest * kTolerance;
+}
+
+// Of two figures that are alike, this one stays.
+bool is_preferred(const std::string& a, const std::string& b) {
+  constexpr std::array<std::string_view, 3> kFirst{"failover_max_ms", "ack_p99_ms", "wait_max_ms"};
+  const auto *of_a = std::ranges::find(kFirst, a), *of_b = std::ranges::find(kFirst, b);
+  return of_a != of_b ? of_a < of_b : is_shown_before(a, b);
+}
+
+}  // namespace
+
+std::vector<std::string> leading_figures(Variants variants) {
+  constexpr std::size_t kMost = 6;
+  const std::string wait = wait_of_clients(variants);
+  std::vector<std::string> ranked = ranked_figures(variants);
+  if (!wait.empty()) ranked.insert(ranked.begin(), wait);
+  std::vector<std::string> candidates, names;
   std::set<std::string_view> subjects;
-  for (const auto& [variation, name] : ranked) {
-    if (names.size() == kMost || variation <= ranked.front().first * kLeastShare) break;
-    if (subjects.insert(figure_kind(name).subject).second) names.push_back(name);
+  for (const std::string& name : ranked)
+    if (subjects.insert(figure_kind(name).subject).second) candidates.push_back(name);
+  for (const std::string& name : candidates) {
+    const auto is_repeated = [&](const std::string& other) {
+      return is_preferred(other, name) && are_alike(other, name, variants);
+    };
+    if (names.size() < kMost && (name == wait || std::ranges::none_of(candidates, is_repeated))) names.push_back(name);
   }
   std::ranges::sort(names, is_shown_before);
   return names;
+}
+
+bool is_folded(std::string_view name, std::span<const std::string> leading) {
+  return !leading.empty() && std::ranges::count(leading, name) == 0;
+}
+
+std::string note_on_folded(std::size_t count) {
+  return "(these vary most; --details has " + std::to_string(count) + " more)";
 }
 
 std::string note_on_probes(Variants variants) {

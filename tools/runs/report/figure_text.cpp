@@ -92,27 +92,30 @@ std::string spread_table(const FigureSamples& samples) {
 
 std::string variants_table(std::span<const VariantFigures> variants, bool in_full) {
   std::vector<Cells> rows = variant_heads(variants);
-  const std::size_t heads = rows.size();
+  if (rows.empty()) return "";
   std::vector<const FigureSamples*> all;
   for (const VariantFigures& variant : variants) all.push_back(&variant.samples);
   const std::vector<std::string> leading = leading_figures(all);
-  std::size_t folded = 0;
+  std::size_t differing = 0, folded = 0;
   for (const std::string& name : names_in(all)) {
     Cells row{name};
     for (const FigureSamples* samples : all) {
       const std::optional<Spread> spread = samples->spread(name);
       row.push_back(spread ? rounded_text(spread->mean) : "-");
     }
-    if (!differs(row)) continue;
-    if (in_full || leading.empty() || std::ranges::count(leading, name) > 0)
+    if (differs(row))
+      ++differing;
+    else if (std::ranges::count(leading, name) == 0)
+      continue;
+    if (in_full || !is_folded(name, leading))
       rows.push_back(std::move(row));
     else
       ++folded;
   }
-  if (heads == 0 || rows.size() == heads) return "";
+  if (differing == 0) return "";
   const std::string indent(kTableIndent, ' ');
   std::string text = table_text(std::move(rows));
-  if (folded > 0) text += indent + "(these vary most; --details has " + std::to_string(folded) + " more)\n";
+  if (folded > 0) text += indent + note_on_folded(folded) + "\n";
   if (const std::string note = note_on_probes(all); !note.empty()) text += indent + note + "\n";
   return text;
 }

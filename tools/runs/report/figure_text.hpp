@@ -21,7 +21,7 @@ struct VariantFigures {
 };
 
 // A column for each variant, with the means of the figures that differ between them; empty if none does. Unless it is
-// `in_full`, it has only those that vary most.
+// `in_full`, it has only the leading figures.
 std::string variants_table(std::span<const VariantFigures> variants, bool in_full);
 
 }  // namespace tools

@@ -22,6 +22,7 @@
 #include "tools/runs/report/summary.hpp"
 #include "tools/runs/report/verdict_json.hpp"
 #include "tools/runs/statistics/result_files.hpp"
+#include "tools/runs/statistics/study_setup.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"
 
 namespace tools {
@@ -132,11 +133,20 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   return exit_code(result.has_value(), result && result->outcome.judgement.passed);
 }
 
+// Several files without a matrix are a suite of tests, and no study.
+void print_setups(const Jobs& jobs, const RunOptions& options) {
+  const std::vector<StudySetup> setups = setups_of(jobs);
+  for (const StudySetup& setup : setups)
+    if (setups.size() == 1 || setup.variants > 1 || options.details) print_text(std::cout, setup_text(setup));
+  std::cout.flush();
+}
+
 ExitCode run_and_print(const Jobs& jobs, const RunOptions& options, const Runner& runner, ResultFiles& files,
                        const ResultPrinter& print) {
   if (jobs.size() == 1) return run_one(jobs.at(0), options, runner, files, print);
   if (print) return run_many(jobs, options.threads, runner, files, EachResult{print});
   if (options.json) return run_many(jobs, options.threads, runner, files, VerdictDocument(std::cout));
+  print_setups(jobs, options);
   return run_many(jobs, options.threads, runner, files,
                   Summary(jobs, std::cout, Style::of_stdout(), options.program, options.details));
 }
@@ -175,7 +185,7 @@ ExitCode run_scenarios(const std::vector<sim::Scenario>& scenarios, const RunOpt
   prepare_outputs(
       {{"--trace", options.trace}, {"--report", options.report}, {"--junit", options.junit}, {"--csv", options.csv}},
       {"the scenario", files_of(scenarios)}, options.json);
-  ResultFiles files(scenarios, options, jobs.size() > 1);
+  ResultFiles files(scenarios, options, jobs);
   catch_interrupts();
   keep_freed_memory();
   if (std::ranges::all_of(scenarios, is_large_group)) use_huge_pages();

@@ -4,11 +4,12 @@
 
 namespace tools {
 
-ResultFiles::ResultFiles(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, bool several)
+ResultFiles::ResultFiles(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, const Jobs& jobs)
     : program_{options.program}, rows_{scenarios} {
   if (!options.junit.empty()) junit_.emplace(options.junit);
   if (!options.csv.empty()) csv_.emplace(options.csv);
-  if (!options.report.empty() && several) page_.emplace(options.report);
+  if (!options.report.empty() && jobs.size() > 1) page_.emplace(options.report);
+  if (page_) setups_ = setups_of(jobs);
 }
 
 void ResultFiles::add(const Result& result) {
@@ -31,7 +32,7 @@ void ResultFiles::end() {
   report_to_ci(suite, junit_);
   if (csv_) csv_->write(rows_.end());
   if (csv_) csv_->commit();
-  if (page_) page_->write(statistics_page(results_)), page_->commit();
+  if (page_) page_->write(statistics_page(results_, setups_)), page_->commit();
 }
 
 }  // namespace tools

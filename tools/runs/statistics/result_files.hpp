@@ -11,8 +11,8 @@ namespace tools {
 
 class ResultFiles {
  public:
-  // Opens those that the options ask for; the report only if there are `several` runs. Throws BadInput.
-  ResultFiles(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, bool several);
+  // Opens those that the options ask for; the report only if there are several jobs. Throws BadInput.
+  ResultFiles(const std::vector<sim::Scenario>& scenarios, const RunOptions& options, const Jobs& jobs);
 
   void add(const Result& result);  // scenario by scenario. REQUIRES for CSV and page: it has its `times`
   void end();                      // without it no file appears; throws BadInput
@@ -21,6 +21,7 @@ class ResultFiles {
   std::string program_;
   ResultsCsv rows_;
   std::vector<ScenarioResults> results_;
+  std::vector<StudySetup> setups_;  // for the page
   std::optional<OutputFile> junit_, csv_, page_;
 };
 

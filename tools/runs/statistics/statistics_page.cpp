@@ -21,7 +21,7 @@ double in_ms(core::Duration time) {
 // A value of a matrix as a number and its unit, if it is one.
 std::optional<std::pair<double, std::string>> quantity_in(const std::string& text) {
   constexpr double kPpmPerPercent = 1e4, kMsPerSecond = 1e3;
-  if (!text.empty() && text.find_first_not_of("+-.0123456789") == std::string::npos) {
+  if (!text.empty() && text.find_first_not_of("+-.0123456789eE") == std::string::npos) {
     char* end = nullptr;
     const double number = std::strtod(text.c_str(), &end);
     if (*end == '\0') return {{number, ""}};
@@ -86,12 +86,13 @@ Json kind_json(const FigureKind& kind) {
   return json;
 }
 
-Json file_json(std::span<const ScenarioResults> variants) {
+Json file_json(std::span<const ScenarioResults> variants, const StudySetup& setup) {
   const sim::Scenario& first = *variants.front().scenario;
   std::vector<const FigureSamples*> samples;
   for (const ScenarioResults& variant : variants) samples.push_back(&variant.figures);
   const std::vector<std::string> names = names_in(samples);
   Json json{{"file", first.file}, {"name", first.name}, {"description", first.description}};
+  for (const auto& [name, lines] : setup.topics) json["setup"].push_back({{"topic", name}, {"lines", lines}});
   json["figures"].push_back(
       kind_json({kFailedPercent, "failed runs", "", "%", "Runs that violate an invariant or miss an expectation."}));
   for (const std::string& name : names) json["figures"].push_back(kind_json(figure_kind(name)));
@@ -108,11 +109,11 @@ void TimesOverSeeds::add(const Distribution& of_run, std::uint64_t seed) {
   all.add(of_run);
 }
 
-std::string statistics_page(std::span<const ScenarioResults> results) {
+std::string statistics_page(std::span<const ScenarioResults> results, std::span<const StudySetup> setups) {
   Json study{{"format", "bellwether-study"}, {"version", 1}, {"files", Json::array()}};
-  for (std::size_t count = 0; !results.empty(); results = results.subspan(std::exchange(count, 0))) {
-    while (count < results.size() && results[count].scenario->file == results[0].scenario->file) ++count;
-    study["files"].push_back(file_json(results.first(count)));
+  for (const StudySetup& setup : setups) {
+    study["files"].push_back(file_json(results.first(setup.variants), setup));
+    results = results.subspan(setup.variants);
   }
   std::string page{study_page()};
   return page.replace(page.find(kPageData), kPageData.size(), json_script("study", study));

@@ -7,6 +7,7 @@
 #include "tools/runs/explain/seed_results.hpp"
 #include "tools/runs/figures/distribution.hpp"
 #include "tools/runs/figures/figure_samples.hpp"
+#include "tools/runs/statistics/study_setup.hpp"
 
 namespace tools {
 
@@ -26,7 +27,7 @@ struct ScenarioResults {
   FigureSamples figures{};
 };
 
-// The variants of a file share their plots. REQUIRES: they follow each other.
-std::string statistics_page(std::span<const ScenarioResults> results);
+// The variants of a file share their plots. REQUIRES: they follow each other, and each file has its setup.
+std::string statistics_page(std::span<const ScenarioResults> results, std::span<const StudySetup> setups);
 
 }  // namespace tools

@@ -1,6 +1,7 @@
 #include "tools/runs/statistics/compare/compare_files.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <iostream>
 #include <set>
@@ -12,7 +13,7 @@
 #include "tools/base/inert_text.hpp"
 #include "tools/base/style.hpp"
 #include "tools/base/terminal.hpp"
-#include "tools/runs/figures/figure_table.hpp"
+#include "tools/runs/figures/leading_figures.hpp"
 #include "tools/runs/statistics/compare/difference.hpp"
 
 namespace tools {
@@ -59,7 +60,28 @@ std::string rounded(double value, bool sign = false) {
   return text;
 }
 
-std::string comparison_text(const Comparison& comparison) {
+// Only of the figures that the `other` has too.
+FigureSamples figures_of(const Samples& one, const Samples& other) {
+  FigureSamples samples;
+  for (const auto& [seed, failed] : one.failed) {
+    FigureValues values;
+    for (const auto& [name, sample] : one.figures)
+      if (other.figures.contains(name) && sample.contains(seed)) values.emplace(name, sample.at(seed));
+    samples.add_run(values);
+  }
+  return samples;
+}
+
+// With the share of failed runs. None if all means are equal.
+std::vector<std::string> leading_figures_of(const Comparison& comparison) {
+  if (std::ranges::all_of(comparison.rows, [](const auto& row) { return row.second.a == row.second.b; })) return {};
+  const FigureSamples a = figures_of(comparison.a, comparison.b), b = figures_of(comparison.b, comparison.a);
+  std::vector<std::string> names = leading_figures(std::array{&a, &b});
+  names.push_back(comparison.rows.front().first);
+  return names;
+}
+
+std::string comparison_text(const Comparison& comparison, bool details) {
   const auto line = [](const std::string& name, const std::string& a, const std::string& b, const std::string& change,
                        const std::string& rest) {
     return "  " + padded(inert_text(name, Keep::nothing), 30) + right_aligned(a, 9) + right_aligned(b, 10) +
@@ -70,15 +92,23 @@ std::string comparison_text(const Comparison& comparison) {
   };
   std::string out =
       "A  " + title(comparison.a) + "B  " + title(comparison.b) + line("mean of", "A", "B", "B - A", "95 % interval");
+  const std::vector<std::string> leading = leading_figures_of(comparison);
+  std::size_t folded = 0;
   for (std::size_t i = 0; i < comparison.rows.size(); ++i) {
     const auto& [name, one] = comparison.rows[i];
-    if (i >= comparison.deciding && one.a == one.b) continue;
+    const bool decides = i < comparison.deciding;
+    if (!decides && one.a == one.b && std::ranges::count(leading, name) == 0) continue;
+    const bool explains_exit_code = decides && one.significant();
+    if (!details && !explains_exit_code && is_folded(name, leading)) {
+      ++folded;
+      continue;
+    }
     std::string rest = one.interval ? rounded(one.interval->low, true) + " to " + rounded(one.interval->high, true)
                                     : "needs more seeds";
     if (one.significant()) rest = padded(rest, 20) + Style::of_stdout().bold(one.b > one.a ? "higher" : "lower");
     out += line(name, rounded(one.a), rounded(one.b), rounded(one.b - one.a, true), rest);
   }
-  return out;
+  return folded == 0 ? out : out + "  " + note_on_folded(folded) + "\n";
 }
 
 Json comparison_json(const Comparison& comparison) {
@@ -112,7 +142,7 @@ ExitCode compare_files(const CompareOptions& options) {
     }
     used.insert(other);
     const Comparison comparison = comparison_of(*other, one);
-    if (!options.json) print_text(std::cout, (all.empty() ? "" : "\n") + comparison_text(comparison));
+    if (!options.json) print_text(std::cout, (all.empty() ? "" : "\n") + comparison_text(comparison, options.details));
     all.push_back(comparison_json(comparison));
     for (const auto& row : std::span{comparison.rows}.first(comparison.deciding))
       differ = differ || row.second.significant();

@@ -10,6 +10,7 @@ namespace tools {
 struct CompareOptions {
   std::string a, b;  // b is "": the variants in a
   bool json = false;
+  bool details = false;
 };
 
 ExitCode compare_files(const CompareOptions& options);

@@ -8,9 +8,11 @@ export interface StudyFile {
   file: string;
   name: string;
   description: string;
+  /** What all its runs have in common. */
+  setup?: { topic: string; lines: string[] }[];
   /** In order of interest. */
   figures: Figure[];
-  /** The names of the few that vary most. */
+  /** The names of the main ones: the clients' wait, and the few that vary most. */
   leading?: string[];
   /** What distorts them, or ''. */
   note?: string;

@@ -51,12 +51,28 @@ function FileSection({ file, id }: { file: StudyFile; id: string }) {
         {hasFailures(file) && <a href={`#${id}-failures`}>Failures</a>}
       </header>
       {file.description && <p>{file.description}</p>}
+      <Setup file={file} />
       {keys.length > 0 && <FigurePlots file={file} keys={keys} />}
       <FigureTable file={file} keys={keys} />
       <TimesSection file={file} keys={keys} name="failover" />
       <TimesSection file={file} keys={keys} name="ack" />
       <Failures file={file} id={`${id}-failures`} />
     </article>
+  );
+}
+
+function Setup({ file: { setup = [] } }: { file: StudyFile }) {
+  return (
+    <dl class="setup">
+      {setup.map(({ topic, lines }) => (
+        <>
+          <dt class="quiet">{topic}</dt>
+          {lines.map((line) => (
+            <dd>{line}</dd>
+          ))}
+        </>
+      ))}
+    </dl>
   );
 }
 
