@@ -106,7 +106,7 @@ def case_study_and_trace_of_4b6fe981(lab):
     then, today = (set(text(file).partition("\n")[0].split(",")) for file in ("study.csv", "today.csv"))
     assert then <= today, then - today
     for files in "study.csv", "study.csv today.csv":
-        done = lab.call(f"compare {files}")
+        done = lab.call(f"compare {files} --details")
         assert done.returncode in (0, 1) and "failover_max_ms" in done.stdout, done
     assert "holds effect back: it waits for cause" in lab.call("export held.jsonl --to mermaid --around effect").stdout
 
