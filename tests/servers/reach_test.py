@@ -117,7 +117,7 @@ class Reach(Lab):
 
     def test_sample_of_the_summary_of_what_was_not_reached(self):
         file = self.write(server="sleep 99")
-        self.assertRegex(self.call("fuzz", file, "--runs", 1), "not reached: .*slow, hang, .*first start.* of 30 s\n")
+        self.assertRegex(self.call("fuzz", file, "--runs", 1), "not reached: a fault during the first.* of 30 s\n")
         report = self.call("fuzz", file, "--runs", 30)
         self.assertNotIn("first start", report)
         self.assertIn("not tested: long faults, since a server ends", report)
