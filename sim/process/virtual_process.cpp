@@ -279,7 +279,7 @@ std::optional<VirtualProcess::End> VirtualProcess::ended() const {
   End end{.code = WEXITSTATUS(status), .signal = WTERMSIG(status)};
   if (end.signal != 0 && !program_->excess.empty()) end.reason = "was stopped, since it " + program_->excess;
   end.place = program_->crash_place;
-  if (end.signal != 0) end.frames = program_->crash_frames;
+  if (end.signal != 0 || end.code > 128) end.frames = program_->crash_frames;  // a shell exits with 128 + the signal
   end.refused.assign(program_->refused.begin(), program_->refused.end());
   return end;
 }

@@ -183,7 +183,7 @@ def handle(body):
 class Events(Case):
     def submitting(self, *events):
         requests = [{"request": {"type": "submit", "event": event, "depends_on": []}, "to": node, "at": "100ms"}
-                    for event, node in zip(events, ("n1", "n2"))]
+                    for event, node in zip(events, ("n1", "n2"), strict=True)]
         return self.scenario(program=self.node(ARRIVAL), nodes=2, network={"latency": "5ms", "loss": "0%"},
                              workload=[{"test": "total-order"}, *requests])
 

@@ -72,7 +72,7 @@ std::string line_with(const std::string& text, const std::string& file) {
 }  // namespace
 
 std::optional<fs::path> folder_of_paths(const sim::Scenario& scenario) {
-  const fs::path own = fs::path{scenario.file}.parent_path();
+  fs::path own = fs::path{scenario.file}.parent_path();
   const std::vector<NamedFile> files = scenario.is_saved_failure ? named_files(scenario) : std::vector<NamedFile>{};
   if (files.empty() || count_found(files, own) > 0) return own;
   std::ptrdiff_t depth = 0;  // of the folder that it was saved in, below the highest that it names
