@@ -151,7 +151,8 @@ Scenario with_new_names(Scenario scenario) {
   std::map<std::string, std::string> names;
   for (std::size_t i = 0; i < scenario.events.size(); ++i)
     names[std::exchange(scenario.events[i].name, letters(i))] = letters(i);
-  for (MessageFate& item : scenario.messages) item.event = names[item.event];
+  for (MessageFate& item : scenario.messages)
+    if (!item.event.empty()) item.event = names[item.event];
   rename_submitted(scenario.events);
   return scenario;
 }
