@@ -45,6 +45,21 @@ std::string with_whole_paths(const std::string& command, const fs::path& folder)
   });
 }
 
+// Otherwise the interpreter would end, and the program be blamed for that.
+void need_script(const std::string& command, const fs::path& folder) {
+  const std::vector<std::string> words = sim::parse_command(command).value.value();
+  const auto argument =
+      std::find_if(words.begin() + 1, words.end(), [](const auto& one) { return !one.starts_with('-'); });
+  if (argument == words.end() || argument[-1] == "-c" || argument[-1] == "-e" || argument[-1] == "-m") return;
+  const fs::path script = *argument;
+  const bool is_script = std::ranges::count(sim::kScriptEndings, script.extension()) > 0 || argument[-1] == "-jar";
+  const bool is_interpreted = words.front().find('/') == std::string::npos || words.front().starts_with("/usr/");
+  if (std::error_code any_text; is_script && is_interpreted && !fs::exists(script, any_text))
+    throw BadInput("program: there is no file " + *argument + " in " +
+                   (folder.empty() ? "this folder" : folder.string()) +
+                   ", from which paths count; change that line, or name the program with --program");
+}
+
 bool is_set(const sim::Scenario& scenario, const std::string& key) {
   return std::ranges::any_of(scenario.overrides, [&](const std::string& one) { return one.starts_with(key + "="); });
 }
@@ -190,7 +205,10 @@ void complete_commands(sim::Scenario& scenario, const std::string& program) {
   if (commands.empty())
     throw BadInput("has a test and no program; add one, as in `program: python3 mine.py`, or use `run --program`");
   if (sim::names_built_in(*scenario.test)) return;
-  for (std::string& command : commands) command = with_whole_paths(command, beside);
+  for (std::string& command : commands) {
+    command = with_whole_paths(command, beside);
+    need_script(command, beside);
+  }
 }
 
 }  // namespace tools

@@ -74,16 +74,18 @@ std::string line_with(const std::string& text, const std::string& file) {
 std::optional<fs::path> folder_of_paths(const sim::Scenario& scenario) {
   fs::path own = fs::path{scenario.file}.parent_path();
   const std::vector<NamedFile> files = scenario.is_saved_failure ? named_files(scenario) : std::vector<NamedFile>{};
-  if (files.empty() || count_found(files, own) > 0) return own;
+  if (count_found(files, own) == std::ssize(files)) return own;
   std::ptrdiff_t depth = 0;  // of the folder that it was saved in, below the highest that it names
   for (const NamedFile& file : files) depth = std::max(depth, std::count(file.path.begin(), file.path.end(), ".."));
+  std::vector<fs::path> fitting;
   for (fs::path above = fs::absolute(scenario.file).lexically_normal(); above.has_relative_path();) {
     above = above.parent_path();
     fs::path folder = above;
     for (std::ptrdiff_t level = 0; level < depth; ++level) folder /= "saved";
-    if (count_found(files, folder) == std::ssize(files)) return folder;
+    if (count_found(files, folder) == std::ssize(files)) fitting.push_back(folder);
   }
-  return std::nullopt;
+  if (fitting.size() == 1) return fitting.front();
+  return count_found(files, own) > 0 ? std::optional{own} : std::nullopt;  // the other words may be any text
 }
 
 void refuse_moved(const sim::Scenario& scenario) {

@@ -9,7 +9,7 @@
 namespace tools {
 
 // The folder from which the paths of the scenario count; it need not exist. That is its own, unless it is a saved
-// failure and none of its files is there. Then it is the nearest from which all are found, if there is one.
+// failure that lacks files there, and a single other folder would lead to all. nullopt: nothing is found from its own.
 std::optional<std::filesystem::path> folder_of_paths(const sim::Scenario& scenario);
 
 // Throws BadInput, which names the line to change. REQUIRES: the scenario has no such folder.
