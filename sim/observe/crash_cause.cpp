@@ -29,7 +29,9 @@ constexpr std::array kCrashFormats{
     CrashFormat{
         R"(^(Exception in thread ".*" |Caused by: )?([a-z]\w*\.)+[\w$]*(Exception|Error)(: |$)|^Exception in thread ")",
         R"(^(Exception in thread ".*?" |Caused by: )?(?<it>.+))", &kJavaTrace},
-    CrashFormat{R"(^\w*Error( \[\w+\])?(: |$))", kWholeLine, &kNodeTrace, "", true},
+    CrashFormat{R"(^\[?UnhandledPromiseRejection)", R"((?<it>The promise rejected with the reason .*"))"},
+    CrashFormat{R"(^( +\[cause\]: )?\w*Error( \[\w+\])?(: |$))", R"(^( +\[cause\]: )?(?<it>.+))", &kNodeTrace, "",
+                true},
     CrashFormat{R"(panicked at .*:\d+:$)", R"(^(?!.*panicked at .*:$)(?<it>.+))", &kRustTrace,
                 R"(panicked at (?!/rustc|library/)(?<it>.+?:\d+))", false, true},
     CrashFormat{"^terminate called after", R"(^  what\(\): +(?<it>.+))", nullptr, "an instance of '(?<it>.*)'"},
@@ -41,7 +43,7 @@ constexpr std::array kCrashFormats{
 
 // What stack traces consist of. Rust's `assert_eq!` indents its values.
 constexpr const char* kPartOfTrace =
-    R"(^\s(?! *(left|right): )|^$|^goroutine \d|^created by |^\S+\([^(]*\)$|^Traceback |(?i:backtrace)|)"
+    R"(^\s(?! *(left|right): )|^}?$|^goroutine \d|^created by |^\S+\([^(]*\)$|^Traceback |(?i:backtrace)|)"
     R"(panicked at .*:$|^Node\.js v|^=+($|\d|>)|^Shadow byte|^terminate called)";
 
 constexpr std::size_t kMostFrames = 5, kMostOtherLines = 5;
@@ -50,12 +52,12 @@ constexpr std::size_t kMostFrames = 5, kMostOtherLines = 5;
 constexpr const char* kGraveWords =
     R"((?i)\b(?<it>(panic|fatal|assert|assertion|crashed by signal|terminate called)\b.*))";
 
-// If the user's code is not on the stack, the library's frames are better than none.
+// If nothing else names a place, the library's frames are better than none.
 void add_frames(const std::vector<PrintedFrame>& frames, CrashCause& cause) {
   const auto own = std::ranges::find_if(frames, &PrintedFrame::is_own);
   if (cause.place.empty() && own != frames.end()) cause.place = own->place;
   for (const PrintedFrame& frame : frames) {
-    const bool is_shown = own != frames.end() ? frame.is_own : !frame.place.empty();
+    const bool is_shown = own != frames.end() ? frame.is_own : cause.place.empty() && !frame.place.empty();
     if (is_shown && cause.frames.size() < kMostFrames && std::ranges::count(cause.frames, frame.text()) == 0)
       cause.frames.push_back(frame.text());
   }
@@ -104,6 +106,17 @@ bool was_handled(std::span<const std::string> lines) {
   return unindented > 2 && (!from_top || grave.matches(lines.back()));
 }
 
+// Python draws a margin beside each exception of a group.
+std::vector<std::string> without_margins(std::span<const std::string> lines) {
+  std::vector<std::string> plain;
+  for (const std::string& line : lines) {
+    const std::size_t bar = line.find_first_not_of(' ');
+    const bool has_margin = bar != 0 && bar != std::string::npos && line.compare(bar, 2, "| ") == 0;
+    plain.push_back(has_margin ? line.substr(bar + 2) : line);
+  }
+  return plain;
+}
+
 CrashCause find_crash(std::span<const std::string> lines) {
   for (const CrashFormat& format : kCrashFormats)
     if (const auto report = report_in(format, lines); !report.empty() && !was_handled(report))
@@ -123,8 +136,9 @@ std::string CrashCause::signature() const {
 }
 
 CrashCause crash_cause(std::span<const std::string> lines) {
-  CrashCause cause = find_crash(lines);
-  cause.other_lines = lines_beside(cause.message, lines);
+  const std::vector<std::string> plain = without_margins(lines);
+  CrashCause cause = find_crash(plain);
+  cause.other_lines = lines_beside(cause.message, plain);
   return cause;
 }
 

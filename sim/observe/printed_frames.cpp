@@ -17,9 +17,10 @@ const TraceFormat kPythonTrace{kPythonFrame, kPythonLibrary, true};
 const TraceFormat kPythonDump{kPythonFrame, kPythonLibrary};
 const TraceFormat kGoTrace{
     R"(^(?<function>\S+)\([^(]*\)$|^(?<function>created by \S+)|^\t(?:.*/)?(?<place>[^/]+\.(go|s):\d+))",
-    R"(^created by |^\t(/usr/\w+/go[^/]*/src/|(.*/)?(runtime/|log/|zap|toolchain@)))"};
+    R"(^(bufio|bytes|container|context|encoding|fmt|internal|io|maps|math|net|os|reflect|slices|sort|strconv|strings|)"
+    R"(sync|syscall|time)[./]|^created by |^\t(/usr/\w+/go[^/]*/src/|(.*/)?(runtime/|log/|zap|toolchain@)))"};
 const TraceFormat kJavaTrace{R"(^\tat (?<function>[^(]+)\((?<place>.*)\))", R"(^\tat (java|jdk|sun))"};
-const TraceFormat kNodeTrace{R"(^    at (async )?((?<function>.*?) \(|(?<function>))(?:.*/)?(?<place>[^/]+:\d+):\d+)",
+const TraceFormat kNodeTrace{R"(^ {4,}at (async )?((?<function>.*?) \(|(?<function>))(?:.*/)?(?<place>[^/]+:\d+):\d+)",
                              "node:|/node_modules/"};
 const TraceFormat kRustTrace{
     R"(^ +\d+: +(0x\w+ - )?(?<function>.+)|^ +at (?:.*/)?(?<place>[^/:]+:\d+))",

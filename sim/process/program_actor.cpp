@@ -127,6 +127,7 @@ void ProgramActor::pass_on(const std::string& line, core::Instant now, core::Eff
 
 void ProgramActor::report_end(core::Instant now, const NodeProcess::End& end, core::Effects& out) const {
   const sim::CrashCause cause = program::cause_of_end(output_, self_, now, end);
+  for (const std::string& line : output_.last_words(self_)) output_.advise_on(line);
   const bool is_named = !cause.message.empty();
   std::string how = group_.members[self_].name + " " + way_of(end) + " at " + sim::in_seconds(now) +
                     (is_named ? ": " + cause.text() : "") + program::frames_text(cause);
@@ -145,11 +146,13 @@ void ProgramActor::report_end(core::Instant now, const NodeProcess::End& end, co
 // A program may end in one place for many reasons, or print only a line of its own, so its words count too.
 std::string ProgramActor::signature_of(const sim::CrashCause& cause, core::Instant now,
                                        const NodeProcess::End& end) const {
-  if (!cause.frames.empty()) return cause.frames.front() + " " + sim::lasting_words(cause.message);
+  const std::string words = sim::lasting_words(cause.message);
+  if (!cause.frames.empty()) return cause.frames.front() + (words.empty() ? "" : ": " + words);
   if (!cause.message.empty()) return cause.signature();
+  if (!end.reason.empty()) return sim::lasting_words(end.reason);
   const std::vector<std::string> lines = program::recent_lines(output_, self_, now);
-  return sim::lasting_words(end.reason) + std::to_string(end.signal) + " " + std::to_string(end.code) + " " +
-         (lines.empty() || end.signal != 0 ? "" : cut(sim::lasting_words(lines.back()), kMaxQuoted));
+  if (lines.empty() || end.signal != 0) return way_of(end);
+  return way_of(end) + ": " + cut(sim::lasting_words(lines.back()), kMaxQuoted);
 }
 
 std::string stop_storm(core::Instant now, std::string_view last_input, ProgramOutput& output) {

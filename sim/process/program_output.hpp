@@ -67,10 +67,11 @@ struct ProgramOutput {
     if (line.find("not yet valid") != std::string_view::npos)
       warn("a certificate is newer than the simulated date; set a later one, as in `date: 2027-01-01`");
     if (line.find(": No module named ") != std::string_view::npos ||
+        line.find(": can't open file '") != std::string_view::npos ||
         line.starts_with("Error: Could not find or load main class"))
       warn(
-          "a module or class was not found; each node starts in an empty directory, so give its path from {here}, or "
-          "add `copy: .`");
+          "a script, module or class was not found; each node starts in an empty directory, so give its path from "
+          "{here}, or for a server add `copy: .`");
   }
   // Its last few lines. If it said more in its last moment, also how that began: Python names an error in the last
   // line, Go and Node.js in the first ones.

@@ -25,6 +25,20 @@
 namespace tools::program {
 namespace {
 
+// A call through a bad pointer has no code to unwind by, but its return address is on top of the stack.
+std::vector<std::string> frames_at_crash(pid_t thread, const siginfo_t& signal) {
+  const Registers registers = read_registers(thread);
+  Registers of_caller = registers;
+  if (signal.si_signo == SIGSEGV && reinterpret_cast<Address>(signal.si_addr) == registers.rip) {
+    of_caller.rip = read_value<Address>(thread, registers.rsp) - 1;
+    of_caller.rsp += sizeof(Address);
+  }
+  write_registers(thread, of_caller);
+  const std::vector<CodePlace> stack = stack_of(thread);
+  write_registers(thread, registers);
+  return own_frames(stack);
+}
+
 constexpr int kMaxStops = 100;                              // of a thread that never waits, until others go first
 constexpr core::Duration kPause = core::Duration::ms(100);  // for a thread that the watchdog has stopped; it doubles
 constexpr int kMaxDoublings = 8;
@@ -252,7 +266,7 @@ void Scheduler::deliver(Thread& thread, int signal) {
   if (disposition == Disposition::ends) {
     if (machine_.debugger != nullptr) machine_.debugger->on_fatal_signal({machine_, thread}, signal);
     if (info.si_code > 0) thread.process->program->crash_place = code_place(thread.id);
-    if (info.si_code > 0 || signal == SIGABRT) thread.process->program->crash_frames = own_frames(stack_of(thread.id));
+    if (info.si_code > 0 || signal == SIGABRT) thread.process->program->crash_frames = frames_at_crash(thread.id, info);
     release_robust_futexes(machine_.threads, *thread.process);
   }
   info = shown_signal(machine_, info);

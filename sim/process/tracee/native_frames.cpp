@@ -10,7 +10,6 @@
 #include <filesystem>
 #include <map>
 #include <memory>
-#include <span>
 #include <sstream>
 
 namespace tools::program {
@@ -20,8 +19,6 @@ constexpr std::size_t kDeepest = 64;
 constexpr std::size_t kMostFrames = 5;
 
 using Session = std::unique_ptr<Dwfl, decltype(&dwfl_end)>;
-template <class T>
-using Allocated = std::unique_ptr<T, decltype(&std::free)>;
 
 // Separate files of debug information differ between machines, and the usual search for them may use the network.
 Session begin_session() {
@@ -61,8 +58,14 @@ bool is_of_system(const CodePlace& place) {
 }
 
 bool is_own_source(const std::string& path) {
-  constexpr std::array kOthers{"/usr/include/", "/include/c++/", "/rustc/", "bellwether/node.hpp"};
+  constexpr std::array kOthers{"/usr/include/", "/include/c++/", "bellwether/node.hpp", "/rustc",
+                               "library/std/",  "library/core/", "library/alloc/",      "library/panic_"};
   return std::ranges::none_of(kOthers, [&](const char* part) { return path.find(part) != std::string::npos; });
+}
+
+bool is_own_function(const std::string& name) {
+  constexpr std::array kOthers{"_", "std::", "core::", "alloc::", "rust_", "bellwether::"};
+  return std::ranges::none_of(kOthers, [&](const char* begin) { return name.starts_with(begin); });
 }
 
 std::string frame_text(const std::string& function, const std::filesystem::path& file, const std::string& within) {
@@ -73,7 +76,8 @@ std::string frame_text(const std::string& function, const std::filesystem::path&
 // Without its parameters.
 std::string function_at(Dwfl_Module* module, Dwarf_Addr address) {
   const std::string symbol = text_or_empty(dwfl_module_addrname(module, address));
-  const Allocated<char> plain{abi::__cxa_demangle(symbol.c_str(), nullptr, nullptr, nullptr), std::free};
+  const std::unique_ptr<char, decltype(&std::free)> plain{
+      abi::__cxa_demangle(symbol.c_str(), nullptr, nullptr, nullptr), std::free};
   const std::string name = plain && symbol.starts_with("_Z") ? plain.get() : symbol;
   return name.substr(0, name.rfind('('));
 }
@@ -85,22 +89,33 @@ Dwarf_Word number_of(Dwarf_Die& entry, unsigned name) {
   return number;
 }
 
+// Those that have the address, the innermost first. dwarf_getscopes() does not look into the namespaces that clang and
+// rustc put their functions in.
+bool add_scopes(Dwarf_Die& parent, Dwarf_Addr address, std::vector<Dwarf_Die>& scopes) {
+  constexpr std::array kHoldFunctions{DW_TAG_namespace, DW_TAG_class_type, DW_TAG_structure_type, DW_TAG_subprogram};
+  Dwarf_Die child{};
+  for (int end = dwarf_child(&parent, &child); end == 0; end = dwarf_siblingof(&child, &child)) {
+    const bool has_address = dwarf_haspc(&child, address) > 0;
+    if (!has_address && std::ranges::count(kHoldFunctions, dwarf_tag(&child)) == 0) continue;
+    const bool is_within = add_scopes(child, address, scopes);
+    if (has_address) scopes.push_back(child);
+    if (has_address || is_within) return true;
+  }
+  return false;
+}
+
 // One for the function at the address, and one for each into which that was inlined.
-std::vector<std::string> source_frames(Dwarf_Die* unit, Dwarf_Addr address) {
-  Dwarf_Line* const row = dwarf_getsrc_die(unit, address);
+std::vector<std::string> source_frames(Dwarf_Die& unit, Dwarf_Addr address) {
+  Dwarf_Line* const row = dwarf_getsrc_die(&unit, address);
   Dwarf_Files* files = nullptr;
-  Dwarf_Die* found = nullptr;
-  if (row == nullptr || dwarf_getsrcfiles(unit, &files, nullptr) != 0 || dwarf_getscopes(unit, address, &found) <= 0)
-    return {};
-  const Allocated<Dwarf_Die> innermost{found, std::free};
-  const int count = dwarf_getscopes_die(innermost.get(), &found);
-  if (count <= 0) return {};
-  const Allocated<Dwarf_Die> scopes{found, std::free};
+  if (row == nullptr || dwarf_getsrcfiles(&unit, &files, nullptr) != 0) return {};
   std::string source = text_or_empty(dwarf_linesrc(row, nullptr, nullptr));
   int line = 0;
   dwarf_lineno(row, &line);
+  std::vector<Dwarf_Die> scopes;
+  add_scopes(unit, address, scopes);
   std::vector<std::string> frames;
-  for (Dwarf_Die& scope : std::span{scopes.get(), static_cast<std::size_t>(count)}) {
+  for (Dwarf_Die& scope : scopes) {
     const int tag = dwarf_tag(&scope);
     if (tag != DW_TAG_subprogram && tag != DW_TAG_inlined_subroutine) continue;
     if (is_own_source(source))
@@ -119,9 +134,9 @@ std::vector<std::string> frames_at(const CodePlace& place) {
   if (module == nullptr || dwfl_report_end(session.get(), nullptr, nullptr) != 0) return {};
   Dwarf_Addr bias = 0;
   for (Dwarf_Die* unit = nullptr; (unit = dwfl_module_nextcu(module, unit, &bias)) != nullptr;)
-    if (dwarf_haspc(unit, place.address - bias) > 0) return source_frames(unit, place.address - bias);
+    if (dwarf_haspc(unit, place.address - bias) > 0) return source_frames(*unit, place.address - bias);
   const std::string function = function_at(module, place.address);
-  if (function.starts_with('_') || function.starts_with("std::")) return {};
+  if (!is_own_function(function)) return {};
   std::ostringstream offset;
   offset << "+0x" << std::hex << place.address;
   return {frame_text(function, place.file, offset.str())};

@@ -166,30 +166,30 @@ void install_handlers() {
   std::set_terminate([] { is_in_call != 0 ? std::abort() : kOuter(); });
 }
 
-// All frames but the first have the address after their call.
-program::CodePlace code_place(const void* frame, bool is_first) {
+// A frame has the address after its call, unless a signal has interrupted it.
+program::CodePlace code_place(const void* frame, bool is_interrupted) {
   const Dl_info owner = owner_of(frame);
   if (owner.dli_fname == nullptr || base_of_first_copy(owner.dli_fname) == nullptr) return {};  // of the simulator
   const std::ptrdiff_t offset = static_cast<const char*>(frame) - static_cast<const char*>(owner.dli_fbase);
   return {std::filesystem::absolute(with_original_paths(owner.dli_fname)),
-          static_cast<std::uint64_t>(offset) - (is_first ? 0 : 1)};
+          static_cast<std::uint64_t>(offset) - (is_interrupted ? 0 : 1)};
 }
 
 // In a deep recursion, the innermost frames depend on where the stack has ended, and would differ between two runs. So
 // only the recursive call with the lowest address is shown.
-std::vector<program::CodePlace> stack_to_show(std::span<void* const> frames) {
+std::vector<program::CodePlace> stack_to_show(std::span<void* const> frames, bool is_interrupted) {
   const auto recurs = [&](const void* frame) { return is_of_node(frame) && std::ranges::count(frames, frame) > 1; };
   const auto lowest_call = [&](const void* frame) { return std::pair{!recurs(frame), frame}; };
   if (!frames.empty() && recurs(frames.back()))
     return {code_place(std::ranges::min(frames.subspan(1), {}, lowest_call), false)};
   std::vector<program::CodePlace> stack;
-  for (const void* frame : frames) stack.push_back(code_place(frame, stack.empty()));
+  for (const void* frame : frames) stack.push_back(code_place(frame, is_interrupted && stack.empty()));
   return stack;
 }
 
-std::string place_of_crash() {
+std::string place_of_crash(bool is_interrupted = false) {
   std::string text;
-  for (const std::string& frame : program::own_frames(stack_to_show(guarded.frames())))
+  for (const std::string& frame : program::own_frames(stack_to_show(guarded.frames(), is_interrupted)))
     text += (text.empty() ? " in " : "\n  in ") + frame;
   return text;
 }
@@ -242,9 +242,18 @@ std::optional<CrashGuard::Crash> CrashGuard::call(const void* object, void (*wor
   if (guarded.signal == kReturned) return std::nullopt;
   if (guarded.signal == kExited) return Crash{"has called _exit()" + place_of_crash(), false};
   if (guarded.signal != kTickSignal)
-    return Crash{std::string{"has crashed ("} + strsignal(guarded.signal) + ")" + place_of_crash(), false};
+    return Crash{std::string{"has crashed ("} + strsignal(guarded.signal) + ")" + place_of_crash(true), false};
   ticks_allowed = kTicksOfKnownLoop;
   return Crash{"does not return from a handler; is it in an endless loop?", true};
+}
+
+[[gnu::noinline]] void note_throw() {
+  guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
+}
+
+std::string place_of_last_throw() {
+  const std::string place = place_of_crash();
+  return place.empty() ? "" : "\n " + place;
 }
 
 bool is_in_guarded_call() {

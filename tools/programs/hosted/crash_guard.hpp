@@ -47,6 +47,10 @@ class CrashGuard {
 
 // For functions that the user's code calls.
 bool is_in_guarded_call();
+// The node's own code catches what its handlers throw, so the stack is noted beforehand.
+void note_throw();
+// After the call: a line for each frame. "": nothing was thrown.
+std::string place_of_last_throw();
 // The call will count as crashed, for the first such reason. `what`: a clause that follows a node's name.
 // Outside a call, this ends the process.
 void complain(std::string what);

@@ -17,7 +17,8 @@ void add_output(void* outputs, const HostedObject::Item* item) {
 
 std::optional<std::string> failure_in(const std::vector<HostedObject::Output>& outputs) {
   for (const HostedObject::Output& output : outputs)
-    if (output.kind == HostedObject::Kind::failure) return "has failed: " + as_utf8(output.text);
+    if (output.kind == HostedObject::Kind::failure)
+      return "has failed: " + as_utf8(output.text + place_of_last_throw());
   return std::nullopt;
 }
 
