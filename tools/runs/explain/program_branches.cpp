@@ -11,6 +11,7 @@
 #include "tools/runs/explain/carrying_messages.hpp"
 #include "tools/runs/explain/completion.hpp"
 #include "tools/runs/explain/deciding_messages.hpp"
+#include "tools/runs/explain/printed_exceptions.hpp"
 #include "tools/runs/explain/step_text.hpp"
 #include "tools/runs/trace/fault_text.hpp"
 
@@ -28,6 +29,13 @@ bool tells_of_error(const std::string& line) {
   const auto has = [&](const char* word) { return line.find(word) != std::string::npos; };
   return std::ranges::any_of(std::array{"Traceback", "  File \"", "Exception", "Error", "ERROR", "panic", "FATAL"},
                              has);
+}
+
+// Of Rust, whose traces end with many frames of its own. The verdict has those that matter.
+bool is_numbered_frame(const std::string& line) {
+  const std::size_t number = line.find_first_not_of(' '), end = line.find_first_not_of("0123456789", number);
+  const bool has_number = number > 0 && end > number && end != std::string::npos && line[end] == ':';
+  return has_number || line.starts_with("             at ");
 }
 
 class ProgramBranches {
@@ -126,7 +134,7 @@ class ProgramBranches {
     std::vector<RecordIndex> errors;
     for (RecordIndex index = from; index < std::min(evidence, end_); ++index) {
       const Record& r = graph_.at(index);
-      if (r.node != graph_.at(evidence).node) continue;
+      if (r.node != graph_.at(evidence).node || (r.kind == Kind::log && is_numbered_frame(r.more->text))) continue;
       if (r.kind != Kind::recv || brings_data(r)) own[r.kind].push_back(index);
       if (r.kind == Kind::log && tells_of_error(r.more->text)) errors.push_back(index);
     }
@@ -198,6 +206,10 @@ class ProgramBranches {
   RecordIndex end_;  // of the records that may have led to it
 };
 
+bool names_its_exception(const std::string& rule) {
+  return rule == "program-ended" || rule == "server-ended" || rule == "never";
+}
+
 // A branch for each record of the evidence, and then one for each sender of a deciding message.
 void add_causes(std::vector<Branch>& branches, const ProgramBranches& finder, const CausalGraph& graph,
                 const std::vector<RecordIndex>& evidence) {
@@ -233,6 +245,8 @@ std::vector<Branch> program_branches(const CausalGraph& graph, RecordIndex viola
   const std::vector<RecordIndex> evidence = completion_of(graph, violation, scenario).evidence;
   if (violation != kNoRecord && sim::is_monitor_rule(graph.at(violation).more->text))
     branches.insert(branches.begin(), finder.facts());
+  if (violation == kNoRecord || !names_its_exception(graph.at(violation).more->text))
+    branches.push_back(printed_exceptions(graph, at));
   if (!node_traits(scenario).use_sockets) branches.push_back(carrying_messages(graph, evidence, scenario));
   if (!node_traits(scenario).use_sockets && violation != kNoRecord && graph.at(violation).more->requests.empty())
     branches.push_back(finder.last_messages(evidence, branches.back().records.empty() ? kManyMessages : kFewMessages));
