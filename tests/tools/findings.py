@@ -114,6 +114,47 @@ class Crashes(Case):
                             "int main(int n, char**) { return count(n); }")
         self.check("./a", "map::at", "count (a.cpp:2)", "main (a.cpp:3)", build="c++ -g -O2 a.cpp -o a")
 
+    def test_a_call_through_a_null_pointer(self):
+        self.write("a.c", "void (*handler)(void);\nint main(void) { handler(); return 0; }")
+        self.check("./a", "signal 11", "main (a.c:2)", build="cc -g a.c -o a")
+
+    def test_functions_in_a_namespace_of_clang(self):
+        self.write("a.cpp", "namespace app { void count() { __builtin_trap(); } }\nint main() { app::count(); }")
+        self.check("./a", "signal 4", "count (a.cpp:1)", "main (a.cpp:2)", build="clang++-19 -g a.cpp -o a")
+
+    def test_a_shared_object(self):
+        self.call("init --node node", 0)
+        self.write("a.cpp", """#include <bellwether/node.hpp>
+            struct Mine : bellwether::Node {
+              void on_start() override {
+                if (arguments().size() == 1) log(arguments().at(9));
+                if (arguments().size() == 2) log(arguments()[9]);
+                if (arguments().size() == 3) throw std::runtime_error("my own");
+              } };
+            BELLWETHER_NODE(Mine)""")
+        build = "c++ -std=c++20 -O1 -g1 -D_GLIBCXX_ASSERTIONS -Inode -shared -fPIC a.cpp -o a.so"
+        self.check("./a.so throws", "_M_range_check", "on_start (a.cpp:4)", build=build)
+        self.check("./a.so throws its own", "my own", "on_start (a.cpp:6)")
+        self.check("./a.so fails assertion", r"in on_start \(a.cpp:5\)")
+
+    def test_go_without_paths(self):
+        self.write("a.go", 'package main\nimport "sync"\nfunc main() { new(sync.Mutex).Unlock() }\n')
+        self.check("./a", r"unlocked mutex \(a.go:3\)", "main.main (a.go:3)", build="go build -trimpath -o a a.go")
+
+    def test_a_group_of_python(self):
+        self.write("a.py", "def count(): {}[1]\ntry: count()\nexcept KeyError as error: first = error\n"
+                           "raise ExceptionGroup('tasks', [first])")
+        self.check("python3 a.py", "KeyError: 1", "count (a.py, line 1)", "<module> (a.py, line 2)")
+
+    def test_the_cause_in_node_js(self):
+        self.write("a.js", "function count(a) { return a.b.c; }\nsetTimeout(function tick() {\n"
+                           "try { count({}); } catch (cause) {\nthrow new Error('handler', {cause}); } }, 1);")
+        self.check("node a.js", "TypeError", "count (a.js:1)", "Timeout.tick [as _onTimeout] (a.js:3)",
+                   build="node --check a.js")
+
+    def test_a_module_that_is_not_found(self):
+        self.assertIn("{here}", self.call("run " + self.scenario(program="python3 -m mine"), 1))
+
     def test_go(self):
         self.write("a.go", "package main\nvar table map[int]int\nfunc count() { table[1]++ }\n"
                            "func serve() { count() }\nfunc main() { go serve(); select {} }\n")
@@ -176,6 +217,13 @@ def handle(body):
         for rule in "no-recovery", "not-decided", "available_within":
             self.assertRegex(output, "✗ " + rule + r'.*the last, {"type":.* to n1 at .*, got .*"text":"read-only"')
 
+    def test_explain_has_the_exception_that_ended_a_thread(self):
+        handler = self.STOPS.replace("    return {\"type\": \"error\"", """    if count == 20:
+        __import__("threading").Thread(target=lambda: {}["term"]).start()
+    return {"type": "error\"""")
+        output = self.call("explain " + self.scenario(program=self.node(handler), workload=[{"test": "g-set"}]), 1)
+        self.assertRegex(output, r"uncaught exceptions:\n.*node.py\", line \d+(.*\n){1,2}.*KeyError: 'term'")
+
     def test_a_timeout_is_named(self):
         self.assertRegex(self.verdict(""), "✗ no-recovery.*the last, .* timed out")
 
@@ -224,6 +272,22 @@ def handle(body):
     return {"echo": body.get("echo")}
 """, "the real bug")
 
+    def test_single_requests_and_lost_messages_stay_readable(self):
+        requests = [{"request": {"type": "echo", "echo": 1}, "to": "n1", "at": at} for at in ("1s", "2s")]
+        program = self.node("""
+got = []
+def handle(body):
+    if body["type"] == "echo":
+        send("n2", {"type": "copy", "number": len(got)})
+    got.append(body)
+    assert body.get("number", 0) in (0, len(got) - 1), "a gap"
+    return None if body["type"] == "copy" else {"echo": body.get("echo")}
+""")
+        file = self.scenario(program=program, nodes=2, workload=[{"test": "echo"}, *requests], network={"loss": "0%"},
+                             messages=[{"from": "n1", "to": "n2", "type": "copy", "nth": 1, "drop": True}])
+        self.call(f"shrink {file} -o small.yaml", 1)
+        self.assertIn("a gap", self.call("run small.yaml", 1))
+
 
 class Moved(Case):
     def move(self, found, to):
@@ -242,6 +306,14 @@ class Moved(Case):
         line = re.search(r"change `\.\./node.py` in line (\d+), .* --program", self.call(f"run {moved}", 2))[1]
         self.assertEqual((self.folder / moved).read_text().splitlines()[int(line) - 1], "program: python3 ../node.py")
         self.assertIn("✗ duplicate-id", self.call(f"run {moved} --program 'python3 other.py'", 1))
+
+    def test_it_does_not_guess_between_two_programs(self):
+        moved = self.move(self.find(f"--program '{self.node(SAME_ID)}' -w unique-ids"), "tests/bugs/old")
+        self.write("tests/node.py", "")
+        self.assertIn("Has this saved failure been moved?", self.call(f"run {moved}", 2))
+
+    def test_a_missing_script_is_no_crash(self):
+        self.assertIn("no file ../node.py", self.call("run " + self.scenario(program="python3 -u ../node.py"), 2))
 
     def test_a_server_finds_its_script_and_its_copies(self):
         self.write("server.sh", "cat motto; sleep 99")
@@ -268,6 +340,11 @@ class ContinuousIntegration(Case):
     def test_a_search_without_a_failure_is_one_passed_case(self):
         self.call("fuzz --runs 2 --shard 1/1 --junit r.xml", 0)
         self.assertEqual([case.find("failure") for case in self.cases()], [None])
+
+    def test_different_crashes_are_different_cases(self):
+        program = self.node('def handle(body):\n    assert len(peers) % 2, "even"\n    assert False, "odd"\n')
+        self.call(f"fuzz --program '{program}' -w echo --keep 6 --no-shrink --junit r.xml", 1)
+        self.assertEqual(sorted(case.get("name").split()[-1] for case in self.cases()), ["even", "odd"])
 
     def test_shards_are_merged(self):
         self.call(f"fuzz --program '{self.node(SAME_ID)}' -w unique-ids --runs 2 --no-shrink --shard 1/1", 1)

@@ -88,12 +88,13 @@ void CampaignStats::add(const FuzzRun& run) {
     ++failed_as_written;
   else
     for (const std::string& value : run.values) ++same.values[value];
+  const bool is_crash = run.failure->signature == "server-ended" || run.failure->signature == "program-ended";
   same.first.emplace(RunKey::of(run),
                      FailureGroup::Run{run.failure->at,
                                        run.failure->detail,
                                        {},
                                        run.scenario,
-                                       run.failure->signature == "server-ended" ? run.failure->reason : "",
+                                       is_crash ? run.failure->reason : "",
                                        run.failure,
                                        run.values,
                                        run.repeat});

@@ -31,7 +31,7 @@ struct FailureGroup {
     std::string detail;
     std::optional<SavedFailure> saved;
     std::shared_ptr<const sim::Scenario> scenario{};  // null: the run was read from the file of a shard
-    std::string cause{};                              // of `server-ended`: it tells different crashes apart
+    std::string cause{};                              // of a crash: it tells different ones apart
     std::optional<sim::Failure> failure{};            // not in the files of shards
     std::vector<std::string> values{};                // see FuzzRun
     std::string repeat{};                             // likewise

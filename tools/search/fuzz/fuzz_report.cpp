@@ -155,17 +155,23 @@ std::string searched_file(const Campaign& campaign) {
   return campaign.plan.file.empty() ? "fuzz" : campaign.plan.file;
 }
 
-JunitCase failure_case(const Campaign& campaign, const std::string& signature, const FailureGroup& failures) {
-  const auto& [key, run] = *failures.first.begin();
-  const std::string file = run.saved ? path_of(campaign, *run.saved) : searched_file(campaign);
-  const std::string repeat =
-      run.saved ? shell_word(campaign.program) + " run " + shell_word(file) : repeat_run(campaign, key, run);
+// One for each cause among the runs that are kept.
+void add_cases(const Campaign& campaign, const std::string& signature, const FailureGroup& failures,
+               JunitSuite& suite) {
   const std::string runs = sim::counted(campaign.stats.runs + campaign.stats.as_written, "run");
-  const std::string how_often = std::to_string(failures.count) + " of " + runs + " failed in this way";
-  return {.group = file,
-          .name = signature,
-          .failure = junit_failure({key.seed, signature, rule_of(signature), run.detail, repeat}, how_often),
-          .output = failure_text(campaign, signature, failures, Style{})};
+  const std::string how_often = std::to_string(failures.count) + " of " + runs + " failed by this rule";
+  std::set<std::string> causes;
+  for (const auto& [key, run] : failures.first) {
+    if (!causes.insert(run.cause).second) continue;
+    const std::string file = run.saved ? path_of(campaign, *run.saved) : searched_file(campaign);
+    const std::string repeat =
+        run.saved ? shell_word(campaign.program) + " run " + shell_word(file) : repeat_run(campaign, key, run);
+    const FailedRun failed{key.seed, signature, rule_of(signature), run.detail, repeat};
+    suite.cases.push_back({.group = file,
+                           .name = signature + (run.cause.empty() ? "" : ": " + run.cause),
+                           .failure = junit_failure(failed, how_often),
+                           .output = failure_text(campaign, signature, failures, Style{})});
+  }
 }
 
 }  // namespace
@@ -198,8 +204,7 @@ std::string fuzz_text(const Campaign& campaign, const Style& style, bool details
 
 JunitSuite fuzz_suite(const Campaign& campaign) {
   JunitSuite suite{"bellwether", {}};
-  for (const auto& [signature, same] : campaign.stats.failures)
-    suite.cases.push_back(failure_case(campaign, signature, same));
+  for (const auto& [signature, same] : campaign.stats.failures) add_cases(campaign, signature, same, suite);
   if (!suite.cases.empty() || !campaign.complete) return suite;
   JunitCase whole{.group = searched_file(campaign), .name = "fuzz", .output = fuzz_text(campaign, Style{})};
   if (campaign.stats.has_judged_nothing()) whole.failure = {"nothing-tested", "nothing was tested", whole.output};
