@@ -85,8 +85,8 @@ bool are_alike(const std::string& a, const std::string& b, Variants variants) {
 // Of two figures that are alike, this one stays.
 bool is_preferred(const std::string& a, const std::string& b) {
   constexpr std::array<std::string_view, 3> kFirst{"failover_max_ms", "ack_p99_ms", "wait_max_ms"};
-  const auto *of_a = std::ranges::find(kFirst, a), *of_b = std::ranges::find(kFirst, b);
-  return of_a != of_b ? of_a < of_b : is_shown_before(a, b);
+  const auto rank = [&](const std::string& name) { return std::ranges::find(kFirst, name) - kFirst.begin(); };
+  return rank(a) != rank(b) ? rank(a) < rank(b) : is_shown_before(a, b);
 }
 
 }  // namespace
