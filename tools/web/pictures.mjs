@@ -41,7 +41,7 @@ const PICTURES = [
     seeds: '1..30',
     look: '',
     width: 1280,
-    height: 450,
+    height: 640,
   },
   {
     name: 'phi',
