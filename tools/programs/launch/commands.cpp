@@ -39,8 +39,9 @@ std::string with_words(const std::string& command, const auto& change) {
 }
 
 std::string with_whole_paths(const std::string& command, const fs::path& folder) {
-  const fs::path here = fs::absolute(folder / ".").lexically_normal().parent_path();
   return with_words(command, [&](const std::string& word, bool program) {
+    if (word.find(sim::kHerePlaceholder) == std::string::npos) return whole_path(word, program, folder);
+    const fs::path here = fs::absolute(folder / ".").lexically_normal().parent_path();
     return whole_path(sim::replaced(word, sim::kHerePlaceholder, here.native()), program, folder);
   });
 }
