@@ -1,6 +1,6 @@
 # The protocol and its applications. A directory uses only those before it.
 folder(base HOT)
-folder(json HOT)
+folder(json HOT USES core/base)
 target_link_libraries(bellwether_core_json PRIVATE $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>)
 target_compile_options(bellwether_core_json PRIVATE $<$<CONFIG:Release>:-O3>)  # the parser is 14% faster than with -O2
 set_target_properties(bellwether_core_json PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)

@@ -1,4 +1,4 @@
-// Bounds a JSON text before a parser gets it: depth costs stack, and the keys of an object can cost quadratic time.
+// Bounds a JSON text before a parser gets it: depth costs stack, and each part costs memory.
 // It looks at punctuation only, so it takes linear time and no memory, whatever the text is.
 #pragma once
 

@@ -6,12 +6,14 @@
 #include <new>
 #include <nlohmann/json.hpp>
 
+#include "core/json/field_map.hpp"
+
 namespace core {
 
 // A Json consists of the bytes of the library's value, and is only ever accessed as that. So the values inside a list
 // or object, which the library owns, can be handed out as Json too.
 struct JsonStorage {
-  using Value = nlohmann::ordered_json;
+  using Value = nlohmann::basic_json<FieldMap>;
   static_assert(sizeof(Value) <= sizeof(Json) && alignof(Value) <= alignof(Json));
 
   static Value& of(const Json& json) { return *std::launder(reinterpret_cast<Value*>(json.storage_)); }
@@ -57,15 +59,6 @@ const Json& null_value() {
 
 bool is_field(const Json& part) {
   return part.is_array() && part.size() == 2 && part.front().is_string();
-}
-
-// The library's keys are constant, so its vector would copy all values when it grows.
-void reserve_fields(Value::object_t& fields, std::size_t count) {
-  if (count <= fields.capacity()) return;
-  Value::object_t larger;
-  larger.reserve(std::max(count, 2 * fields.size()));
-  for (auto& [key, value] : fields) larger.emplace_back(key, std::move(value));
-  fields.swap(larger);
 }
 
 }  // namespace
@@ -259,10 +252,7 @@ std::string Json::value(std::string_view key, const std::string& otherwise) cons
 
 Json& Json::operator[](std::string_view key) {
   if (is_null()) *this = object();
-  if (const auto found = find(key); found != end()) return *found;
-  auto& all = inner(fields()).get_ref<Value::object_t&>();
-  reserve_fields(all, all.size() + 1);
-  return outer(all.emplace_back(key, nullptr).second);
+  return outer(inner(fields()).get_ref<Value::object_t&>()[key]);
 }
 
 const Json& Json::operator[](std::string_view key) const {
@@ -328,16 +318,15 @@ bool Json::contains(std::string_view key) const noexcept {
 
 std::size_t Json::index_of(std::string_view key) const noexcept {
   const auto* const fields = inner(*this).get_ptr<Value::object_t*>();
-  if (fields == nullptr) return size();
-  const auto found = std::ranges::find_if(*fields, [key](const auto& field) { return field.first == key; });
-  return static_cast<std::size_t>(found - fields->begin());
+  return fields == nullptr ? size() : fields->place_of(key);
 }
 
 Json& Json::element(std::size_t index) const {
   if (index >= size()) throw Error("there is no such element");
   Value& all = inner(*this);
   if (auto* const elements = all.get_ptr<Value::array_t*>()) return outer((*elements)[index]);
-  if (auto* const fields = all.get_ptr<Value::object_t*>()) return outer((fields->data() + index)->second);
+  if (auto* const fields = all.get_ptr<Value::object_t*>())
+    return outer(fields->begin()[static_cast<std::ptrdiff_t>(index)].second);
   return outer(all);
 }
 
@@ -375,7 +364,7 @@ void Json::clear() noexcept {
 
 void Json::reserve(std::size_t elements) {
   if (is_object())
-    reserve_fields(inner(*this).get_ref<Value::object_t&>(), elements);
+    inner(*this).get_ref<Value::object_t&>().reserve(elements);
   else
     inner(list()).get_ref<Value::array_t&>().reserve(elements);
 }
@@ -391,7 +380,7 @@ Json Json::with_sorted_keys() const {
   for (auto& [key, one] : inner(*this).get_ref<Value::object_t&>()) by_key.emplace(key, &outer(one));
   Value::object_t sorted;
   sorted.reserve(size());
-  for (const auto& [key, one] : by_key) sorted.emplace_back(key, taken(one->with_sorted_keys()));
+  for (const auto& [key, one] : by_key) sorted.emplace(key, taken(one->with_sorted_keys()));
   return wrapped(std::move(sorted));
 }
 

@@ -1,6 +1,6 @@
 // A JSON value whose fields keep their order, for sim/, net/ and tools/; the protocol does not use it.
-// It is nlohmann::ordered_json, with the same names and behaviour, but only json.cpp compiles that library: its
-// templates would take about half of the compile time of each source that uses them.
+// It has the names and behaviour of nlohmann::ordered_json, but finds a key in constant time. Only json.cpp compiles
+// that library: its templates would take about half of the compile time of each source that uses them.
 #pragma once
 
 #include <compare>

@@ -52,3 +52,22 @@ TEST_CASE("json: every misuse is an Error") {
   CHECK(text.dump_ascii() == R"("\ufffd")");
   CHECK(Json::parse_or_discard("{").is_discarded());
 }
+
+TEST_CASE("json: an object of any size keeps the order of its keys, and finds each") {
+  const std::size_t size = GENERATE(1U, 16U, 17U, 33U, 5'000U);
+  const auto key = [](std::size_t i) { return "k" + std::to_string(i * 7919 % 10'007); };
+  Json built;
+  for (std::size_t i = 0; i < size; ++i) built[key(i)] = i;
+  std::string text = built.dump();
+  text.insert(text.size() - 1, ",\"" + key(0) + "\":0");  // a repeated key keeps its place
+  Json parsed = Json::parse(text);
+  REQUIRE(parsed == built);
+  parsed.erase(key(0));
+  const Json copy = parsed;
+  REQUIRE(copy.size() == size - 1);
+  CHECK_FALSE(copy.contains(key(0)));
+  CHECK_THROWS_AS(copy.at(key(size)), Json::Error);
+  for (std::size_t i = 1; i < size; ++i) REQUIRE(copy.find(key(i)) == std::next(copy.begin(), static_cast<int>(i) - 1));
+  parsed.clear();
+  CHECK_FALSE(parsed.contains(key(size - 1)));
+}
