@@ -94,6 +94,7 @@ class ReplicatedLog {
   // Adds the changes of voters in the entries from `first` on.
   void read_voter_changes(const Config& config, Seq first);
   [[nodiscard]] bool has_much_to_reclaim() const;
+  [[nodiscard]] bool is_worth_a_snapshot() const;
 
   Log entries_;           // durable
   SnapshotRef snapshot_;  // durable; a function of the entries that it replaces

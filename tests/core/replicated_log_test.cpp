@@ -88,6 +88,33 @@ TEST_CASE("a node that has lost its memory has a new origin") {
   CHECK(part.out.list().empty());
 }
 
+TEST_CASE("the snapshot of a large state waits until the log has grown in proportion to the pages that it writes") {
+  constexpr std::size_t kState = 8 << 20;
+  const std::size_t payload = GENERATE(100U, 10'000U);
+  tests::Part part{3, 0};
+  part.config.snapshot_every = 100;
+  ReplicatedLog log = tests::log_of(part, {});
+  const auto deliver_one = [&] {
+    const core::Seq seq = log.delivered() + 1;
+    core::Event event;
+    event.id = core::EventId::of(1, seq);
+    event.payload.assign(payload, 'x');
+    log.write(part.next(), {{.seq = seq, .epoch = 1, .event = std::make_shared<const core::Event>(event)}});
+    log.commit_to(part.context(), 1, seq);
+    return size_of(*log.deliver_next(part.context())->event);
+  };
+  while (log.delivered() < 100) deliver_one();
+  log.take_snapshot(part.context(), std::string(kState, 'x'));
+  std::size_t grown = deliver_one();
+  while (!log.snapshot_due(part.config)) grown += deliver_one();
+  if (payload > 8 << 10) {
+    CHECK(log.delivered() == 200);
+  } else {
+    CHECK(grown >= kState / 2);
+    CHECK(grown < kState / 2 + 200 * payload);
+  }
+}
+
 TEST_CASE("a snapshot replaces what was delivered, and an installed one the log that does not go on from it") {
   tests::Part part{3, 0};
   part.config.snapshot_every = 2;
