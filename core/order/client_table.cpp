@@ -57,13 +57,17 @@ bool ClientTable::lacks(Point entry) const {
 // Of old epochs nobody needs the entries any more; without a limit the table would grow with each fail-over.
 void ClientTable::decide(EventId id) {
   if (id.number == 0) return;
-  std::uint64_t& last = last_[id.origin];
-  last = std::max(last, id.number);
-  if (!id.internal() || id.number != 1 || last_.size() <= kMostEpochs) return;
+  const auto [last, is_new] = last_.try_emplace(id.origin);
+  last->second = std::max(last->second, id.number);
+  if (!id.internal()) return;
+  if (is_new && epochs_) ++*epochs_;
+  if (id.number != 1 || last_.size() <= kMostEpochs) return;
   const auto oldest = last_.lower_bound(EventId::made_in(0, 0).origin);
-  if (static_cast<std::size_t>(std::distance(oldest, last_.end())) <= kMostEpochs) return;
+  if (!epochs_) epochs_ = static_cast<std::size_t>(std::distance(oldest, last_.end()));
+  if (*epochs_ <= kMostEpochs) return;
   last_.erase(key_of_beginning(EventId{oldest->first}.epoch()));
   last_.erase(oldest);
+  --*epochs_;
 }
 
 void ClientTable::keep_number(const Event& event) {
@@ -157,6 +161,7 @@ void ClientTable::encode(Writer& out) const {
 
 void ClientTable::decode(Reader& in) {
   in.get(last_);
+  epochs_.reset();
   const auto first = last_.lower_bound(EventId::asked_by(0, 0).origin);
   const auto end = last_.lower_bound(EventId::made_in(0, 0).origin);
   undated_ = {first, end};

@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -108,6 +109,7 @@ class ClientTable {
 
   std::map<std::uint64_t, std::uint64_t> last_;     // by origin, epochs after members; numbers are contiguous
   std::map<std::uint64_t, std::uint64_t> undated_;  // the highest number of such a client, by a hash of its name
+  std::optional<std::size_t> epochs_;               // in `last_`, once they have been counted
   RejectedIds rejected_;
   CrashVector crashes_;
   std::map<std::string, Client> clients_;
