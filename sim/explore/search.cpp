@@ -74,7 +74,10 @@ void Search::enter(Reached&& reached) {
 void Search::forget_if_full() {
   std::size_t processes = 0;
   for (const auto& expander : expanders_) processes += expander->model().processes();
-  if (processes < std::max(limits_.processes, model_.processes())) return;
+  constexpr std::size_t kStatesPerProcess = 20;
+  const auto allowed = static_cast<std::size_t>(
+      std::clamp<std::uint64_t>(figures_.states / kStatesPerProcess, limits_.processes / 10, limits_.processes));
+  if (processes < std::max(allowed, model_.processes())) return;
   std::vector<State> states;
   for (Reached& reached : open_) states.push_back(std::move(reached.state));
   model_.forget_all_but(states);

@@ -44,7 +44,6 @@ class Search {
 
   [[nodiscard]] const std::optional<Counterexample>& counterexample() const { return counterexample_; }
   [[nodiscard]] const SearchFigures& figures() const { return figures_; }
-  [[nodiscard]] std::size_t bytes() const { return visited_.bytes(); }
   [[nodiscard]] bool exhausted() const { return figures_.frontier == 0 && !counterexample_; }
 
  private:

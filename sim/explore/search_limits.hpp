@@ -13,7 +13,8 @@ struct SearchLimits {
   std::uint32_t depth = kAnyDepth;    // steps in one run
   // The reductions, which only tests turn off: see sleep_sets.hpp, expander.hpp and memory.hpp.
   bool sleep_sets = true, merge_steps = true, remember_steps = true;
-  // With so many processes, of about 6 kB each, a search forgets all those that no open state has, and all steps.
+  // With so many processes, of about 6 kB each, a search forgets all those that no open state has, and all steps. It
+  // begins with a tenth of that, and allows more as it finds states.
   std::size_t processes = 200'000;
 
   // A search can be split. All shards explore the runs with fewer than `split_at` external events. The state after that

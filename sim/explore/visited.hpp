@@ -17,10 +17,6 @@ class Visited {
   // `sleeps`: sleep sets are used; see sleep_sets.hpp.
   explicit Visited(bool sleeps = false) : sleeps_{sleeps}, fingerprints_(1 << 16), asleep_(sleeps ? 1 << 16 : 0) {}
 
-  [[nodiscard]] std::size_t bytes() const {
-    return fingerprints_.size() * sizeof(core::Digest) + asleep_.size() * sizeof(std::uint64_t);
-  }
-
   void prefetch(const core::Digest& fingerprint) const {
     core::prefetch_line(&fingerprints_[fingerprint.low & (fingerprints_.size() - 1)]);
   }

@@ -1,5 +1,7 @@
 #include "tools/search/check/check_groups.hpp"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
@@ -49,12 +51,18 @@ std::vector<Scope> scopes_of(const CheckOptions& options) {
   return {scope};
 }
 
+std::uint64_t peak_megabytes() {
+  rusage usage{};
+  getrusage(RUSAGE_SELF, &usage);
+  return static_cast<std::uint64_t>(usage.ru_maxrss) >> 10;
+}
+
 std::string progress_text(const sim::Search& search, const std::string& stage, double seconds) {
   const sim::SearchFigures& figures = search.figures();
   return stage + ": " + with_commas(figures.states) + " states, " +
          with_commas(static_cast<std::uint64_t>(static_cast<double>(figures.states) / seconds)) + "/s, deepest " +
          with_commas(figures.deepest) + ", frontier " + with_commas(figures.frontier) + ", " +
-         with_commas(search.bytes() >> 20) + " MB of states";
+         with_commas(peak_megabytes()) + " MB of memory";
 }
 
 Ended explore(sim::Search& search, const CheckReport& report, Clock::time_point end) {
