@@ -8,149 +8,95 @@
 namespace core {
 namespace {
 
-constexpr std::size_t kLongestMark = 4;
+constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+constexpr std::size_t kPieceBytes = 1 << 14;
 
-std::string utf8_of(std::uint32_t point) {
-  if (point < 0x80) return {static_cast<char>(point)};
-  if (point > 0x10FFFF) return "\xFF";
-  const unsigned following = point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
-  std::string bytes(1, static_cast<char>((0xFF80U >> following | point >> 6 * following) & 0xFFU));
-  for (unsigned i = following; i-- > 0;) bytes += static_cast<char>(0x80U | (point >> 6 * i & 0x3FU));
-  return bytes;
+bool continues(unsigned char byte) {
+  return (byte & 0xC0) == 0x80;
+}
+
+// Empty: nothing is left. It waits for no more bytes than a pipe has.
+std::string_view read_piece(std::istream& in, std::array<char, kPieceBytes>& piece) {
+  if (!in.get(piece[0])) return {};
+  return {piece.data(), 1 + static_cast<std::size_t>(in.readsome(&piece[1], kPieceBytes - 1))};
 }
 
 }  // namespace
 
-// By section 5.2 of YAML 1.2: without a mark, the first character is taken to be ASCII.
-void TextDecoder::choose_encoding() {
-  using namespace std::string_view_literals;
-  struct Encoding {
-    std::string_view begin;  // '?' stands for any ASCII character
-    std::size_t unit, mark;
-    bool big_endian;
-  };
-  constexpr std::array<Encoding, 10> kEncodings{{{"\0\0\xFE\xFF"sv, 4, 4, true},
-                                                 {"\xFF\xFE\0\0"sv, 4, 4, false},
-                                                 {"\0\0\0?"sv, 4, 0, true},
-                                                 {"?\0\0\0"sv, 4, 0, false},
-                                                 {"\xFE\xFF", 2, 2, true},
-                                                 {"\xFF\xFE", 2, 2, false},
-                                                 {"\0?"sv, 2, 0, true},
-                                                 {"?\0"sv, 2, 0, false},
-                                                 {"\xEF\xBB\xBF", 1, 3, false},
-                                                 {"", 1, 0, false}}};
-  const auto fits = [](char wanted, char c) { return wanted == '?' ? c != 0 && (c & 0x80) == 0 : c == wanted; };
-  const Encoding& found = *std::ranges::find_if(kEncodings, [&](const Encoding& one) {
-    return std::ranges::equal(one.begin, std::string_view{waiting_}.substr(0, one.begin.size()), fits);
-  });
-  unit_ = found.unit;
-  big_endian_ = found.big_endian;
-  waiting_.erase(0, found.mark);
+std::size_t utf8_length(std::string_view text) {
+  const auto at = [&](std::size_t i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0U; };
+  const unsigned first = at(0), second = at(1);
+  if (first < 0x80) return text.empty() ? 0 : 1;
+  if (first < 0xC2 || first > 0xF4 || !continues(static_cast<unsigned char>(second))) return 0;
+  if (first < 0xE0) return 2;
+  if ((first == 0xE0 && second < 0xA0) || (first == 0xED && second > 0x9F)) return 0;  // overlong, surrogates
+  if (!continues(static_cast<unsigned char>(at(2)))) return 0;
+  if (first < 0xF0) return 3;
+  if ((first == 0xF0 && second < 0x90) || (first == 0xF4 && second > 0x8F)) return 0;  // overlong, beyond U+10FFFF
+  return continues(static_cast<unsigned char>(at(3))) ? 4 : 0;
 }
 
-void TextDecoder::add(std::string_view bytes, std::string& out) {
-  if (unit_ == 0) {
-    const std::string_view first = bytes.substr(0, kLongestMark - waiting_.size());
-    waiting_ += first;
-    bytes.remove_prefix(first.size());
-    if (waiting_.size() < kLongestMark) return;
-    choose_encoding();
-    decode(std::exchange(waiting_, {}), out);
-  }
-  decode(bytes, out);
-}
-
-void TextDecoder::finish(std::string& out) {
-  if (unit_ == 0) {
-    choose_encoding();
-    decode(std::exchange(waiting_, {}), out);
-  }
-  if (high_surrogate_ != 0 || !waiting_.empty()) out += '\xFF';
-}
-
-void TextDecoder::decode(std::string_view bytes, std::string& out) {
-  if (unit_ == 1) return add_utf8(bytes, out);
-  for (const char c : bytes) {
-    waiting_ += c;
-    if (waiting_.size() < unit_) continue;
-    if (!big_endian_) std::ranges::reverse(waiting_);
-    std::uint32_t unit = 0;
-    for (const char byte : waiting_) unit = unit << 8 | static_cast<unsigned char>(byte);
-    waiting_.clear();
-    add_unit(unit, out);
-  }
-}
-
-void TextDecoder::add_unit(std::uint32_t unit, std::string& out) {
-  const auto is_surrogate = [unit](std::uint32_t first) { return unit >= first && unit < first + 0x400; };
-  const std::uint32_t high = std::exchange(high_surrogate_, 0);
-  if (high != 0 && is_surrogate(0xDC00))
-    return add_utf8(utf8_of(0x10000 + ((high & 0x3FF) << 10 | (unit & 0x3FF))), out);
-  if (high != 0) add_utf8("\xFF", out);
-  if (is_surrogate(0xD800))
-    high_surrogate_ = unit;
-  else
-    add_utf8(utf8_of(unit), out);
-}
-
-void TextDecoder::add_utf8(std::string_view bytes, std::string& out) {
-  while (!bytes.empty()) {
-    if (after_return_ && bytes.front() == '\n') bytes.remove_prefix(1);
-    const std::size_t end = bytes.find('\r');
-    after_return_ = end != std::string_view::npos;
-    out += bytes.substr(0, end);
-    if (!after_return_) return;
-    out += '\n';
-    bytes.remove_prefix(end + 1);
-  }
-}
-
-std::string decoded_text(std::string_view bytes) {
+std::string plain_lines(std::string bytes) {
+  if (bytes.starts_with(kByteOrderMark)) bytes.erase(0, kByteOrderMark.size());
+  if (bytes.find('\r') == std::string::npos) return bytes;
   std::string text;
-  TextDecoder decoder;
-  decoder.add(bytes, text);
-  decoder.finish(text);
+  text.reserve(bytes.size());
+  for (const char byte : bytes) {
+    while (byte == '\n' && text.ends_with('\r')) text.pop_back();
+    text += byte;
+  }
+  while (text.ends_with('\r')) text.pop_back();
   return text;
 }
 
-// False: nothing is left. It waits for no more bytes than a pipe has.
-bool TextInput::fill() {
-  while (at_ == text_.size() && !ended_) {
-    text_.clear();
-    at_ = 0;
-    std::array<char, 1 << 14> piece;
-    ended_ = !in_.get(piece[0]);
-    if (ended_)
-      decoder_.finish(text_);
-    else
-      decoder_.add({piece.data(), 1 + static_cast<std::size_t>(in_.readsome(&piece[1], piece.size() - 1))}, text_);
+std::optional<TextFlaw> flaw_in(std::string_view text) {
+  std::size_t line = 1;
+  std::optional<TextFlaw> lone_return;  // it counts only in UTF-8
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const auto byte = static_cast<unsigned char>(text[at]);
+    if (byte > '\r' && byte < 0x80) continue;
+    const std::size_t length = utf8_length(text.substr(at));
+    if (length == 0 || byte == 0) return TextFlaw{line, kNotUtf8};
+    if (byte == '\r' && !lone_return) lone_return = {line, kLoneReturn};
+    if (byte == '\n') ++line;
+    at += length - 1;
   }
-  return at_ < text_.size();
+  return lone_return;
 }
 
-std::optional<char> TextInput::peek() {
-  return fill() ? std::optional{text_[at_]} : std::nullopt;
+std::optional<std::string> read_bytes(std::istream& in, std::size_t most) {
+  std::string bytes;
+  std::array<char, kPieceBytes> buffer;
+  for (std::string_view piece = read_piece(in, buffer); !piece.empty(); piece = read_piece(in, buffer)) {
+    if (bytes.size() + piece.size() > most) return std::nullopt;
+    bytes += piece;
+  }
+  return bytes;
+}
+
+// False: nothing is left.
+bool TextInput::fill() {
+  if (at_ < bytes_.size()) return true;
+  std::array<char, kPieceBytes> buffer;
+  bytes_ = read_piece(in_, buffer);
+  at_ = 0;
+  return !bytes_.empty();
 }
 
 TextInput::Line TextInput::read_line(std::string& line, std::size_t most) {
   line.clear();
-  while (fill()) {
-    const std::size_t end = std::min(text_.find('\n', at_), text_.size());
+  bool is_whole = false;
+  while (!is_whole && fill()) {
+    const std::size_t end = std::min(bytes_.find('\n', at_), bytes_.size());
     if (line.size() + end - at_ > most) return Line::too_long;
-    line.append(text_, at_, end - at_);
-    at_ = std::min(end + 1, text_.size());
-    if (end < text_.size()) return Line::whole;
+    line.append(bytes_, at_, end - at_);
+    is_whole = end < bytes_.size();
+    at_ = end + 1;
   }
+  if (std::exchange(is_first_line_, false) && line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
+  while (line.ends_with('\r')) line.pop_back();
+  if (is_whole) return Line::whole;
   return line.empty() ? Line::none : Line::unfinished;
-}
-
-std::optional<std::string> TextInput::read_rest(std::size_t most) {
-  std::string rest;
-  for (; fill(); at_ = text_.size()) {
-    if (rest.size() + text_.size() - at_ > most) return std::nullopt;
-    rest.append(text_, at_);
-  }
-  return rest;
 }
 
 }  // namespace core

@@ -1,6 +1,5 @@
-// The one way in for text that people, shells and spreadsheets have saved. UTF-8, UTF-16 and UTF-32, with or without a
-// byte order mark, and with any of the three line ends, all become UTF-8 with line feeds. What is not valid in its
-// encoding comes out as invalid UTF-8, so that whoever parses it can name the place.
+// The one way in for text that people, shells and spreadsheets have saved: UTF-8, perhaps with a byte order mark and
+// with CRLF.
 #pragma once
 
 #include <cstddef>
@@ -12,27 +11,26 @@
 
 namespace core {
 
-class TextDecoder {
- public:
-  // Both append to `out`. The bytes may be cut into pieces anywhere.
-  void add(std::string_view bytes, std::string& out);
-  void finish(std::string& out);
+constexpr const char* kNotUtf8 = "the file is not UTF-8; save it as that, or convert it with `iconv -t UTF-8 -f ...`";
+constexpr const char* kLoneReturn = "a line ends with CR alone; save the file with LF or CRLF";
 
- private:
-  void choose_encoding();
-  void decode(std::string_view bytes, std::string& out);
-  void add_unit(std::uint32_t unit, std::string& out);
-  void add_utf8(std::string_view bytes, std::string& out);
+// The length in bytes of the UTF-8 character at the start of `text`; 0: there is none.
+std::size_t utf8_length(std::string_view text);
 
-  std::string waiting_;   // the first bytes, and later those of an incomplete unit
-  std::size_t unit_ = 0;  // bytes; 0: not known yet
-  bool big_endian_ = false, after_return_ = false;
-  std::uint32_t high_surrogate_ = 0;
+// Without a leading mark, and with LF for each CRLF.
+std::string plain_lines(std::string bytes);
+
+// Why the result of plain_lines() or TextInput is no text.
+struct TextFlaw {
+  std::size_t line;  // from 1
+  const char* what;  // kNotUtf8 or kLoneReturn
 };
+std::optional<TextFlaw> flaw_in(std::string_view text);
 
-std::string decoded_text(std::string_view bytes);
+// All that is left of the stream. No value: that is more than `most`.
+std::optional<std::string> read_bytes(std::istream& in, std::size_t most);
 
-// Reads a stream through a TextDecoder, and never holds much more than the caller allows.
+// Reads the lines of a stream as plain_lines() gives them, and never holds much more than the caller allows.
 class TextInput {
  public:
   enum class Line : std::uint8_t { whole, unfinished, too_long, none };  // unfinished: the stream ends within it
@@ -40,17 +38,14 @@ class TextInput {
   explicit TextInput(std::istream& in) : in_{in} {}  // REQUIRES: it outlives this
 
   Line read_line(std::string& line, std::size_t most);
-  std::optional<std::string> read_rest(std::size_t most);  // no value: it is longer
-  std::optional<char> peek();
 
  private:
   bool fill();
 
   std::istream& in_;
-  TextDecoder decoder_;
-  std::string text_;
+  std::string bytes_;
   std::size_t at_ = 0;
-  bool ended_ = false;
+  bool is_first_line_ = true;
 };
 
 }  // namespace core

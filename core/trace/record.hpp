@@ -14,66 +14,10 @@
 #include "core/base/time.hpp"
 #include "core/event/event.hpp"
 #include "core/message/type.hpp"
+#include "core/trace/kind.hpp"
 #include "core/trace/reason.hpp"
 
 namespace core {
-
-enum class Kind : std::uint8_t {
-  start,
-  restart,
-  crash,
-  pause,
-  resume,
-  send,
-  recv,
-  drop,
-  suspect,
-  trust,
-  role,
-  leader,
-  submit,
-  order,
-  commit,
-  deliver,
-  ack,
-  reject,
-  fault,
-  heal,
-  violation,
-  snapshot,
-  leave,
-  refused,
-  dispatch,
-  light,
-  application,
-  request,
-  answer,
-  log,
-  lie,
-  call,
-  loss,
-  hold,
-  release,
-  fate,
-  store,
-  blocked,
-};
-constexpr std::size_t kKinds = 38;
-
-constexpr std::string_view name_of(Kind kind) {
-  constexpr std::array<std::string_view, kKinds> names{
-      "start",     "restart",  "crash",  "pause",   "resume",   "send",    "recv",        "drop",    "suspect", "trust",
-      "role",      "leader",   "submit", "order",   "commit",   "deliver", "ack",         "reject",  "fault",   "heal",
-      "violation", "snapshot", "leave",  "refused", "dispatch", "light",   "application", "request", "answer",  "log",
-      "lie",       "call",     "loss",   "hold",    "release",  "fate",    "store",       "blocked"};
-  return names[static_cast<std::size_t>(kind)];
-}
-
-// A note explains other records. No digest or recording has it.
-constexpr bool is_note(Kind kind) {
-  return kind == Kind::hold || kind == Kind::release || kind == Kind::fate || kind == Kind::store ||
-         kind == Kind::blocked;
-}
 
 // The reasons in a `blocked` record. Only behind a disk does the event wait; else its client is turned away.
 constexpr const char* kBlockedByDisk = "disk";
@@ -83,10 +27,11 @@ constexpr const char* kBlockedWithoutNode = "no node";
 
 // recovering: it has lost its memory and asks the others; learner: it follows and has no vote.
 enum class Role : std::uint8_t { follower, electing, claiming, leader, recovering, learner };
+constexpr std::size_t kRoles = 6;
 
 constexpr std::string_view name_of(Role role) {
-  constexpr std::array<std::string_view, 6> names{"follower", "electing",   "claiming",
-                                                  "leader",   "recovering", "learner"};
+  constexpr std::array<std::string_view, kRoles> names{"follower", "electing",   "claiming",
+                                                       "leader",   "recovering", "learner"};
   return names[static_cast<std::size_t>(role)];
 }
 
@@ -148,10 +93,6 @@ struct Record {
                                   // violation, dispatch, light, application, request, answer, log, hold, blocked
   const EventNames* names = nullptr;  // null: no event has a name so far
 };
-
-constexpr bool is_about_message(Kind kind) {
-  return kind == Kind::send || kind == Kind::recv || kind == Kind::drop;
-}
 
 // Of the message in a `send`, `recv` or `drop`. Programs have types of their own.
 inline std::string_view type_of_message(const Record& record) {

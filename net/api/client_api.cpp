@@ -5,6 +5,7 @@
 
 #include "net/api/event_answers.hpp"
 #include "net/discovery/membership.hpp"
+#include "net/wire/hex.hpp"
 #include "net/wire/json.hpp"
 #include "net/wire/json_fields.hpp"
 #include "net/wire/json_value.hpp"
@@ -22,6 +23,14 @@ Json refusal(const std::string& reason, bool final = false) {
   Json answer{{"type", "REJECT"}, {"event", nullptr}, {"reason", reason}};
   if (final) answer["final"] = true;
   return answer;
+}
+
+// Hex digits need no escapes, and the JSON library would look at each of them.
+std::string line_of(const BackupPiece& piece, const Json& request) {
+  std::string line = R"({"type":"BACKUP_PIECE","bytes":")" + hex_of(piece.bytes);
+  line.append(R"(","end":)").append(piece.is_last ? "true" : "false");
+  if (request.contains("request")) line.append(R"(,"request":)").append(dumped(request["request"]));
+  return std::move(line) + '}';
 }
 
 }  // namespace
@@ -92,7 +101,10 @@ Json ClientApi::answer(const std::string& type, const Json& request,
     return submit(read, connection);
   }
   if (type == "TAIL") return tail(request, *connection);
-  if (type == "BACKUP") return node_.backup(number_at(request, "piece"), connection);
+  if (type == "BACKUP") {
+    connection->send(line_of(node_.backup(number_at(request, "piece"), connection), request));
+    return {};
+  }
   if (type == "REMOVE") return node_.remove(text_at(request, "node"), request.value("keep_history", Json()) == true);
   if (request.contains("group_id") && request["group_id"] != node_.status()["group_id"])
     return error("it is of another founding");

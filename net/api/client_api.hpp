@@ -29,6 +29,11 @@ struct Acceptance {
   std::string reason{};
 };
 
+struct BackupPiece {
+  std::string bytes;
+  bool is_last = false;
+};
+
 // What the API needs from its node.
 class NodeApi {
  public:
@@ -67,7 +72,7 @@ class NodeApi {
   // The group has ordered this event, which was submitted here.
   [[nodiscard]] virtual bool ordered(core::EventId own) const = 0;
   // The answer to BACKUP. Throws BadValue.
-  virtual Json backup(std::uint64_t piece, const std::shared_ptr<ClientConnection>& client) = 0;
+  virtual BackupPiece backup(std::uint64_t piece, const std::shared_ptr<ClientConnection>& client) = 0;
   // Proposes a new member. Returns why that is impossible; empty: it is proposed.
   virtual std::string admit(const Peer& newcomer) = 0;
   // Asks the group to remove a member, dead or not. Returns the answer; throws BadValue if it cannot be removed, or if

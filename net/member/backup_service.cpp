@@ -1,6 +1,5 @@
 #include "net/member/backup_service.hpp"
 
-#include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 
 namespace tools {
@@ -15,7 +14,7 @@ net::Backup BackupService::delivered_state() const {
   return net::backup_of(file_, std::move(state));
 }
 
-net::Json BackupService::answer(std::uint64_t piece, const std::shared_ptr<net::ClientConnection>& client) {
+net::BackupPiece BackupService::answer(std::uint64_t piece, const std::shared_ptr<net::ClientConnection>& client) {
   constexpr std::size_t kMostTransfers = 4;
   const auto is_of_client = [&](const Transfer& one) { return one.client.lock() == client; };
   if (piece == 0) {
@@ -31,8 +30,7 @@ net::Json BackupService::answer(std::uint64_t piece, const std::shared_ptr<net::
   transfers_.splice(transfers_.end(), transfers_, transfer);
   net::BackupWriter& writer = transfer->writer;
   const bool waits = runtime_.delivered.last() < writer.base();  // the history is behind the log while the disk syncs
-  net::Json answer{
-      {"type", "BACKUP_PIECE"}, {"bytes", waits ? "" : net::hex_of(writer.next())}, {"end", writer.done()}};
+  net::BackupPiece answer{.bytes = waits ? "" : writer.next(), .is_last = writer.done()};
   if (writer.done()) transfers_.pop_back();
   return answer;
 }

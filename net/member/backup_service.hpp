@@ -4,6 +4,7 @@
 
 #include <list>
 
+#include "net/api/client_api.hpp"
 #include "net/backup/backup_writer.hpp"
 #include "net/member/node_runtime.hpp"
 
@@ -15,7 +16,7 @@ class BackupService {
   BackupService(const NodeRuntime& runtime, const net::GroupFile& file) : runtime_{runtime}, file_{file} {}
 
   // Throws net::BadValue.
-  net::Json answer(std::uint64_t piece, const std::shared_ptr<net::ClientConnection>& client);
+  net::BackupPiece answer(std::uint64_t piece, const std::shared_ptr<net::ClientConnection>& client);
   // Each backup keeps a log and a snapshot in memory.
   void drop_abandoned() {
     if (!transfers_.empty()) transfers_.remove_if([](const Transfer& one) { return one.client.expired(); });

@@ -86,15 +86,16 @@ GroupKeys::GroupKeys(const std::vector<std::string>& secrets, std::string_view g
 GroupKeys GroupKeys::read(const fs::path& file, std::string_view group) {
   check_owner(file);
   std::ifstream bytes(file, std::ios::binary);
-  const std::optional<std::string> text = core::TextInput{bytes}.read_rest(1 << 20);
+  const std::optional<std::string> text = core::read_bytes(bytes, 1 << 20);
   if (!text) fail(file, "is larger than 1 MiB, so it is no file of keys; `bellwether keygen -o FILE` makes one");
-  std::istringstream in{*text};
+  std::istringstream in{core::plain_lines(*text)};
   std::vector<std::string> secrets;
   std::size_t number = 0;
   for (std::string line; std::getline(in, line);) {
     ++number;
     line.erase(line.find_last_not_of(" \t") + 1).erase(0, line.find_first_not_of(" \t"));
     if (line.empty() || line.front() == '#') continue;
+    if (const auto flaw = core::flaw_in(line)) fail(file, "line " + std::to_string(number) + ": " + flaw->what);
     secrets.push_back(secret_in(line));
     if (secrets.back().empty() || secrets.size() > kMostKeys)
       fail(file,

@@ -5,11 +5,11 @@
 
 namespace net {
 
-Json parse_received(std::string_view text) {
+Json parse_received(std::string_view text, Json (*parse)(std::string_view)) {
   const auto size = core::scan_json(text, {kMaxJsonDepth, kMaxJsonKeys, kMaxJsonParts, kMaxJsonValues});
   if (!size) return {};
   if (text.starts_with('{') && text[*size - 1] != '}') return {};  // cut off; the parser would read megabytes in vain
-  Json json = Json::parse_or_discard(text);
+  Json json = parse(text);
   if (json.is_discarded()) return {};
   return json;
 }

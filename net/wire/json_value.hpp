@@ -14,7 +14,7 @@
 namespace net {
 
 // Parses what others have sent. Null if it is not JSON, or beyond net/wire/limits.hpp.
-Json parse_received(std::string_view text);
+Json parse_received(std::string_view text, Json (*parse)(std::string_view) = &Json::parse_or_discard);
 // A string; bytes that are not UTF-8 become a list of numbers.
 Json json_of_bytes(const std::string& bytes);
 // The text under this key; empty if there is none, or something else.

@@ -6,6 +6,7 @@
 namespace tools {
 
 std::string canonical(const Json& value) {
+  if (value.is_number_unsigned()) return std::to_string(value.get<std::uint64_t>());  // most values, and much faster
   return unmark_long_integers(value.is_structured() ? value.with_sorted_keys().dump_lossy() : value.dump_lossy());
 }
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/json_scan.hpp"
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 #include "sim/text/excerpt.hpp"
 
 namespace tools {
@@ -136,7 +136,7 @@ std::string type_in(const Json& body) {
 
 std::string as_utf8(const std::string& text) {
   std::size_t valid = 0;
-  while (const std::size_t length = sim::yaml::utf8_length(std::string_view{text}.substr(valid))) valid += length;
+  while (const std::size_t length = core::utf8_length(std::string_view{text}.substr(valid))) valid += length;
   if (valid == text.size()) return text;
   return Json::parse(Json(text).dump_lossy()).get<std::string>();
 }

@@ -22,7 +22,7 @@ namespace {
 struct Files final : sim::FileReader {
   [[nodiscard]] sim::Parsed<std::string> read(const std::string& path) const override {
     std::ifstream in(path, std::ios::binary);
-    std::optional<std::string> text = core::TextInput{in}.read_rest(sim::yaml::kMaxBytes);
+    std::optional<std::string> text = core::read_bytes(in, sim::yaml::kMaxBytes);
     if (!text) return sim::Parsed<std::string>::wrong(path + ": is larger than 32 MiB; no scenario needs that");
     if (!in.eof()) return sim::Parsed<std::string>::wrong(path + ": cannot be read");
     return std::move(*text);

@@ -1,5 +1,5 @@
 #include "sim/scenario/compose.hpp"
-#include "core/base/text_input.hpp"
+#include "sim/scenario/text_check.hpp"
 
 #include <algorithm>
 
@@ -52,7 +52,7 @@ std::optional<yaml::Node> Composer::compose(std::string_view text, const std::st
 }
 
 std::optional<yaml::Node> Composer::parse(yaml::Source source) {
-  source.text = core::decoded_text(source.text);
+  source.text = yaml::text_to_parse(std::move(source.text));
   const yaml::Source& kept = sources_.emplace_back(std::move(source));
   return parse(kept.text, &kept);
 }

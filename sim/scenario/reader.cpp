@@ -38,6 +38,7 @@ int in_characters(std::string_view line, int byte_column) {
 }
 
 std::vector<std::string_view> lines_of(std::string_view text) {
+  if (yaml::is_wide(text)) return {};
   std::vector<std::string_view> lines;
   while (true) {
     const std::size_t end = text.find('\n');

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 
 namespace sim {
 namespace {
@@ -61,7 +61,7 @@ std::string Quoted::operator()(std::string_view text) const {
   std::string out = "'";
   std::size_t at = 0;
   for (int characters = 0; at < text.size() && characters < 40; ++characters) {
-    const std::size_t length = std::max<std::size_t>(1, yaml::utf8_length(text.substr(at)));
+    const std::size_t length = std::max<std::size_t>(1, core::utf8_length(text.substr(at)));
     const bool control = static_cast<unsigned char>(text[at]) < 0x20;
     out += control ? " " : text.substr(at, length);
     at += length;

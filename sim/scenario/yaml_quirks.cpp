@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "core/base/json_scan.hpp"
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 
 namespace sim::yaml {
 namespace {
@@ -49,7 +49,7 @@ std::string with_whole_characters(const std::string& scalar) {
   if (scalar.find_first_of("\x85\xA0") == std::string::npos) return scalar;
   std::string out;
   for (std::string_view rest = scalar; !rest.empty();) {
-    const std::size_t length = utf8_length(rest);
+    const std::size_t length = core::utf8_length(rest);
     if (length == 0) out += '\xC2';
     out += rest.substr(0, std::max<std::size_t>(length, 1));
     rest.remove_prefix(std::max<std::size_t>(length, 1));

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 #include "sim/scenario/yaml_cursor.hpp"
 #include "sim/scenario/yaml_quirks.hpp"
 
@@ -50,7 +50,7 @@ Refusal no_key(std::string_view text, std::size_t at) {
 
 // It may be a comment of another language, or a space that is none to YAML.
 bool may_be_no_value(std::string_view value) {
-  return begins_foreign_comment(value) || (value.size() > 1 && utf8_length(value) == value.size());
+  return begins_foreign_comment(value) || (value.size() > 1 && core::utf8_length(value) == value.size());
 }
 
 // The value at `at` stands between a key and the lines that belong to that.

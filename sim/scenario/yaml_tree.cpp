@@ -243,12 +243,32 @@ Refusal refusal_at_end(std::string_view text, std::string message) {
   return {line, std::max(1, static_cast<int>(text.size() - begin)), std::move(message)};
 }
 
-void feed(std::string_view text, Builder& builder) {
-  // The comment ends the file with neither a blank nor a ':'. After a blank the parser takes an open quote for closed.
-  std::istringstream in{with_joined_surrogates(text) + (text.ends_with('\n') ? "#" : "\n#")};
+void feed_bytes(const std::string& bytes, Builder& builder) {
+  std::istringstream in{bytes};
   YAML::Parser parser(in);
   while (parser.HandleNextDocument(builder)) {
   }
+}
+
+void feed(std::string_view text, Builder& builder) {
+  // The comment ends the file with neither a blank nor a ':'. After a blank the parser takes an open quote for closed.
+  feed_bytes(with_joined_surrogates(text) + (text.ends_with('\n') ? "#" : "\n#"), builder);
+}
+
+std::variant<Node, Refusal> parse_wide(std::string_view text, const Source* source) {
+  Refusal problem{1, 1, "it has no keys with values"};
+  try {
+    Builder builder(text, source);
+    feed_bytes(std::string{text}, builder);
+    if (!builder.empty())
+      if (Node root = builder.take(); root.map() || root.list()) return root;
+  } catch (const Refusal& refused) {
+    problem = refused;
+  } catch (const YAML::Exception& error) {
+    problem = refusal(error.mark, in_plain_words(error.msg));
+  }
+  problem.message += "; the file is not UTF-8, and was read as UTF-16 or UTF-32. As UTF-8 it gets more exact messages";
+  return problem;
 }
 
 std::optional<Refusal> early_refusal(std::string_view text) try {
@@ -272,6 +292,7 @@ std::size_t Node::index_of(std::string_view key) const {
 
 std::variant<Node, Refusal> parse(std::string_view text, const Source* source) {
   if (const auto problem = text_problem(text)) return *problem;
+  if (is_wide(text)) return parse_wide(text, source);
   const Refusal fence{line_of_markdown_fence(text), 1,
                       "this is a Markdown fence, not YAML; keep only the lines between the two ```"};
   const bool may_be_in_a_value = text.find_first_of("\"'[{") < text.find("\n```") && fence.line > 1;

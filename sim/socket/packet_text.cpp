@@ -3,7 +3,7 @@
 #include <array>
 
 #include "core/base/digest.hpp"
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 #include "sim/socket/subnet.hpp"
 
 namespace sim::sockets {
@@ -16,7 +16,7 @@ std::string readable(std::string_view bytes) {
   constexpr std::string_view kEscaped = "\"\\\n\r\t", kLetters = "\"\\nrt", kDot = "·";
   std::string text;
   while (!bytes.empty()) {
-    const std::size_t length = yaml::utf8_length(bytes), escaped = kEscaped.find(bytes[0]);
+    const std::size_t length = core::utf8_length(bytes), escaped = kEscaped.find(bytes[0]);
     const bool control = length == 1 ? bytes[0] < ' ' || bytes[0] > '~' : bytes.substr(0, 2) < "\xC2\xA0";
     if (escaped != std::string_view::npos)
       (text += '\\') += kLetters[escaped];

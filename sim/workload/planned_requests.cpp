@@ -99,13 +99,15 @@ std::string words_for(const RequestForm& form) {
 
 }  // namespace
 
+bool is_request_of(const std::string& workload, const Json& body) {
+  const auto fits = [&](const RequestForm& form) { return has_form(body, form); };
+  return body.is_object() && std::ranges::any_of(sim::workload_named(workload).requests, fits);
+}
+
 std::string request_problem(const std::string& workload, const std::string& body) {
-  const Json request = Json::parse_or_discard(mark_long_integers(body));
+  if (is_request_of(workload, Json::parse_or_discard(mark_long_integers(body)))) return {};
   std::vector<std::string> possible;
-  for (const RequestForm& form : sim::workload_named(workload).requests) {
-    if (request.is_object() && has_form(request, form)) return {};
-    possible.push_back(words_for(form));
-  }
+  for (const RequestForm& form : sim::workload_named(workload).requests) possible.push_back(words_for(form));
   return "is none that the test " + workload + " has: " + cut(body, 80) + "; possible: " + list_text(possible);
 }
 

@@ -1,4 +1,4 @@
-// However a text was saved, and however it arrives, it reads the same.
+// UTF-8 reads the same with a mark and with CRLF, whole or line by line; anything else is named.
 #include "core/base/text_input.hpp"
 
 #include <array>
@@ -9,67 +9,46 @@
 
 namespace {
 
-struct SavedCharacter {
-  std::string_view utf8;
-  std::u16string_view utf16;
-  char32_t point;
-};
+std::string by_lines(const std::string& bytes) {
+  using Line = core::TextInput::Line;
+  std::istringstream in{bytes};
+  core::TextInput input{in};
+  std::string text, line;
+  for (Line read = input.read_line(line, 100); read != Line::none; read = input.read_line(line, 100))
+    text += line + (read == Line::whole ? "\n" : "");
+  return text;
+}
 
-constexpr std::array<SavedCharacter, 6> kSavedCharacters{{{"a", u"a", U'a'},
-                                                          {"ä", u"ä", U'ä'},
-                                                          {"€", u"€", U'€'},
-                                                          {"😀", u"😀", U'😀'},
-                                                          {"ഊ", u"ഊ", U'ഊ'},  // its bytes are CR and LF
-                                                          {" ", u" ", U' '}}};
-
-struct SavedText {
-  std::size_t unit;
-  bool big_endian;
-  std::string bytes{};
-
-  void add(const SavedCharacter& character) {
-    if (unit == 1) bytes += character.utf8;
-    if (unit == 4) add_unit(character.point);
-    if (unit == 2)
-      for (const char16_t half : character.utf16) add_unit(half);
-  }
-  void add_unit(char32_t value) {
-    for (std::size_t i = 0; i < unit; ++i) bytes += static_cast<char>(value >> 8 * (big_endian ? unit - 1 - i : i));
-  }
-};
+std::string flaw(std::string_view bytes) {
+  const std::optional<core::TextFlaw> found = core::flaw_in(core::plain_lines(std::string{bytes}));
+  return found ? std::to_string(found->line) + ": " + found->what : "";
+}
 
 }  // namespace
 
-TEST_CASE("text reads the same in every encoding, with every line end, and cut anywhere") {
+TEST_CASE("text reads the same with a mark and with CRLF, also across the pieces in which it is read") {
   core::Rng rng{53};
-  for (int round = 0; round < 2'000; ++round) {
-    SavedText saved{.unit = std::size_t{1} << rng.below(3), .big_endian = rng.below(2) == 0};
-    const std::string_view line_end = std::array{"\n", "\r\n", "\r"}[rng.below(3)];
-    if (rng.below(2) == 0) saved.add({"\uFEFF", u"\uFEFF", U'\uFEFF'});
-    saved.add(kSavedCharacters[0]);
-    std::string expected = "a";
-    for (std::uint64_t left = rng.below(20); left > 0; --left) {
-      const std::uint64_t choice = rng.below(kSavedCharacters.size() + 2);
-      if (choice < kSavedCharacters.size())
-        saved.add(kSavedCharacters[choice]);
-      else
-        for (const char c : line_end) saved.add_unit(static_cast<char32_t>(c));
-      expected += choice < kSavedCharacters.size() ? kSavedCharacters[choice].utf8 : "\n";
+  for (int round = 0; round < 50; ++round) {
+    const char* const line_end = std::array{"\n", "\r\n", "\r\r\n"}[rng.below(3)];
+    std::string saved = rng.below(2) == 0 ? "\uFEFF" : "", expected;
+    for (std::uint64_t left = rng.below(30'000); left > 0; --left) {
+      const char* const piece = std::array{"a", "ä", "€", "😀", " ", "\n"}[left % 20 == 0 ? 5 : rng.below(6)];
+      saved += *piece == '\n' ? line_end : piece;
+      expected += piece;
     }
-    core::TextDecoder decoder;
-    std::string text;
-    for (std::size_t at = 0, size = 0; at < saved.bytes.size(); at += size)
-      decoder.add(std::string_view{saved.bytes}.substr(at, size = 1 + rng.below(5)), text);
-    decoder.finish(text);
-    CAPTURE(round, saved.unit, saved.big_endian);
-    REQUIRE(text == expected);
+    CAPTURE(round);
+    REQUIRE((core::plain_lines(saved) == expected));
+    REQUIRE((by_lines(saved) == expected));
+    REQUIRE(flaw(saved).empty());
   }
 }
 
-TEST_CASE("broken UTF-16 does not become valid text") {
+TEST_CASE("other encodings and line ends are named, with their line") {
   using namespace std::string_view_literals;
-  CHECK(core::decoded_text("\xFF\xFEx\0y"sv) == "x\xFF");
-  CHECK(core::decoded_text("\xFF\xFEx\0\x3D\xD8y\0"sv) == "x\xFFy");
+  CHECK(flaw("\xFF\xFEx\0"sv) == std::string{"1: "} + core::kNotUtf8);
+  CHECK(flaw("x\0\r\0\n\0"sv) == std::string{"1: "} + core::kNotUtf8);
+  CHECK(flaw("a\r\nZo\xEB\r\n") == std::string{"2: "} + core::kNotUtf8);
+  CHECK(flaw("a\nb\rc\r") == std::string{"2: "} + core::kLoneReturn);
 }
 
 TEST_CASE("a line that is too long is not read to its end") {

@@ -20,7 +20,7 @@ CLASS = {
         ("single.py", ECHO, X), ("single-no-bit.py", ECHO), ("no-extension", ECHO, X), ("CAPITALS.PY", BODY),
         ("plain/main.py", ECHO, X), ("no-bit/main.py", ECHO), ("no-shebang/main.py", BODY, X),
         ("crlf/main.py", ECHO.replace("\n", "\r\n"), X), ("bom/main.py", "\ufeff" + ECHO, X),
-        ("utf-16/main.py", ECHO.encode("utf-16")), ("homebrew/main.py", "#!/opt/homebrew/bin/python3.13\n" + BODY, X),
+        ("homebrew/main.py", "#!/opt/homebrew/bin/python3.13\n" + BODY, X),
         ("nested/lab/src/echo.py", ECHO, X), ("Zoë O'Neil (2)/my lab.py", ECHO),
         ("all-bits/main.py", "import echo\n", X), ("all-bits/echo.py", BODY, X), ("all-bits/README.md", "Hello", X),
         ("data/main.py", "open('words.txt').read()\n" + BODY), ("data/words.txt", "hello"),
@@ -34,7 +34,8 @@ CLASS = {
               ("hangs.py", ECHO + "    while True: pass\n"),
               ("floods.py", ECHO + "    while True: sys.stderr.write('x' * 65536)\n")],
     "did not start": [("empty.zip", zipped({})), ("damaged.zip", zipped({"main.py": ECHO})[:60]),
-                      ("essay/report.pdf", "%PDF-1.4"), ("typo.py", "def f(:\n")],
+                      ("essay/report.pdf", "%PDF-1.4"), ("typo.py", "def f(:\n"),
+                      ("utf-16/main.py", ECHO.encode("utf-16"))],
 }
 
 
@@ -58,6 +59,7 @@ class Class(Classroom):
             cells = r"2\.5 +2\.5" if status == "passed" else f"0 +0  {status}"
             self.assertRegex(table, rf"\n  {re.escape(name)} +{cells}\n")
             self.assertIn(name.split("'")[0], self.read("grades.html"))
+        self.assertIn("main.py: the file is not UTF-8", self.read("grades.html"))
         self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 1_000_000)
 
     def test_a_starter_file_hides_nobody(self):

@@ -16,13 +16,14 @@ STORY = {"version": 1, "name": "saved", "description": "Zoë's \U0001F600 group"
          "workload": [{"submit": "20/s", "start": "1s", "stop": "4s"}],
          "faults": [{"at": "2s", "partition": [["n1", "n2"], ["n3"]], "for": "1s"}]}
 KEY = "0123456789abcdef" * 4 + "\n"
+WIDE = ["utf-16-le", "utf-16-be", "utf-32-le"]
 
 
-def resaved(text, rng):
+def resaved(text, rng, encodings=("utf-8",)):
     if rng.random() < 0.3:
         text = text.rstrip("\n") + rng.choice(["", "\n\n"])
-    text = rng.choice(["", "\ufeff"]) + text.replace("\n", rng.choice(["\n", "\r\n", "\r\n", "\r"]))
-    return text.encode(rng.choice(["utf-8", "utf-8", "utf-16-le", "utf-16-be", "utf-32-le"]))
+    text = rng.choice(["", "\ufeff"]) + text.replace("\n", rng.choice(["\n", "\r\n", "\r\n"]))
+    return text.encode(rng.choice(encodings))
 
 
 def as_yaml(value, rng, indent=""):
@@ -60,7 +61,7 @@ class Saved(Desk):
         files = [file for file in sorted(SCENARIOS.glob("regress/*.yaml")) if "include:" not in file.read_text()]
         for file in rng.sample(files, 20):
             with self.subTest(file=file.name):
-                again = self.save(file.name, resaved(file.read_text(), rng))
+                again = self.save(file.name, resaved(file.read_text(), rng, ["utf-8", *WIDE]))
                 self.assertEqual(self.result(again)["digest"], self.result(file)["digest"])
 
     def test_traces_and_histories(self):
@@ -73,6 +74,27 @@ class Saved(Desk):
                 with self.subTest(command=command, seed=seed):
                     self.assertEqual(self.call(*command, self.save("input", resaved(text, random.Random(seed)))),
                                      expected)
+
+    def test_other_encodings_are_named(self):
+        self.call("run", self.save("story.json", json.dumps(STORY)), "--trace", "run.jsonl", "--csv", "ours.csv")
+        for text, *command in [
+                (self.read("run.jsonl"), "logs"), (self.read("run.jsonl"), "diff", "run.jsonl"),
+                (self.read("ours.csv"), "compare"), ('{"type": "invoke"}\n{}\n', "history", "-w", "bank"),
+                (KEY + KEY, "status", "--seed", "127.0.0.1:1", "--key"),
+                ("a\nb\n", "maelstrom", "test", "-w", "echo", "--bin", "true", "--nodes-file")]:
+            for encoding in "utf-16", "utf-32", *WIDE:
+                with self.subTest(command=command, encoding=encoding):
+                    file = self.save("input", text.encode(encoding), 0o600)
+                    self.assertIn("the file is not UTF-8", self.call(*command, file, code=2))
+            with self.subTest(command=command):
+                file = self.save("input", text.replace("\n", "\r").encode(), 0o600)
+                self.assertIn("a line ends with CR alone", self.call(*command, file, code=2))
+
+    def test_a_mistake_in_a_wide_scenario_has_its_line(self):
+        file = self.save("wide.yaml", "version: 1\r\nnodes: 3\r\nduration: soon\r\n".encode("utf-16"))
+        message = self.call("validate", file, code=2)
+        self.assertIn("wide.yaml:3:11: ", message)
+        self.assertNotIn("\0", message)
 
     def test_a_file_of_nodes_without_names_is_refused(self):
         nodes = self.save("nodes", "\ufeff\r\n")
@@ -122,8 +144,8 @@ class SavedRubric(DeskWithPrograms):
         self.save("class/ann.py", ECHO, 0o755)
         for seed in range(6):
             rng = random.Random(seed)
-            self.save("echo.yaml", resaved(ECHO_TEST, rng))
-            self.save("rubric.yml", resaved("- scenario: echo.yaml\n  points: 2.5\n", rng))
+            self.save("echo.yaml", resaved(ECHO_TEST, rng, ["utf-8", *WIDE]))
+            self.save("rubric.yml", resaved("- scenario: echo.yaml\n  points: 2.5\n", rng, ["utf-8", *WIDE]))
             self.assertEqual(json.loads(self.call("grade", "rubric.yml", "class", "--json"))["points"], 2.5)
 
 
@@ -145,10 +167,10 @@ class NodeFiles(Desk):
             self.fail(node.stderr.read())
 
     def test_the_home_directory_and_a_key_beside_the_file(self):
-        self.save("etc/key", ("\ufeff" + KEY.replace("\n", "\r\n")).encode("utf-16-le"), 0o600)
+        self.save("etc/key", ("\ufeff" + KEY.replace("\n", "\r\n")).encode(), 0o600)
         config = "\ufeffexpect: 1\r\nhost: 127.0.0.1\r\ndata: ~/bw\r\nkey: key\r\ngroup:\r\ndispatch: true\r\n"
         (self.directory / "home").mkdir()
-        self.start(self.save("etc/node.yaml", config), self.save("plain", KEY, 0o600))
+        self.start(self.save("etc/node.yaml", config.encode("utf-16-le")), self.save("plain", KEY, 0o600))
         self.assertTrue((self.directory / "home/bw/group.json").exists())
         self.assertEqual(os.listdir(self.directory / "work"), [])
 

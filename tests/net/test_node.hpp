@@ -57,7 +57,7 @@ struct TestNode final : net::NodeApi {
     return delivered.contains(seq) ? &delivered.at(seq) : nullptr;
   }
   [[nodiscard]] bool has_store() const override { return runs_store; }
-  Json backup(std::uint64_t, const std::shared_ptr<net::ClientConnection>&) override { return status(); }
+  net::BackupPiece backup(std::uint64_t, const std::shared_ptr<net::ClientConnection>&) override { return {}; }
   void start_hold_timer() override { ++hold_timers; }
   [[nodiscard]] bool retiring() const override { return stopping; }
   [[nodiscard]] bool ordered(core::EventId own) const override { return own.number <= settled; }

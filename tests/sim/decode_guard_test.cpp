@@ -96,7 +96,10 @@ TEST_CASE("what is no text is refused where it begins") {
   refused("a: 1\nbä\xFF\n", "2:3: byte 0xFF is not valid UTF-8; save the file as UTF-8 text");
   refused("a: \xC0\xAF\n", "1:4: byte 0xC0 is not valid UTF-8; save the file as UTF-8 text");
   refused("a: \xED\xA0\x80\n", "1:4: byte 0xED is not valid UTF-8; save the file as UTF-8 text");
-  refused("\xFF\xFEv", "1:1: byte 0xFF is not valid UTF-8; save the file as UTF-8 text");
+  refused("\xFF\xFEv",
+          "1:1: it has no keys with values; the file is not UTF-8, and was read as UTF-16 or UTF-32. As UTF-8 it gets "
+          "more exact messages");
+  refused("a: 1\rb: 2\r", "1:5: a line ends with CR alone; save the file with LF or CRLF");
   refused("a:\n \tb: 1\n", "2:2: a tab in the indentation; YAML wants spaces");
   refused(std::string((32 << 20) + 1, '#'), "1:1: the file is larger than 32 MiB; no scenario needs that");
 }

@@ -100,8 +100,9 @@ TEST_CASE("history: a file reads the same however it was saved") {
   const std::string nemesis = R"({"process": "nemesis", "type": "info", "f": "start"})";
   std::string wide = "\xFF\xFE";
   for (const char c : first + second) wide += {c, '\0'};
-  const std::array texts{"\xEF\xBB\xBF[\r\n" + first + ",\t" + second + "]", first + nemesis + "\n\n" + second, wide};
+  const std::array texts{"\xEF\xBB\xBF[\r\n" + first + ",\t" + second + "]", first + nemesis + "\n\n" + second};
   for (const std::string& text : texts) CHECK(has(Judged{text, "lin-kv"}.read("out"), "nobody had written 5"));
+  CHECK(has(Judged{wide, "lin-kv"}.read("err"), "h.json:1: the file is not UTF-8"));
 }
 
 TEST_CASE("history: a bad file is refused with its line") {

@@ -95,6 +95,29 @@ TEST_CASE("what is no record is said with its line and what it lacks") {
         "2: `intersection` counts from 1");
 }
 
+TEST_CASE("a message with an integer beyond 64 bits is read") {
+  const Folder folder("record_reader");
+  folder.write("t", kHeader + std::string(R"({"kind":"request","at":1,"node":"n2","request":"c1:1","type":"echo",)"
+                                          R"("body":{"echo":100000000000000000000000}})"));
+  tools::RecordReader reader(folder.path / "t");
+  REQUIRE(reader.next());
+  CHECK(core::Json::parse(reader.record().more->fact)["echo"] == 1e23);
+}
+
+TEST_CASE("records that are skipped still give their events a name") {
+  const Folder folder("record_reader");
+  folder.write("t", kHeader + std::string(R"({"kind":"submit","at":1,"node":"n1","event":"n1:1","name":"first"})"
+                                          "\n"
+                                          R"({"kind":"pause","at":2,"node":"n2"})"
+                                          "\n"
+                                          R"({"kind":"ack","at":3,"node":"n1","event":"n1:1","seq":1})"));
+  tools::RecordReader reader(folder.path / "t");
+  reader.skip_unless([](const core::Record& record) { return record.at.ns > 2; });
+  REQUIRE(reader.next());
+  CHECK(reader.record().kind == core::Kind::ack);
+  CHECK(*name_in(reader.record(), reader.record().id) == "first");
+}
+
 TEST_CASE("a header whose `config` is no map is refused") {
   const Folder folder("record_reader");
   const std::string config = GENERATE("\"majority\"", "7", "null", "[]");

@@ -4,7 +4,7 @@
 #include <array>
 #include <cstdio>
 
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 
 namespace tools {
 namespace {
@@ -43,11 +43,13 @@ bool is_workflow_command(std::string_view rest) {
 }  // namespace
 
 std::string inert_text(std::string_view text, Keep keep) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '#'; };
+  if (std::ranges::all_of(text, is_plain) && text.find("::") == std::string_view::npos) return std::string{text};
   std::string out;
   out.reserve(text.size());
   for (bool line_is_blank = true; !text.empty();) {
     const std::size_t style = keep == Keep::lines_and_styles && text.front() == '\033' ? length_of_style(text) : 0;
-    const std::size_t length = std::max(style, sim::yaml::utf8_length(text));
+    const std::size_t length = std::max(style, core::utf8_length(text));
     std::string_view shown = length == 0 ? "\uFFFD" : text.substr(0, length);
     if (style == 0 && is_control(shown) && (keep == Keep::nothing || (shown != "\n" && shown != "\t"))) shown = " ";
     if (line_is_blank && is_workflow_command(text)) out += "| ";
@@ -68,7 +70,7 @@ std::string inert_json(std::string_view json) {
     out += json.substr(0, plain);
     json.remove_prefix(plain);
     if (json.empty()) return out;
-    const std::string_view character = json.substr(0, std::max<std::size_t>(sim::yaml::utf8_length(json), 1));
+    const std::string_view character = json.substr(0, std::max<std::size_t>(core::utf8_length(json), 1));
     if (is_control(character) || is_logging_command(out, json)) {
       std::array<char, 12> escape{};
       std::snprintf(escape.data(), escape.size(), "\\u%04x", code_point_of(character));

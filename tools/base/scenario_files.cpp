@@ -55,7 +55,7 @@ std::string read_file(const std::string& path) {
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored))
     throw BadInput(path + ": is a folder; name the scenario files in it, as in " + path + "/*.yaml");
-  return read_text_file(path, sim::yaml::kMaxBytes >> 20, "no scenario needs that");
+  return sim::yaml::text_to_parse(read_file_bytes(path, sim::yaml::kMaxBytes >> 20, "no scenario needs that"));
 }
 
 std::vector<sim::Scenario> load_scenarios(const std::vector<std::string>& files,

@@ -10,12 +10,19 @@
 
 namespace tools {
 
-std::string read_text_file(const std::string& path, std::size_t most_mib, const std::string& advice) {
+std::string read_file_bytes(const std::string& path, std::size_t most_mib, const std::string& advice) {
   std::ifstream file{input_path(path), std::ios::binary};
-  std::optional<std::string> text = core::TextInput{file}.read_rest(most_mib << 20);
+  std::optional<std::string> text = core::read_bytes(file, most_mib << 20);
   if (!text) throw BadInput(path + ": is larger than " + std::to_string(most_mib) + " MiB; " + advice);
   if (!file.eof()) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
   return std::move(*text);
+}
+
+std::string read_text_file(const std::string& path, std::size_t most_mib, const std::string& advice) {
+  std::string text = core::plain_lines(read_file_bytes(path, most_mib, advice));
+  if (const auto flaw = core::flaw_in(text))
+    throw BadInput(path + ":" + std::to_string(flaw->line) + ": " + flaw->what);
+  return text;
 }
 
 std::string trimmed(const std::string& text) {

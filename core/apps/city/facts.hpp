@@ -49,9 +49,10 @@ struct DispatchFact {
 };
 
 enum class Colour : std::uint8_t { red, yellow, green };
+constexpr std::size_t kColours = 3;
 
 constexpr std::string_view name_of(Colour colour) {
-  constexpr std::array<std::string_view, 3> names{"RED", "YELLOW", "GREEN"};
+  constexpr std::array<std::string_view, kColours> names{"RED", "YELLOW", "GREEN"};
   return names[static_cast<std::size_t>(colour)];
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "core/base/text_input.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
-#include "sim/scenario/text_check.hpp"
 #include "sim/scenario/write/yaml_text.hpp"
 #include "sim/text/json.hpp"
 
@@ -56,7 +56,7 @@ class YamlWriter {
 std::string comment_yaml(const std::string& line) {
   std::string out = "#";
   for (std::size_t at = 0; at < line.size();) {
-    const std::size_t length = sim::yaml::utf8_length(std::string_view{line}.substr(at));
+    const std::size_t length = core::utf8_length(std::string_view{line}.substr(at));
     const bool control = static_cast<unsigned char>(line[at]) < ' ' || line[at] == '\x7F';
     if (at == 0) out += ' ';
     out += length == 0 || control ? " " : line.substr(at, length);

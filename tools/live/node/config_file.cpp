@@ -46,7 +46,7 @@ std::string contents_of(const std::string& file) {
   std::error_code ignored;
   if (std::filesystem::is_directory(file, ignored) || !std::filesystem::exists(file, ignored))
     throw BadInput(file + ": cannot be read; --config needs a YAML file such as tools/node/example.yaml");
-  return read_text_file(file, sim::yaml::kMaxBytes >> 20, "no configuration needs that");
+  return sim::yaml::text_to_parse(read_file_bytes(file, sim::yaml::kMaxBytes >> 20, "no configuration needs that"));
 }
 
 // Only blank lines and comments: valid, since every key may be left out.

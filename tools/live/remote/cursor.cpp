@@ -26,7 +26,9 @@ void Cursor::load(const std::string& file) {
   if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return;
   const std::string wrong = "bellwether: --cursor: " + file;
   std::ifstream bytes(file, std::ios::binary);
-  std::istringstream in{core::TextInput{bytes}.read_rest(1 << 10).value_or("")};
+  const std::string text = core::plain_lines(core::read_bytes(bytes, 1 << 10).value_or(""));
+  if (const auto flaw = core::flaw_in(text)) throw BadInput(wrong + ": " + flaw->what);
+  std::istringstream in{text};
   if (!(in >> next) || !(in >> std::ws).eof())
     throw BadInput(wrong + (bytes.is_open() ? ": is not one sequence number" : ": cannot be read") +
                    "; name another file");

@@ -7,6 +7,7 @@
 #include "net/member/key_file.hpp"
 #include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
+#include "tools/base/quick_json/quick_json.hpp"
 #include "tools/live/remote/find_nodes.hpp"
 
 namespace tools {
@@ -85,7 +86,7 @@ net::Json LineSocket::ask(net::Json request, core::Duration patience) {
   std::optional<std::string> line;
   while (!(line = next_line()))
     if (!open() || !wait(ms).socket) return close(), net::Json::object();  // a late answer would pass for the next
-  net::Json answer = net::parse_received(*line);
+  net::Json answer = net::parse_received(*line, &parse_quickly);
   return answer.is_object() ? std::move(answer) : net::Json::object();
 }
 

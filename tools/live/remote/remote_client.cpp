@@ -10,6 +10,7 @@
 #include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
 #include "sim/scenario/units.hpp"
+#include "tools/base/quick_json/quick_json.hpp"
 #include "tools/live/remote/serving_node.hpp"
 
 namespace tools {
@@ -131,7 +132,7 @@ void RemoteClient::wait(core::Duration longest, int input) {
   }
   if (socket_.wait(ms, input).other) user_.on_input();
   while (const auto line = socket_.next_line())
-    if (!user_.takes_line(*line)) on_answer(net::parse_received(*line));
+    if (!user_.takes_line(*line)) on_answer(net::parse_received(*line, &parse_quickly));
   user_.on_answers_read();
   if (!socket_.open()) leave("has closed the connection");
 }

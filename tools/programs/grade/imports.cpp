@@ -82,7 +82,7 @@ Names imports_in(const fs::path& script) {
   Names names;
   const ProgramFile program{script};
   const bool is_shell = program.is_shell_script();
-  std::istringstream text{program.is_binary() ? "" : core::decoded_text(begin_of_file(script))};
+  std::istringstream text{program.is_binary() ? "" : core::plain_lines(begin_of_file(script))};
   for (std::string line; std::getline(text, line);) {
     if (trimmed(line).starts_with('#')) continue;
     if (is_shell) {

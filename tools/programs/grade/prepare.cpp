@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/text_input.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "tools/base/style.hpp"
 #include "tools/programs/grade/build_step.hpp"
@@ -204,6 +205,9 @@ void prepare(Submission& submission, const Rubric& rubric, const fs::path& copy)
   }
   const fs::path& root = submission.copy.empty() ? submission.place : copy;
   if (starts->empty()) throw NotStarted(why_no_start(root, rubric));
+  const auto is_wide = [](const Start& start) { return ProgramFile{start.command.started}.is_wide_script(); };
+  if (std::ranges::all_of(*starts, is_wide))
+    throw NotStarted(name_for_author(starts->front(), root) + ": " + core::kNotUtf8);
   std::vector<Candidate> candidates;
   for (const Start& start : *starts)
     candidates.push_back({name_for_author(start, root), command_of(start), start.rank});

@@ -8,6 +8,7 @@
 
 #include "core/base/text_input.hpp"
 #include "sim/scenario/suggest.hpp"
+#include "sim/scenario/text_check.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/programs/grade/handed_in.hpp"
 
@@ -54,7 +55,7 @@ ProgramFile::ProgramFile(fs::path path)
       begin_{begin_of_file(path_, 1 << 12)},
       executable_{access(path_.c_str(), X_OK) == 0},
       binary_{begin_.starts_with("\177ELF")} {
-  const std::string text = core::decoded_text(begin_);
+  const std::string text = core::plain_lines(begin_);
   const std::size_t line = std::min(text.find('\n'), text.size() - 1) + 1;
   foreign_ = !binary_ && !begin_.starts_with("PK") && begin_.compare(0, line, text, 0, line) != 0;
   std::istringstream words{text.starts_with("#!") ? text.substr(2, line - 2) : ""};
@@ -99,13 +100,17 @@ std::vector<std::string> ProgramFile::command() const {
 
 bool ProgramFile::needs_mending() const {
   if (binary_) return !executable_;
-  return foreign_ && (is_shell_script() || begin_.find('\0') != std::string::npos);
+  return foreign_ && is_shell_script();
+}
+
+bool ProgramFile::is_wide_script() const {
+  return !binary_ && !interpreter_by_extension(path_).empty() && sim::yaml::is_wide(begin_);
 }
 
 void ProgramFile::mend() const {
   constexpr std::size_t kLargestScript = 16 << 20;
   if (foreign_ && fs::file_size(path_) <= kLargestScript) {
-    const std::string text = core::decoded_text(begin_of_file(path_, kLargestScript));
+    const std::string text = core::plain_lines(begin_of_file(path_, kLargestScript));
     std::ofstream{path_, std::ios::binary} << text;
   }
   if (binary_ || has_shebang()) fs::permissions(path_, fs::perms::owner_exec, fs::perm_options::add);

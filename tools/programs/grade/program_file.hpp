@@ -24,9 +24,10 @@ class ProgramFile {
   // The file alone if the system can start it as it is; else with its interpreter before it.
   [[nodiscard]] std::vector<std::string> command() const;
 
-  // No interpreter helps: it is a binary that is not executable, is in UTF-16, or is a shell script from Windows.
+  // No interpreter helps: it is a binary that is not executable, or is a shell script from Windows.
   [[nodiscard]] bool needs_mending() const;
-  void mend() const;  // changes the file
+  void mend() const;                          // changes the file
+  [[nodiscard]] bool is_wide_script() const;  // in UTF-16 or UTF-32, which no interpreter reads
 
  private:
   [[nodiscard]] std::vector<std::string> interpreter() const;
@@ -34,7 +35,7 @@ class ProgramFile {
   std::filesystem::path path_;
   std::string begin_;                   // of the file
   std::vector<std::string> shebang_;    // its words
-  bool executable_, binary_, foreign_;  // foreign_: its encoding or line ends are not those of Unix
+  bool executable_, binary_, foreign_;  // foreign_: it begins with a byte order mark, or has CRLF
 };
 
 // Whether PATH has it.

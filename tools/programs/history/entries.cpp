@@ -26,13 +26,12 @@ std::string_view place_in_request(const sim::RequestForm& form, sim::DataModel m
 
 ValuePlace place_of(const std::string& workload, const std::string& f) {
   const sim::TestWorkload& tested = sim::workload_named(workload);
-  std::string known;
-  for (const sim::RequestForm& form : tested.requests) {
-    if (form.sets_up) continue;
-    if (form.type == f || form.type == "txn")  // Elle does not look at `f`
+  for (const sim::RequestForm& form : tested.requests)
+    if (!form.sets_up && (form.type == f || form.type == "txn"))  // Elle does not look at `f`
       return {form.type, place_in_request(form, tested.model), form.result};
-    known.append(known.empty() ? "" : ", ").append(form.type);
-  }
+  std::string known;
+  for (const sim::RequestForm& form : tested.requests)
+    if (!form.sets_up) known.append(known.empty() ? "" : ", ").append(form.type);
   throw BadEntry("`f` is " + (f.empty() ? "missing" : excerpt_of(f)) + "; " + workload + " has " + known +
                  ". Is -w right?");
 }
@@ -53,21 +52,20 @@ Json value_of(const Operation& operation, bool answered) {
   return Json::array({request["key"], (tells ? operation.answer : request).value("value", Json())});
 }
 
-Json pair_in(const Json& value, const std::string& form) {
+const Json& pair_in(const Json& value, const char* form) {
   if (value.is_array() && value.size() == 2) return value;
   throw BadEntry("`value` has " + shortened(canonical(value)) + " where " + form + " is expected");
 }
 
-std::string without_colon(const Json& word) {
-  const std::string text = word.is_string() ? word.get<std::string>() : "";
-  return text.substr(text.starts_with(':') ? 1 : 0);
+std::string keyword_in(const Json& word) {
+  return word.is_string() ? std::string{without_colon(word.text())} : "";
 }
 
 Json steps_in(Json steps, const std::string& workload) {
   const std::string write = sim::has_model(workload, sim::DataModel::txn_lists) ? "append" : "w";
   const auto fits = [&](Json& step) {
     if (!step.is_array() || step.size() != 3) return false;
-    step[0] = without_colon(step[0]);
+    step[0] = keyword_in(step[0]);
     return step[0] == "r" || step[0] == write;
   };
   if (steps.is_array() && std::all_of(steps.begin(), steps.end(), fits)) return steps;
@@ -76,10 +74,9 @@ Json steps_in(Json steps, const std::string& workload) {
 }
 
 // Jepsen's locks have no owners. Their values mean nothing, except as [key, value] in a test of several locks.
-Json lock_in(const Json& entry) {
-  const Json& value = entry["value"];
+Json lock_in(const Json& value, const Json& key) {
   if (value.is_object() && value.contains("key")) return {{"key", value["key"]}, {"owner", value["owner"]}};
-  return {{"key", value.is_array() && value.size() == 2 ? value[0] : entry["key"]}, {"owner", nullptr}};
+  return {{"key", value.is_array() && value.size() == 2 ? value[0] : key}, {"owner", nullptr}};
 }
 
 // Some tests add fields of their own.
@@ -91,11 +88,10 @@ Json transfer_in(const Json& value) {
 }
 
 // Maelstrom names an error first in a list. Only these two tell something about the store.
-Json refusal_in(const Json& entry) {
-  Json error = entry.value("error", Json());
+Json refusal_in(Json error) {
   if (error.is_array() && !error.empty()) error = Json(error.front());
-  if (error == 20 || without_colon(error) == "key-does-not-exist") return {{"type", "error"}, {"code", 20}};
-  if (error == 22 || without_colon(error) == "precondition-failed") return {{"type", "error"}, {"code", 22}};
+  if (error == 20 || keyword_in(error) == "key-does-not-exist") return {{"type", "error"}, {"code", 20}};
+  if (error == 22 || keyword_in(error) == "precondition-failed") return {{"type", "error"}, {"code", 22}};
   return nullptr;
 }
 
@@ -134,34 +130,35 @@ std::vector<Json> entries_of(const History& history, const core::Config& group) 
   return entries;
 }
 
-std::string keyword_in(const Json& entry, const char* field) {
-  return without_colon(entry.value(field, Json()));
+std::string_view without_colon(std::string_view word) {
+  return word.substr(word.starts_with(':') ? 1 : 0);
 }
 
-Json EntryForm::request(const Json& entry) const {
-  const ValuePlace place = place_of(workload, keyword_in(entry, "f"));
-  Json value = entry.value("value", Json()), body{{"type", place.f}};
+Json EntryForm::request(FileEntry& entry) const {
+  const ValuePlace place = place_of(workload, entry.f);
+  Json value = std::move(entry.value), body;
+  body["type"] = place.f;
   if (place.f == "txn") return {{"type", "txn"}, {"txn", steps_in(std::move(value), workload)}};
   if (sim::has_model(workload, sim::DataModel::registers))
-    body["key"] = keyed ? pair_in(value, "[key, value]")[0] : entry.value("key", Json(0));
+    body["key"] = keyed ? pair_in(value, "[key, value]")[0] : entry.key.value_or(0);
   if (keyed) value = Json(value[1]);
-  if (sim::has_model(workload, sim::DataModel::locks)) value = lock_in(entry);
+  if (sim::has_model(workload, sim::DataModel::locks)) value = lock_in(value, entry.key.value_or(nullptr));
   if (place.f == "transfer") value = transfer_in(value);
   if (place.f == "cas") body["from"] = pair_in(value, "[old, new]")[0], body["to"] = value[1];
   if (place.request == "*" && value.is_object() && !value.contains("type")) body.update(value);
   if (place.request != "*" && !place.request.empty()) body[std::string{place.request}] = std::move(value);
-  if (const std::string problem = request_problem(workload, body_text(body)); !problem.empty())
-    throw BadEntry("this request " + problem);
+  if (!is_request_of(workload, body)) throw BadEntry("this request " + request_problem(workload, body_text(body)));
   return body;
 }
 
-Json EntryForm::answer(const Json& request, const Json& entry) const {
-  const std::string type = keyword_in(entry, "type"), f = keyword_in(entry, "f");
+Json EntryForm::answer(const Json& request, FileEntry& entry) const {
+  const std::string &type = entry.type, &f = entry.f;
   const ValuePlace place = place_of(workload, type_in(request));
   if (!f.empty() && place.f != "txn" && f != place.f)
     throw BadEntry("this ends a " + excerpt_of(f) + ", but its process has invoked a " + excerpt_of(place.f));
-  if (type != "ok") return type == "fail" ? refusal_in(entry) : Json();
-  Json value = entry.value("value", Json()), body{{"type", std::string{place.f} + "_ok"}};
+  if (type != "ok") return type == "fail" ? refusal_in(std::move(entry.error)) : Json();
+  Json value = std::move(entry.value), body;
+  body["type"] = std::string{place.f} + "_ok";
   if (place.answer.empty()) return body;
   if (keyed) value = Json(pair_in(value, "[key, value]")[1]);
   body[std::string{place.answer}] = place.f == "txn" ? steps_in(std::move(value), workload) : std::move(value);

@@ -3,8 +3,10 @@
 // each other.
 #pragma once
 
+#include <optional>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/group/config.hpp"
@@ -20,17 +22,27 @@ struct BadEntry : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-// The text in a field, without the colon that it has in Clojure; "" if there is none.
-std::string keyword_in(const Json& entry, const char* field);
+// What counts of an entry in a file. What it lacks is null.
+struct FileEntry {
+  std::string type, f;  // by without_colon()
+  std::optional<Json> process, key;
+  Json value, time, error;
+  bool is_final = false;
+  std::size_t line = 0;    // where it begins, from 1
+  std::size_t number = 0;  // from 0, as Jepsen's `index`
+};
 
-// Its functions throw BadEntry.
+// A word without the colon that it has in Clojure.
+std::string_view without_colon(std::string_view word);
+
+// Its functions take the value out of the entry, and throw BadEntry.
 struct EntryForm {
   std::string workload;
   bool keyed = false;  // lin-kv: each value is [key, value]; else the entry may have a `key`
 
-  [[nodiscard]] Json request(const Json& entry) const;
+  [[nodiscard]] Json request(FileEntry& entry) const;
   // Null if the entry tells nothing but its type.
-  [[nodiscard]] Json answer(const Json& request, const Json& entry) const;
+  [[nodiscard]] Json answer(const Json& request, FileEntry& entry) const;
 };
 
 }  // namespace tools

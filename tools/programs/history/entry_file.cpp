@@ -4,6 +4,7 @@
 
 #include "sim/history/wire.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/base/quick_json/elements.hpp"
 #include "tools/programs/history/edn.hpp"
 
 namespace tools {
@@ -14,16 +15,44 @@ bool is_edn(std::string_view text) {
   return first != std::string_view::npos && std::string_view{":;(#"}.find(text[first]) != std::string_view::npos;
 }
 
+std::string_view keyword_in(JsonElement value) {
+  return value.is_string() ? without_colon(value.get_string().value_unsafe()) : "";
+}
+
+void read_fields(simdjson::dom::object fields, FileEntry& entry) {
+  std::optional<bool> is_final;
+  for (const auto [name, value] : fields) {
+    if (name == "type") {
+      entry.type = keyword_in(value);
+    } else if (name == "f") {
+      entry.f = keyword_in(value);
+    } else if (name == "value") {
+      entry.value = tree_of(value);
+    } else if (name == "process") {
+      entry.process.emplace(tree_of(value));
+    } else if (name == "time") {
+      entry.time = tree_of(value);
+    } else if (name == "key") {
+      entry.key.emplace(tree_of(value));
+    } else if (name == "error") {
+      entry.error = tree_of(value);
+    } else if (name == "final" || (name == "final?" && !is_final)) {
+      is_final = tree_of(value) == true;
+    }
+  }
+  entry.is_final = is_final.value_or(false);
+}
+
 class EntrySplitter {
  public:
-  EntrySplitter(const std::string& path, std::string_view text) : path_{path}, rest_{text} {}
+  EntrySplitter(const std::string& path, std::string_view text, const EntryUse& use)
+      : path_{path}, use_{use}, rest_{text} {}
 
-  void all(const EntryUse& use) {
+  void all() {
     skip_space();
     const bool list = take('[');
     while (rest_.starts_with('{')) {
-      const std::size_t line = line_;
-      use({object(), line, count_++});
+      add_object();
       skip_space();
       take(',');
     }
@@ -33,14 +62,12 @@ class EntrySplitter {
            excerpt_of(rest_.substr(0, std::min<std::size_t>(rest_.find('\n'), 40))));
   }
 
-  void all_in_edn(const EntryUse& use) try {
+  void all_in_edn() try {
     skip(skip_edn_space(rest_));
     const char closing = rest_.starts_with('(') ? ')' : ']';
     const bool list = take('[') || take('(');
-    for (skip(skip_edn_space(rest_)); !rest_.empty() && !rest_.starts_with(closing); skip(skip_edn_space(rest_))) {
-      const std::size_t line = line_;
-      use({edn_map(), line, count_++});
-    }
+    for (skip(skip_edn_space(rest_)); !rest_.empty() && !rest_.starts_with(closing); skip(skip_edn_space(rest_)))
+      add_edn_map();
     if (list && !take(closing)) fail("the list has no end; was the file cut off?");
     skip(skip_edn_space(rest_));
     if (!rest_.empty()) fail("the history has ended, but " + excerpt_of(rest_.substr(0, 40)) + " follows");
@@ -66,43 +93,50 @@ class EntrySplitter {
     return true;
   }
 
-  Json object() {
+  // False: it is not JSON.
+  bool add(std::string_view object) {
+    std::optional<JsonElement> fields = parser_.parse(object);
+    if (!fields) fields = parser_.parse(mark_long_integers(object));
+    if (!fields) return false;
+    FileEntry entry;
+    read_fields(fields->get_object().value_unsafe(), entry);
+    entry.line = line_;
+    entry.number = count_++;
+    const bool is_nemesis = entry.process && (*entry.process == "nemesis" || *entry.process == ":nemesis");
+    if (!is_nemesis) use_(entry);
+    return true;
+  }
+
+  void add_object() {
     const std::optional<std::size_t> size = size_of_value(rest_);
     if (!size)
       fail("this entry has more than " + std::to_string(kMaxNesting) + " levels, or lacks its closing bracket");
-    try {
-      Json json = Json::parse(mark_long_integers(rest_.substr(0, *size)));
-      skip(*size);
-      return json;
-    } catch (const Json::Error&) {
-      fail("this entry is not JSON in UTF-8, or was cut off: " + excerpt_of(rest_.substr(0, *size)));
-    }
+    if (!add(rest_.substr(0, *size)))
+      fail("this entry is not JSON, or was cut off: " + excerpt_of(rest_.substr(0, *size)));
+    skip(*size);
   }
 
-  Json edn_map() {
+  void add_edn_map() {
     std::string text;
     const std::string_view source = rest_.substr(0, edn_to_json(rest_, text));
     if (!text.starts_with('{'))
       fail("an entry such as {:process 0, :type :invoke, :f :read, :value nil} is expected, not " + excerpt_of(source));
-    try {
-      Json json = Json::parse(mark_long_integers(text));
-      skip(source.size());
-      return json;
-    } catch (const Json::Error&) {
-      fail("this entry has a text that is not UTF-8, or an unknown escape: " + excerpt_of(source));
-    }
+    if (!add(text)) fail("this entry has an unknown escape: " + excerpt_of(source));
+    skip(source.size());
   }
 
   const std::string& path_;
+  const EntryUse& use_;
   std::string_view rest_;
   std::size_t line_ = 1, count_ = 0;
+  ElementParser parser_;
 };
 
 }  // namespace
 
 void for_each_entry(const std::string& path, std::string_view text, const EntryUse& use) {
-  EntrySplitter splitter{path, text};
-  return is_edn(text) ? splitter.all_in_edn(use) : splitter.all(use);
+  EntrySplitter splitter{path, text, use};
+  return is_edn(text) ? splitter.all_in_edn() : splitter.all();
 }
 
 }  // namespace tools

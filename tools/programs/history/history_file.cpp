@@ -16,42 +16,58 @@
 namespace tools {
 namespace {
 
-// What must be known of all entries before the first can be understood.
+// What must be known of later entries before the first can be understood.
 class EntrySurvey {
  public:
-  void add(const Json& entry) {
-    ++count_;
-    add_time(entry.value("time", Json()));
-    if (keyword_in(entry, "type") == "invoke") add_invocation(entry);
+  explicit EntrySurvey(const std::string& workload)
+      : has_registers_{sim::has_model(workload, sim::DataModel::registers)},
+        has_transactions_{workload.starts_with("txn")} {}
+
+  void add(const FileEntry& entry) {
+    if (entry.type != "invoke") return;
+    const auto is_pair = [](const Json& one) { return one.is_array() && one.size() == 2; };
+    has_invocations_ = true;
+    if (entry.f == "read" && !first_read_has_key_) first_read_has_key_ = is_pair(entry.value);
+    all_have_keys_ = all_have_keys_ && is_pair(entry.value) && (entry.f != "cas" || is_pair(entry.value[1]));
   }
 
-  [[nodiscard]] bool empty() const { return count_ == 0; }
-  [[nodiscard]] bool has_invocations() const { return has_invocations_; }
+  // No further entry can change the answers.
+  [[nodiscard]] bool is_complete() const { return has_registers_ ? first_read_has_key_.has_value() : has_invocations_; }
+  // As Elle allows: then nothing is known of when transactions began.
+  [[nodiscard]] bool has_only_results() const { return has_transactions_ && !has_invocations_; }
   // A read of one register is invoked without a value, and its cas is a pair of plain values.
-  [[nodiscard]] bool has_keys() const { return first_read_has_key_.value_or(all_have_keys_); }
-  // Nanoseconds that ascend, and span enough to tell entries apart.
-  [[nodiscard]] bool has_times() const { return ascending_ && last_ - first_ > count_ * core::Duration::us(10).ns; }
+  [[nodiscard]] bool has_keys() const { return has_registers_ && first_read_has_key_.value_or(all_have_keys_); }
 
  private:
-  void add_time(const Json& time) {
-    ascending_ = ascending_ && is_integer(time) && time >= last_ && time <= core::Duration::forever().ns;
-    if (!ascending_) return;
-    last_ = time.get<std::int64_t>();
-    if (count_ == 1) first_ = last_;
-  }
-
-  void add_invocation(const Json& entry) {
-    const auto is_pair = [](const Json& value) { return value.is_array() && value.size() == 2; };
-    const Json value = entry.value("value", Json());
-    const std::string f = keyword_in(entry, "f");
-    has_invocations_ = true;
-    if (f == "read" && !first_read_has_key_) first_read_has_key_ = is_pair(value);
-    all_have_keys_ = all_have_keys_ && is_pair(value) && (f != "cas" || is_pair(value[1]));
-  }
-
-  std::int64_t count_ = 0, first_ = 0, last_ = 0;
+  bool has_registers_, has_transactions_;
   std::optional<bool> first_read_has_key_;
-  bool has_invocations_ = false, all_have_keys_ = true, ascending_ = true;
+  bool has_invocations_ = false, all_have_keys_ = true;
+};
+
+// The `time` of the entries. It counts only if all have one.
+class EntryTimes {
+ public:
+  void add(const FileEntry& entry) {
+    ascending_ =
+        ascending_ && is_integer(entry.time) && entry.time >= last_ && entry.time <= core::Duration::forever().ns;
+    if (!ascending_) return;
+    last_ = entry.time.get<std::int64_t>();
+    if (count_++ == 0) first_ = last_;
+    const core::Instant at{std::max(by_number_.empty() ? 0 : by_number_.back().ns + 1, last_)};
+    by_number_.resize(entry.number + 1, at);
+  }
+
+  // Nanoseconds that ascend, and span enough to tell entries apart.
+  [[nodiscard]] bool are_usable() const { return ascending_ && last_ - first_ > count_ * core::Duration::us(10).ns; }
+  // Replaces the number of an entry by its time. REQUIRES: are_usable()
+  void replace(core::Instant& number) const {
+    if (number != core::Instant::never()) number = by_number_[static_cast<std::size_t>(number.ns)];
+  }
+
+ private:
+  std::int64_t count_ = 0, first_ = 0, last_ = 0;
+  bool ascending_ = true;
+  std::vector<core::Instant> by_number_;  // no two entries have the same
 };
 
 void mark_last_read(History& history) {
@@ -77,82 +93,100 @@ void mark_final_reads(History& history) {
 class OperationPairs {
  public:
   OperationPairs(const EntrySurvey& survey, const std::string& workload)
-      : form_{workload, sim::has_model(workload, sim::DataModel::registers) && survey.has_keys()},
-        only_results_{workload.starts_with("txn") && !survey.has_invocations()} {
-    file_.rules.timed = survey.has_times();
-  }
+      : form_{workload, survey.has_keys()}, only_results_{survey.has_only_results()} {}
 
-  void add(const FileEntry& entry) {
-    const std::string type = keyword_in(entry.json, "type");
+  void add(FileEntry& entry) {
+    const std::string& type = entry.type;
     if (type != "invoke" && type != "ok" && type != "fail" && type != "info")
       throw BadEntry("`type` must be invoke, ok, fail or info");
-    if (!entry.json.contains("process") && !only_results_) throw BadEntry("`process` is missing");
-    const Json process = entry.json.value("process", Json(entry.number));
-    const std::uint32_t client = clients_.number(process);
+    if (!entry.process && !only_results_) throw BadEntry("`process` is missing");
+    const std::uint32_t client = clients_.number(entry.process.value_or(entry.number));
     if (client == file_.rules.clients.size()) file_.rules.clients.push_back("process " + clients_.text(client));
-    now_.ns = file_.rules.timed ? std::max(now_.ns + 1, entry.json["time"].get<std::int64_t>())
-                                : static_cast<std::int64_t>(entry.number);
-    if (type == "invoke" || only_results_) begin(entry, client);
+    times_.add(entry);
+    now_.ns = static_cast<std::int64_t>(entry.number);
+    if (type == "invoke") {
+      begin(entry, client);
+    } else if (only_results_) {
+      FileEntry request = entry;
+      begin(request, client);
+    }
     if (type != "invoke") end(entry, client, type);
   }
 
-  HistoryFile take() { return std::move(file_); }
+  HistoryFile take() {
+    file_.rules.timed = times_.are_usable();
+    if (!file_.rules.timed) return std::move(file_);
+    for (Operation& each : file_.history) {
+      if (!only_results_) times_.replace(each.begin);
+      times_.replace(each.end);
+    }
+    return std::move(file_);
+  }
 
  private:
-  void begin(const FileEntry& entry, std::uint32_t client) {
+  void begin(FileEntry& entry, std::uint32_t client) {
     if (const auto [other, fresh] = open_.try_emplace(client, file_.history.size()); !fresh)
       throw BadEntry(file_.rules.clients[client] + " has no result yet for entry " +
                      std::to_string(file_.history[other->second].msg_id) + "; a process has one operation at a time");
     Operation& operation = file_.history.emplace_back();
     operation.client = client;
-    operation.request = form_.request(entry.json);
+    operation.request = form_.request(entry);
     operation.begin = only_results_ ? core::Instant{} : now_;
     operation.end = core::Instant::never();
-    operation.last = entry.json.value("final", entry.json.value("final?", Json())) == true;
+    operation.last = entry.is_final;
     operation.msg_id = entry.number;
   }
 
-  void end(const FileEntry& entry, std::uint32_t client, const std::string& type) {
+  void end(FileEntry& entry, std::uint32_t client, const std::string& type) {
     const auto begun = open_.extract(client);
     if (begun.empty() && type == "info") return;  // a remark
     if (begun.empty()) throw BadEntry(file_.rules.clients[client] + " has a result, but no `invoke` before it");
     Operation& operation = file_.history[begun.mapped()];
-    operation.answer = form_.answer(operation.request, entry.json);
+    operation.answer = form_.answer(operation.request, entry);
     if (type == "info") return;
     operation.result = type == "ok" ? Operation::Result::ok : Operation::Result::failed;
     operation.end = now_;
   }
 
   EntryForm form_;
-  bool only_results_;  // as Elle allows: then nothing is known of when transactions began
+  bool only_results_;
   HistoryFile file_;
   Numbering clients_;
   std::map<std::uint32_t, std::size_t> open_;  // by client: its operation
-  core::Instant now_{-1};
+  EntryTimes times_;
+  core::Instant now_;  // the number of the entry, until take() knows whether the times count
 };
+
+HistoryFile operations_in(const std::string& path, std::string_view text, const std::string& workload) {
+  EntrySurvey survey{workload};
+  std::vector<FileEntry> waiting;  // for the survey
+  std::optional<OperationPairs> pairs;
+  const auto add_waiting = [&] {
+    if (!pairs) pairs.emplace(survey, workload);
+    for (FileEntry& entry : waiting) try {
+        pairs->add(entry);
+      } catch (const BadEntry& problem) {
+        throw BadInput(path + ":" + std::to_string(entry.line) + ": entry " + std::to_string(entry.number) + ": " +
+                       problem.what());
+      }
+    waiting.clear();
+  };
+  for_each_entry(path, text, [&](FileEntry& entry) {
+    if (!pairs) survey.add(entry);
+    waiting.push_back(std::move(entry));
+    if (survey.is_complete()) add_waiting();
+  });
+  if (!pairs && waiting.empty()) throw BadInput(path + ": has no operation, so there is nothing to judge");
+  add_waiting();
+  return pairs->take();
+}
 
 }  // namespace
 
-// The entries are parsed twice, since all of them together would take ten times the memory of their text.
 HistoryFile read_history(const std::string& path, const std::string& workload, FinalReads final_reads) {
   constexpr std::size_t kMostMib = 256;
-  const std::string text = read_text_file(path, kMostMib, "judge parts of it, such as each key");
-  const auto is_of_client = [](const FileEntry& entry) { return keyword_in(entry.json, "process") != "nemesis"; };
-  EntrySurvey survey;
-  for_each_entry(path, text, [&](const FileEntry& entry) {
-    if (is_of_client(entry)) survey.add(entry.json);
-  });
-  if (survey.empty()) throw BadInput(path + ": has no operation, so there is nothing to judge");
-  OperationPairs pairs{survey, workload};
-  for_each_entry(path, text, [&](const FileEntry& entry) {
-    try {
-      if (is_of_client(entry)) pairs.add(entry);
-    } catch (const BadEntry& problem) {
-      throw BadInput(path + ":" + std::to_string(entry.line) + ": entry " + std::to_string(entry.number) + ": " +
-                     problem.what());
-    }
-  });
-  HistoryFile file = pairs.take();
+  HistoryFile file =
+      operations_in(path, read_text_file(path, kMostMib, "judge parts of it, such as each key"), workload);
   if (final_reads == FinalReads::last_of_all)
     mark_last_read(file.history);
   else if (sim::reads_at_end(workload))

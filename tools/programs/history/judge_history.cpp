@@ -12,6 +12,7 @@
 #include "sim/text/group_text.hpp"
 #include "sim/workload/stats.hpp"
 #include "tools/base/flag_values.hpp"
+#include "tools/base/heap/free_lists.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/out_of_memory.hpp"
 #include "tools/base/style.hpp"
@@ -115,6 +116,7 @@ std::string history_verdict(const std::string& path, const Json& verdict, const 
 
 ExitCode print_verdict(const HistoryOptions& options) {
   out_of_memory_advice = "a history needs up to forty times its size; judge parts of it, such as each key";
+  const FreeLists free_lists;
   const Json verdict = judge_history(options);
   if (options.json)
     std::cout << inert_json(json_text(verdict)) << '\n';

@@ -11,9 +11,7 @@ using core::Kind;
 using core::Record;
 
 bool belongs_to_a_node(const Record& record) {
-  return record.node != core::kNobody && record.kind != Kind::drop && record.kind != Kind::fault &&
-         record.kind != Kind::heal && record.kind != Kind::violation && record.kind != Kind::store &&
-         record.kind != Kind::blocked;
+  return record.node != core::kNobody && needs_node(record.kind) && !is_derived(record.kind);
 }
 
 // The costs of edges in a path. A message costs more than any number of records; one without events costs more than one

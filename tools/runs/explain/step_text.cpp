@@ -19,13 +19,14 @@ std::string StepText::of(RecordIndex index) const {
   if (record.kind == Kind::call && scenario_.test && scenario_.test->in_process)
     return record_text_.name(record.node) + (record.more->detail == "write" ? " begins" : " ends") + " a save of `" +
            cut(record.more->file, kMostQuoted) + "`";
-  Json fields = record_text_.fields(record);
+  RecordWords fields = record_text_.words(record);
   if (record.kind == Kind::role) add_to_role(fields, index);
   const RecordIndex sent = graph_.sent(index);
   if (record.kind == Kind::recv && record.type == core::MessageType::promise && sent != kNoRecord)
-    fields["promised"] = graph_.at(sent).epoch;
+    fields.number("promised", graph_.at(sent).epoch);
   std::string text = record_text(fields);
-  if (fields.value("led", core::Epoch{}) != 0 && record.reason != core::Reason::none)
+  const RecordWords::Field* const led = fields.find("led");
+  if (led != nullptr && led->has_value && record.reason != core::Reason::none)
     text.append(": ").append(core::clause_of(record.reason));
   if (record.kind == Kind::suspect) text += limit_behind(record);
   if (!node_traits(scenario_).serve_requests) return text;
@@ -67,16 +68,18 @@ bool StepText::same_event(RecordIndex a, RecordIndex b) const {
          one.left == other.left;
 }
 
-void StepText::add_to_role(Json& fields, RecordIndex role) const {
+void StepText::add_to_role(RecordWords& fields, RecordIndex role) const {
   if (graph_.at(role).role != Role::leader) {
-    fields["led"] = led_before(role);
+    fields.number("led", led_before(role));
   } else if (scenario_.group.quorum == core::Quorum::none) {
-    fields["quorum"] = "none";
+    fields.text("quorum", "none");
   } else {
     std::set<core::Member> named;  // a promise may arrive more than once
+    std::vector<std::string> voters;
     for (const RecordIndex promise : Causes{graph_}.promises(role))
       if (const core::Member voter = graph_.at(promise).peer; named.insert(voter).second)
-        fields["promised_by"].push_back(record_text_.name(voter));
+        voters.push_back(record_text_.name(voter));
+    fields.texts("promised_by", voters);
   }
 }
 

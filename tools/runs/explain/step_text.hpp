@@ -28,7 +28,7 @@ class StepText {
   [[nodiscard]] bool same_event(RecordIndex a, RecordIndex b) const;
 
  private:
-  void add_to_role(Json& fields, RecordIndex role) const;
+  void add_to_role(RecordWords& fields, RecordIndex role) const;
   [[nodiscard]] std::string limit_behind(const core::Record& suspicion) const;
   [[nodiscard]] core::Record with_forgot(RecordIndex record) const;
   [[nodiscard]] core::Epoch led_before(RecordIndex role) const;

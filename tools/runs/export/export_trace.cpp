@@ -57,6 +57,8 @@ ExitCode export_trace(const ExportOptions& options) {
   const Selection selection(options.wanted, reader.scenario());
   Stretch stretch;
   if (!options.around.empty()) stretch = stretch_around(options.around, options.wanted, trace, options.messages);
+  if (options.around.empty())
+    reader.skip_unless([&](const core::Record& record) { return selection.has_begun(record); });
   const std::unique_ptr<OutputFile> file = open_output(options);
   if (file == nullptr) std::signal(SIGPIPE, SIG_DFL);  // `| head` may close the pipe early; that is no error
   const Output out = [&](std::string_view text) {

@@ -27,6 +27,10 @@ ExitCode print_log(const LogsOptions& options) {
                .heartbeats = options.heartbeats,
                .kinds = options.kinds,
                .style = Style::of_stdout()});
+  reader.skip_unless([&](const core::Record& record) {
+    const bool is_of_kind = options.kinds.empty() || options.kinds.contains(record.kind);
+    return selection.past(record) || (selection.has_begun(record) && is_of_kind);
+  });
   std::signal(SIGPIPE, SIG_DFL);  // `| head` may close the pipe early; that is no error
   std::cout << log.head();
   bool past = false;

@@ -22,10 +22,6 @@ std::string short_time(core::Instant at) {
   return text.substr(0, text.find(' '));
 }
 
-bool is_message(Kind kind) {
-  return kind == Kind::send || kind == Kind::recv || kind == Kind::drop;
-}
-
 bool belongs_to_no_node(const Record& record) {
   return record.kind == Kind::fault || record.kind == Kind::heal || record.kind == Kind::violation ||
          record.node == core::kNobody;
@@ -94,7 +90,7 @@ std::string TextLog::head() const {
 
 bool TextLog::hides(const Record& record) {
   if (!format_.kinds.empty() && !format_.kinds.contains(record.kind)) return true;
-  if (format_.heartbeats || !is_message(record.kind) || !counts_as_heartbeat(record.type)) return false;
+  if (format_.heartbeats || !is_about_message(record.kind) || !counts_as_heartbeat(record.type)) return false;
   ++heartbeats_;
   return true;
 }

@@ -31,6 +31,13 @@ PackedText::~PackedText() {
   deflateEnd(stream_.get());
 }
 
+void PackedText::write(std::string_view bytes) {
+  waiting_ += bytes;
+  if (waiting_.size() < kPiece) return;
+  deflate(waiting_, false);
+  waiting_.clear();
+}
+
 void PackedText::deflate(std::string_view bytes, bool last) {
   // zlib does not write to what it reads.
   stream_->next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(bytes.data()));

@@ -16,9 +16,9 @@ class PackedText : public ByteSink {
   explicit PackedText(ByteSink& out);
   ~PackedText() override;
 
-  void write(std::string_view bytes) override { deflate(bytes, false); }
+  void write(std::string_view bytes) override;
   // Ends the text; `out` goes on.
-  void commit() override { deflate({}, true); }
+  void commit() override { deflate(waiting_, true); }
 
  private:
   void deflate(std::string_view bytes, bool last);
@@ -26,7 +26,8 @@ class PackedText : public ByteSink {
 
   ByteSink& out_;
   std::unique_ptr<z_stream_s> stream_;
-  std::string rest_;  // up to two bytes that make no group of three yet
+  std::string waiting_;  // zlib is slow with single lines
+  std::string rest_;     // up to two bytes that make no group of three yet
 };
 
 }  // namespace tools

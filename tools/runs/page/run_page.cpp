@@ -24,6 +24,19 @@ bool is_about_waits(core::Kind kind) {
   return std::ranges::count(kKinds, kind) > 0;
 }
 
+struct FirstRecords : core::RecordSink {
+  FirstRecords(Account& to, std::uint64_t count) : account{to}, left{count} {}
+
+  void on(const core::Record& record) override {
+    if (left == 0) return;
+    --left;
+    account.on_explained(record);
+  }
+
+  Account& account;
+  std::uint64_t left;
+};
+
 }  // namespace
 
 void RunPage::listen(std::vector<core::RecordSink*>& sinks) {
@@ -34,7 +47,7 @@ void RunPage::listen(std::vector<core::RecordSink*>& sinks) {
 void RunPage::on(const core::Record& record) {
   if (written_ >= kWholeRecords && !whole_until_) whole_until_ = record.at;
   if (written_ >= kWithEvents && !events_until_) events_until_ = record.at;
-  if (!whole_until_) account_.on_explained(record);
+  if (!whole_until_ && !repeat_) account_.on_explained(record);
   const bool is_kept =
       !whole_until_ || is_about_nodes_or_faults(record.kind) || (!events_until_ && is_about_waits(record.kind));
   if (!is_kept) return;
@@ -51,6 +64,11 @@ std::string RunPage::shortening() const {
 
 void RunPage::end(const Result& result, const std::string& program) {
   trace_.end(result.outcome);
+  const sim::Judgement& judgement = result.outcome.judgement;
+  if (repeat_ && (!judgement.passed || !judgement.violations.empty())) {
+    FirstRecords first{account_, kWholeRecords};
+    repeat_(first);
+  }
   Json account = account_.end(&result, program);
   if (whole_until_) account["notes"].push_back(shortening());
   file_.end(Json::array({std::move(account)}));

@@ -1,8 +1,10 @@
 // The HTML page of one run: its trace, its story, and an explanation if it failed.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/runs/jobs/campaign.hpp"
@@ -15,9 +17,16 @@ namespace tools {
 // A page has the first kWholeRecords records of a run. Of the rest it has only the rarer kinds.
 class RunPage : private core::RecordSink {
  public:
-  // REQUIRES: both outlive it.
-  RunPage(ReportFile& file, const Job& job)
-      : file_{file}, trace_{file.next_trace(*job.scenario), *job.scenario, job.seed, job.mode}, account_{job} {}
+  // Plays the same run again, for this sink.
+  using Repetition = std::function<void(core::RecordSink&)>;
+
+  // REQUIRES: both outlive it. With `repeat`, it keeps no records for an explanation, but plays a run again that needs
+  // one.
+  RunPage(ReportFile& file, const Job& job, Repetition repeat = {})
+      : file_{file},
+        trace_{file.next_trace(*job.scenario), *job.scenario, job.seed, job.mode},
+        account_{job},
+        repeat_{std::move(repeat)} {}
 
   // The records of the run go to these sinks, too.
   void listen(std::vector<core::RecordSink*>& sinks);
@@ -34,6 +43,7 @@ class RunPage : private core::RecordSink {
   ReportFile& file_;
   JsonlTrace trace_;
   Account account_;
+  Repetition repeat_;
   std::uint64_t written_ = 0;
   std::optional<core::Instant> whole_until_, events_until_;
 };

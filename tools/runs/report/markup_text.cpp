@@ -1,6 +1,6 @@
 #include "tools/runs/report/markup_text.hpp"
 
-#include "sim/scenario/text_check.hpp"
+#include "core/base/text_input.hpp"
 
 namespace tools {
 namespace {
@@ -33,7 +33,7 @@ bool is_allowed(std::string_view character) {
 std::string markup_text(std::string_view text) {
   std::string out;
   while (!text.empty()) {
-    const std::size_t length = sim::yaml::utf8_length(text);
+    const std::size_t length = core::utf8_length(text);
     const bool allowed = length > 0 && is_allowed(text.substr(0, length));
     out += allowed ? escaped(text.substr(0, length)) : "\uFFFD";
     text.remove_prefix(length > 0 ? length : 1);

@@ -119,8 +119,8 @@ void StoryLines::on_role(const Record& record) {
     newest_ = std::max(newest_, record.epoch);
     add_line(record, text);
   } else if (led != 0) {
-    Json fields = record_text_.fields(record);
-    fields["led"] = led;
+    RecordWords fields = record_text_.words(record);
+    fields.number("led", led);
     add_line(record,
              record_text(fields) + (record.reason != core::Reason::none ? ": " + why_it_steps_down(record) : ""));
     if (record.reason != core::Reason::no_quorum) on_leader_lost(record, led, "stepped down");  // it was lost before
@@ -247,12 +247,20 @@ void StoryLines::add_line(const Record& record, std::string text, bool minor) {
 const std::vector<StoryLines::Line>& StoryLines::end() {
   flush_group();
   // A suspicion stands before the change of roles that it causes at the same instant.
-  for (Line& line : suspicions_.take_lines()) {
-    auto place = std::ranges::lower_bound(lines_, line.at, {}, &Line::at);
-    const auto told = lines_.begin() + static_cast<std::ptrdiff_t>(told_);
-    while (place != lines_.end() && (place < told || (place->at == line.at && place->kind != Kind::role))) ++place;
-    lines_.insert(place, std::move(line));
+  const auto precedes = [](const Line& one, const Line& suspicion) {
+    return one.at < suspicion.at || (one.at == suspicion.at && one.kind != Kind::role);
+  };
+  std::vector<Line> suspicions = suspicions_.take_lines();
+  std::ranges::stable_sort(suspicions, {}, &Line::at);
+  const auto told = lines_.begin() + static_cast<std::ptrdiff_t>(told_);
+  std::vector<Line> untold(std::make_move_iterator(told), std::make_move_iterator(lines_.end()));
+  lines_.erase(told, lines_.end());
+  auto next = untold.begin();
+  for (Line& suspicion : suspicions) {
+    while (next != untold.end() && precedes(*next, suspicion)) lines_.push_back(std::move(*next++));
+    lines_.push_back(std::move(suspicion));
   }
+  std::move(next, untold.end(), std::back_inserter(lines_));
   told_ = lines_.size();
   return lines_;
 }

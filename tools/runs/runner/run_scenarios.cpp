@@ -97,6 +97,12 @@ class LiveStory : public core::RecordSink {
   std::size_t printed_ = 0;
 };
 
+// None for programs and live nodes, whose runs are slow or leave files.
+RunPage::Repetition repetition_of(const Job& job, const Runner& runner) {
+  if (job.mode != Mode::sim || sim::node_traits(*job.scenario).are_processes) return {};
+  return [&job, &runner](core::RecordSink& sink) { runner(job, std::vector{&sink}); };
+}
+
 // One run, with everything that reads its records.
 ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner, ResultFiles& files,
                  const ResultPrinter& print) {
@@ -111,7 +117,8 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   if (!options.json && job.mode == Mode::live) sinks.push_back(&meanwhile.emplace(*job.scenario));
   if (!options.trace.empty())
     sinks.push_back(&trace.emplace(trace_file.emplace(options.trace), *job.scenario, job.seed, job.mode));
-  if (!options.report.empty()) page.emplace(report_file.emplace(options.report), job).listen(sinks);
+  if (!options.report.empty())
+    page.emplace(report_file.emplace(options.report), job, repetition_of(job, runner)).listen(sinks);
   RunProgress progress{*job.scenario};
   if (job.mode == Mode::sim) sinks.push_back(&progress);
   const std::optional<Result> result = runner(job, sinks);

@@ -5,6 +5,7 @@
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format_network.hpp"
 #include "sim/scenario/json/key_writer.hpp"
+#include "sim/scenario/message_items.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/text/excerpt.hpp"
@@ -101,6 +102,14 @@ std::string fault_text(const Record& record, const sim::Scenario& scenario) {
   fill("{values}",
        [&] { return action != nullptr ? std::visit(ValuesText{scenario}, *action) : ""; });  // last: users' text
   return text;
+}
+
+std::string fate_text(const core::Record& record, const sim::Scenario& scenario) {
+  const sim::MessageFate& item = scenario.messages.at(record.number);
+  const std::string text = sim::fate_text(item, record.at, scenario.group);
+  if (record.more == nullptr || item.nth == sim::MessageFate::kAll) return text;
+  const std::vector<std::string>& names = record.more->carried;
+  return text + "; it carries " + (names.empty() ? "no named event" : list_text(names));
 }
 
 bool ends_fault_at(const Record& record, const sim::FaultType& type, const std::vector<core::Member>& nodes) {

@@ -41,6 +41,10 @@ void append_escaped(std::string& out, char c) {
 }  // namespace
 
 void append_json(std::string& out, std::string_view text) {
+  if (std::ranges::none_of(text, [](char c) { return needs_escape(c); })) {
+    text.copy(append_quotes(out, text.size() + 2) + 1, text.size());
+    return;
+  }
   out += '"';
   for (auto at = text.begin(); at != text.end();) {
     const auto special = std::find_if(at, text.end(), [](char c) { return needs_escape(c); });  // inlined
@@ -49,6 +53,17 @@ void append_json(std::string& out, std::string_view text) {
     if (at != text.end()) append_escaped(out, *at++);
   }
   out += '"';
+}
+
+JsonLine& JsonLine::texts(std::string_view name, const std::vector<std::string>& values) {
+  key(name);
+  out_ += '[';
+  for (const std::string& value : values) {
+    if (&value != values.data()) out_ += ',';
+    append_json(out_, value);
+  }
+  out_ += ']';
+  return *this;
 }
 
 }  // namespace tools

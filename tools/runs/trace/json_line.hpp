@@ -6,11 +6,18 @@
 #include <concepts>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tools {
 
 // Appends `text` (UTF-8) as a JSON string, quotes included.
 void append_json(std::string& out, std::string_view text);
+
+// Appends so many quotes, and returns the first. Writing between them is much faster than appending each piece.
+inline char* append_quotes(std::string& out, std::size_t bytes) {
+  out.append(bytes, '"');
+  return &out[out.size() - bytes];
+}
 
 class JsonLine {
  public:
@@ -28,6 +35,7 @@ class JsonLine {
     append_json(out_, value);
     return *this;
   }
+  JsonLine& texts(std::string_view name, const std::vector<std::string>& values);
   // `json`: a value that is JSON already.
   JsonLine& raw(std::string_view name, std::string_view json) {
     key(name);
@@ -38,11 +46,11 @@ class JsonLine {
 
  private:
   void key(std::string_view name) {
-    if (out_.back() != '{') out_ += ',';  // single characters are appended without a call
-    out_ += '"';
-    out_ += name;
-    out_ += '"';
-    out_ += ':';
+    const bool is_first = out_.back() == '{';
+    char* at = append_quotes(out_, name.size() + (is_first ? 3 : 4));
+    if (!is_first) *at++ = ',';
+    name.copy(at + 1, name.size());
+    at[name.size() + 2] = ':';
   }
 
   std::string& out_;

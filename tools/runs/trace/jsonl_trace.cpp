@@ -2,6 +2,7 @@
 
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/text/json.hpp"
+#include "tools/runs/trace/field_writer.hpp"
 #include "tools/runs/trace/json_line.hpp"
 
 namespace tools {
@@ -21,7 +22,7 @@ Json expectations_json(const sim::Judgement& judgement) {
 }
 
 JsonlTrace::JsonlTrace(ByteSink& out, const sim::Scenario& scenario, std::uint64_t seed, Mode mode)
-    : out_(out), json_(scenario) {
+    : out_(out), scenario_(scenario) {
   write_header(scenario, seed, mode);
 }
 
@@ -37,7 +38,10 @@ void JsonlTrace::write_header(const sim::Scenario& scenario, std::uint64_t seed,
 }
 
 void JsonlTrace::on(const core::Record& record) {
-  json_.append(buffer_, record);
+  JsonLine line(buffer_);
+  line.text("kind", name_of(record.kind)).number("at", record.at.ns);
+  record_form::FieldWriter{line, record, scenario_, record_form::OtherEvents::by_id}.write();
+  line.end();
   if (buffer_.size() >= kBufferBytes) flush();
 }
 

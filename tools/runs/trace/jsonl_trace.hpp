@@ -10,7 +10,6 @@
 #include "sim/world/replay.hpp"
 #include "tools/base/byte_sink.hpp"
 #include "tools/base/mode.hpp"
-#include "tools/runs/trace/record_json.hpp"
 
 namespace tools {
 
@@ -31,7 +30,7 @@ class JsonlTrace : public core::RecordSink {
   void write_header(const sim::Scenario& scenario, std::uint64_t seed, Mode mode);
 
   ByteSink& out_;
-  RecordJson json_;
+  const sim::Scenario& scenario_;
   std::string buffer_;  // lines that are not in `out_` yet
 };
 

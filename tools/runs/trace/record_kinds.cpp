@@ -10,7 +10,7 @@ std::vector<RecordKind> read_kinds() {
   const Json table = Json::parse(records_json());
   std::vector<RecordKind> kinds;
   for (const auto& [name, kind] : table["kinds"].items()) {
-    kinds.push_back({name, kind["meaning"], kind["fields"].get<std::vector<std::string>>(), {}});
+    kinds.push_back({name, kind["meaning"], {}});
     for (const auto& [condition, text] : kind["text"].items()) kinds.back().texts.emplace_back(condition, text);
   }
   return kinds;

@@ -1,5 +1,5 @@
-// The kinds of records of a trace, each described once, in records.json: what it means, which fields it has, and the
-// sentence that tells it. Help texts, the pages and the guides show what stands there.
+// The words for each kind of record, from records.json: what it means, and the sentence that tells it. Help texts,
+// the pages and the guides show what stands there.
 #pragma once
 
 #include <string>
@@ -10,8 +10,7 @@ namespace tools {
 
 struct RecordKind {
   std::string name;
-  std::string meaning;              // one sentence
-  std::vector<std::string> fields;  // besides `kind` and `at`; a record leaves out those that do not apply
+  std::string meaning;                                     // one sentence
   std::vector<std::pair<std::string, std::string>> texts;  // condition and template: see record_text.hpp
 };
 

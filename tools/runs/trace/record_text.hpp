@@ -16,14 +16,13 @@
 #include "core/trace/record.hpp"
 #include "sim/check/names.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/runs/trace/record_json.hpp"
+#include "tools/runs/trace/record_words.hpp"
 
 namespace tools {
 
-// Of a record as it stands in a trace. `node` may be a list: "n1 and n2 crash".
-std::string record_text(const Json& record);
-// Without the node, for places that show it beside the text: "delivers n1:7 as #12".
-std::string predicate_text(const Json& record);
+// `node` may be a list: "n1 and n2 crash".
+std::string record_text(const RecordWords& record);
+std::string record_text(const Json& record);  // as it stands in a trace
 
 // To the nanosecond: "1.000000007".
 std::string seconds_text(core::Instant at);
@@ -32,13 +31,13 @@ std::string seconds_text(core::Instant at);
 class RecordText {
  public:
   // REQUIRES: the scenario outlives it.
-  explicit RecordText(const sim::Scenario& scenario) : names_(scenario.group), json_(scenario) {}
+  explicit RecordText(const sim::Scenario& scenario) : scenario_(scenario), names_(scenario.group) {}
 
   [[nodiscard]] std::string sentence(const core::Record& record) const;
+  // Without the node, for places that show it beside the text: "delivers n1:7 as #12".
   [[nodiscard]] std::string predicate(const core::Record& record) const;
-  // The record as it stands in a trace, but with the names of the events that it refers to; for callers that add
-  // fields.
-  [[nodiscard]] Json fields(const core::Record& record) const;
+  // For callers that add fields.
+  [[nodiscard]] RecordWords words(const core::Record& record) const { return {record, scenario_}; }
   // "n1 and n2 crash". REQUIRES: the record is of the first of these nodes, and the others have the same.
   [[nodiscard]] std::string sentence(const core::Record& record, const std::vector<core::Member>& nodes) const;
   [[nodiscard]] std::string name(core::Member member) const { return names_.of(member); }
@@ -46,8 +45,8 @@ class RecordText {
   [[nodiscard]] std::string name(core::EventId event, const core::Record& record) const;
 
  private:
+  const sim::Scenario& scenario_;
   sim::Names names_;
-  RecordJson json_;
 };
 
 }  // namespace tools

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/trace/kind.hpp"
+
 namespace tools {
 namespace {
 
@@ -24,17 +26,15 @@ bool is_same_record(const TraceReader& a, const TraceReader& b) {
   return one && other && differing_fields(*one, *other).empty();
 }
 
-// These follow from the other records, and traces of earlier releases lack them.
-constexpr std::array kDerivedKinds{"store", "blocked"};
-
 bool is_derived(const TraceReader& trace) {
   const std::optional<Json> record = trace.record();
-  return record && std::ranges::any_of(kDerivedKinds, [&](const char* kind) { return (*record)["kind"] == kind; });
+  const std::optional<core::Kind> kind = record ? core::kind_named((*record)["kind"].text()) : std::nullopt;
+  return kind && is_derived(*kind);
 }
 
 Json without_derived(Json counts) {
-  if (counts.is_object())
-    for (const char* kind : kDerivedKinds) counts.erase(kind);
+  for (const core::KindInfo& kind : core::kKindInfos)
+    if (counts.is_object() && (kind.flags & core::KindInfo::kDerived) != 0) counts.erase(kind.name);
   return counts;
 }
 

@@ -21,9 +21,7 @@ bool has_text(const Json& object, const char* field) {
   return object.contains(field) && object[field].is_string();
 }
 
-std::string why_no_trace(const std::string& path, std::optional<char> first_byte) {
-  if (!first_byte) return "is empty";
-  if (first_byte == 0x1F) return "is no trace; it looks compressed, so unpack it first";
+std::string why_no_trace(const std::string& path) {
   if (path.ends_with(".yaml") || path.ends_with(".yml"))
     return "is no trace, but a scenario. `bellwether run " + path +
            " --trace run.jsonl` writes its trace, and `--report run.html` its page";
@@ -37,8 +35,8 @@ TraceReader::TraceReader(const std::string& path) : path_(path), file_(std::make
   if (std::filesystem::is_directory(path, ignored)) throw BadInput(path + ": is a folder, not a trace");
   file_->open(input_path(path), std::ios::binary);
   if (!*file_) throw BadInput(path + ": cannot be read: " + std::strerror(errno));
-  const std::optional<char> first = in_.peek();
-  if ((first != '{' && first != '\n' && first != ' ') || !next()) wrong(1, why_no_trace(path, first));
+  if (file_->peek() == 0x1F) wrong(1, "is no trace; it looks compressed, so unpack it first");
+  if (!next()) wrong(1, "is empty");
   header_ = checked_header();
 }
 
@@ -68,20 +66,27 @@ bool TraceReader::next() {
   text_.swap(next_.erase(0, begin));
   line_ = lines_read_;
   unfinished_ = read == Line::unfinished;
-  if (!text_.starts_with('{')) wrong(line_, "no record: each line is one JSON object");
-  return true;
+  if (text_.starts_with('{')) return true;
+  refuse_other_encodings(text_, line_);
+  wrong(line_, header_.is_null() ? why_no_trace(path_) : "no record: each line is one JSON object");
 }
 
 std::optional<Json> TraceReader::record_in(const std::string& text, std::size_t line) const {
   Json value = parse(text);
   if (value.is_discarded()) {
-    if (line == line_ && unfinished_) return std::nullopt;
+    if (line == line_ && unfinished_ && !header_.is_null()) return std::nullopt;
+    refuse_other_encodings(text, line);
+    if (unfinished_ && header_.is_null()) return std::nullopt;
     wrong(line, "no record: each line is one JSON object");
   }
   if (!has_text(value, "kind")) wrong(line, "no record: it has no `kind`");
   const bool timed = value.contains("at") && value["at"].is_number_integer() && value["at"] >= 0;
   if (!timed && value["kind"] != "header") wrong(line, "no record: it has no `at`, a whole number of nanoseconds");
   return value;
+}
+
+void TraceReader::refuse_other_encodings(const std::string& text, std::size_t line) const {
+  if (const auto flaw = core::flaw_in(text)) wrong(line, flaw->what);
 }
 
 void TraceReader::wrong(std::size_t line, const std::string& what) const {

@@ -32,6 +32,7 @@ class TraceReader {
 
  private:
   [[nodiscard]] Json checked_header() const;
+  void refuse_other_encodings(const std::string& text, std::size_t line) const;
   [[noreturn]] void wrong(std::size_t line, const std::string& what) const;
 
   std::string path_;

@@ -17,27 +17,6 @@
 namespace tools {
 namespace {
 
-struct Copied {
-  std::uint64_t records = 0;
-  bool violated = false;
-};
-
-// Copies the trace into the page; an incomplete trace up to its last complete record. Every line is parsed here, so
-// that the page can read all of them.
-Copied copy(const std::string& path, ReportFile& report) {
-  RecordReader reader(path);
-  ByteSink& out = report.next_trace(reader.scenario());
-  Copied copied;
-  out.write(reader.text() + "\n");
-  for (; reader.next(); ++copied.records) {
-    out.write(reader.text() + "\n");
-    copied.violated = copied.violated || reader.record().kind == core::Kind::violation;
-  }
-  if (reader.end()) out.write(reader.text() + "\n");
-  out.commit();
-  return copied;
-}
-
 // The trace does not name the file of its scenario; the page offers to save the scenario under this name.
 sim::Scenario scenario_to_save(const RecordReader& reader) {
   sim::Scenario scenario = reader.scenario();
@@ -45,23 +24,42 @@ sim::Scenario scenario_to_save(const RecordReader& reader) {
   return scenario;
 }
 
-Json account_of(const std::string& path, bool violated, const std::string& program) {
+// Only a violation needs the causal graph, which takes much memory.
+void give_records_to_explain(const std::string& path, Account& account) {
+  for (RecordReader reader(path); reader.next();) account.on_explained(reader.record());
+}
+
+// Copies the trace into the page, an incomplete one up to its last complete record, and returns its account. Every line
+// is read here, so that the page can read all of them. `records` grows by their number.
+Json add_trace(const std::string& path, ReportFile& report, const std::string& program, std::uint64_t& records) {
   RecordReader reader(path);
+  ByteSink& out = report.next_trace(reader.scenario());
+  const auto copy_line = [&] {
+    out.write(reader.text());
+    out.write("\n");
+  };
+  copy_line();
   const sim::Scenario scenario = scenario_to_save(reader);
   const Job job{&scenario, reader.seed(), reader.header().value("mode", Json()) == "live" ? Mode::live : Mode::sim};
   Account listener(job);
   std::vector<core::RecordSink*> sinks;
-  listener.listen(sinks, violated);
+  listener.listen(sinks, false);
   WaitMeter waits{scenario};
   sinks.push_back(&waits);
   sim::Judge judge{scenario};  // for its failovers; the trace has the violations already
   std::vector<sim::Violation> violations;
   core::Instant end;
-  while (reader.next()) {
+  bool violated = false;
+  for (; reader.next(); ++records) {
+    copy_line();
+    violated = violated || reader.record().kind == core::Kind::violation;
     for (core::RecordSink* sink : sinks) sink->on(reader.record());
     judge.on(reader.record(), violations);
     end = reader.record().at;
   }
+  if (reader.end()) copy_line();
+  out.commit();
+  if (violated) give_records_to_explain(path, listener);
   if (reader.end() && reader.end()->value("at", Json()).is_number_unsigned())
     end = {(*reader.end())["at"].get<std::int64_t>()};
   judge.end(end, violations);
@@ -88,9 +86,7 @@ ExitCode make_page(const ViewOptions& options) {
   std::uint64_t records = 0;
   for (const std::string& path : traces) {
     const RereadableInput input{path};
-    const Copied copied = copy(input.path(), report);
-    records += copied.records;
-    accounts.push_back(account_of(input.path(), copied.violated, options.program));
+    accounts.push_back(add_trace(input.path(), report, options.program, records));
     accounts.back()["name"] = std::filesystem::path(input_path(path)).filename().string();
   }
   report.end(std::move(accounts));

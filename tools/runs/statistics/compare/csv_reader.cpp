@@ -76,6 +76,7 @@ bool CsvReader::read_line() {
     ++line_;
     if (read == Line::too_long) wrong("this row is longer than 1 MiB; is a quote not closed?");
     if (read == Line::none) wrong("the file ends within quotes");
+    if (const auto flaw = core::flaw_in(part)) wrong(flaw->what);
     (text_ += first ? "" : "\n") += part;
     open = (std::ranges::count(part, '"') % 2 != 0) == first;
   }

@@ -26,6 +26,7 @@ class Selection {
   [[nodiscard]] bool has(const core::Record& record) const {
     return record.at >= from_ && record.at < until_ && (record.node == core::kNobody || has(record.node));
   }
+  [[nodiscard]] bool has_begun(const core::Record& record) const { return record.at >= from_; }
   [[nodiscard]] bool past(const core::Record& record) const {
     return record.at >= until_;
   }                                                         // true for all later ones, too
