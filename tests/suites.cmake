@@ -34,6 +34,7 @@ suite(corpora rest 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
 # The price of each feature in instructions.
 if(CMAKE_BUILD_TYPE STREQUAL Release)
   suite(instructions speed 60 ${tests}/instructions/run ${program})
+  suite(instructions_growth speed 60 ${isolated} ${tests}/sweep/growth ${program})
   suite(instructions_checker speed 2 ${python} -B ${tests}/instructions/budget_test.py ${program})
 endif()
 
