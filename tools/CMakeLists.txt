@@ -76,7 +76,7 @@ set_source_files_properties(runs/trace/records_json.cpp PROPERTIES SKIP_UNITY_BU
 # The files of `init --node`.
 file(GLOB project_files examples/nodes/* ../net/include/bellwether/node.hpp ../net/include/bellwether/monitor.hpp)
 set_source_files_properties(cli/node_project.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
-  COMPILE_DEFINITIONS ROOT="${PROJECT_SOURCE_DIR}" OBJECT_DEPENDS "${project_files}")
+  COMPILE_DEFINITIONS SOURCE_ROOT="${PROJECT_SOURCE_DIR}" OBJECT_DEPENDS "${project_files}")
 
 # For --version. The log of HEAD changes with each commit and checkout.
 execute_process(COMMAND git --git-dir=.git rev-parse --git-path logs/HEAD --short=12 HEAD

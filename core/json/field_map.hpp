@@ -23,10 +23,10 @@ class FieldMap {
   using key_type = Key;
   using mapped_type = Value;
   using key_compare = std::equal_to<>;
-  using value_type = typename Fields::value_type;
-  using size_type = typename Fields::size_type;
-  using iterator = typename Fields::iterator;
-  using const_iterator = typename Fields::const_iterator;
+  using value_type = Fields::value_type;
+  using size_type = Fields::size_type;
+  using iterator = Fields::iterator;
+  using const_iterator = Fields::const_iterator;
 
   iterator begin() { return fields_.begin(); }
   iterator end() { return fields_.end(); }
@@ -57,7 +57,6 @@ class FieldMap {
   template <class Text, class Initial>
   std::pair<iterator, bool> emplace(Text&& key, Initial&& value) {
     if (const iterator found = find(key); found != end()) return {found, false};
-    if (fields_.capacity() == 0) reserve(kUsualKeys);
     fields_.emplace_back(std::forward<Text>(key), std::forward<Initial>(value));
     if (2 * size() <= slots_.size())
       enter(size() - 1);
@@ -82,7 +81,7 @@ class FieldMap {
   friend std::partial_ordering operator<=>(const FieldMap& a, const FieldMap& b) { return a.fields_ <=> b.fields_; }
 
  private:
-  static constexpr size_type kUsualKeys = 4, kFewKeys = 16;
+  static constexpr size_type kFewKeys = 16;
   static constexpr std::uint32_t kFree = UINT32_MAX;
 
   // The slot of the key, or the free one that it would get.

@@ -9,7 +9,7 @@
 #include "tools/search/fuzz/saved_failures.hpp"
 
 // The assembler reads the files. Each has its name and its text, with a zero after both; a last zero ends the list.
-#define EMBEDDED(directory, name) ".asciz \"" name "\"\n.incbin \"" ROOT directory name "\"\n.byte 0\n"
+#define EMBEDDED(directory, name) ".asciz \"" name "\"\n.incbin \"" SOURCE_ROOT directory name "\"\n.byte 0\n"
 #define EXAMPLE(name) EMBEDDED("/tools/examples/nodes/", name)
 // clang-format off
 asm(".pushsection .rodata\n"

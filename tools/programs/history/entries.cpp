@@ -52,8 +52,8 @@ Json value_of(const Operation& operation, bool answered) {
   return Json::array({request["key"], (tells ? operation.answer : request).value("value", Json())});
 }
 
-const Json& pair_in(const Json& value, const char* form) {
-  if (value.is_array() && value.size() == 2) return value;
+void require_pair(const Json& value, const char* form) {
+  if (value.is_array() && value.size() == 2) return;
   throw BadEntry("`value` has " + shortened(canonical(value)) + " where " + form + " is expected");
 }
 
@@ -136,15 +136,24 @@ std::string_view without_colon(std::string_view word) {
 
 Json EntryForm::request(FileEntry& entry) const {
   const ValuePlace place = place_of(workload, entry.f);
-  Json value = std::move(entry.value), body;
+  Json value = std::move(entry.value), body = Json::object();
+  body.reserve(place.f == "cas" ? 4 : 3);
   body["type"] = place.f;
   if (place.f == "txn") return {{"type", "txn"}, {"txn", steps_in(std::move(value), workload)}};
-  if (sim::has_model(workload, sim::DataModel::registers))
-    body["key"] = keyed ? pair_in(value, "[key, value]")[0] : entry.key.value_or(0);
-  if (keyed) value = Json(value[1]);
+  if (keyed) {
+    require_pair(value, "[key, value]");
+    body["key"] = std::move(value[0]);
+    value = std::move(value[1]);
+  } else if (sim::has_model(workload, sim::DataModel::registers)) {
+    body["key"] = entry.key.value_or(0);
+  }
   if (sim::has_model(workload, sim::DataModel::locks)) value = lock_in(value, entry.key.value_or(nullptr));
   if (place.f == "transfer") value = transfer_in(value);
-  if (place.f == "cas") body["from"] = pair_in(value, "[old, new]")[0], body["to"] = value[1];
+  if (place.f == "cas") {
+    require_pair(value, "[old, new]");
+    body["from"] = value[0];
+    body["to"] = value[1];
+  }
   if (place.request == "*" && value.is_object() && !value.contains("type")) body.update(value);
   if (place.request != "*" && !place.request.empty()) body[std::string{place.request}] = std::move(value);
   if (!is_request_of(workload, body)) throw BadEntry("this request " + request_problem(workload, body_text(body)));
@@ -160,7 +169,10 @@ Json EntryForm::answer(const Json& request, FileEntry& entry) const {
   Json value = std::move(entry.value), body;
   body["type"] = std::string{place.f} + "_ok";
   if (place.answer.empty()) return body;
-  if (keyed) value = Json(pair_in(value, "[key, value]")[1]);
+  if (keyed) {
+    require_pair(value, "[key, value]");
+    value = std::move(value[1]);
+  }
   body[std::string{place.answer}] = place.f == "txn" ? steps_in(std::move(value), workload) : std::move(value);
   return body;
 }

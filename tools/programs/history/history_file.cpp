@@ -1,6 +1,7 @@
 #include "tools/programs/history/history_file.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -157,27 +158,29 @@ class OperationPairs {
   core::Instant now_;  // the number of the entry, until take() knows whether the times count
 };
 
+void add_or_refuse(OperationPairs& pairs, FileEntry& entry, const std::string& path) try {
+  pairs.add(entry);
+} catch (const BadEntry& problem) {
+  throw BadInput(path + ":" + std::to_string(entry.line) + ": entry " + std::to_string(entry.number) + ": " +
+                 problem.what());
+}
+
 HistoryFile operations_in(const std::string& path, std::string_view text, const std::string& workload) {
   EntrySurvey survey{workload};
-  std::vector<FileEntry> waiting;  // for the survey
+  std::deque<FileEntry> waiting;  // for the survey
   std::optional<OperationPairs> pairs;
   const auto add_waiting = [&] {
-    if (!pairs) pairs.emplace(survey, workload);
-    for (FileEntry& entry : waiting) try {
-        pairs->add(entry);
-      } catch (const BadEntry& problem) {
-        throw BadInput(path + ":" + std::to_string(entry.line) + ": entry " + std::to_string(entry.number) + ": " +
-                       problem.what());
-      }
-    waiting.clear();
+    pairs.emplace(survey, workload);
+    for (; !waiting.empty(); waiting.pop_front()) add_or_refuse(*pairs, waiting.front(), path);
   };
   for_each_entry(path, text, [&](FileEntry& entry) {
-    if (!pairs) survey.add(entry);
+    if (pairs) return add_or_refuse(*pairs, entry, path);
+    survey.add(entry);
     waiting.push_back(std::move(entry));
     if (survey.is_complete()) add_waiting();
   });
   if (!pairs && waiting.empty()) throw BadInput(path + ": has no operation, so there is nothing to judge");
-  add_waiting();
+  if (!pairs) add_waiting();
   return pairs->take();
 }
 

@@ -56,6 +56,7 @@ class FieldWriter {
   }
   void operator()(Name name, const std::vector<core::Member>& nodes, Nodes) {
     std::vector<std::string> names;
+    names.reserve(nodes.size());
     for (const core::Member node : nodes) names.push_back(node_name(node));
     out_.texts(name, names);
   }
@@ -70,6 +71,7 @@ class FieldWriter {
   void operator()(Name name, core::EventId id, Mention) { out_.text(name, mention(id)); }
   void operator()(Name name, const std::vector<core::EventId>& ids, Mentions) {
     std::vector<std::string> mentions;
+    mentions.reserve(ids.size());
     for (const core::EventId id : ids) mentions.push_back(mention(id));
     out_.texts(name, mentions);
   }

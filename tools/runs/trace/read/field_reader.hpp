@@ -55,8 +55,10 @@ class FieldReader {
   template <class Enum>
   void operator()(Name name, Enum& word, Word form) {
     const std::string_view value = text(name);
-    for (std::size_t i = 0; i < form.count; ++i)
-      if (value == name_of(word = static_cast<Enum>(i))) return;
+    for (std::size_t i = 0; i < form.count; ++i) {
+      word = static_cast<Enum>(i);
+      if (value == name_of(word)) return;
+    }
     throw BadField("this program knows no " + std::string{name} + " \"" + std::string{value} + "\"");
   }
   void operator()(Name name, std::uint32_t& number, FromOne);
