@@ -1,6 +1,7 @@
 #include "tools/runs/report/story_lines.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "core/group/voters.hpp"
@@ -250,13 +251,13 @@ const std::vector<StoryLines::Line>& StoryLines::end() {
   const auto precedes = [](const Line& one, const Line& suspicion) {
     return one.at < suspicion.at || (one.at == suspicion.at && one.kind != Kind::role);
   };
-  std::vector<Line> suspicions = suspicions_.take_lines();
-  std::ranges::stable_sort(suspicions, {}, &Line::at);
+  std::multimap<core::Instant, Line> suspicions;
+  for (Line& line : suspicions_.take_lines()) suspicions.emplace(line.at, std::move(line));
   const auto told = lines_.begin() + static_cast<std::ptrdiff_t>(told_);
   std::vector<Line> untold(std::make_move_iterator(told), std::make_move_iterator(lines_.end()));
   lines_.erase(told, lines_.end());
   auto next = untold.begin();
-  for (Line& suspicion : suspicions) {
+  for (auto& [at, suspicion] : suspicions) {
     while (next != untold.end() && precedes(*next, suspicion)) lines_.push_back(std::move(*next++));
     lines_.push_back(std::move(suspicion));
   }
