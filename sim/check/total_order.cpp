@@ -36,8 +36,7 @@ void OrderChecker::on_submit(const Record& record, EventIndex event) {
 
 void OrderChecker::on_restart(const Record& record) {
   if (record.forgot) reused_.erase(record.node);
-  if (has_disk_fault(*scenario_, DiskFault::What::rollback) && node_traits(*scenario_).have_roles)
-    without_leader_.insert(record.node);
+  if (rolls_back_ && node_traits(*scenario_).have_roles) without_leader_.insert(record.node);
 }
 
 void OrderChecker::on_leader(const Record& record) {

@@ -16,7 +16,11 @@ namespace sim {
 class OrderChecker {
  public:
   OrderChecker(const Scenario& scenario, History& history, Findings& findings)
-      : scenario_{&scenario}, history_{&history}, findings_{&findings}, names_{scenario.group} {}
+      : scenario_{&scenario},
+        history_{&history},
+        findings_{&findings},
+        names_{scenario.group},
+        rolls_back_{has_disk_fault(scenario, DiskFault::What::rollback)} {}
 
   [[nodiscard]] const Names& names() const { return names_; }  // they call observed events by their texts
 
@@ -47,6 +51,7 @@ class OrderChecker {
   History* history_;
   Findings* findings_;
   Names names_;
+  bool rolls_back_;        // some fault puts an old copy of a disk back
   BitSet without_leader_;  // since a restart that may have been with an old disk
   std::map<core::Member, std::pair<core::Record, EventIndex>> reused_;  // by these: the first such `submit`
   std::map<core::EventId, std::string> long_texts_;                     // of observed events whose names are cut

@@ -85,19 +85,22 @@ void FaultLanes::on(const core::Record& record) {
   if (record.kind == core::Kind::fate) return on_fate(record);
   const core::Details& more = *record.more;
   if (record.kind == core::Kind::heal) {
-    const auto same = [&](const Bar& bar) {
-      return !bar.to && bar.type != nullptr && bar.number == record.number && bar.nodes == more.nodes;
-    };
-    const auto found = std::ranges::find_if(bars_, same);
-    if (found != bars_.end()) found->to = record.at;
+    const auto same = [&](std::size_t i) { return bars_[i].number == record.number && bars_[i].nodes == more.nodes; };
+    const auto found = std::ranges::find_if(open_, same);
+    if (found == open_.end()) return;
+    bars_[*found].to = record.at;
+    open_.erase(found);
     return;
   }
-  for (Bar& bar : bars_)
-    if (!bar.to && bar.type != nullptr && ends_fault_at(record, *bar.type, bar.nodes)) bar.to = record.at;
+  for (const std::size_t i : open_)
+    if (ends_fault_at(record, *bars_[i].type, bars_[i].nodes)) bars_[i].to = record.at;
+  std::erase_if(open_, [&](std::size_t i) { return bars_[i].to.has_value(); });
   std::string label = fault_text(record, scenario_);
   const std::string name = more.text + (more.nodes.empty() ? "" : " " + members_text(more.nodes, scenario_.group));
   if (label.empty()) label = name;
   const sim::FaultType& type = sim::type_of(record, scenario_);
+  const bool is_temporary = record.number < scenario_.faults.size() && scenario_.faults[record.number].lasts;
+  if (is_temporary || type.ended_by() != 0) open_.push_back(bars_.size());
   bars_.push_back({record.at,
                    {},
                    record.number,

@@ -60,6 +60,7 @@ class FaultLanes {
 
   const sim::Scenario& scenario_;
   std::vector<Bar> bars_;
+  std::vector<std::size_t> open_;  // the bars of faults that may still end
 };
 
 }  // namespace tools
