@@ -6,7 +6,6 @@
 
 #include "core/base/json_scan.hpp"
 #include "core/base/text_input.hpp"
-#include "sim/text/excerpt.hpp"
 
 namespace tools {
 namespace {
@@ -43,12 +42,8 @@ std::string unexpected_key(const Json& message) {
 }
 
 // The excerpt of a long line may end before its mistake.
-std::string mistake_in(std::string_view line) try {
-  if (line.starts_with('{')) Json::parse(line);
-  return "Other output belongs on stderr.";
-} catch (const Json::Error& error) {
-  const std::string what = as_utf8(error.what());
-  return "The mistake is at " + cut(what.substr(std::min(what.find("column "), what.size())), 200) + ".";
+std::string mistake_in(std::string_view line) {
+  return line.starts_with('{') ? mistake_in_json(line) : "Other output belongs on stderr.";
 }
 
 }  // namespace

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/text/excerpt.hpp"
+
 namespace tools {
 
 std::string json_text(const Json& value, int indent) {
@@ -9,6 +11,17 @@ std::string json_text(const Json& value, int indent) {
   for (std::size_t at = text.find('\x7F'); at != std::string::npos; at = text.find('\x7F', at))
     text.replace(at, 1, "\\u007f");
   return text;
+}
+
+std::string mistake_in_json(std::string_view text) try {
+  Json::parse(text);
+  return {};
+} catch (const Json::Error& error) {
+  constexpr std::size_t kLongest = 200;
+  const std::string what = Json::parse(Json(error.what()).dump_lossy()).get<std::string>();  // it quotes the text
+  const std::size_t place = what.find("column ");
+  if (place == std::string::npos) return "A number is too large for 64-bit floating point.";  // only that has no place
+  return "The mistake is at " + cut(what.substr(place), kLongest) + ".";
 }
 
 bool same_json(const Json& a, const Json& b) {

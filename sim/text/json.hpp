@@ -12,6 +12,9 @@ namespace tools {
 // escaped, which JSON does not ask for. One line, or with `indent` >= 0 one line for each value.
 std::string json_text(const Json& value, int indent = -1);
 
+// Why the parser refuses a text, as a sentence; empty if it does not. REQUIRES: its depth is bounded.
+std::string mistake_in_json(std::string_view text);
+
 // Ignores the order of fields.
 bool same_json(const Json& a, const Json& b);
 

@@ -194,6 +194,10 @@ class Crashes(Case):
         self.write("a.py", "print('{\"src\": \"' + 'n' * 400 + '\"}{}', flush=True); input(); input()")
         self.assertIn("The mistake is at column 412", self.call("run " + self.scenario(program="python3 a.py"), 1))
 
+    def test_a_number_beyond_floating_point_is_named(self):
+        self.write("a.py", "print('{\"src\": 1e999}', flush=True); input(); input()")
+        self.assertIn("A number is too large", self.call("run " + self.scenario(program="python3 a.py"), 1))
+
 
 class Outages(Case):
     STOPS = """

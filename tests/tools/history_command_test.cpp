@@ -117,6 +117,8 @@ TEST_CASE("history: a bad file is refused with its line") {
       {"{:value " + std::string(100'000, '^'), "levels"},
       {"[" + read, "was the file cut off"},
       {read + "{\"type\": ", "h.json:2: this entry is not JSON"},
+      {read + "{\"value\": 1e999}", "A number is too large"},
+      {read + "{\"value\": [1,]}", "The mistake is at column 14"},
       {read + "7", "h.json:2: an entry such as"},
       {read + read, "h.json:2: entry 1: process 0 has no result yet"},
       {entry(0, "ok", "read", "1"), "no `invoke` before"},

@@ -127,6 +127,12 @@ TEST_CASE("a trace that breaks off is shown as far as it goes; what is wrong is 
   folder.write("torn", whole.substr(0, whole.size() - 20));
   CHECK(folder.call("logs torn") == 0);
   CHECK(has(folder.read("out"), "the trace ends here without an `end` record\n"));
+  for (const std::string command : {"export --to perfetto", "view"}) {
+    CHECK(folder.call(command + " torn -o made") == 0);
+    CHECK(has(folder.read("err"), "warning: the trace ends here without an `end` record\n"));
+    CHECK(folder.call(command + " t -o made") == 0);
+    CHECK(folder.read("err").empty());
+  }
   folder.write("bad", header + "{\"kind\":\"crash\",\"at\":5}\nno\n");
   CHECK(folder.call("logs bad") == 2);
   CHECK(has(folder.read("err"), "bad:"));

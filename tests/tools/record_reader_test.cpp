@@ -84,6 +84,9 @@ TEST_CASE("what is no record is said with its line and what it lacks") {
   CHECK(complaint(R"({"kind":"crash","at":1})") == "2: `node` is missing");
   CHECK(complaint(R"({"kind":"submit","at":1,"node":"n1","event":"n1:1","depends_on":[],"type":"x","map":7})") ==
         "2: `map` has neither a position nor stops");
+  CHECK_THAT(complaint(R"({"kind":"pause","at":1}{"kind")"), Catch::Contains("The mistake is at column 24"));
+  CHECK_THAT(complaint(R"({"kind":"pause","at":1e999})"), Catch::Contains("A number is too large"));
+  CHECK(complaint(R"({"kind":)" + std::string(600, '[')) == "2: no record: it has more than 512 levels");
   CHECK(complaint(R"({"kind":"dance","at":1})") == R"(2: this program knows no kind "dance")");
   CHECK(complaint(R"({"kind":"role","at":1,"node":"n1","role":"king","epoch":1})") ==
         R"(2: this program knows no role "king")");

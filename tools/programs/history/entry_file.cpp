@@ -111,8 +111,9 @@ class EntrySplitter {
     const std::optional<std::size_t> size = size_of_value(rest_);
     if (!size)
       fail("this entry has more than " + std::to_string(kMaxNesting) + " levels, or lacks its closing bracket");
-    if (!add(rest_.substr(0, *size)))
-      fail("this entry is not JSON, or was cut off: " + excerpt_of(rest_.substr(0, *size)));
+    const std::string_view object = rest_.substr(0, *size);
+    if (!add(object))
+      fail("this entry is not JSON, or was cut off: " + excerpt_of(object) + ". " + mistake_in_json(object));
     skip(*size);
   }
 

@@ -69,6 +69,7 @@ ExitCode export_trace(const ExportOptions& options) {
   };
   feed(reader, selection, stretch, *make_export(options, reader.scenario(), selection, out));
   if (file != nullptr) file->commit();
+  reader.warn_if_cut_off();
   return ExitCode::held;
 }
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "core/base/json_scan.hpp"
+#include "sim/text/json.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"
@@ -77,7 +78,9 @@ std::optional<Json> TraceReader::record_in(const std::string& text, std::size_t 
     if (line == line_ && unfinished_ && !header_.is_null()) return std::nullopt;
     refuse_other_encodings(text, line);
     if (unfinished_ && header_.is_null()) return std::nullopt;
-    wrong(line, "no record: each line is one JSON object");
+    if (!core::scan_json(text))
+      wrong(line, "no record: it has more than " + std::to_string(core::JsonLimits::kDeepest) + " levels");
+    wrong(line, "no record: each line is one JSON object. " + mistake_in_json(text));
   }
   if (!has_text(value, "kind")) wrong(line, "no record: it has no `kind`");
   const bool timed = value.contains("at") && value["at"].is_number_integer() && value["at"] >= 0;

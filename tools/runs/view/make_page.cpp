@@ -58,6 +58,7 @@ Json add_trace(const std::string& path, ReportFile& report, const std::string& p
     end = reader.record().at;
   }
   if (reader.end()) copy_line();
+  reader.warn_if_cut_off();
   out.commit();
   if (violated) give_records_to_explain(path, listener);
   if (reader.end() && reader.end()->value("at", Json()).is_number_unsigned())

@@ -1,5 +1,7 @@
 #include "tools/runs/trace/read/record_reader.hpp"
 
+#include <iostream>
+
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "tools/base/exit_code.hpp"
@@ -71,9 +73,15 @@ bool RecordReader::next() try {
       record_form::FieldReader{line->fields, record_, buffers_->parts, scenario_}.read();
     if (is_wanted) return true;
   }
+  is_cut_off_ = !end_;
   return false;
 } catch (const record_form::BadField& bad) {
   throw BadInput(trace_.path() + ":" + std::to_string(trace_.line()) + ": " + bad.what());
+}
+
+void RecordReader::warn_if_cut_off() const {
+  if (is_cut_off_)
+    std::cerr << trace_.path() << ":" << trace_.line() << ": warning: the trace ends here without an `end` record\n";
 }
 
 }  // namespace tools

@@ -34,6 +34,8 @@ class RecordReader {
   [[nodiscard]] const std::string& text() const { return trace_.text(); }
   // The last line of a complete trace, after next() returned false.
   [[nodiscard]] const std::optional<Json>& end() const { return end_; }
+  // For a command whose output does not show it: says on stderr if next() has found that the trace breaks off.
+  void warn_if_cut_off() const;
 
  private:
   struct Buffers;
@@ -44,6 +46,7 @@ class RecordReader {
   std::unique_ptr<Buffers> buffers_;
   std::function<bool(const core::Record&)> is_wanted_;
   std::optional<Json> end_;
+  bool is_cut_off_ = false;
 };
 
 }  // namespace tools
