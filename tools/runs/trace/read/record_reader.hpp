@@ -34,7 +34,7 @@ class RecordReader {
   [[nodiscard]] const std::string& text() const { return trace_.text(); }
   // The last line of a complete trace, after next() returned false.
   [[nodiscard]] const std::optional<Json>& end() const { return end_; }
-  // For a command whose output does not show it: says on stderr if next() has found that the trace breaks off.
+  // Warns on stderr if next() has reached the end of the file without an `end` record.
   void warn_if_cut_off() const;
 
  private:
