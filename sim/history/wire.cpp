@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/json_scan.hpp"
-#include "core/base/text_input.hpp"
 
 namespace tools {
 namespace {
@@ -127,13 +126,6 @@ std::string body_text(const Json& json) {
 std::string type_in(const Json& body) {
   const auto type = body.find("type");
   return type != body.end() && type->is_string() ? type->get<std::string>() : "(no type)";
-}
-
-std::string as_utf8(const std::string& text) {
-  std::size_t valid = 0;
-  while (const std::size_t length = core::utf8_length(std::string_view{text}.substr(valid))) valid += length;
-  if (valid == text.size()) return text;
-  return Json::parse(Json(text).dump_lossy()).get<std::string>();
 }
 
 std::string excerpt_of(std::string_view text) {

@@ -41,8 +41,6 @@ constexpr std::size_t kMaxNesting = 500;  // code that walks over JSON is recurs
 // "(no type)" if it has none.
 [[nodiscard]] std::string type_in(const Json& body);
 
-// The same text if it is UTF-8. Else U+FFFD replaces what is not.
-[[nodiscard]] std::string as_utf8(const std::string& text);
 // The beginning of a text in quotes, all of it printable.
 [[nodiscard]] std::string excerpt_of(std::string_view text);
 

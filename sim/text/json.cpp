@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/text_input.hpp"
 #include "sim/text/excerpt.hpp"
 
 namespace tools {
@@ -13,12 +14,19 @@ std::string json_text(const Json& value, int indent) {
   return text;
 }
 
+std::string as_utf8(const std::string& text) {
+  std::size_t valid = 0;
+  while (const std::size_t length = core::utf8_length(std::string_view{text}.substr(valid))) valid += length;
+  if (valid == text.size()) return text;
+  return Json::parse(Json(text).dump_lossy()).get<std::string>();
+}
+
 std::string mistake_in_json(std::string_view text) try {
   Json::parse(text);
   return {};
 } catch (const Json::Error& error) {
   constexpr std::size_t kLongest = 200;
-  const std::string what = Json::parse(Json(error.what()).dump_lossy()).get<std::string>();  // it quotes the text
+  const std::string what = as_utf8(error.what());  // it quotes the text
   const std::size_t place = what.find("column ");
   if (place == std::string::npos) return "A number is too large for 64-bit floating point.";  // only that has no place
   return "The mistake is at " + cut(what.substr(place), kLongest) + ".";

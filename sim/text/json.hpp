@@ -12,6 +12,9 @@ namespace tools {
 // escaped, which JSON does not ask for. One line, or with `indent` >= 0 one line for each value.
 std::string json_text(const Json& value, int indent = -1);
 
+// The same text if it is UTF-8. Else U+FFFD replaces what is not.
+[[nodiscard]] std::string as_utf8(const std::string& text);
+
 // Why the parser refuses a text, as a sentence; empty if it does not. REQUIRES: its depth is bounded.
 std::string mistake_in_json(std::string_view text);
 
