@@ -59,6 +59,7 @@ Scenario with_plain_members(const Scenario& scenario) {
   for (std::size_t i = 0; i < ascending.size(); ++i) become[ascending[i]] = static_cast<Member>(i);
   Scenario out = renumbered(scenario, become);
   out.group.members = plain_members(out.group.size());
+  for (const core::MemberInfo& member : out.group.members) out.regions.erase(member.name);  // a file cannot have both
   for (Member member = 0; member < become.size(); ++member)
     out.group.members[become[member]].standby = scenario.group.members[member].standby;
   return out;

@@ -75,6 +75,17 @@ std::vector<MessageFate> renumbered(const std::vector<MessageFate>& fates, const
   return out;
 }
 
+// If two nodes become one, it stays in the first of their regions.
+Regions renumbered(const Regions& regions, const Become& become) {
+  Regions out;
+  std::set<Member> placed;
+  for (const auto& [name, nodes] : regions)
+    for (const Atom& atom : nodes)
+      if (const Member member = become[atom.member]; member != core::kNobody && placed.insert(member).second)
+        out[name].push_back({.member = member});
+  return out;
+}
+
 // What there is of each member, for those that are left. If several members become one, the first of them remains.
 template <class T>
 std::vector<T> survivors(const std::vector<T>& members, const Become& become) {
@@ -137,6 +148,7 @@ Scenario renumbered(const Scenario& scenario, const Become& become) {
     if (!event.role) event.from = become[event.from];
   out = without(out, events_of_nobody(out));
   out.messages = renumbered(out.messages, become);
+  out.regions = renumbered(out.regions, become);
   out.own_settings.clear();
   for (const auto& [member, own] : scenario.own_settings)
     if (become[member] != core::kNobody) out.own_settings.emplace(become[member], own);

@@ -23,7 +23,7 @@ void decode_regions(const yaml::Node& map, Context& context) {
   if (!map.map())
     return problems.add(
         map, "regions: expected names and their nodes, as in {east: [n1, n2], west: n3}, not " + kind_in_words(map));
-  std::map<std::string, Target, std::less<>> regions;
+  Regions regions;
   std::map<Member, std::string> placed;
   for (std::size_t i = 0; i < map.keys.size(); ++i) {
     const std::string& name = map.keys[i].text;
@@ -41,7 +41,7 @@ void decode_regions(const yaml::Node& map, Context& context) {
     }
     regions.emplace(name, nodes);
   }
-  context.regions = std::move(regions);
+  context.scenario.regions = std::move(regions);
 }
 
 }  // namespace sim

@@ -24,7 +24,6 @@ struct Context {
   bool programs = false;                                           // the nodes are programs; see TestLoad
   bool clients_by_default = true;                                  // see DecodeOptions
   bool servers = false;                                            // these are servers
-  std::map<std::string, Target, std::less<>> regions{};            // by name
 };
 
 void decode_nodes(const yaml::Node& node, Context& context);

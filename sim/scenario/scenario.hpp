@@ -83,6 +83,8 @@ struct Atom {
   friend bool operator==(const Atom&, const Atom&) = default;
 };
 using Target = std::vector<Atom>;
+// network.regions, by name. They change no run: the decoder has put their nodes wherever the file names them.
+using Regions = std::map<std::string, Target, std::less<>>;
 
 struct LinkOverride {  // an item of network.links; later items win
   Target from, to;
@@ -430,6 +432,7 @@ struct Scenario : ScenarioSource {
   std::map<Member, core::Config> own_settings;  // of nodes whose files differ from the group's
   LinkModel network;
   std::vector<LinkOverride> links;
+  Regions regions{};
   std::optional<Latency> disk_latency;  // of a sync; no value: a sync takes no time
   std::vector<SubmitLoad> workload;
   std::vector<PlannedEvent> events;

@@ -59,8 +59,8 @@ std::optional<Atom> decode_atom(const yaml::Node& node, std::string_view key, Al
 
 // One name or word; a region stands for its nodes.
 std::optional<Target> decode_part(const yaml::Node& node, std::string_view key, Allowed allowed, Context& context) {
-  if (const auto region = context.regions.find(node.text); node.scalar() && region != context.regions.end())
-    return region->second;
+  const Regions& regions = context.scenario.regions;
+  if (const auto region = regions.find(node.text); node.scalar() && region != regions.end()) return region->second;
   const auto atom = decode_atom(node, key, allowed, context);
   return atom ? std::optional{Target{*atom}} : std::nullopt;
 }
@@ -71,7 +71,8 @@ std::optional<Member> decode_member(const yaml::Node& node, std::string_view key
                                     Context& context) {
   const auto found = context.members.find(node.text);
   if (found != context.members.end()) return found->second;
-  if (const auto region = context.regions.find(node.text); region != context.regions.end()) {
+  const Regions& regions = context.scenario.regions;
+  if (const auto region = regions.find(node.text); region != regions.end()) {
     if (region->second.size() == 1) return region->second.front().member;
     context.problems.add(node, std::string{key} + ": " + quoted(node.text) + " is a region; name one of its nodes");
     return std::nullopt;
@@ -79,7 +80,7 @@ std::optional<Member> decode_member(const yaml::Node& node, std::string_view key
   if (!context.members_known || context.problems.full()) return std::nullopt;
   Words known;
   for (const auto& [name, member] : context.members) known.push_back(name);
-  for (const auto& [name, nodes] : context.regions) known.push_back(name);
+  for (const auto& [name, nodes] : regions) known.push_back(name);
   known.insert(known.end(), other_words.begin(), other_words.end());
   context.problems.add(node, std::string{key} + ": unknown node " + quoted(node.text) + hint(node.text, known));
   return std::nullopt;

@@ -88,6 +88,19 @@ TEST_CASE("a region stands for its nodes, and a round trip for both directions")
   CHECK(by_regions.outcome.digest == by_nodes.outcome.digest);
 }
 
+TEST_CASE("a scenario keeps its regions when it is written, also without some of its nodes") {
+  const sim::Scenario scenario = good(with_nodes("network: {regions: {west: [n2, n3], east: [n4, n5], europe: n1}}"));
+  const auto writes = [](const sim::Scenario& changed, const std::string& regions) {
+    const std::string text = tools::scenario_yaml(changed);
+    CAPTURE(text);
+    CHECK(text.find("\n  regions: " + regions + "\n") != std::string::npos);
+    CHECK(good(text).regions == changed.regions);
+  };
+  writes(scenario, "{east: [n4, n5], europe: n1, west: [n2, n3]}");
+  writes(sim::without_nodes(scenario, {0, 2}), "{east: [n4, n5], west: n2}");
+  writes(sim::merged(scenario, 2, 3), "{east: [n4, n5], europe: n1, west: n2}");
+}
+
 TEST_CASE("mistakes in regions and round trips are named") {
   wrong("network: {regions: {n1: n2}}", "3:21: regions: 'n1' is the name of a node; choose another");
   wrong("network: {regions: {leader: n2}}",

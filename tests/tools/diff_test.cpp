@@ -113,6 +113,14 @@ TEST_CASE("the order of fields, blanks and phi_milli make no difference") {
   CHECK(diff_of(joined(kTrace), joined(sorted)).equal());
 }
 
+TEST_CASE("the regions of headers are compared only if both have some, which older traces have not") {
+  const auto with_east = [](const char* node) {
+    return changed(1, [&](Json& header) { header["config"]["network"]["regions"]["east"] = node; });
+  };
+  CHECK(diff_of(joined(kTrace), with_east("n1")).header.empty());
+  CHECK(diff_of(with_east("n1"), with_east("n2")).header.size() == 1);
+}
+
 TEST_CASE("the sentence names what differs and nothing else") {
   CHECK(said(5, [](Json& r) { r["event"] = "n2:17"; }) ==
         "line 5: n3 delivers @2:5 (x) as #4 in A, n3 delivers n2:17 (x) as #4 in B");

@@ -38,6 +38,8 @@ Json network(const KeyWriter& write) {
   const auto link = [&](const sim::LinkOverride& one) { return write.keys(format::changed_link_keys, one); };
   Json json = write.keys(format::network_keys, write.scenario);
   json["default"] = write.keys(format::link_keys, write.scenario.network);
+  for (const auto& [name, nodes] : write.scenario.regions)
+    json["regions"][name] = target_json(nodes, write.scenario.group);
   json["links"] = list_of(write.scenario.links, link);
   return json;
 }

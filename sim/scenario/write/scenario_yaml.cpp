@@ -77,11 +77,12 @@ void write_nodes(YamlWriter& text, const Json& nodes, bool have_own_settings) {
 
 void write_network(YamlWriter& text, const Json& network) {
   if (network.is_null()) return;
-  const bool has_transport = network.contains("transport");
-  if (!has_transport && network["default"].empty() && network["links"].empty()) return;
+  const bool has_transport = network.contains("transport"), has_regions = network.contains("regions");
+  if (!has_transport && !has_regions && network["default"].empty() && network["links"].empty()) return;
   text.line("network:");
   if (has_transport) text.key("  transport", network["transport"]);
   text.key("  default", network["default"]);
+  if (has_regions) text.key("  regions", network["regions"]);
   text.list("links", network["links"], "  ");
 }
 

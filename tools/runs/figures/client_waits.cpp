@@ -10,14 +10,12 @@
 #include "sim/scenario/workloads.hpp"
 
 namespace tools {
-namespace {
 
 using core::Duration;
 using core::Instant;
 using core::Kind;
 using core::Record;
 
-// A second; on long links, twice the four hops of an event.
 Duration least_long_wait(const sim::Scenario& scenario) {
   constexpr std::int64_t kHops = 8;
   const auto median_of = [](const sim::Latency& latency) { return sim::LatencyTable{latency}.at(UINT64_MAX / 2); };
@@ -26,8 +24,6 @@ Duration least_long_wait(const sim::Scenario& scenario) {
     if (link.patch.latency) hop = std::max(hop, median_of(*link.patch.latency));
   return std::max(Duration::s(1), hop * kHops);
 }
-
-}  // namespace
 
 WaitMeter::WaitMeter(const sim::Scenario& scenario)
     : scenario_{scenario},

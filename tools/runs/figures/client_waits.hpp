@@ -13,6 +13,9 @@
 
 namespace tools {
 
+// A wait beyond this is worth telling: a second; on long links, twice the four hops of an event.
+core::Duration least_long_wait(const sim::Scenario& scenario);
+
 struct ClientWaits {
   struct Wait {
     core::Member node = core::kNobody;

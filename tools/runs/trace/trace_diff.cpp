@@ -38,11 +38,22 @@ Json without_derived(Json counts) {
   return counts;
 }
 
+constexpr std::string_view kRegions = "/config/network/regions/";
+
+// Older traces lack the regions of their scenario. These are only names: the header has their nodes wherever they act.
+bool has_regions(const Json& flat_header) {
+  for (const auto& [name, value] : flat_header.items())
+    if (name.starts_with(kRegions)) return true;
+  return false;
+}
+
 std::vector<HeaderField> compare_headers(const TraceReader& a, const TraceReader& b) {
   if (a.text() == b.text()) return {};
   const Json one = a.header().flatten(), other = b.header().flatten();
+  const bool compares_regions = has_regions(one) && has_regions(other);
   std::vector<HeaderField> out;
   for (const std::string& name : names_that_differ(one, other)) {
+    if (name.starts_with(kRegions) && !compares_regions) continue;
     std::string path = name.substr(1);
     std::replace(path.begin(), path.end(), '/', '.');
     out.push_back({path, one.value(name, Json()), other.value(name, Json())});
