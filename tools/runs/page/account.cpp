@@ -5,12 +5,29 @@
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
 #include "tools/runs/report/story.hpp"
+#include "tools/runs/report/waiting_text.hpp"
 
 namespace tools {
+namespace {
+
+Json waiting_json(const Waiting& waiting, const sim::Names& names) {
+  Json moves = Json::array();
+  for (const auto& [next, own] : waiting.moves) moves.push_back({{"at", own.first.ns}, {"to", names.of(next)}});
+  return {{"node", names.of(waiting.node)},
+          {"from", waiting.from.ns},
+          {"to", waiting.to.ns},
+          {"clients", waiting.clients.size()},
+          {"longest", waiting.longest.ns},
+          {"moves", std::move(moves)},
+          {"text", waiting_text(waiting, names)}};
+}
+
+}  // namespace
 
 void Account::listen(std::vector<core::RecordSink*>& sinks, bool explained) {
   sinks.push_back(&story_);
   sinks.push_back(&disks_);
+  sinks.push_back(&clients_);
   if (explained) sinks.push_back(&graph_);
 }
 
@@ -29,6 +46,8 @@ Json Account::end(const Result* result, const std::string& program) {
     account["hangs"].push_back({{"node", scenario.group.members[hang.node].name},
                                 {"from", hang.from.ns},
                                 {"to", hang.to == core::Instant::never() ? Json() : Json(hang.to.ns)}});
+  const sim::Names names{scenario.group};
+  for (const Waiting& waiting : clients_.end()) account["waits"].push_back(waiting_json(waiting, names));
   if (measured.waits)
     for (const Stall& stall : measured.waits->stalls)
       account["stalls"].push_back({{"from", stall.from.ns}, {"to", stall.to.ns}});

@@ -10,20 +10,23 @@
 #include "tools/runs/jobs/campaign.hpp"
 #include "tools/runs/report/hanging_disks.hpp"
 #include "tools/runs/report/story_lines.hpp"
+#include "tools/runs/report/waiting_clients.hpp"
 
 namespace tools {
 
 class Account {
  public:
   // REQUIRES: the job outlives it.
-  explicit Account(const Job& job) : job_{job}, story_{*job.scenario}, disks_{*job.scenario} {}
+  explicit Account(const Job& job)
+      : job_{job}, story_{*job.scenario}, disks_{*job.scenario}, clients_{*job.scenario} {}
 
   // The records of the run go to these sinks, too. `explained`: false saves memory, where nothing is violated.
   void listen(std::vector<core::RecordSink*>& sinks, bool explained = true);
   // For a caller that has listened without `explained`, and gives the first records itself.
   void on_explained(const core::Record& record) { graph_.on(record); }
   // The fields of explanations_json(), and "name", "story": [{"at", "kind", "node", "text"}], "figures": [{"name",
-  // "text"}], "notes", "stalls": [{"from", "to"}], "hangs": [{"node", "from", "to"}]. `result`: null if only the
+  // "text"}], "notes", "stalls": [{"from", "to"}], "hangs": [{"node", "from", "to"}], "waits": [{"node", "from",
+  // "to", "clients", "longest", "moves": [{"at", "to"}], "text"}]. `result`: null if only the
   // records are known. `program`: as it was called.
   Json end(const Result* result, const std::string& program);
   // For a caller of end() that has no result, but has measured failovers and waits from the records.
@@ -33,6 +36,7 @@ class Account {
   const Job& job_;
   StoryLines story_;
   HangingDisks disks_;
+  WaitingClients clients_;
   CausalGraph graph_;
   Result measured_;
 };

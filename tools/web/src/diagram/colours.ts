@@ -2,7 +2,7 @@
 
 const NAMES = [
   'ground', 'raised', 'line', 'text', 'quiet', 'accent', 'leader', 'candidate', 'good', 'bad', 'past', 'future',
-  'follower', 'traffic', 'outage', 'fault', 'held', 'lamp-red', 'lamp-yellow', 'lamp-green',
+  'follower', 'traffic', 'outage', 'fault', 'held', 'waiting', 'client', 'lamp-red', 'lamp-yellow', 'lamp-green',
 ] as const;
 
 export type Hue = (typeof NAMES)[number];

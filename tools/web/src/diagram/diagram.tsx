@@ -7,7 +7,7 @@ import { readColours, whenColoursChange } from './colours';
 import './diagram.css';
 import { keepDrawn, keepWindow } from './keep';
 import { attachBrush, OVERVIEW } from './overview';
-import { laneAt, pick } from './pick';
+import { laneAt, pick, type Pick } from './pick';
 import { viewer } from './probe';
 import type { Scene } from './scene';
 import { bandHalf, middle } from './layout';
@@ -49,11 +49,14 @@ export function Diagram() {
 
   const find = (event: MouseEvent) =>
     drawn.peek() === null ? null : pick(drawn.peek()!, event.offsetX, event.offsetY);
+  const showTip = (event: MouseEvent, found: Pick | null): void => {
+    hovered.value = found?.place ?? NOWHERE;
+    tip.value = found === null || found.place === NOWHERE ? null : { x: event.offsetX, y: event.offsetY, ...found };
+  };
   const onMove = (event: PointerEvent): void => {
     const found = event.buttons === 0 ? find(event) : null;
-    hovered.value = found?.place ?? NOWHERE;
     base.current!.style.cursor = found === null ? 'grab' : 'pointer';
-    tip.value = found === null || found.place === NOWHERE ? null : { x: event.offsetX, y: event.offsetY, ...found };
+    showTip(event, found);
   };
   const onLeave = (): void => {
     hovered.value = NOWHERE;
@@ -63,6 +66,7 @@ export function Diagram() {
     const found = find(event);
     if (found?.group !== undefined) fold(found.group);
     else selected.value = found?.place ?? NOWHERE;
+    if (found?.isSentence) showTip(event, found); // a finger cannot hover
     if (drawn.peek() !== null) pointAt(drawn.peek()!, event.offsetX, event.offsetY);
   };
 

@@ -16,8 +16,8 @@ export class Labels {
     this.#taken = new Uint8Array(this.#columns * Math.max(0, Math.ceil(layout.height)));
   }
 
-  /** As `Pen.text`. False if the label is left out. */
-  write(x: number, y: number, text: string, lettering: Lettering & { size: number }): boolean {
+  /** As `Pen.text`, on a rectangle of the colour `ground`, if given. False if the label is left out. */
+  write(x: number, y: number, text: string, lettering: Lettering & { size: number }, ground?: string): boolean {
     const { size, bold = false, align = 'left' } = lettering;
     const width = this.pen.width(text, size, bold);
     const left = x - width * LEFT_OF_X[align] - AIR;
@@ -28,6 +28,7 @@ export class Labels {
     if (!whole || top < layout.top || top + size > layout.height) return false;
     if (this.#rows(left, right, top, size).some((cells) => cells.includes(1))) return false;
     this.reserve(left, right, top, size);
+    if (ground !== undefined) this.pen.rect(left, top - 1, right - left, size + 2, ground);
     this.pen.text(x, y, text, lettering);
     return true;
   }

@@ -1,15 +1,15 @@
-// The positions of the lanes: nodes first, then lamps and ambulances in groups that can be folded.
+// The positions of the lanes: nodes first, by region, then lamps and ambulances in groups that can be folded.
 import type { Model } from './model';
 
 export type GroupName = 'lights' | 'ambulances';
 type Folded = ReadonlySet<GroupName>;
 
 export interface Row {
-  sort: 'node' | 'group' | 'lights' | 'ambulance';
+  sort: 'node' | 'region' | 'group' | 'lights' | 'ambulance';
   /** From the top of all rows. */
   y: number;
   height: number;
-  /** Of the node, the intersection or the ambulance. */
+  /** Of the node, the region, the intersection or the ambulance. */
   index: number;
   title: string;
   group?: GroupName;
@@ -32,6 +32,8 @@ export interface Layout {
   rows: Row[];
   /** Rows of nodes, by lane. */
   lanes: Row[];
+  /** The same, from the top down. */
+  stacked: Row[];
   /** The height of all rows. */
   content: number;
 }
@@ -41,6 +43,7 @@ const LANE = { good: 72, most: 150 };
 /** The share of the height that nodes may take before their lanes become lower. */
 const NODES_PART = 0.6;
 const HEAD = 22;
+const REGION = 16;
 /** Possible heights of a lamp's row in pixels: the largest that fits is used. */
 const APPROACH = [10, 7, 5];
 export const LAMP_GAP = 6;
@@ -59,7 +62,7 @@ export function layOut(model: Model, width: number, full: number, legend: number
   const flagRow = model.violations.length > 0 ? heads++ : -1;
   const top = FIRST_ROW + heads * HEAD_ROW + 4;
   const nodes = model.trace.nodes;
-  const room = height - top - BELOW;
+  const room = height - top - BELOW - model.regions.length * REGION;
   const hasCity = cityRows(model, folded, 0).length > 0;
   const ideal = Math.floor((room * (hasCity ? NODES_PART : 1)) / Math.max(1, nodes.length));
   const good = Math.min(LANE.good, Math.max(leastLane(nodes.length), ideal));
@@ -68,14 +71,20 @@ export function layOut(model: Model, width: number, full: number, legend: number
   const share = Math.floor((room - sum(city)) / Math.max(1, nodes.length));
   const lane = Math.min(LANE.most, Math.max(good, share));
   const lanes = nodes.map((title, index): Row => ({ sort: 'node', y: 0, height: lane, index, title }));
-  const rows = [...lanes, ...city];
+  const regions = model.regions.flatMap(({ name, lanes: own }, index): Row[] => [
+    { sort: 'region', y: 0, height: REGION, index, title: name },
+    ...own.map((one) => lanes[one]!),
+  ]);
+  const rows = [...(regions.length > 0 ? regions : lanes), ...city];
+  const stacked = rows.filter((row) => row.sort === 'node');
   let y = 0;
   for (const row of rows) {
     row.y = y;
     y += row.height;
   }
   const right = width - 14;
-  return { width, height, legend, left, right, top, faultRows, stallRow, flagRow, rows, lanes, content: y + BELOW };
+  const content = y + BELOW;
+  return { width, height, legend, left, right, top, faultRows, stallRow, flagRow, rows, lanes, stacked, content };
 }
 
 /** The height of a node's lane: enough for labels and numbers if there are few nodes, at least a band otherwise. */

@@ -6,6 +6,9 @@ import { NOWHERE, type Trace } from '../trace/trace';
 import { readCalls, readLamps, type Call, type Lamp } from './city';
 import { readTimelines, type NodeTimelines } from './timelines';
 import { readFaults, readViolations, troubled, type Fault, type Period, type Violation } from './faults';
+import { readRegions, type Region } from './regions';
+import type { Stretch } from './scale';
+import { waitOf, type Wait } from './waits';
 
 export interface Ambulance {
   /** '' for the crashes that wait for an ambulance. */
@@ -17,19 +20,16 @@ export interface Ambulance {
 export const TOPICS = ['heartbeat', 'election', 'order', 'receipt', 'state'] as const;
 export type Topic = (typeof TOPICS)[number];
 
-/** A time in which no client is served. */
-export interface Stall extends Period {
-  /** In nanoseconds. */
-  length: number;
-}
-
 export interface Model {
   trace: Trace;
   courses: NodeTimelines;
   faults: Fault[];
   /** The periods with at least one fault in force. */
   troubled: Period[];
-  stalls: Stall[];
+  /** The times in which no client is served. */
+  stalls: Stretch[];
+  waits: Wait[];
+  regions: Region[];
   holds: Hold[];
   violations: Violation[];
   intersections: Lamp[][];
@@ -62,7 +62,7 @@ const TOPIC_OF: Record<string, Topic> = {
   NACK: 'receipt',
 };
 
-export function readModel(trace: Trace, { stalls = [], hangs = [] }: Partial<TraceAccount> = {}): Model {
+export function readModel(trace: Trace, { stalls = [], hangs = [], waits = [] }: Partial<TraceAccount> = {}): Model {
   const faults = readFaults(trace);
   const topics = Uint8Array.from(trace.labels, (label) => TOPICS.indexOf(TOPIC_OF[label] ?? 'state'));
   const sent = new Set<number>();
@@ -73,6 +73,8 @@ export function readModel(trace: Trace, { stalls = [], hangs = [] }: Partial<Tra
     faults,
     troubled: troubled(faults),
     stalls: stalls.map(({ from, to }) => stallOf(trace, from, to)),
+    waits: waits.map((wait) => waitOf(trace, wait)),
+    regions: readRegions(trace),
     holds: readHolds(trace),
     violations: readViolations(trace),
     intersections: byIntersection(readLamps(trace)),
@@ -84,8 +86,8 @@ export function readModel(trace: Trace, { stalls = [], hangs = [] }: Partial<Tra
   };
 }
 
-function stallOf(trace: Trace, from: number, to: number): Stall {
-  return { from: trace.first(from), to: trace.first(to), until: to, length: to - from };
+function stallOf(trace: Trace, from: number, to: number): Stretch {
+  return { from: Math.min(trace.first(from), trace.size - 1), to: trace.first(to), since: from, until: to };
 }
 
 function byIntersection(lamps: Lamp[]): Lamp[][] {

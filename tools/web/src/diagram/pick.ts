@@ -1,15 +1,19 @@
-// Finds the record under the pointer: the nearest mark, else arrow, else band.
+// Finds the record under the pointer: the nearest mark, else the wait of a client, else arrow, else band.
 import { KIND } from '../trace/kinds';
 import { NOWHERE } from '../trace/trace';
 import { middle, type GroupName } from './layout';
 import type { Box, Scene } from './scene';
+import type { Wait } from './waits';
 
 const REACH = 7; // pixels
+const SLACK = 3; // pixels around the wait of a client
 const SEARCH = 20_000; // records on each side, if single records are not drawn
 
 export interface Pick {
   place: number;
   text?: string;
+  /** The text says all, so the record needs no description. */
+  isSentence?: boolean;
   group?: GroupName;
 }
 
@@ -21,6 +25,8 @@ export function pick(scene: Scene, x: number, y: number): Pick | null {
   }
   const mark = nearestMark(scene, x, y);
   if (mark !== NOWHERE) return { place: mark };
+  const wait = y < layout.top || y > layout.height ? undefined : waitAt(scene, x, y);
+  if (wait !== undefined) return { place: wait.from, text: wait.text, isSentence: true };
   const arrow = y < layout.top ? NOWHERE : nearestArrow(scene, x, y);
   if (arrow !== NOWHERE) return { place: arrow };
   const box = scene.boxes.findLast((one) => one.place !== NOWHERE && within(one, x, y));
@@ -32,6 +38,15 @@ export function pick(scene: Scene, x: number, y: number): Pick | null {
 
 function within(box: Box, x: number, y: number): boolean {
   return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+}
+
+/** By its bar, or else by the arrow of a move. */
+function waitAt({ waits }: Scene, x: number, y: number): Wait | undefined {
+  const covers = (left: number, top: number, right: number, bottom: number, slack: number): boolean =>
+    x >= left - slack && x <= right + slack && y >= top - SLACK && y <= bottom + SLACK;
+  const onBar = (slack: number) => waits.find((bar) => covers(bar.x, bar.y, bar.end, bar.y + bar.height, slack));
+  const onArrow = ([x1, y1, x2, y2]: number[]): boolean => fromLine(x, y, x1!, y1!, x2!, y2!) <= SLACK * SLACK;
+  return (onBar(0) ?? onBar(SLACK) ?? waits.find((bar) => bar.arrows.some(onArrow)))?.wait;
 }
 
 function nearestMark(scene: Scene, x: number, y: number): number {

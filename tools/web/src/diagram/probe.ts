@@ -1,6 +1,7 @@
 // Data for the tests of the page, also useful for measuring: `__viewer` in the browser's console.
 import * as state from '../report/state';
 import type { HoldBar } from './draw/holds';
+import type { WaitBar } from './draw/waits';
 import type { Fault } from './faults';
 import type { Layout } from './layout';
 import type { Scene } from './scene';
@@ -23,6 +24,7 @@ export interface Probe {
   arrows: number[];
   marks: number[];
   holds: HoldBar[];
+  waits: WaitBar[];
   faults: readonly Fault[];
   /** The rows, and how far they are scrolled. */
   layout: Layout;
@@ -53,6 +55,7 @@ export function recordFrame(scene: Scene, took: number): void {
     arrows: scene.arrows,
     marks: scene.marks,
     holds: scene.holds.flat(),
+    waits: scene.waits,
     layout: scene.input.layout,
     scroll: scene.input.scroll,
     state,

@@ -4,6 +4,11 @@ import { axis, shown, trace, type Axis } from '../report/state';
 import type { Trace } from '../trace/trace';
 import type { Period } from './faults';
 
+/** A period whose begin, too, may lie between two records. */
+export interface Stretch extends Period {
+  since: number;
+}
+
 export class Scale {
   /** Of each place, ascending. */
   readonly values: Float64Array;
@@ -17,6 +22,10 @@ export class Scale {
   /** Of a place; of the end of the run, if there is no such record. */
   of(place: number): number {
     return place < this.values.length ? this.values[place]! : this.end;
+  }
+
+  beginOf({ from, since }: Stretch): number {
+    return this.sort === 'time' ? since : this.of(from);
   }
 
   /** Of the end of a period, which may lie between two records. */

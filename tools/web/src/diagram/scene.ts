@@ -3,10 +3,11 @@ import type { Window } from '../report/state';
 import { CONCURRENT } from '../trace/causes';
 import type { Colours } from './colours';
 import type { HoldBar } from './draw/holds';
+import type { WaitBar } from './draw/waits';
 import type { Period } from './faults';
 import type { Layout } from './layout';
 import type { Model } from './model';
-import type { Scale } from './scale';
+import type { Scale, Stretch } from './scale';
 
 /** Up to this number of visible records, each is drawn; above it, their density. */
 export const SINGLE = 6000;
@@ -49,6 +50,8 @@ export class Scene {
   readonly boxes: Box[] = [];
   /** For each lane from left to right. */
   holds: HoldBar[][] = [];
+  /** By lane, then from left to right. */
+  waits: WaitBar[] = [];
   readonly counts: Record<string, number> = {};
   readonly #pixels: number;
 
@@ -80,6 +83,10 @@ export class Scene {
   near(place: number): number {
     return this.#limited(this.x(place));
   }
+  /** The same for the begin of a period. */
+  nearBegin(stretch: Stretch): number {
+    return this.#limited(this.xOf(this.input.scale.beginOf(stretch)));
+  }
   /** The same for the end of a period. */
   nearEnd(period: Period): number {
     return this.#limited(this.xOf(this.input.scale.endOf(period)));
@@ -94,6 +101,11 @@ export class Scene {
   }
   value(x: number): number {
     return this.input.view.from + (x - this.input.layout.left) / this.#pixels;
+  }
+  /** Whether any of a period is in the window. */
+  shows(stretch: Stretch): boolean {
+    const { scale, view } = this.input;
+    return scale.endOf(stretch) >= view.from && scale.beginOf(stretch) <= view.to;
   }
   /** Whether any of a row can be seen. */
   inSight(y: number, height: number): boolean {

@@ -9,6 +9,7 @@ export interface TipAt {
   y: number;
   place: number;
   text?: string;
+  isSentence?: boolean;
 }
 
 const WIDE = 230;
@@ -17,6 +18,12 @@ const HIGH = 84;
 export function Tip({ at, trace, room }: { at: TipAt; trace: Trace; room: { width: number; height: number } }) {
   const left = at.x + 16 + WIDE > room.width ? Math.max(0, at.x - WIDE - 16) : at.x + 16;
   const top = at.y + 16 + HIGH > room.height ? Math.max(0, at.y - HIGH - 8) : at.y + 16;
+  if (at.isSentence)
+    return (
+      <div class="tip" style={{ left: `${left}px`, top: `${top}px`, maxWidth: `${WIDE}px` }} role="status">
+        {at.text}
+      </div>
+    );
   return (
     <div class="tip" style={{ left: `${left}px`, top: `${top}px` }} aria-hidden="true">
       <b>{title(trace, at.place)}</b>

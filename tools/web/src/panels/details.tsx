@@ -1,4 +1,5 @@
 // The selected record: its fields, what led to it, and the state of its node at that time.
+import { modelOf } from '../diagram/stage';
 import { FUTURE, PAST } from '../trace/causes';
 import { historyOf, path } from '../trace/chains';
 import { originText } from '../trace/origin';
@@ -32,11 +33,13 @@ function Nothing() {
 
 function Chosen({ trace: all, place }: { trace: Trace; place: number }) {
   const origin = originText(all, place);
+  const wait = modelOf(all).waits.find(({ from }) => from === place);
   return (
     <>
       <p class="sentence">
         <time>{clock(all.at[place]!)}</time> {sentence(all, place)}
       </p>
+      {wait !== undefined && <p>{wait.text}</p>}
       <RelatedRecords trace={all} place={place} />
       <Causes />
       {origin !== '' && <p class="origin"><b>Why?</b> {origin}</p>}

@@ -38,6 +38,18 @@ export interface RuleAccount {
   why?: string;
 }
 
+/** The waits of clients at one node that overlap in time. */
+export interface WaitAccount {
+  node: string;
+  from: number;
+  to: number;
+  clients: number;
+  longest: number;
+  /** The first one to each node. */
+  moves: { at: number; to: string }[];
+  text: string;
+}
+
 export interface TraceAccount {
   /** The name of the file, or of the scenario. */
   name: string;
@@ -52,6 +64,8 @@ export interface TraceAccount {
   stalls?: { from: number; to: number }[];
   /** When disks hung; `to` is null if that lasts to the end. */
   hangs?: { node: string; from: number; to: number | null }[];
+  /** The long waits, and those after which a client moves to another node: by node, then by time. */
+  waits?: WaitAccount[];
 }
 
 export interface Account {

@@ -102,7 +102,7 @@ function addArrow(scene: Scene, to: Bundle, sent: number, got: number): void {
   if (from === NOBODY || target === NOBODY) return;
   const below = bandHalf(layout) + 5; // there a line tells whether the node knows a leader
   const above = bandHalf(layout) + 1;
-  const down = target > from ? 1 : -1;
+  const down = layout.lanes[target]!.y > layout.lanes[from]!.y ? 1 : -1;
   const x1 = scene.x(sent);
   const y1 = scene.y(middle(layout, from)) + (down > 0 ? below : -above);
   let y2 = scene.y(middle(layout, target)) + (down > 0 ? -above : below);

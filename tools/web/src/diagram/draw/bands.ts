@@ -17,6 +17,7 @@ const HUES: Record<string, Hue> = {
 const SHORTEST_TEXT = 30; // px
 const GAP = 6; // px from a text to the end of its band, at least
 const SLENDER = 1.5; // px: the least width of a band
+const JOINT = 1; // px between two bands, so that the label of one is not taken for that of both
 
 interface Extent {
   x: number;
@@ -61,7 +62,8 @@ function drawRole(pen: Pen, scene: Scene, span: RoleSpan, at: Extent, half: numb
   const { colours } = scene.input;
   const quiet = HUES[span.role] === 'follower';
   const height = quiet ? half * 0.75 : half;
-  pen.rect(at.x, at.y - height, Math.max(at.width, SLENDER), 2 * height, colours.of[HUES[span.role] ?? 'follower']);
+  const width = Math.max(at.width - JOINT, SLENDER);
+  pen.rect(at.x, at.y - height, width, 2 * height, colours.of[HUES[span.role] ?? 'follower']);
   if (span.role === 'recovering' || span.role === 'learner')
     pen.hatch(at.x, at.y - height, at.width, 2 * height, colours.of.quiet, 'lines');
   scene.count('bands');

@@ -36,7 +36,7 @@ const PARTS = SORTS.length;
 const BLUR = 2; // pixels on each side
 const SLENDER = 40; // pixels of a lane that is too low for a band of messages below its own
 
-/** A row for each lane, then, if there is room, one for each gap below a lane. */
+/** A row for each lane from the top down, then, if there is room, one for each gap below a lane. */
 interface Density {
   width: number;
   rows: number;
@@ -50,14 +50,14 @@ export function drawDensity(pen: Pen, scene: Scene): void {
   const density = count(scene, gaps);
   const pixels = paint(density, lanes, huesOf(scene));
   const half = bandHalf(layout);
-  for (const row of layout.lanes) {
+  for (const [level, row] of layout.stacked.entries()) {
     if (!scene.inSight(row.y, row.height * 2)) continue;
     const y = scene.y(middle(layout, row.index)) + half + 5;
     const strip = gaps ? 7 : 3;
-    pen.strip(pixels, row.index, layout.left, y, density.width, strip);
-    if (!gaps || row.index + 1 === lanes) continue;
-    const end = scene.y(middle(layout, row.index + 1)) - half;
-    pen.strip(pixels, lanes + row.index, layout.left, y + strip + 2, density.width, end - y - strip - 3);
+    pen.strip(pixels, level, layout.left, y, density.width, strip);
+    if (!gaps || level + 1 === lanes) continue;
+    const end = scene.y(middle(layout, layout.stacked[level + 1]!.index)) - half;
+    pen.strip(pixels, lanes + level, layout.left, y + strip + 2, density.width, end - y - strip - 3);
   }
   scene.count('strips', lanes);
 }
@@ -69,6 +69,8 @@ function count(scene: Scene, gaps: boolean): Density {
   const lanes = layout.lanes.length;
   const rows = gaps ? 2 * lanes : lanes;
   const sums = new Float32Array(rows * width * PARTS);
+  const levels = new Int32Array(lanes);
+  for (const [level, row] of layout.stacked.entries()) levels[row.index] = level;
   const perPixel = width / (view.to - view.from);
   for (let i = scene.first; i < scene.last; ++i) {
     const kind = trace.kind[i]!;
@@ -76,12 +78,12 @@ function count(scene: Scene, gaps: boolean): Density {
     if (!shown[i] || lane === NOBODY || kind === KIND.send) continue;
     const x = Math.min(width - 1, ((scale.values[i]! - view.from) * perPixel) | 0);
     const sort = causes !== null ? causes[i]! : sortOf(model, i);
-    if (kind !== KIND.drop) sums[(lane * width + x) * PARTS + sort]! += 1;
+    if (kind !== KIND.drop) sums[(levels[lane]! * width + x) * PARTS + sort]! += 1;
     const other = trace.peer[i]!;
     const message = kind === KIND.recv || kind === KIND.drop;
     if (!gaps || !message || trace.partner[i] === NOWHERE || other === NOBODY) continue;
-    sums[((lanes + Math.min(lane, other)) * width + x) * PARTS + sort]! += 1;
-    sums[((lanes + Math.max(lane, other)) * width + x) * PARTS + sort]! -= 1;
+    sums[((lanes + Math.min(levels[lane]!, levels[other]!)) * width + x) * PARTS + sort]! += 1;
+    sums[((lanes + Math.max(levels[lane]!, levels[other]!)) * width + x) * PARTS + sort]! -= 1;
   }
   if (gaps) bundle(sums, lanes, width * PARTS);
   return { width, rows, sums };

@@ -12,7 +12,10 @@ import { drawHolds, drawHoldTexts } from './holds';
 import { drawLamps } from './lamps';
 import { drawLegend } from './legend';
 import { drawMarks, drawNumbers } from './marks';
+import { drawRegionNames, drawRegionStrips } from './regions';
 import { drawStalls } from './stalls';
+import { drawWaitLabels } from './wait_labels';
+import { drawEndsOfMoves, drawMoves, drawWaitBars } from './waits';
 import { drawWords } from './words';
 
 export function drawFrame(pen: Pen, scene: Scene): void {
@@ -27,24 +30,30 @@ export function drawFrame(pen: Pen, scene: Scene): void {
     drawFlags(pen, scene);
   });
   drawGutter(pen, scene);
+  pen.within(0, top, width, height - top, () => drawRegionNames(pen, scene));
   drawLegend(pen, scene);
 }
 
 function drawPlot(pen: Pen, scene: Scene): void {
+  drawRegionStrips(pen, scene);
   drawGrid(pen, scene);
   drawFaultShade(pen, scene);
   if (!scene.single) drawDensity(pen, scene);
   drawBands(pen, scene);
   drawHolds(pen, scene);
+  drawWaitBars(pen, scene);
   if (scene.single) drawArrows(pen, scene);
+  drawMoves(pen, scene);
   const labels = new Labels(pen, scene.input.layout); // the most important ones first
   drawHoldTexts(labels, scene);
   drawBandTexts(labels, scene);
+  if (scene.single) drawMarks(pen, scene);
+  drawWaitLabels(labels, scene);
   if (scene.single) {
-    drawMarks(pen, scene);
     drawNumbers(labels, scene);
     drawWords(labels, scene);
   }
+  drawEndsOfMoves(pen, scene);
   drawLamps(pen, scene);
   drawCalls(pen, scene);
   drawViolations(pen, scene);

@@ -39,6 +39,14 @@ const arrow = (look: Topic | 'lost'): Entry => ({
   },
 });
 
+const MOVE: Entry = {
+  text: 'client moves',
+  draw: (pen, { of }, x, y) => {
+    pen.lines([x, y, x + SIGN - 4, y], { colour: of.client, width: 2 });
+    pen.triangles([x + SIGN, y, x + SIGN - 7, y - 4, x + SIGN - 7, y + 4], of.client);
+  },
+};
+
 const mark = (kind: KindName): Entry => ({
   text: MARKS[kind]!.numbered ? `${kind} #` : kind,
   draw: (pen, colours, x, y) => pen.shapes(MARKS[kind]!.shape, [x + SIGN / 2, y], 4, ...inksOf(kind, colours)),
@@ -46,7 +54,7 @@ const mark = (kind: KindName): Entry => ({
 
 /** `single`: records are drawn one by one. `cones`: one of them is selected. */
 function entriesOf(model: Model, signs: Signs, single: boolean, cones: boolean): Entry[] {
-  const { kinds, sent, faults, trace, courses } = model;
+  const { kinds, sent, faults, trace, courses, waits } = model;
   const given = (kind: KindName, ...entries: Entry[]) => (kinds.has(KIND[kind]) ? entries : []);
   const dense = [band('traffic', 'messages'), band('text', 'other messages'), band('good', 'what a node did')];
   const arrows = TOPICS.filter((_, i) => signs.sent.has(i)).map(arrow);
@@ -62,6 +70,8 @@ function entriesOf(model: Model, signs: Signs, single: boolean, cones: boolean):
     ...given('pause', hatch('dots', 'paused', 'follower')),
     ...(courses.outages.some(({ sort }) => sort === 'hanging') ? [hatch('dots', 'disk hangs', 'ground', 'bad')] : []),
     ...given('hold', band('held', 'held back')),
+    ...(waits.length > 0 ? [band('waiting', 'client waits')] : []),
+    ...(waits.some(({ moves }) => moves.length > 0) ? [MOVE] : []),
     ...(faults.length > 0 ? [band('fault', 'fault', 8, 0.35)] : []),
     ...given('violation', band('bad', 'violation')),
     ...(single ? [...arrows, ...marks] : [...dense, band('fault', 'lost')]),

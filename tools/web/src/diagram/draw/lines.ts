@@ -62,6 +62,7 @@ function headTitle(pen: Pen, scene: Scene, title: string, row: number): void {
 function drawTitle(pen: Pen, scene: Scene, row: Row): void {
   const { layout, colours } = scene.input;
   const right = layout.left - 14;
+  if (row.sort === 'region') return;
   if (row.sort === 'node') return drawNodeTitle(pen, scene, row);
   const y = scene.y(row.y + row.height / 2);
   if (row.sort !== 'group') {

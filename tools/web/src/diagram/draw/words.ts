@@ -54,6 +54,6 @@ function betweenLanes(scene: Scene, y1: number, y2: number, shift: number): numb
   const height = layout.lanes[0]!.height;
   const half = (y1 + y2) / 2;
   if (Math.abs(y2 - y1) < height * 0.5 || height < 50) return half;
-  const gap = scene.y(middle(layout, 0)) + height / 2 + 6; // the middle of the first
-  return gap + Math.round((half - 1 - gap) / height) * height + shift;
+  const gaps = layout.stacked.map((row) => scene.y(middle(layout, row.index)) + height / 2 + 6); // below each lane
+  return (gaps.find((gap) => gap + height / 2 > half - 1) ?? half) + shift;
 }

@@ -1,0 +1,14 @@
+// The waits of clients at a node, in words.
+#pragma once
+
+#include <string>
+
+#include "sim/check/names.hpp"
+#include "tools/runs/report/waiting_clients.hpp"
+
+namespace tools {
+
+// "Client c4 waits 5.000 s at n4, then moves to n1."
+std::string waiting_text(const Waiting& waiting, const sim::Names& names);
+
+}  // namespace tools
