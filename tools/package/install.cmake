@@ -10,14 +10,15 @@ target_include_directories(bellwether_node INTERFACE $<INSTALL_INTERFACE:${CMAKE
 install(TARGETS bellwether bellwether_node EXPORT bellwether-program)
 install(EXPORT bellwether-program NAMESPACE bellwether:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/bellwether)
 install(DIRECTORY scenarios DESTINATION ${data}/bellwether USE_SOURCE_PERMISSIONS PATTERN __pycache__ EXCLUDE)
-install(FILES README.md SECURITY.md CHANGELOG.md TYPE DOC)
 install(FILES LICENSE TYPE DOC RENAME copyright)
 install(FILES tools/package/program-licences.txt tools/web/dist/page-licences.txt tools/web/dist/engine-licences.txt
   DESTINATION ${CMAKE_INSTALL_DOCDIR}/licences)
-install(DIRECTORY tools/docs tools/examples DESTINATION ${CMAKE_INSTALL_DOCDIR}/tools)
-foreach(folder core/elect core/placement core/replicate net/wire sim/hunt sim/search tests/record)  # the manual links to these
-  install(FILES ${folder}/README.md DESTINATION ${CMAKE_INSTALL_DOCDIR}/${folder})
-endforeach()
+install(DIRECTORY tools/examples DESTINATION ${CMAKE_INSTALL_DOCDIR}/tools)
+install(CODE "
+  set(source [[${PROJECT_SOURCE_DIR}]])
+  set(docdir [[${CMAKE_INSTALL_DOCDIR}]])
+  set(datadir [[${data}/bellwether]])
+  include([[${CMAKE_CURRENT_LIST_DIR}/manual.cmake]])")
 install(FILES tools/node/example.yaml tools/node/bellwether.service DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
 # The package installs what is built: it does not build the tests.
