@@ -2,7 +2,7 @@
 # It needs: source, the repository; docdir, for the manual; datadir, which already has the scenarios.
 foreach(directory docdir datadir)
   cmake_path(ABSOLUTE_PATH ${directory} BASE_DIRECTORY "${CMAKE_INSTALL_PREFIX}/")
-  cmake_path(ABSOLUTE_PATH ${directory} BASE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}" NORMALIZE)  # --prefix may be relative
+  cmake_path(ABSOLUTE_PATH ${directory} BASE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}" NORMALIZE)  # a relative --prefix
 endforeach()
 
 # The paths that a page links to, from the root of the repository.
