@@ -1,13 +1,23 @@
 // What a page shows first: the story of a run, and on a phone the figures.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { open } from './browser.mjs';
 import { browser, file, program, visit } from './reports.mjs';
 
 const call = (...words) => spawnSync(program, words, { encoding: 'utf8' });
-writeFileSync(file('mine.yaml'), /# \/tmp\/mine.yaml\n([^`]*)/.exec(readFileSync('README.md', 'utf8'))[1]);
+writeFileSync(
+  file('mine.yaml'),
+  `version: 1
+duration: 40s
+nodes: 3
+workload:
+  - {submit: 10/s, chain: 3}
+faults:
+  - {at: 10s, isolate: leader, for: 10s}
+`,
+);
 
 async function assertCellsFitPhone(name) {
   const { page, context } = await open(browser, `file://${file(name)}`, { viewport: { width: 390, height: 800 } });
@@ -16,7 +26,7 @@ async function assertCellsFitPhone(name) {
   assert.ok(edges.length > 0 && Math.max(...edges) <= 390, `${edges}`);
 }
 
-test("the README's report opens on the whole run, with the terminal's times", () => {
+test("a report opens on the whole run, with the terminal's times", () => {
   const { stdout } = call('run', file('mine.yaml'), '--report', file('mine.html'));
   const times = [...stdout.matchAll(/(\d+\.\d{3} s) {2}n\d leads/g)].map((found) => found[1]);
   return visit('mine.html', async (page) => {
