@@ -1,8 +1,9 @@
 // The query language of the search box: `kind:deliver,order node:n3 type:ELECTION event:n1:4 seq:10..20 t:2s..5s`
 // and plain words. A record passes if it passes every part; one of the values of a part is enough.
 import { KIND, KINDS } from './kinds';
-import { predicateText } from './text';
+import { sentencesOf } from './sentences';
 import type { Trace } from './trace';
+import { clock } from './words';
 
 export interface Range {
   from: number;
@@ -41,7 +42,7 @@ function readPart(query: Query, key: string, value: string): boolean {
   const lists: Record<string, string[]> = {
     kind: query.kinds, node: query.nodes, type: query.types, event: query.events,
   };
-  if (key in lists) {
+  if (Object.hasOwn(lists, key)) {
     if (values.length === 0) query.problems.push(`“${key}:” wants a value after the colon.`);
     lists[key]!.push(...values);
     if (key === 'kind') checkKinds(query, values);
@@ -58,7 +59,7 @@ function readPart(query: Query, key: string, value: string): boolean {
 function checkKinds(query: Query, values: string[]): void {
   const kinds = [...KINDS].sort().join(', ');
   for (const value of values)
-    if (!(value in KIND)) query.problems.push(`There is no kind “${value}”. There are ${kinds}.`);
+    if (!Object.hasOwn(KIND, value)) query.problems.push(`There is no kind “${value}”. There are ${kinds}.`);
 }
 
 function range(query: Query, part: string, text: string, read: (text: string) => number): Range | null {
@@ -125,18 +126,21 @@ function keepRange(mask: Uint8Array, column: Column, range: Range | null): void 
   for (let i = 0; i < mask.length; ++i) if (column[i]! < range.from || column[i]! > range.to) mask[i] = 0;
 }
 
-/** Searches each text of a column once; only rare records are searched as sentences. */
+/** Finds what the row of a record shows, and more of rare records. Each text of a column is searched once. */
 function keepWord(mask: Uint8Array, trace: Trace, word: string): void {
   const has = (text: string) => (text.toLowerCase().includes(word) ? 1 : 0);
   const label = Uint8Array.from(trace.labels, has);
   const event = Uint8Array.from(trace.events, (id) => has(id) || has(trace.names.get(id) ?? ''));
   const node = Uint8Array.from(trace.nodes, has);
   const kind = Uint8Array.from(KINDS, has);
+  const sentenceAt = sentencesOf(trace);
+  const [whole, isTime] = [number(word) || NaN, /^\d+\.\d*$/.test(word)];
   for (let i = 0; i < mask.length; ++i) {
     if (!mask[i] || label[trace.label[i]!] || event[trace.event[i]!] || kind[trace.kind[i]!]) continue;
     if (node[trace.node[i]!] || node[trace.peer[i]!]) continue;
-    const rare = trace.rare.get(i);
-    if (rare === undefined || !has(`${predicateText(rare, trace.names)} ${JSON.stringify(rare)}`)) mask[i] = 0;
+    if (trace.seq[i] === whole || trace.epoch[i] === whole || sentenceAt(i).includes(word)) continue;
+    if (isTime && clock(trace.at[i]!).startsWith(word)) continue;
+    if (!trace.rare.has(i) || !has(JSON.stringify(trace.rare.get(i)))) mask[i] = 0;
   }
 }
 
