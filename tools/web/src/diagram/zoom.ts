@@ -18,9 +18,27 @@ export function attachZoom(canvas: HTMLCanvasElement): Zoom {
     .on('start', stopSliding)
     .on('zoom', follow);
   if (matchMedia('(prefers-reduced-motion: reduce)').matches) behaviour.duration(0);
+  leaveSwipesToPage(canvas);
   select(canvas).call(behaviour);
   canvas.addEventListener('wheel', (event) => pan(canvas, event), { passive: false });
   return behaviour;
+}
+
+/** One finger that sets off up or down scrolls the page. d3 would prevent that, so it does not see those moves. */
+function leaveSwipesToPage(canvas: HTMLCanvasElement): void {
+  let start: Touch;
+  let isSwipe: boolean | undefined;
+  const begin = ({ touches }: TouchEvent): void => {
+    start = touches[0]!;
+    isSwipe = touches.length > 1 ? false : undefined;
+  };
+  const move = (event: TouchEvent): void => {
+    const { screenX, screenY } = event.touches[0]!;
+    isSwipe ??= Math.abs(screenY - start.screenY) > Math.abs(screenX - start.screenX);
+    if (isSwipe) event.stopImmediatePropagation();
+  };
+  canvas.addEventListener('touchstart', begin, { capture: true, passive: true });
+  canvas.addEventListener('touchmove', move, { capture: true, passive: true });
 }
 
 function follow({ transform, sourceEvent }: D3ZoomEvent<HTMLCanvasElement, unknown>): void {

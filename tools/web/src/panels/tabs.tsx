@@ -1,8 +1,9 @@
 // The views below the diagram: as tabs, or one alone.
 import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import { Waits } from '../latency/panel';
 import { Operations } from '../operations/panel';
-import { hasClients, hasLogs, hasWaits, ofPrograms, soleView, tab, traces, type Tab } from '../report/state';
+import { hasClients, hasLogs, hasWaits, inTour, ofPrograms, soleView, tab, traces, type Tab } from '../report/state';
 import { Compare } from './compare';
 import { Logs } from './logs';
 import { Strips } from './strips';
@@ -18,9 +19,13 @@ const CONTENTS: Record<Tab, () => ComponentChildren> = {
 };
 
 export function SoleView(): ComponentChildren {
+  const box = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (!inTour.value) box.current?.scrollIntoView({ block: 'nearest' }); // on a narrow page it may be out of sight
+  }, [soleView.value]);
   if (soleView.value === null) return null;
   return (
-    <section class="bottom" aria-label="View below the diagram">
+    <section ref={box} class="bottom" aria-label="View below the diagram">
       <div class="sole">{CONTENTS[soleView.value]()}</div>
     </section>
   );
