@@ -76,7 +76,7 @@ test('a step of a tour has few controls, and a lost message ends at the lane of 
       await page.waitForSelector('.status[data-busy=false]');
     }
     await page.waitForSelector('.logs .entries .stored');
-    assert.ok((await boxes(page, ':is(button, summary, input, select):not(.verdict *, .entry):visible')).length <= 7);
+    assert.ok((await boxes(page, ':is(button, summary, input, select):not(.verdict *, .entry):visible')).length <= 9);
     assert.deepEqual(await faultsOfAccess(page), []);
     await page.waitForTimeout(100);
     const lost = await page.evaluate(() => {

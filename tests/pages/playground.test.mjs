@@ -1,53 +1,13 @@
 // The playground as a visitor uses it, from the disk.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
-import { faultsOfAccess, open } from './browser.mjs';
-import { browser, program, visit } from './reports.mjs';
+import { faultsOfAccess } from './browser.mjs';
+import { choose, frames, outcome, PAGE, play, press, scenario, write } from './playing.mjs';
+import { program, visit } from './reports.mjs';
 
-const PAGE = `file://${resolve('scenarios/playground.html')}`;
-
-const frames = (page) => page.evaluate(() => new Promise((go) => requestAnimationFrame(() => setTimeout(go))));
 const digest = (page) => page.getAttribute('.figures code', 'title');
-const scenario = (page) => page.innerText('.cm-content');
-
-/** What the work has come to. */
-async function outcome(page) {
-  await page.waitForSelector('.status[data-busy=false]');
-  await frames(page);
-  return page.textContent('.status');
-}
-
-async function press(page, name) {
-  await page.click(`button:text-is("${name}")`);
-  return outcome(page);
-}
-
-async function choose(page, menu, choice) {
-  await page.click(`summary:has-text("${menu}")`);
-  await page.click(`.choices button:has-text("${choice}")`);
-  return outcome(page);
-}
-
-async function write(page, text) {
-  await page.press('.cm-content', 'Control+a');
-  await page.keyboard.insertText(text);
-}
-
-/** In a new profile. Nothing may go wrong, and nothing but the file may be asked for. */
-async function play(act, { url = PAGE, ...options } = {}) {
-  const { page, context, errors, requests } = await open(browser, url, options);
-  try {
-    await outcome(page);
-    await act(page);
-    assert.deepEqual(errors, []);
-    assert.deepEqual(requests.filter((one) => !one.startsWith('blob:')), [PAGE]);
-  } finally {
-    await context.close();
-  }
-}
 
 test('the editor shows a typo at its place, explains keys and completes them', (t) =>
   play(async (page) => {
@@ -165,7 +125,7 @@ test('the first seed that fails is shown; its link and its file give the same di
         await press(other, 'Details');
         assert.equal(await digest(other), wanted);
       };
-      await play(elsewhere, { url: await page.evaluate(() => navigator.clipboard.readText()) });
+      await play(elsewhere, { url: new URL(await page.evaluate(() => navigator.clipboard.readText()), PAGE).href });
     },
     { permissions: ['clipboard-read', 'clipboard-write'] },
   ));

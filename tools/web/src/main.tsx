@@ -10,13 +10,18 @@ import './panels/strips.css';
 import './panels/table.css';
 import './panels/verdict.css';
 import './report/report.css';
-import { run } from './play/actions';
+import { runOpened } from './play/actions';
+import { watchDrafts } from './play/drafts';
 import { FIRST } from './play/examples';
-import { openLink, Page } from './play/page';
-import { editing, shownText, text } from './play/state';
+import { openScenario } from './play/guide';
+import { followAddress } from './play/navigation';
+import { Page } from './play/page';
+import { hasEngine } from './play/simulator';
+import { editing, shownText } from './play/state';
+import { openText, withPlainLines } from './play/text';
 import { readAccount, traceText, type Account } from './report/account';
-import { acceptDroppedTraces } from './report/drop';
-import { keepAddress, restore } from './report/hash';
+import { acceptDroppedFiles } from './report/drop';
+import { restore } from './report/hash';
 import { listen } from './report/keys';
 import { keepCursor, showRecordOf } from './report/look';
 import { startPlayer } from './report/player';
@@ -28,6 +33,7 @@ import { exposeToTests } from './report/viewer';
 import { loadTrace } from './trace/load';
 
 const place = document.getElementById('page')!;
+const loading = place.firstElementChild!;
 
 /** The first view is that of the address, the first difference of two traces, the first violation, or the whole run. */
 async function openReport({ traces }: Account): Promise<void> {
@@ -35,7 +41,7 @@ async function openReport({ traces }: Account): Promise<void> {
   for (const [i, { name }] of traces.entries())
     loaded.push(
       await loadTrace(traceText(i), (records) => {
-        place.firstElementChild!.textContent = `Reading ${name}: ${records.toLocaleString('en')} records …`;
+        loading.textContent = `Reading ${name}: ${records.toLocaleString('en')} records …`;
       }),
     );
   showTraces(loaded, traces);
@@ -50,23 +56,26 @@ async function openOwn(): Promise<void> {
   if (report !== null) return openReport(report);
   editing.value = true;
   detailed.value = false;
-  void run(FIRST);
+  openText((shownText.value = FIRST));
+  void runOpened();
+}
+
+function openDropped(scenario: string): void {
+  if (!hasEngine()) throw new Error('This page has no simulator. Drop the file onto playground.html.');
+  editing.value = true;
+  openScenario(withPlainLines(scenario));
 }
 
 async function start(): Promise<void> {
   keepTheme();
   keepCursor();
-  await openLink();
-  if (!editing.value) await openOwn();
+  watchDrafts();
+  await followAddress(openOwn);
   place.textContent = '';
   render(<Page />, place);
-  addEventListener('hashchange', () => void openLink());
-  // The address holds only what has run.
-  addEventListener('beforeunload', (event) => text.value !== shownText.value && event.preventDefault());
   listen();
   startPlayer();
-  acceptDroppedTraces();
-  keepAddress();
+  acceptDroppedFiles(openDropped);
   exposeToTests();
 }
 

@@ -27,8 +27,9 @@ export function Menu({ label, closes, children }: { label: string; closes?: bool
   }, []);
   const onChoice = (event: Event): void => {
     if (!closes || (event.target as HTMLElement).closest('button') === null) return;
-    box.current!.querySelector('summary')!.focus();
-    box.current!.open = false;
+    if (box.current === null) return; // the choice has removed the menu
+    box.current.querySelector('summary')!.focus();
+    box.current.open = false;
   };
   return (
     <details class="menu" ref={box} onToggle={() => setOpen(box.current!.open)}>

@@ -1,8 +1,9 @@
 // The most important commands as buttons; the help dialog lists all.
 import { byId } from '../report/commands';
+import { encodeAddress } from '../report/hash';
 import { axis, detailed, inTour, ofPrograms, pinned, playing, selected, speed, trace } from '../report/state';
 import { NOWHERE } from '../trace/trace';
-import { copy } from './copy';
+import { copyLink } from './copy_link';
 import { ExportMenu } from './export';
 import { Icon, type Sign } from './icon';
 
@@ -65,7 +66,7 @@ export function Toolbar() {
         <ExportMenu />
         <button
           aria-label="Copy link"
-          onClick={() => void copy(location.href, 'Link copied.')}
+          onClick={() => void copyLink(encodeAddress())}
           title="Copy a link to this very view"
         >
           <Icon sign="link" />

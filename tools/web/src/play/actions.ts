@@ -1,7 +1,8 @@
 // What the playground does with a scenario: run it, try seeds, shrink it. New work ends the work before it.
 import type { TraceAccount } from '../report/account';
+import { restore } from '../report/hash';
 import { showRun } from '../report/show';
-import { linkedScenario, trace, traces } from '../report/state';
+import { linkedScenario, notice, trace, traces } from '../report/state';
 import { readTrace } from '../trace/load';
 import { differenceText } from '../trace/outcome';
 import type { End, Trace } from '../trace/trace';
@@ -9,8 +10,10 @@ import { clock } from '../trace/words';
 import type { Command, Output, Request, Results } from './engine';
 import { encodeScenario } from './link';
 import { Simulator } from './simulator';
-import { editing, outcome, progress, shownText, task, text } from './state';
-import { withSeed } from './yaml_edits';
+import { editing, outcome, progress, shownText, task } from './state';
+import { editText, openText, text } from './text';
+import { noteInVisit } from './visit';
+import { withFault, withSeed } from './yaml_edits';
 
 const MOST_RECORDS = 1_000_000;
 export const MOST_NODES_TO_SHRINK = 9;
@@ -76,6 +79,7 @@ async function runAndShow(scenario: string, compared: boolean, signal: AbortSign
   showRun(fresh, account, compared);
   shownText.value = scenario;
   linkedScenario.value = link;
+  noteInVisit({ hasRun: true });
   if (fresh.end === null)
     return `Cut off at ${clock(fresh.until, 1)}: a page shows ${MOST_RECORDS.toLocaleString('en')} records at most. ` +
       'Choose fewer nodes or a shorter duration, or download the file for the program.';
@@ -84,11 +88,47 @@ async function runAndShow(scenario: string, compared: boolean, signal: AbortSign
   return before === undefined ? verdict : `${verdict} ${differenceText(fresh, before)}`;
 }
 
-/** Puts the scenario into the editor and runs it. `compared`: with the run before. */
-export function run(scenario = text.value, compared = true): Promise<boolean> {
-  text.value = scenario;
-  return perform('Running …', (signal) => runAndShow(scenario, compared, signal));
+/** Runs the scenario of the editor. `compared`: with the run before. */
+export function run(compared = true): Promise<boolean> {
+  if (trace.value === null && text.value === shownText.value) return runOpened();
+  return perform('Running …', (signal) => runAndShow(text.value, compared, signal));
 }
+
+/** Runs the scenario that the page was opened with, and shows the view that the address names. */
+export function runOpened(): Promise<boolean> {
+  const { hash } = location;
+  return perform('Running …', async (signal) => {
+    const verdict = await runAndShow(shownText.value, false, signal);
+    restore(hash);
+    return verdict;
+  });
+}
+
+/** Changes the text only if the decoder accepts it before and afterwards. Else it throws `refusal` and the reason. */
+async function change(before: string, edited: () => string, refusal: string, signal: AbortSignal): Promise<void> {
+  try {
+    await ask({ command: 'check', text: before }, signal);
+    const after = edited();
+    const { errors } = await simulator.ask({ command: 'check', text: after }, {}, signal);
+    if (errors) throw new Error(`The result would be wrong: ${errors[0]!.message}`);
+    if (text.value !== before) throw new Error('The scenario was changed meanwhile.');
+    editText(after);
+  } catch (problem) {
+    signal.throwIfAborted();
+    notice.value = refusal; // the status may be out of sight
+    throw new Error(`${refusal} ${(problem as Error).message}`);
+  }
+}
+
+/** `fault`: "{at: 1s, crash: n1}". */
+export const addFault = (fault: string): Promise<boolean> =>
+  perform('Running …', async (signal) => {
+    const before = text.value;
+    const refusal = 'The fault cannot be added, so the text is unchanged.';
+    await change(before, () => withFault(before, fault), refusal, signal);
+    if (text.value === before && before === shownText.value) return 'The scenario has this fault already.';
+    return runAndShow(text.value, true, signal);
+  });
 
 /** The first seed that fails is written into the scenario, and shown. */
 export const trySeeds = () =>
@@ -97,8 +137,9 @@ export const trySeeds = () =>
     for (let seed = 1; seed <= SEEDS; ++seed) {
       progress.value = `Seed ${seed} of ${SEEDS} …`;
       if ((await ask({ command: 'judge', text: scenario, seed }, signal)).verdict === 'pass') continue;
-      text.value = withSeed(text.value, seed);
-      return `Seed ${seed} is the first that fails. ${await runAndShow(withSeed(scenario, seed), true, signal)}`;
+      const found = `Seed ${seed} is the first that fails.`;
+      await change(scenario, () => withSeed(scenario, seed), `${found} It cannot be written into the text.`, signal);
+      return `${found} ${await runAndShow(text.value, true, signal)}`;
     }
     return `All ${SEEDS} seeds pass.`;
   });
@@ -110,7 +151,7 @@ export const shrink = () =>
     const small = await ask({ command: 'shrink', text: large }, signal, output);
     if (text.value !== large) return 'The scenario was changed meanwhile, so it stays as it is.';
     if (small === null) return 'There is nothing to shrink: no invariant and no expectation fails.';
-    text.value = small.text;
+    openText(small.text);
     await runAndShow(small.text, false, signal);
     return `Shrunk from ${small.from} to ${small.to}. Ctrl+Z in the editor brings the large one back.`;
   });
@@ -120,6 +161,7 @@ export const editShownRun = () =>
   perform('Reading the scenario …', async (signal) => {
     const { line, mode } = trace.value!.header;
     editing.value = true;
-    text.value = shownText.value = await ask({ command: 'edit', text: line }, signal);
+    shownText.value = await ask({ command: 'edit', text: line }, signal);
+    openText(shownText.value);
     return `This is the scenario of the report.${mode === 'live' ? ' It ran live; here it is simulated.' : ''}`;
   });

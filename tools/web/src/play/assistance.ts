@@ -1,11 +1,13 @@
 // What the editor knows about scenarios: completion and meanings from the schema, mistakes from the real decoder.
-import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
+import {
+  autocompletion, closeCompletion, selectedCompletion, type Completion, type CompletionContext, type CompletionResult,
+} from '@codemirror/autocomplete';
 import { linter, type Diagnostic } from '@codemirror/lint';
-import type { EditorState, Text } from '@codemirror/state';
-import { hoverTooltip, type EditorView, type Tooltip } from '@codemirror/view';
+import { Prec, type EditorState, type Text } from '@codemirror/state';
+import { hoverTooltip, keymap, type EditorView, type Tooltip } from '@codemirror/view';
 import { signal } from '@preact/signals';
 import type { Problem } from './engine';
-import { keysAt, meaningAt, placeAfter, valuesAt } from './schema';
+import { keysAt, meaningAt, placeAfter, takesOtherWords, valuesAt } from './schema';
 import { Simulator } from './simulator';
 
 const PAUSE = 150; // ms after the last key
@@ -14,15 +16,30 @@ const decoder = new Simulator();
 
 export const problems = signal<(Diagnostic & Problem)[]>([]);
 
+/** The type of the option that leaves the text as it is. */
+const AS_TYPED = 'as-typed';
+
+/** Enter takes the first option. So a finished word gets no list, and one that may be finished comes first in it. */
 function complete(context: CompletionContext): CompletionResult | null {
-  const { from, text } = context.matchBefore(/[\w.%/]*/)!;
-  if ((text === '' && !context.explicit) || context.matchBefore(/#.*/)) return null;
+  const { from, text } = context.matchBefore(/[^\s,:[\]{}]*/)!;
+  if (context.matchBefore(/#.*/)) return null;
   const { path, inValue } = placeAfter(context.state.sliceDoc(0, from));
-  const colon = context.state.sliceDoc(context.pos, context.pos + 1) === ':' ? '' : ': ';
+  const next = context.state.sliceDoc(context.pos, context.pos + 1);
+  const isFinished = inValue && (/^\d/.test(text) || valuesAt(path).includes(text));
+  if (!context.explicit && (text === '' || isFinished || /[^\s,:\]}]/.test(next))) return null;
+  const colon = next === ':' ? '' : ': ';
   const key = (label: string) => ({ label, apply: label + colon, info: meaningAt([...path, label]) });
-  if (!inValue) return { from, options: keysAt(path).map(key) };
-  if (/^\d/.test(text)) return null; // Enter shall not replace a number by an example
-  return { from, options: valuesAt(path).filter((label) => label !== text).map((label) => ({ label })) };
+  const known: Completion[] = inValue ? valuesAt(path).map((label) => ({ label })) : keysAt(path).map(key);
+  if (text === '' || !(isFinished || takesOtherWords(path))) return { from, options: known };
+  const fitting = known.filter(({ label }) => label.toLowerCase().includes(text.toLowerCase()));
+  const longer = fitting.filter(({ label, apply = label }) => apply !== text);
+  return longer.length === 0 ? null : { from, options: [{ label: text, type: AS_TYPED, boost: 99 }, ...longer] };
+}
+
+/** Lets Enter pass on to make a new line. */
+function keepTyped(view: EditorView): boolean {
+  if (selectedCompletion(view.state)?.type === AS_TYPED) closeCompletion(view);
+  return false;
 }
 
 /** Of the key at this position, or of the key whose value is there; '' if there is none. */
@@ -56,6 +73,7 @@ async function check({ state: { doc } }: EditorView): Promise<Diagnostic[]> {
 }
 
 export const assistance = [
+  Prec.highest(keymap.of([{ key: 'Enter', run: keepTyped }])),
   autocompletion({ override: [complete], icons: false }),
   hoverTooltip(explain),
   linter(check, { delay: PAUSE }),

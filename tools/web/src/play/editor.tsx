@@ -2,16 +2,26 @@
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, syntaxHighlighting } from '@codemirror/language';
+import type { Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { effect, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { run } from './actions';
 import { assistance, meaningNear, problems } from './assistance';
-import { text } from './state';
+import { editText, openText, text, wasOpened } from './text';
 
-const HINT = 'Ctrl+Space lists the keys and values that fit. Ctrl+Enter runs.';
+const HINT = matchMedia('(pointer: coarse)').matches
+  ? 'Tap a key to read what it means.'
+  : 'Ctrl+Space lists the keys and values that fit. Ctrl+Enter runs.';
 const meaning = signal('');
+
+/** To undo the choice of an example, or to redo it, opens the other scenario; it must not overwrite the draft. */
+function takeText(fresh: string, transactions: readonly Transaction[]): void {
+  const isHistory = transactions.some((one) => one.isUserEvent('undo') || one.isUserEvent('redo'));
+  if (isHistory && wasOpened(fresh)) openText(fresh);
+  else editText(fresh);
+}
 
 const EXTENSIONS = [
   keymap.of([{ key: 'Mod-Enter', run: () => (void run(), true) }, ...defaultKeymap, ...historyKeymap]),
@@ -23,8 +33,8 @@ const EXTENSIONS = [
   assistance,
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({ 'aria-label': 'The scenario, in YAML', tabindex: '0' }),
-  EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
-    if (docChanged) text.value = state.doc.toString();
+  EditorView.updateListener.of(({ state, docChanged, selectionSet, transactions }) => {
+    if (docChanged) takeText(state.doc.toString(), transactions);
     if (docChanged || selectionSet) meaning.value = meaningNear(state, state.selection.main.head);
   }),
 ];

@@ -2,7 +2,8 @@
 import { showMoment } from '../report/look';
 import { cursor, detailed, inTour, showHeartbeats, shownAccount, soleView } from '../report/state';
 import { run, shrink } from './actions';
-import { text, tour } from './state';
+import { tour } from './state';
+import { openText } from './text';
 import type { Tour } from './tours';
 
 export async function goToStep(of: Tour, step: number): Promise<void> {
@@ -12,8 +13,8 @@ export async function goToStep(of: Tour, step: number): Promise<void> {
   detailed.value = false;
   soleView.value = view;
   showHeartbeats.value = heartbeats;
-  text.value = scenario;
-  if (!(await (shrunk ? shrink() : run(scenario, false)))) return;
+  openText(scenario);
+  if (!(await (shrunk ? shrink() : run(false)))) return;
   if (matchMedia('(width < 860px)').matches) document.querySelector('.picture')?.scrollIntoView();
   if (look === undefined) return;
   const { at } = shownAccount.value!.story!.find((line) => look.line.test(line.text))!;
@@ -25,6 +26,13 @@ export function endTour(): void {
   tour.value = null;
   inTour.value = false;
   soleView.value = null;
+}
+
+/** Leaves the tour, if there is one, and runs another scenario. */
+export function openScenario(scenario: string): void {
+  endTour();
+  openText(scenario);
+  void run(false);
 }
 
 export function Guide() {
@@ -40,6 +48,7 @@ export function Guide() {
         <button class="primary" onClick={() => (last ? endTour() : void goToStep(of, step + 1))}>
           {last ? 'End the tour' : 'Next'}
         </button>
+        {!last && <button class="leave" onClick={endTour}>Leave the tour</button>}
       </div>
     </section>
   );

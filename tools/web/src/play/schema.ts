@@ -2,6 +2,7 @@
 import file from '../../../../scenarios/schema.json';
 
 export interface Schema {
+  type?: string | string[];
   description?: string;
   properties?: Record<string, Schema>;
   definitions?: Record<string, Schema>;
@@ -61,6 +62,11 @@ export function keysAt(path: string[]): string[] {
 export function valuesAt(path: string[]): string[] {
   const values = formsAt(path).flatMap((one) => one.enum ?? one.examples ?? []);
   return [...new Set(values.filter((value) => typeof value !== 'object').map(String))];
+}
+
+/** Whether a word that `valuesAt` does not list can be right there, such as the name of a node. */
+export function takesOtherWords(path: string[]): boolean {
+  return formsAt(path).some((one) => one.type?.includes('string') && one.enum === undefined);
 }
 
 /** '' for an unknown key. */

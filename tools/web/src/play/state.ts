@@ -1,4 +1,4 @@
-// The state of the playground as signals; that of the run which it shows is in report/state.ts.
+// The state of the playground as signals; its text is in text.ts, and the run that it shows in report/state.ts.
 import { signal } from '@preact/signals';
 import type { Tour } from './tours';
 
@@ -6,8 +6,6 @@ import type { Tour } from './tours';
 export const editing = signal(false);
 /** The reader has given the room of the editor to the details of the run. */
 export const editorHidden = signal(false);
-/** The scenario in the editor. */
-export const text = signal('');
 /** The scenario of the run that is shown. */
 export const shownText = signal('');
 /** The work that goes on; null: none. */

@@ -2,9 +2,7 @@
 import { useState } from 'preact/hooks';
 import { cursor, detailed, pointed, traces } from '../report/state';
 import { NOBODY } from '../trace/trace';
-import { run } from './actions';
-import { text } from './state';
-import { withFault } from './yaml_edits';
+import { addFault } from './actions';
 
 /** `peer` is undefined for all links of the node. */
 const FAULTS: Record<string, (node: string, peer?: string) => string> = {
@@ -14,13 +12,15 @@ const FAULTS: Record<string, (node: string, peer?: string) => string> = {
   Slow: (node, peer = 'all') => `link: {from: ${node}, to: ${peer}, both: true, latency: 500ms}`,
 };
 
-function strike({ form, value }: HTMLButtonElement): void {
-  if (!form!.reportValidity()) return;
+function strike(event: MouseEvent): void {
+  const { form, value } = event.currentTarget as HTMLButtonElement;
+  const isRepeated = event.detail > 1; // of a double click; the run of the first may have moved the cursor
+  if (isRepeated || !form!.reportValidity()) return;
   const fields = new FormData(form!);
   const name = (field: string) => traces.value[0]!.nodes[Number(fields.get(field) ?? NOBODY)];
   const action = FAULTS[value]!(name('node')!, name('peer'));
   const lasts = fields.get('for') === '' ? '' : `, for: ${fields.get('for')}`;
-  void run(withFault(text.value, `{at: ${Number(fields.get('at'))}s, ${action}${lasts}}`));
+  void addFault(`{at: ${Number(fields.get('at'))}s, ${action}${lasts}}`);
 }
 
 /** Without the details, the form waits until a node is pointed at. */
@@ -30,7 +30,7 @@ export function Strike() {
   return (
     <p class="strike">
       <button onClick={() => (pointed.value = { ...untouched })}>Add a fault</button>
-      <span class="quiet">or click a node's lane at the moment when it should fail</span>
+      <span class="quiet">or click a lane where it should fail</span>
     </p>
   );
 }
@@ -65,7 +65,7 @@ function FaultForm() {
       </select>
       <div class="group">
         {Object.keys(FAULTS).map((name) => (
-          <button key={name} type="button" value={name} onClick={(e) => strike(e.currentTarget)}>{name}</button>
+          <button key={name} type="button" value={name} onClick={strike}>{name}</button>
         ))}
       </div>
     </form>

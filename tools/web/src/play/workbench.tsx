@@ -1,14 +1,17 @@
 // The column beside the run: examples and tours, the editor, and what can be done with its scenario.
 import { copy } from '../panels/copy';
+import { copyLink } from '../panels/copy_link';
 import { download } from '../panels/export';
 import { Menu } from '../panels/menu';
-import { detailed, traces } from '../report/state';
+import { cursor, detailed, traces } from '../report/state';
 import { MOST_NODES_TO_SHRINK, run, SEEDS, shrink, stop, trySeeds } from './actions';
+import { DraftList } from './draft_list';
 import { Editor } from './editor';
 import { EXAMPLES, forEditor } from './examples';
-import { endTour, goToStep, Guide } from './guide';
+import { goToStep, Guide, openScenario } from './guide';
 import { encodeScenario } from './link';
-import { editorHidden, outcome, progress, shownText, task, text, tour } from './state';
+import { editorHidden, outcome, progress, shownText, task, tour } from './state';
+import { text } from './text';
 import { TOURS } from './tours';
 
 export function Workbench() {
@@ -21,9 +24,10 @@ export function Workbench() {
         <Menu label="Tours" closes>
           {TOURS.map((one) => <button key={one.title} onClick={() => void goToStep(one, 0)}>{one.title}</button>)}
         </Menu>
-        {step === undefined && <Menu label="Examples" closes><Examples /></Menu>}
-        {step === undefined && <Menu label="Share" closes><Share /></Menu>}
+        <Menu label="Examples" closes><Examples /></Menu>
+        {mayRun && <Menu label="Share" closes><Share /></Menu>}
       </div>
+      <DraftList />
       <Guide />
       {mayRun && <Actions />}
       <Status />
@@ -38,22 +42,23 @@ export function EditorSwitch() {
 }
 
 function Examples() {
-  const open = (file: string): void => {
-    endTour();
-    void run(forEditor(file), false);
-  };
+  const open = (file: string): void => openScenario(forEditor(file));
   return Object.entries(EXAMPLES).flatMap(([topic, files]) => [
     <h2 key={topic}>{topic}</h2>,
     ...Object.entries(files).map(([title, file]) => <button key={title} onClick={() => open(file)}>{title}</button>),
   ]);
 }
 
+async function copyScenarioLink(): Promise<void> {
+  const moment = text.value === shownText.value && cursor.value > 0 ? `&cursor=${Math.floor(cursor.value)}` : '';
+  await copyLink(`scenario=${await encodeScenario(text.value)}${moment}`);
+}
+
 function Share() {
   const command = 'tools/run scenario.yaml --report run.html';
-  const link = async () => `${location.href.split('#')[0]}#scenario=${await encodeScenario(text.value)}`;
   return (
     <>
-      <button onClick={async () => copy(await link(), 'Link copied.')}>Copy a link that holds the scenario</button>
+      <button onClick={() => void copyScenarioLink()}>Copy a link that holds the scenario</button>
       <button onClick={() => download(text.value, 'scenario.yaml', 'application/yaml')}>Download scenario.yaml</button>
       <p class="quiet">The same run, with the same digest, in a clone of bellwether:</p>
       <button onClick={() => void copy(command)}>Copy <code>{command}</code></button>

@@ -2,11 +2,11 @@
 import { batch, effect } from '@preact/signals';
 import { NOWHERE } from '../trace/trace';
 import {
-  axis, chain, current, detailed, hiddenNodes, linkedScenario, onlyMatches, openCard, pinned, query, selected,
+  axis, chain, current, cursor, detailed, hiddenNodes, linkedScenario, onlyMatches, openCard, pinned, query, selected,
   showHeartbeats, soleView, tab, theme, trace, traces, view, type Tab, type Theme,
 } from './state';
 
-const LATER = 250; // ms: browsers limit how often an address changes
+const PAUSE = 350; // ms: browsers limit how often an address changes
 const TABS: [Tab, ...Tab[]] = ['events', 'operations', 'phi', 'waits', 'logs', 'compare'];
 const SOLE_VIEWS: Tab[] = ['phi', 'waits', 'logs'];
 
@@ -21,6 +21,7 @@ export function encodeAddress(): string {
     ['axis', axis.value === 'rank' && 'order'],
     ['view', `${round(from)}..${round(to)}`],
     ['record', selected.value !== NOWHERE && String(selected.value)],
+    ['cursor', cursor.value !== (all.at[selected.value] ?? 0) && String(Math.floor(cursor.value))],
     ['pin', pinned.value !== NOWHERE && String(pinned.value)],
     ['chain', chain.value.length > 0 && chain.value.join('.')],
     ['card', openCard.value !== NOWHERE && String(openCard.value)],
@@ -42,10 +43,18 @@ const round = (value: number) => Number(value.toFixed(axis.value === 'time' ? 0 
 /** '' if it has none. */
 export const scenarioIn = (hash: string): string => new URLSearchParams(hash.slice(1)).get('scenario') ?? '';
 
-/** False if the address has no state. Invalid values, such as places of another trace, are ignored. */
+/** False if the address names no view. Invalid values, such as places of another trace, are ignored. */
 export function restore(hash: string): boolean {
   const said = new URLSearchParams(hash.replace(/^#/, ''));
-  if (trace.value === null || [...said.keys()].every((key) => key === 'scenario')) return false;
+  if (trace.value === null) return false;
+  const hasView = [...said.keys()].some((key) => key !== 'scenario' && key !== 'cursor');
+  if (hasView) restoreView(said);
+  const moment = Number(said.get('cursor') ?? (hasView ? (trace.value.at[selected.value] ?? 0) : NaN));
+  if (moment >= 0) cursor.value = Math.min(moment, trace.value.until); // last, since it follows the selection
+  return hasView;
+}
+
+function restoreView(said: URLSearchParams): void {
   batch(() => {
     current.value = said.get('run') === 'B' && traces.value.length > 1 ? 1 : 0;
     detailed.value = said.get('show') !== 'roles';
@@ -65,7 +74,6 @@ export function restore(hash: string): boolean {
     const [from, to] = (said.get('view') ?? '').split('..').map(Number);
     if (to !== undefined && to > from!) view.value = { from: from!, to };
   });
-  return true;
 }
 
 function place(text: string | null): number {
@@ -77,14 +85,18 @@ function oneOf<T extends string>(text: string | null, values: [T, ...T[]]): T {
   return values.find((value) => value === text) ?? values[0];
 }
 
-/** Updates the address when the view changes, and the view when the address changes. */
+/** Updates the address when the view changes. */
 export function keepAddress(): void {
-  let timer = 0;
+  let [timer, written] = [0, -PAUSE];
+  const write = (hash: string): void => {
+    if (hash === location.hash) return;
+    written = performance.now();
+    history.replaceState(history.state ?? {}, '', hash);
+  };
   effect(() => {
     clearTimeout(timer);
     if (trace.value === null) return;
-    const hash = `#${encodeAddress()}`;
-    timer = window.setTimeout(() => hash !== location.hash && history.replaceState(null, '', hash), LATER);
+    timer = window.setTimeout(write, written + PAUSE - performance.now(), `#${encodeAddress()}`);
   });
-  addEventListener('hashchange', () => restore(location.hash));
+  addEventListener('popstate', () => clearTimeout(timer)); // what waits is meant for the address that was left
 }
