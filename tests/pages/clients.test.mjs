@@ -121,6 +121,18 @@ for (const [name, screen] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
     }));
 }
 
+test('the plot of the waits has the whole wait of a client that has moved', () =>
+  look(pageOf('scenarios/first-steps.yaml'), LAPTOP, async (page) => {
+    await showDetails(page);
+    await page.click('#tab-waits');
+    const level = async (text) => Number(await page.getAttribute(`.latency text:text-is("${text}")`, 'y'));
+    const [tenth, second] = [await level('100 ms'), await level('1 s')];
+    const path = await page.getAttribute('.latency path.asked', 'd', { timeout: 5000 });
+    const highest = Math.min(...[...path.matchAll(/M\d+ (\d+)/g)].map((mark) => Number(mark[1])));
+    const seconds = 10 ** ((second - highest) / (tenth - second));
+    assert.ok(Math.abs(seconds - 5.05) < 0.3, `${seconds} s`);
+  }));
+
 const CUT_OFF = 'duration: 40s\nnodes: 5\nfaults: [{at: 10s, isolate: n1, for: 10s}]\n';
 
 test('many clients at a node share one bar and one arrow', () =>

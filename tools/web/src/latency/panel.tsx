@@ -5,6 +5,7 @@ import { layoutNow } from '../diagram/stage';
 import { trace } from '../report/state';
 import { clock } from '../trace/words';
 import { LatencyPlot, type Series } from './plot';
+import { readRequests } from './requests';
 import { readWaits } from './waits';
 
 const HEIGHT = 150; // px
@@ -16,6 +17,7 @@ const series = computed<Series[]>(() => {
   const known = trace.value!.lacks('ack') ? ' in this shortened trace' : '';
   return [
     { name: 'delivered', legend: `to the last delivery${cut}`, shape: 'ring', samples: delivered },
+    { name: 'asked', legend: 'of a client, to its answer', shape: 'dash', samples: readRequests(trace.value!) },
     { name: 'ok', legend: 'to the ack', shape: 'dot', samples: acknowledged },
     { name: 'wrong', legend: lost + known, shape: 'cross', samples: unacknowledged },
   ];

@@ -86,8 +86,9 @@ function drawNodeTitle(pen: Pen, scene: Scene, row: Row): void {
   const small = tall && layout.left > 100 && !testsPrograms(model.trace);
   const name = cut(pen, row.title, size, right - 8);
   const at = small ? y - 6 : y;
+  if (at + size / 2 > layout.height) return; // the legend would cut it
   pen.text(right, at, name, { colour: colours.of.text, align: 'right', bold: true, size });
-  if (!small) return;
+  if (!small || y + 13 > layout.height) return;
   const { id, rank } = model.trace.header.nodes[row.index]!;
   const tail = String(id).length > 8 ? `…${String(id).slice(-5)}` : String(id);
   const ranked = model.trace.header.nodes.some((node) => node.rank !== 0);
