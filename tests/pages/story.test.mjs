@@ -86,10 +86,11 @@ const labelsOf = (page) =>
       const y = Number(label.getAttribute('y'));
       const area = (label.closest('g')?.previousElementSibling.firstChild ?? host.querySelector('rect')).getBBox();
       const whole = x >= area.x && x + width <= area.x + area.width && y - half >= area.y - 1;
-      return { text: label.textContent, left: x, right: x + width, top: y - half + 0.5, bottom: y + half - 0.5, whole };
+      const [top, bottom] = [y - half + 0.5, Math.min(y + half - 0.5, area.y + area.height)]; // lanes may scroll
+      return { text: label.textContent, left: x, right: x + width, top, bottom, whole };
     });
     host.remove();
-    return labels;
+    return labels.filter(({ top, bottom }) => top < bottom);
   });
 
 async function assertLegible(page, ...wanted) {
@@ -131,8 +132,9 @@ function waitsIn(records) {
   });
 }
 
+// Without clients, nobody submits an event again, so some are never acknowledged.
 test('the plot of the waits has a mark at the time and the wait of each event, and no other', () =>
-  visit(ELECTIONS, async (page, records) => {
+  visit(ELECTIONS.replace('from: all', 'from: all, clients: 0'), async (page, records) => {
     await page.click('button:text-is("Details")');
     await page.click('button:text-is("Plot the waits")');
     const where = async (text, axis) => Number(await page.getAttribute(`.latency text:text-is("${text}")`, axis));
