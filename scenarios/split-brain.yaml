@@ -2,8 +2,8 @@
 #
 # As in the original systems there is no quorum: a leader alone numbers and delivers events. In a partition n1 and n2
 # are on one side. n5 goes on leading its side, and n2, the highest node there, leads the other.
-# Both give the same numbers to different events, deliver them and acknowledge them. After the partition n1 and n2 find
-# that the log of the higher leader differs from the events that they have delivered, and adopt it.
+# Both give the same numbers to different events, deliver them and acknowledge them. After the partition n3, n4 and n5
+# adopt the log of n2, whose epoch is later, and drop entries that they have delivered. Then n5 takes over again.
 # This is a demonstration: it passes only if the invariants under `violations` are violated, and no others but those
 # under `tolerated`. split-brain-quorum.yaml has the same partition with quorums: there nothing is violated.
 # Look at: `prefix_agreement`: the first number at which the two sides differ; `durability`: events that were

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schema.json
 #
-# Five times the leader crashes at the moment when a lamp turns green. It has the GREEN in its log, but the next leader
-# may learn of it late. The new leader has the log of a quorum, which contains this GREEN. It waits until the lamps
-# report RED, or until their leases are over by its own clock, counted from when it learnt of them.
+# Five times the leader crashes when a lamp changes, first when it turns green. It has the GREEN in its log, but the
+# next leader may learn of it late. The new leader has the log of a quorum, which contains this GREEN. It waits until
+# the lamps report RED, or until their leases are over by its own clock, counted from when it learnt of them.
 # The lamps of the crashed node finish their green, turn yellow and red, and stay red until it is back.
 version: 1
 name: leader-dies-during-green
