@@ -229,3 +229,12 @@ test('of 200 variants, a key that would make too many lines is chosen from a lis
     assert.equal(await page.locator('.figures tbody tr').count(), 200);
   });
 });
+
+test('a study does not lead with two figures that are nearly equal', () => {
+  spawnSync(program, ['run', 'scenarios/studies/phi-threshold.yaml', '--seeds', '1..3', '--report', file('phi.html')]);
+  return visit('phi.html', async (page) => {
+    const text = await page.innerText('main');
+    assert.match(text, /^false suspicions$/m);
+    assert.doesNotMatch(text, /suspicions taken back/);
+  });
+});
