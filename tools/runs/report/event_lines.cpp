@@ -1,5 +1,7 @@
 #include "tools/runs/report/event_lines.hpp"
 
+#include <utility>
+
 #include "sim/text/group_text.hpp"
 #include "tools/base/inert_text.hpp"
 
@@ -8,10 +10,11 @@ namespace tools {
 std::optional<StoryLine> EventLines::on(const core::Record& record) {
   constexpr std::size_t kMostNamed = 8;  // with more, a long story leaves them out
   const std::string* const name = name_in(record, record.id);
+  if (name == nullptr && record.kind == core::Kind::reject) return of_rejected(record);
   std::string text = name != nullptr ? of_named(record, inert_text(*name, Keep::nothing)) : of_other(record);
   if (text.empty()) return std::nullopt;
   const bool minor = name == nullptr || scenario_.events.size() > kMostNamed;
-  return StoryLine{record.at, record.kind, record.node, std::move(text), minor};
+  return StoryLine{record.at, record.kind, record.node, std::move(text), minor, minor ? Stays::no : Stays::always};
 }
 
 void EventLines::on_fate(const core::Record& record) {
@@ -26,6 +29,13 @@ std::string EventLines::of_named(const core::Record& record, const std::string& 
   if (undecided_.erase(record.id) == 0) return was_missed ? text_.sentence(record) : "";
   if (record.kind == core::Kind::reject) return name + " is rejected: " + record.more->text;
   return name + " is delivered as #" + std::to_string(record.seq) + ", first at " + text_.name(record.node);
+}
+
+// An event that its node has turned away has no id.
+std::optional<StoryLine> EventLines::of_rejected(const core::Record& record) {
+  if (std::exchange(record.id.number == 0 ? told_refusal_ : told_rejection_, true)) return std::nullopt;
+  const std::string text = text_.sentence(record) + " (the first such case)";
+  return StoryLine{record.at, record.kind, record.node, text, false, Stays::always};
 }
 
 // A wait is told when it ends, if it took a heartbeat interval. Of waits that overlap, only one is.

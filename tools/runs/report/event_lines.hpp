@@ -1,4 +1,5 @@
-// What a story tells of single events: the way of those that the scenario names, and long waits in the causal buffer.
+// What a story tells of single events: the way of those that the scenario names, long waits in the causal buffer, and
+// the first that is turned away or rejected.
 #pragma once
 
 #include <map>
@@ -23,6 +24,7 @@ class EventLines {
 
  private:
   [[nodiscard]] std::string of_named(const core::Record& record, const std::string& name);
+  [[nodiscard]] std::optional<StoryLine> of_rejected(const core::Record& record);
   [[nodiscard]] std::string of_other(const core::Record& record);
 
   struct Hold {
@@ -35,7 +37,8 @@ class EventLines {
   std::set<std::pair<std::string, core::Member>> missed_;  // by name and receiver
   std::set<core::EventId> undecided_;                      // of the named events
   std::map<core::EventId, Hold> held_;                     // of the others
-  core::Instant told_until_;                               // the end of the last wait of another event that has a line
+  bool told_refusal_ = false, told_rejection_ = false;
+  core::Instant told_until_;  // the end of the last wait of another event that has a line
 };
 
 }  // namespace tools

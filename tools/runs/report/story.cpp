@@ -21,14 +21,13 @@
 #include "tools/runs/report/program_stats.hpp"
 #include "tools/runs/report/recurrence.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
+#include "tools/runs/report/story_folds.hpp"
 #include "tools/runs/report/waits_text.hpp"
 
 namespace tools {
 namespace {
 
 using core::Kind;
-
-constexpr std::size_t kFirstLines = 20, kLastLines = 8, kMinorLines = 6;  // that a long story keeps
 
 std::string leader_text(const sim::Scenario& scenario, const sim::Judgement& judgement) {
   std::string text = "none";
@@ -152,28 +151,19 @@ std::string Story::title(const Result& result, const Style& style) const {
 }
 
 std::string Story::lines_text(const Result& result) {
-  std::vector<StoryLine> lines = lines_.in_hindsight(result);
-  const auto fit = [&] { return details_ || lines.size() <= kFirstLines + kLastLines + 1; };
-  std::size_t minor = 0;
-  if (!fit()) {
-    for (StoryLine& line : std::exchange(lines, {})) {
-      minor += line.minor ? 1 : 0;
-      if (!line.minor || minor <= kMinorLines) lines.push_back(std::move(line));
-    }
-  }
+  const std::vector<StoryLine> lines = lines_.in_hindsight(result);
+  const std::vector<Fold> folds = details_ ? std::vector(lines.size(), Fold::shown) : folds_of(lines);
   const std::size_t width = lines.empty() ? 0 : sim::in_seconds(lines.back().at).size();
-  const bool all = fit();
   std::string out;
+  std::size_t folded = 0;  // since the last line that is shown
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    const std::size_t left = lines.size() - i;
-    if (!all && i >= kFirstLines && left > kLastLines) {
-      if (i == kFirstLines)
-        out += "  " + std::string(width, ' ') + "  … " + std::to_string(left - kLastLines) + " more\n";
-      continue;
-    }
+    if (folds[i] == Fold::middle) ++folded;
+    if (folds[i] != Fold::shown) continue;
+    if (folded > 0)
+      out += "  " + std::string(width, ' ') + "  … " + std::to_string(std::exchange(folded, 0)) + " more\n";
     out += "  " + right_aligned(sim::in_seconds(lines[i].at), width) + "  " + lines[i].text + "\n";
   }
-  if (minor > kMinorLines || !all)
+  if (std::ranges::any_of(folds, [](Fold fold) { return fold != Fold::shown; }))
     out += "  " + std::string(width, ' ') + "  (shortened; --details tells the whole story)\n";
   return out;
 }

@@ -35,6 +35,7 @@ void StoryLines::on(const Record& record) {
   suspicions_.on(record);
   causes_.on(record);
   stalls_.on(record);
+  keys_.on(record);
   switch (record.kind) {
     case Kind::start:
     case Kind::restart:
@@ -54,7 +55,12 @@ void StoryLines::on(const Record& record) {
       return on_answer(record);
     case Kind::deliver:
       on_event(record);
+      on_dispatch(record);
       return on_deliver(record);
+    case Kind::dispatch:
+      return on_dispatch(record);
+    case Kind::light:
+      return lamps_.on(record);
     case Kind::snapshot:
       return add_line(record, record_text_.sentence(record));
     case Kind::lie:
@@ -63,17 +69,14 @@ void StoryLines::on(const Record& record) {
     case Kind::loss:
       return on_loss(record);
     case Kind::log:
-      if (node_traits(scenario_).have_roles) add_line(record, record_text_.name(record.node) + " " + record.more->text);
-      return;
+      return on_log(record);
     case Kind::role:
       return on_role(record);
     case Kind::fault:
     case Kind::heal:
       return on_fault(record);
     case Kind::violation:
-      if (violated_.insert(record.more->text).second)
-        add_line(record, record.more->text + " is violated for the first time");
-      return;
+      return on_violation(record);
     default:
       return;
   }
@@ -89,6 +92,8 @@ void StoryLines::on_node(const Record& record) {
     group_ = {record, {}, is_planned};
   }
   group_.members.push_back(record.node);
+  if (!cause_.empty()) group_.cause = std::exchange(cause_, "");
+  group_.stays = std::max(group_.stays, keys_.on_node(record));
   if (record.kind == Kind::crash || record.kind == Kind::pause)
     on_leader_lost(record, leads_[record.node], record.kind == Kind::crash ? "crashed" : "was paused");
   const bool leader_is_back =
@@ -118,7 +123,7 @@ void StoryLines::on_role(const Record& record) {
     terms_[{record.at, record.node}] = {record_text_.sentence(record), lag};
     if (record.epoch > newest_) loss_.reset();
     newest_ = std::max(newest_, record.epoch);
-    add_line(record, text);
+    add_line(record, text, false, keys_.on_new_leader());
   } else if (led != 0) {
     RecordWords fields = record_text_.words(record);
     fields.number("led", led);
@@ -172,11 +177,15 @@ void StoryLines::on_fault(const Record& record) {
   if (record.kind == Kind::fault && type_of(record, scenario_).has(sim::effect::kSignal))
     told_to_stop_.insert(record.more->nodes.begin(), record.more->nodes.end());
   const std::string text = faults_.on(record);
-  if (!text.empty()) add_line(record, text);
+  const Stays stays = keys_.on_fault(record, !text.empty());
+  if (!text.empty())
+    add_line(record, text + keys_.cause_of(record), false, stays);
+  else
+    cause_ = record.more->nodes.empty() ? "" : keys_.cause_of(record);
 }
 
 void StoryLines::on_event(const Record& record) {
-  if (std::optional<Line> line = events_.on(record)) add_line(record, std::move(line->text), line->minor);
+  if (std::optional<Line> line = events_.on(record)) add_line(record, std::move(line->text), line->minor, line->stays);
 }
 
 // An overtime in which all requests succeed is not worth a line.
@@ -190,7 +199,8 @@ void StoryLines::on_fate(const Record& record) {
   constexpr std::size_t kMostItems = 8;  // with more, a long story leaves out those for single messages
   events_.on_fate(record);
   const bool is_single = scenario_.messages.at(record.number).nth != sim::MessageFate::kAll;
-  add_line(record, record_text_.sentence(record), is_single && scenario_.messages.size() > kMostItems);
+  const bool minor = is_single && scenario_.messages.size() > kMostItems;
+  add_line(record, record_text_.sentence(record), minor, minor ? Stays::no : Stays::always);
 }
 
 // One line for each change of the voters, when the first node delivers it.
@@ -208,6 +218,28 @@ void StoryLines::on_deliver(const Record& record) {
   if (!added.empty()) text += ", with " + members_text(added, scenario_.group);
   if (!removed.empty()) text += ", without " + members_text(removed, scenario_.group);
   add_line(record, text);
+}
+
+void StoryLines::on_dispatch(const Record& record) {
+  if (!scenario_.dispatch) return;
+  if (std::optional<Line> line = dispatch_.on(record))
+    add_line(record, std::move(line->text), line->minor, line->stays);
+}
+
+// A built-in node logs only whether it is reserved.
+void StoryLines::on_log(const Record& record) {
+  constexpr std::string_view kLogs = "logs: ";
+  if (!node_traits(scenario_).have_roles) return;
+  const std::string text = record_text_.predicate(record);
+  add_line(record, record_text_.name(record.node) + " " + text.substr(text.starts_with(kLogs) ? kLogs.size() : 0));
+}
+
+void StoryLines::on_violation(const Record& record) {
+  const std::string& invariant = record.more->text;
+  if (!violated_.insert(invariant).second) return;
+  const bool is_tolerated = std::ranges::count(scenario_.expect.tolerated, invariant) > 0;
+  add_line(record, invariant + " is violated for the first time" + (is_tolerated ? " (tolerated)" : ""), false,
+           is_tolerated ? Stays::no : Stays::always);
 }
 
 void StoryLines::on_refusal(const Record& record) {
@@ -231,18 +263,19 @@ void StoryLines::flush_group() {
     const char* const stop = nodes.size() == 1 ? " stops" : " stop";
     std::string text =
         group_.is_planned ? members_text(nodes, scenario_.group) + stop : record_text_.sentence(group_.first, nodes);
-    lines_.push_back({group_.first.at, group_.first.kind, group_.first.node, std::move(text)});
+    text += group_.cause;
+    lines_.push_back({group_.first.at, group_.first.kind, group_.first.node, std::move(text), false, group_.stays});
   }
   group_.members.clear();
   lines_.insert(lines_.end(), losses_.begin(), losses_.end());
   losses_.clear();
 }
 
-void StoryLines::add_line(const Record& record, std::string text, bool minor) {
+void StoryLines::add_line(const Record& record, std::string text, bool minor, Stays stays) {
   flush_group();
   const core::Instant at = happened_at(record);
   const auto place = at < record.at ? std::ranges::upper_bound(lines_, at, {}, &Line::at) : lines_.end();
-  lines_.insert(place, {at, record.kind, record.node, std::move(text), minor});
+  lines_.insert(place, {at, record.kind, record.node, std::move(text), minor, stays});
 }
 
 const std::vector<StoryLines::Line>& StoryLines::end() {
@@ -277,6 +310,10 @@ std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
     }
   }
   for (const Line& line : load_end_lines(scenario_, result.outcome.end))
+    lines.insert(std::ranges::lower_bound(lines, line.at, {}, &Line::at), line);
+  for (const Line& line : away_lines(scenario_, result.outcome.end))
+    lines.insert(std::ranges::lower_bound(lines, line.at, {}, &Line::at), line);
+  for (const Line& line : lamps_.lines(result.outcome.end))
     lines.insert(std::ranges::lower_bound(lines, line.at, {}, &Line::at), line);
   for (const sim::TwoLeaders& overlap : notable_overlaps(result)) {
     const std::string text =

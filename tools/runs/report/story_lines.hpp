@@ -11,8 +11,11 @@
 #include "core/trace/record.hpp"
 #include "tools/runs/jobs/campaign.hpp"
 #include "tools/runs/report/device_faults.hpp"
+#include "tools/runs/report/dispatch_lines.hpp"
 #include "tools/runs/report/event_lines.hpp"
 #include "tools/runs/report/failover_causes.hpp"
+#include "tools/runs/report/key_lines.hpp"
+#include "tools/runs/report/lamp_lines.hpp"
 #include "tools/runs/report/stall_lines.hpp"
 #include "tools/runs/report/suspicions.hpp"
 #include "tools/runs/trace/record_text.hpp"
@@ -30,7 +33,7 @@ class StoryLines : public core::RecordSink {
   [[nodiscard]] bool needs_messages() const override { return false; }
   // All lines so far, in the order of time. Later records join none of them.
   const std::vector<Line>& end();
-  // The same, with what only the ended run can tell: the lengths of failovers, and the stalls of its clients.
+  // The same, with what only the ended run can tell: the lengths of failovers, of stalls, and of red lights.
   [[nodiscard]] std::vector<Line> in_hindsight(const Result& result);
   [[nodiscard]] bool is_violated(const std::string& invariant) const { return violated_.contains(invariant); }
 
@@ -40,6 +43,8 @@ class StoryLines : public core::RecordSink {
     core::Record first{};  // of their records, which carry no event and no details
     std::vector<core::Member> members;
     bool is_planned = false;  // they end after SIGTERM
+    Stays stays = Stays::no;
+    std::string cause{};
   };
 
   // The line of a new leader, without what it says about the old one.
@@ -56,11 +61,14 @@ class StoryLines : public core::RecordSink {
   void on_answer(const core::Record& record);
   void on_fate(const core::Record& record);
   void on_deliver(const core::Record& record);
+  void on_dispatch(const core::Record& record);
+  void on_log(const core::Record& record);
+  void on_violation(const core::Record& record);
   void on_refusal(const core::Record& record);
   void on_leader_lost(const core::Record& record, core::Epoch led, const std::string& how);
   void on_loss(const core::Record& record);
   void flush_group();
-  void add_line(const core::Record& record, std::string text, bool minor = false);
+  void add_line(const core::Record& record, std::string text, bool minor = false, Stays stays = Stays::no);
 
   const sim::Scenario& scenario_;
   RecordText record_text_;
@@ -69,11 +77,15 @@ class StoryLines : public core::RecordSink {
   DeviceFaults faults_{scenario_};
   FailoverCauses causes_{scenario_};
   StallLines stalls_{scenario_};
+  KeyLines keys_{scenario_};
+  DispatchLines dispatch_;
+  LampLines lamps_{scenario_};
   std::map<std::pair<core::Instant, core::Member>, Term> terms_;
   std::vector<Line> losses_;  // that are not yet among the lines
   std::vector<Line> lines_;
   std::size_t told_ = 0;  // of these, by end()
   Group group_;
+  std::string cause_;  // of the last fault, if the next line about nodes tells that
   std::set<core::Member> told_to_stop_;  // by SIGTERM; they have not ended yet
   std::vector<core::Epoch> leads_;  // the epoch that each member leads; 0: none
   std::set<std::string> violated_;  // invariants

@@ -45,14 +45,19 @@ void Suspicions::on_node(const core::Record& record) {
   switch (record.kind) {
     case core::Kind::start:
     case core::Kind::restart:
-      node.present = node.powered = true;
+      node.present = node.powered = node.runs = true;
       node.suspects.clear();
       node.silent_to.clear();
       break;
     case core::Kind::crash:
       flush();
       node.present = !record.left;
+      node.runs = false;
       for (std::size_t peer = 0; peer < nodes_.size() && node.powered; ++peer) node.reset.insert(peer);
+      break;
+    case core::Kind::pause:
+    case core::Kind::resume:
+      node.runs = record.kind == core::Kind::resume;
       break;
     case core::Kind::role:
       if (record.role == core::Role::leader)
@@ -82,6 +87,7 @@ void Suspicions::on_suspect(const core::Record& record) {
       record);
   peer.reset.erase(record.node);
   peer.silent_to.insert(record.node);
+  if (peer.runs && !first_mistake_) first_mistake_ = record.at;
   if (peer.leads) leaders_.insert(record.peer);
 }
 
@@ -120,7 +126,10 @@ StoryLine Suspicions::line_of(Change change, const std::vector<core::Record>& re
     text += " (" + (nodes.size() > 2 ? group.members[first.node].name + " first, " : "") + "the last at " +
             sim::in_seconds(last.at) + ")";
   const bool of_leader = std::ranges::any_of(peers, [&](core::Member peer) { return leaders_.has(peer); });
-  return {first.at, first.kind, first.node, text, change != Change::silence || !of_leader};
+  const bool has_first_mistake = std::ranges::any_of(
+      records, [&](const core::Record& one) { return one.kind == core::Kind::suspect && one.at == first_mistake_; });
+  const bool minor = change != Change::silence || !of_leader;
+  return {first.at, first.kind, first.node, text, minor, has_first_mistake ? Stays::always : Stays::no};
 }
 
 std::vector<StoryLine> Suspicions::take_lines() {

@@ -2,6 +2,7 @@
 // one.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "sim/check/bit_set.hpp"
@@ -25,6 +26,7 @@ class Suspicions {
   struct Node {
     bool present = false;  // it has started, and has not left
     bool powered = true;
+    bool runs = false;
     bool leads = false;
     sim::BitSet suspects;
     sim::BitSet silent_to;  // those that suspect its present process
@@ -46,6 +48,7 @@ class Suspicions {
   std::vector<Pending> pending_;
   sim::BitSet leaders_;  // among the peers in these
   std::vector<StoryLine> lines_;
+  std::optional<core::Instant> first_mistake_;  // when a node that runs was first suspected
 };
 
 }  // namespace tools
