@@ -256,6 +256,22 @@ std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& 
   return out;
 }
 
+std::vector<Explanation> explain_further(const CausalGraph& graph, const sim::Scenario& scenario) {
+  constexpr std::uint64_t kMostWork = 20'000'000;  // records: an explanation may read the whole graph
+  constexpr std::size_t kMostOfRule = 20;
+  std::map<std::string, std::size_t> counts;
+  std::multimap<std::size_t, RecordIndex> by_turn;  // so that no rule uses up the work of the others
+  for (RecordIndex index = 0; index < graph.size(); ++index) {
+    if (graph.at(index).kind != core::Kind::violation) continue;
+    const std::size_t turn = counts[graph.at(index).more->text]++;
+    if (turn > 0 && turn < kMostOfRule) by_turn.emplace(turn, index);
+  }
+  std::vector<Explanation> out;
+  for (const auto& [turn, index] : by_turn)
+    if (std::uint64_t{graph.size()} * out.size() < kMostWork) out.push_back(explained(graph, index, scenario));
+  return out;
+}
+
 std::vector<Explanation> explain(const sim::Scenario& scenario, std::uint64_t seed) {
   CausalGraph graph;
   const std::array<core::RecordSink*, 1> sinks{&graph};

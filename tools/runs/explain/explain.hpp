@@ -43,6 +43,9 @@ std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& 
 // came after the last record of the graph have no threads.
 std::vector<Explanation> explain(const CausalGraph& graph, const sim::Scenario& scenario, const sim::Outcome& outcome);
 
+// Of the second violation of each invariant, then of the third, and so on; fewer in a large graph.
+std::vector<Explanation> explain_further(const CausalGraph& graph, const sim::Scenario& scenario);
+
 // Replays the scenario and explains its violations. If a check of the program fails, there is one more explanation,
 // without threads.
 std::vector<Explanation> explain(const sim::Scenario& scenario, std::uint64_t seed);

@@ -5,6 +5,7 @@
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
 #include "tools/runs/report/story.hpp"
+#include "tools/runs/report/story_folds.hpp"
 #include "tools/runs/report/waiting_text.hpp"
 
 namespace tools {
@@ -13,12 +14,8 @@ namespace {
 Json waiting_json(const Waiting& waiting, const sim::Names& names) {
   Json moves = Json::array();
   for (const auto& [next, own] : waiting.moves) moves.push_back({{"at", own.first.ns}, {"to", names.of(next)}});
-  return {{"node", names.of(waiting.node)},
-          {"from", waiting.from.ns},
-          {"to", waiting.to.ns},
-          {"clients", waiting.clients.size()},
-          {"longest", waiting.longest.ns},
-          {"moves", std::move(moves)},
+  return {{"node", names.of(waiting.node)},      {"from", waiting.from.ns},       {"to", waiting.to.ns},
+          {"clients", waiting.clients.size()},   {"longest", waiting.longest.ns}, {"moves", std::move(moves)},
           {"text", waiting_text(waiting, names)}};
 }
 
@@ -34,13 +31,18 @@ void Account::listen(std::vector<core::RecordSink*>& sinks, bool explained) {
 Json Account::end(const Result* result, const std::string& program) {
   const sim::Outcome* const outcome = result != nullptr ? &result->outcome : nullptr;
   const sim::Scenario& scenario = *job_.scenario;
-  const auto explanations = outcome != nullptr ? explain(graph_, scenario, *outcome) : explain(graph_, scenario);
+  auto explanations = outcome != nullptr ? explain(graph_, scenario, *outcome) : explain(graph_, scenario);
+  for (Explanation& further : explain_further(graph_, scenario)) explanations.push_back(std::move(further));
   Json account = explanations_json(explanations, job_, program);
   account["name"] = scenario.name;
   const Result& measured = result != nullptr ? *result : measured_;
-  for (const StoryLines::Line& line : story_.in_hindsight(measured)) {
+  const std::vector<StoryLine> lines = story_.in_hindsight(measured);
+  const std::vector<Fold> folds = folds_of(lines);
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const StoryLine& line = lines[i];
     const Json node = line.node == core::kNobody ? Json() : Json(scenario.group.members[line.node].name);
     account["story"].push_back({{"at", line.at.ns}, {"kind", name_of(line.kind)}, {"node", node}, {"text", line.text}});
+    if (folds[i] != Fold::shown) account["story"].back()["folded"] = true;
   }
   for (const HangingDisks::Hang& hang : disks_.all())
     account["hangs"].push_back({{"node", scenario.group.members[hang.node].name},

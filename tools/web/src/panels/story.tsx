@@ -1,31 +1,40 @@
 // What the terminal tells of a run: its main events, each a way into the diagram, and its results.
 import { useState } from 'preact/hooks';
-import type { RuleAccount } from '../report/account';
+import type { RuleAccount, StoryLine } from '../report/account';
 import { detailed, selected, shownAccount, trace } from '../report/state';
 import { placeOf, showLine } from '../report/story_lines';
 import { NOWHERE } from '../trace/trace';
 import { clock } from '../trace/words';
 
-const AT_FIRST = 16; // lines
+const AT_ONCE = 250; // lines
 
 export function StoryLines() {
-  const [most, setMost] = useState(AT_FIRST);
+  const [unfolded, setUnfolded] = useState(0);
   const lines = shownAccount.value!.story ?? [];
+  const isShown = lines.map(({ folded }, i) => !folded || i < unfolded);
+  const more = isShown.filter((shown) => !shown).length;
   return (
     <>
       <ol class="steps story">
-        {lines.slice(0, most).map((line, i) => {
-          const place = placeOf(trace.value!, line);
-          return (
-            <li key={i} class={place !== NOWHERE && place === selected.value ? 'now' : ''}>
-              <time>{clock(line.at, 3)}</time>
-              <button onClick={() => showLine(line)}>{line.text}</button>
-            </li>
-          );
-        })}
+        {lines.map((line, i) => isShown[i] && <Line key={i} line={line} followsGap={isShown[i - 1] === false} />)}
       </ol>
-      {lines.length > most && <button onClick={() => setMost(most * 8)}>{lines.length - most} more lines …</button>}
+      {more > 0 && (
+        <button onClick={() => setUnfolded(Math.max(AT_ONCE, isShown.indexOf(false) * 8))}>
+          {more} more {more === 1 ? 'line' : 'lines'} in between …
+        </button>
+      )}
     </>
+  );
+}
+
+function Line({ line, followsGap }: { line: StoryLine; followsGap: boolean }) {
+  const place = placeOf(trace.value!, line);
+  const classes = [place !== NOWHERE && place === selected.value && 'now', followsGap && 'after-gap'].filter(Boolean);
+  return (
+    <li class={classes.join(' ')}>
+      <time>{clock(line.at, 3)}</time>
+      <button onClick={() => showLine(line)}>{line.text}</button>
+    </li>
   );
 }
 

@@ -1,6 +1,6 @@
 // The violations of the run as cards, each with the events that led to it; its story, and its results.
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { chainOf, open, ordersOf, stories, type Story } from '../report/stories';
+import { chainOf, followSelection, open, ordersOf, stories, type Story } from '../report/stories';
 import { select, showChain } from '../report/look';
 import { openCard, selected, shownAccount, trace } from '../report/state';
 import { NOWHERE } from '../trace/trace';
@@ -13,20 +13,23 @@ import { Results, StoryLines } from './story';
 import { ViewButtons } from './view_buttons';
 
 export function Verdict() {
-  const found = stories.value;
+  const firsts = stories.value.filter(({ turn }) => turn === 0);
+  const found = firsts.filter(({ standing }) => standing !== 'tolerated');
+  const tolerated = firsts.slice(found.length);
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => void (box.current!.scrollTop = 0), [trace.value]);
+  useLayoutEffect(followSelection, [selected.value]);
   return (
     <section ref={box} class="verdict" aria-labelledby="verdict-title">
       <div class="acts">
-        <h2 id="verdict-title">{heading(found)}</h2>
+        <h2 id="verdict-title">{heading(found, tolerated.length)}</h2>
         <ViewButtons />
       </div>
-      {found.map((one, i) => (
-        <Card key={i} story={one} number={i} />
-      ))}
+      {found.map((one) => <Card key={one.invariant} first={one} />)}
       {found.length > 0 && <h2>What happened</h2>}
       <StoryLines />
+      {tolerated.length > 0 && <h2>Violations that the scenario tolerates</h2>}
+      {tolerated.map((one) => <Card key={one.invariant} first={one} />)}
       <Results />
       <Repeat />
     </section>
@@ -37,26 +40,31 @@ const GAP = 8; // px above an open card
 
 const isExpectation = ({ invariant }: Story) => invariant.startsWith('expect ');
 
-function heading(found: Story[]): string {
+function heading(found: Story[], tolerated: number): string {
   const rules = found.filter((one) => !isExpectation(one)).length;
-  if (rules > 0) return `${rules} ${rules === 1 ? 'rule' : 'rules'} violated`;
+  const besides = tolerated > 0 ? `, and ${tolerated} tolerated` : '';
+  if (rules > 0) return `${rules} ${rules === 1 ? 'rule' : 'rules'} violated${besides}`;
   return found.length > 0 ? 'An expectation did not hold' : 'What happened';
 }
 
-function Card({ story, number }: { story: Story; number: number }) {
-  const isOpen = openCard.value === number;
+/** Shows the violation of its invariant that is open, else the first. */
+function Card({ first }: { first: Story }) {
+  const opened = stories.value[openCard.value];
+  const isOpen = opened?.invariant === first.invariant;
+  const story = isOpen ? opened : first;
   const box = useRef<HTMLElement>(null);
   useEffect(() => {
     const list = box.current!.parentElement!;
-    if (isOpen) list.scrollTop = box.current!.offsetTop - list.offsetTop - GAP;
+    const isAtTop = box.current === list.children[1]; // the heading stays in sight
+    if (isOpen) list.scrollTop = isAtTop ? 0 : box.current!.offsetTop - list.offsetTop - GAP;
   }, [isOpen, story]);
   return (
-    <article ref={box} class={isOpen ? 'card open' : 'card'} data-invariant={story.invariant}>
+    <article ref={box} class={`card ${story.standing}${isOpen ? ' open' : ''}`} data-invariant={story.invariant}>
       <h3>
         <button
           class="cover"
           aria-expanded={isOpen}
-          onClick={() => (isOpen ? (openCard.value = NOWHERE) : open(number))}
+          onClick={() => (isOpen ? (openCard.value = NOWHERE) : open(stories.value.indexOf(first)))}
         >
           <Icon sign="violation" />
           <span>{story.invariant.replace(/^expect /, '').replaceAll('_', ' ')}</span>
@@ -70,7 +78,7 @@ function Card({ story, number }: { story: Story; number: number }) {
 }
 
 function Inside({ story }: { story: Story }) {
-  const { rule, declared, more, threads } = story;
+  const { rule, standing, threads } = story;
   const orders = ordersOf(trace.value!, story);
   return (
     <>
@@ -79,21 +87,35 @@ function Inside({ story }: { story: Story }) {
           <b>The rule:</b> {rule}
         </p>
       )}
-      {declared && <p class="declared">Declared by the scenario: it is there to show this.</p>}
-      {threads.length > 0 && (
-        <div class="acts">
+      {standing === 'expected' && <p class="declared">Declared by the scenario: it is there to show this.</p>}
+      <div class="acts">
+        {threads.length > 0 && (
           <button onClick={() => showChain(chainOf(trace.value!, story))}>
             <Icon sign="why" />
             Show the chain
           </button>
-          {more > 0 && <span class="quiet">and {more} more; <kbd>v</kbd> goes to the next</span>}
-        </div>
-      )}
+        )}
+        <Turns story={story} />
+      </div>
       {orders.length > 0 && <Orders trace={trace.value!} orders={orders} />}
       {threads.map((thread, i) => (
         <Steps key={i} thread={thread} />
       ))}
     </>
+  );
+}
+
+/** Leads to the other violations of the same invariant. */
+function Turns({ story }: { story: Story }) {
+  const same = stories.value.filter(({ invariant }) => invariant === story.invariant);
+  if (same.length < 2) return null;
+  const go = (way: number): void => open(stories.value.indexOf(same.at((story.turn + way) % same.length)!));
+  return (
+    <span class="acts turns">
+      <button aria-label="Previous violation of this rule" onClick={() => go(-1)}>‹</button>
+      <span class="quiet">{story.turn + 1} of {same.length}</span>
+      <button aria-label="Next violation of this rule" onClick={() => go(1)}>›</button>
+    </span>
   );
 }
 

@@ -29,6 +29,8 @@ export interface StoryLine {
   kind: string;
   node: string | null;
   text: string;
+  /** A long story has it only on demand. */
+  folded?: boolean;
 }
 
 export interface RuleAccount {
@@ -55,6 +57,7 @@ export interface TraceAccount {
   name: string;
   /** The command that repeats this run; '' if there is none. */
   repeat: string;
+  /** Those of one invariant are about its first violations, in the order of the trace. */
   explanations: Explanation[];
   story?: StoryLine[];
   figures?: { name: string; text: string; detail?: boolean }[];

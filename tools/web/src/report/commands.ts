@@ -11,7 +11,7 @@ import {
   chain, current, detailed, helpOpen, hiddenNodes, hits, notice, openCard, pinned, playing, query, selected,
   shown, speed, theme, trace, traces, view,
 } from './state';
-import { openStoryOf } from './stories';
+import { openStoryOf, selectViolation } from './stories';
 
 export interface Command {
   id: string;
@@ -74,8 +74,9 @@ function jump(kinds: number[], name: string): void {
     return;
   }
   if (!shown.value[place]) detailed.value = true;
+  if (all.kind[place] === KIND.violation) return selectViolation(place);
   selected.value = place;
-  zoomTo(all.happenedAt(place));
+  zoomTo(place);
 }
 
 function search(): void {

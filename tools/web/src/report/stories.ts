@@ -1,5 +1,5 @@
 // The violations that the page explains: with the explanation that the program provided, else with the record's detail.
-import { computed } from '@preact/signals';
+import { batch, computed } from '@preact/signals';
 import { inside } from '../diagram/moves';
 import { scale } from '../diagram/scale';
 import { through } from '../trace/chains';
@@ -12,44 +12,60 @@ import {
   chain, detailed, hasClients, ofPrograms, openCard, places, selected, shownAccount, trace, view,
 } from './state';
 
+/** What the scenario says of a violation, from the most to the least important. */
+const STANDINGS = ['unexpected', 'expected', 'tolerated'] as const;
+type Standing = (typeof STANDINGS)[number];
+
 export interface Story extends Explanation {
   /** The place of the violation's record; NOWHERE if it was found after the end of the run. */
   place: number;
-  /** The number of further violations of this invariant in the trace. */
-  more: number;
+  standing: Standing;
+  /** Among the violations of its invariant, from 0. */
+  turn: number;
 }
 
+/** The first violation of each invariant, the most important first; then all further ones. */
 export const stories = computed<Story[]>(() => {
   const all = trace.value;
   if (all === null) return [];
   const found = violations(all);
   const told = shownAccount.value?.explanations ?? [];
-  const explained = told.map((one) => story(one, found));
-  const rest = found.filter(({ invariant }) => !told.some((one) => one.invariant === invariant));
-  const firsts = rest.filter((one, i) => rest.findIndex(({ invariant }) => invariant === one.invariant) === i);
-  return [...explained, ...firsts.map((one) => story(one, found))].sort((a, b) => a.at - b.at);
+  const invariants = new Set([...told, ...found].map(({ invariant }) => invariant));
+  const rules = [...invariants].map((invariant) => {
+    const isIts = (one: Explanation): boolean => one.invariant === invariant;
+    return storiesOf(told.filter(isIts), found.filter(isIts), standingOf(all, invariant));
+  });
+  const rank = ([first]: Story[]): number => STANDINGS.indexOf(first!.standing);
+  rules.sort((a, b) => rank(a) - rank(b) || a[0]!.at - b[0]!.at);
+  return [...rules.map(([first]) => first!), ...rules.flatMap((rule) => rule.slice(1))];
 });
 
 type Found = Explanation & { place: number };
 
+function standingOf(all: Trace, invariant: string): Standing {
+  const { violations: expected = [], tolerated = [] } = all.header.config.expect ?? {};
+  return expected.includes(invariant) ? 'expected' : tolerated.includes(invariant) ? 'tolerated' : 'unexpected';
+}
+
 function violations(all: Trace): Found[] {
-  const { violations: wanted = [], tolerated = [] } = all.header.config.expect ?? {};
-  const declared: string[] = [...wanted, ...tolerated];
   const out: Found[] = [];
   for (const [place, fields] of all.rare) {
     if (all.kind[place] !== KIND.violation) continue;
     const invariant = fields.invariant as string;
     const breach = fields.detail as string;
     const at = (fields.happened as number | undefined) ?? fields.at;
-    const told = { invariant, at, breach, declared: declared.includes(invariant) };
-    out.push({ ...told, rule: '', threads: [], place });
+    const declared = standingOf(all, invariant) !== 'unexpected';
+    out.push({ invariant, at, breach, declared, rule: '', threads: [], place });
   }
   return out;
 }
 
-function story(one: Explanation, found: Found[]): Story {
-  const same = found.filter(({ invariant }) => invariant === one.invariant);
-  return { ...one, place: same.find(({ at }) => at === one.at)?.place ?? NOWHERE, more: Math.max(0, same.length - 1) };
+/** Of one invariant. */
+function storiesOf(told: Explanation[], found: Found[], standing: Standing): Story[] {
+  return Array.from({ length: Math.max(told.length, found.length) }, (_, turn) => {
+    const one = told[turn] ?? { ...found[turn]!, rule: told[0]?.rule ?? '' };
+    return { ...one, place: found[turn]?.place ?? NOWHERE, standing, turn };
+  });
 }
 
 function placesOf(thread: Thread): number[] {
@@ -118,22 +134,40 @@ function showOperations(one: Story): boolean {
 const AFTER = 0.3; // of the window is added behind a violation, to show what comes of it
 const NEAR = 4e9; // ns before a violation that are visible when its card opens
 
+const numberOf = (place: number): number => stories.value.findIndex((one) => one.place === place);
+
 /** Opens the card of the violation of this record. */
 export function openStoryOf(place: number): void {
-  const invariant = trace.value!.labelOf(place);
-  open(stories.value.findIndex((one) => one.invariant === invariant));
+  open(numberOf(place));
 }
 
-/** Unexpected violations come first. */
+/** Selects the record of a violation, and shows what it is about. */
+export function selectViolation(place: number): void {
+  batch(() => {
+    openStoryOf(place);
+    selected.value = place;
+  });
+}
+
+/** A selected violation has its card open, so that no marks of another one remain. */
+export function followSelection(): void {
+  const number = selected.value === NOWHERE ? NOWHERE : numberOf(selected.value);
+  if (number === NOWHERE || number === openCard.value) return;
+  openCard.value = number;
+  chain.value = [];
+}
+
+/** A run is not about what its scenario only tolerates. */
+const hasMainStory = (): boolean => stories.value.some(({ standing }) => standing !== 'tolerated');
+
 export function openFirst(): void {
-  const undeclared = stories.value.findIndex(({ declared }) => !declared);
-  open(Math.max(0, undeclared));
+  if (hasMainStory()) open(0);
 }
 
 const READABLE = 1500; // records in sight; more are a wall of arrows
 
 /** A report without a violation shows the whole run; of a long one with built-in nodes, only the roles and faults. */
 export function openOnStory(): void {
-  if (stories.value.length > 0) return openFirst();
+  if (hasMainStory()) return open(0);
   if (places.value.length > READABLE && !ofPrograms.value) detailed.value = false;
 }
