@@ -48,6 +48,23 @@ TEST_CASE("a peer with other settings is ignored until its settings are equal") 
   CHECK(peers.on_message(part.next(), {1, core::Claim{9}}));
 }
 
+TEST_CASE("a peer with the synonym of the digest is ignored for as long as it tells other settings") {
+  tests::Part part{3, 0};
+  part.config.synonym = part.config.digest + 1;
+  core::PeerTable peers{part.config, 0};
+  peers.start(part.context());
+  core::Message message = tests::heartbeat(1, part.members({0}));
+  std::get<core::Heartbeat>(message.body).config = *part.config.synonym;
+  CHECK(peers.on_message(part.next(), message));
+  core::Config other = part.config;
+  other.timing.retransmit = Duration::ms(7);
+  peers.on_settings(part.next(), 1, {core::settings_of(other)});
+  CHECK_FALSE(peers.on_message(part.next(), message));
+  CHECK(tests::sent<core::SettingsTold>(part.out).size() == 1);
+  peers.on_link_down(part.next(), 1);
+  CHECK(peers.on_message(part.next(), message));
+}
+
 TEST_CASE("a difference of settings is logged once") {
   tests::Part part{3, 0};
   core::PeerTable peers{part.config, 0};

@@ -6,6 +6,7 @@ import signal
 import socket
 import subprocess
 import threading
+import time
 
 from lab import ALL, begin_call, shell, until
 from links import found_on_machines
@@ -127,6 +128,24 @@ def case_default_written_out(lab):
     lab.stop(1)
     shell("touch recordings/n1.2.rec")  # as after a kill during the start
     assert lab.call("replay recordings --node-only").returncode == 0
+
+
+def case_effective_give_back_is_compared(lab):
+    """10 s has the digest that the default had up to 0.5.0."""
+    lab.found()
+    for time_given in "20s", "10s":
+        lab.stop(1)
+        lab.start(1, flags=f"--give-back {time_given}")
+        sentences = [f"n3: ignores n1, whose settings differ: dispatch.give_back is 45s here and {time_given} there",
+                     f"n1: ignores n3, whose settings differ: dispatch.give_back is {time_given} here and 45s there"]
+        until(lambda sentences=sentences: all(one in lab.call(f"status {lab.at(3)}").stdout for one in sentences))
+        for _ in range(10):
+            time.sleep(0.3)
+            said = lab.call(f"status {lab.at(3)}").stdout
+            assert all(one in said for one in sentences) and "stops if one more voter fails" in said, said
+    lab.stop(1)
+    lab.start(1)
+    assert lab.put(1, "accepted")
 
 
 def case_commands_keep_to_their_group(lab):

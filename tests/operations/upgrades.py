@@ -262,6 +262,20 @@ def case_rolling_upgrade_from_09a3878d(lab):
     assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
 
 
+def case_rolling_upgrade_with_give_back(lab):
+    """A release has the digest of 10 s for the default, which is 45 s."""
+    for old, new in ("", ""), ("", "--give-back 45s"), ("--give-back 45s", ""), ("--give-back 10s", "--give-back 10s"):
+        lab.found(flags=old, program=lab.release)
+        for i in 1, 3:
+            lab.stop(i, gently=True)
+            lab.start(i, flags=new)
+            until(lambda: all(lab.offer(j, "mixed") for j in ALL))
+        assert "the group can serve" in lab.call(f"status {lab.at(2)}").stdout
+        assert not any("settings differ" in lab.log(i) for i in ALL)
+        lab.stop(*ALL)
+        shell("rm -r n1 n2 n3")
+
+
 def mixed_group_changes_members(lab, leaders, followers, wire):
     """The leader is of one release, and the members that ask it for a change are of the other."""
     flags = f"--wire {wire}"

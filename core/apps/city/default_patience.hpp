@@ -10,14 +10,17 @@ namespace core {
 
 constexpr Duration kDefaultPatience = Duration::s(45);
 
-// Released nodes have one digest if the default is written out, and another if not. A node accepts both.
+// A node of 0.5.0 or earlier has the digest of 10 s if the default is left out, and that of 45 s if it is written out.
+// A node with the default accepts both.
 inline void set_synonym(Config& config) {
   Config other = config;
   DispatchPlan& dispatch = other.apps.of<CityPlan>().dispatch;
   if (dispatch.patience() != kDefaultPatience) return;
-  dispatch.give_back = dispatch.give_back == kDefaultPatience ? DispatchPlan{}.give_back : kDefaultPatience;
-  seal(other);
-  config.synonym = other.digest;
+  for (const Duration told : {DispatchPlan{}.give_back, kDefaultPatience}) {
+    dispatch = {.on = dispatch.on, .give_back = told};
+    seal(other);
+    if (other.digest != config.digest) config.synonym = other.digest;
+  }
 }
 
 }  // namespace core

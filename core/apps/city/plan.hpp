@@ -17,8 +17,8 @@ struct DispatchPlan {
   // When a server has been unreachable for so long, the ambulances and hospitals that are still connected to it are
   // considered lost, and what they were allocated to is given to others.
   Duration give_back = Duration::s(10);
-  // A node waits so much longer, for clients that are slow to find another server. This is its own matter: members need
-  // not agree on it, so it is in no digest of settings.
+  // A node waits so much longer, for clients that are slow to find another server. Members compare the sum, which is
+  // what the user of a node knows as `give_back`.
   Duration grace{};
 
   [[nodiscard]] Duration patience() const { return give_back + grace; }

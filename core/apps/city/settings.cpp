@@ -19,7 +19,7 @@ std::string text_of(const LightsPlan& plan) {
 
 Settings CityPlan::settings() const {
   Settings settings;
-  if (dispatch.on) settings.emplace_back("dispatch.give_back", in_whole_units(dispatch.give_back));
+  if (dispatch.on) settings.emplace_back("dispatch.give_back", in_whole_units(dispatch.patience()));
   if (lights.intersections > 0) settings.emplace_back("lights", text_of(lights));
   return settings;
 }

@@ -49,8 +49,9 @@ void describe(const std::vector<RecordedRun>& runs, sim::Scenario& scenario) {
   scenario.file.clear();
   scenario.group = runs.front().initial_state.config;
   for (const RecordedRun& run : runs)
-    if (run.initial_state.config.digest != scenario.group.digest)
-      scenario.own_settings[run.initial_state.self] = run.initial_state.config;
+    if (const core::Config& own = run.initial_state.config;
+        own.digest != scenario.group.digest && own.synonym != scenario.group.digest)
+      scenario.own_settings[run.initial_state.self] = own;
   scenario.workload.clear();
   scenario.transport = sim::TransportModel::messages;  // `live` has played the links so
   if (scenario.group.apps.of<core::CityPlan>().lights.intersections > 0 && !scenario.lights) scenario.lights.emplace();
