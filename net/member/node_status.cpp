@@ -83,7 +83,7 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["reserved"] = to_json(node.why_reserved());
   out["lag_ms"] = lag_ms_of(node);
   out["commit"] = node.commit();
-  out["delivered"] = node.parts().log.delivered();
+  out["delivered"] = runtime.delivered.last();
   out["log"] = {{"first", node.log().base().seq + 1}, {"last", node.log().size()}};
   out["buffers"] = {{"outbox", node.parts().events.outbox().pending().size()}, {"hold_back", node.parts().held_back()}};
   out["voters"] = names_of(runtime.config, node.voters());

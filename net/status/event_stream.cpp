@@ -62,10 +62,20 @@ Json head_of(const core::Config& config, const Record& record) {
   return {{"kind", core::name_of(record.kind)}, {"at", record.at.ns}, {"node", name(config, record.node)}};
 }
 
+// The fields name places. A member that has another name than its place gets it in a second field, as in the status.
+void add_names(const core::Config& named, const Record& record, Json& line) {
+  for (const auto& [field, member] : {std::pair{"node", record.node}, {"peer", record.peer}, {"leader", record.peer}})
+    if (line.contains(field) && line[field] != name(named, member))
+      line[std::string{field} + "_name"] = name(named, member);
+}
+
 }  // namespace
 
-void EventStream::on(const core::Config& config, const Record& record) {
+void EventStream::on(const core::Config& config, const core::Config& named, const Record& record, bool is_replay) {
+  if (record.kind == Kind::dispatch && is_replay) return;
   if (record.kind == Kind::deliver) {
+    if (is_replay != replays_) add_deliveries(config, named);
+    replays_ = is_replay;
     ++deliveries_;
     delivered_ = record;
     type_ = record.event->type;
@@ -80,6 +90,7 @@ void EventStream::on(const core::Config& config, const Record& record) {
   }
   Json line = head_of(config, record);
   line.update(fields);
+  add_names(named, record, line);
   keep(line, frequent);
 }
 
@@ -96,20 +107,24 @@ void EventStream::drop_oldest() {
   kept_.erase(frequent > kKept / 2 ? std::ranges::find_if(kept_, &Kept::frequent) : kept_.begin());
 }
 
-void EventStream::add_deliveries(const core::Config& config, core::Instant now) {
-  if (deliveries_ == 0 || now - deliveries_sent_ < kDeliveryInterval) return;
-  deliveries_sent_ = now;
+void EventStream::add_deliveries(const core::Config& config, const core::Config& named) {
+  if (deliveries_ == 0) return;
   Json line = head_of(config, delivered_);
   line.update(Json{{"seq", delivered_.seq},
                    {"epoch", delivered_.epoch},
                    {"event", core::name_of(config, delivered_.id)},
                    {"type", type_},
                    {"count", std::exchange(deliveries_, 0)}});
+  if (replays_) line["replay"] = true;
+  add_names(named, delivered_, line);
   keep(line, true);
 }
 
-std::string EventStream::flush(const core::Config& config, core::Instant now) {
-  add_deliveries(config, now);
+std::string EventStream::flush(const core::Config& config, const core::Config& named, core::Instant now) {
+  if (deliveries_ > 0 && now - deliveries_sent_ >= kDeliveryInterval) {
+    deliveries_sent_ = now;
+    add_deliveries(config, named);
+  }
   if (left_out_ > 0) keep({{"kind", "left_out"}, {"at", now.ns}, {"count", left_out_}}, true);
   new_frequent_ = left_out_ = 0;
   std::string all;

@@ -24,10 +24,11 @@ class EventStream {
   // `boot`: a number that differs for each start of the program.
   explicit EventStream(std::uint64_t boot) : boot_{std::to_string(boot)} {}
 
-  // `record.at`: time since the start of the program.
-  void on(const core::Config& config, const core::Record& record);
+  // `record.at`: time since the start of the program. `named`: the config with the members' own names. `is_replay`: the
+  // last delivery, which may be this record, is of an earlier event (replay_watch.hpp).
+  void on(const core::Config& config, const core::Config& named, const core::Record& record, bool is_replay);
   // Returns the new events, of type `record`. A listener that reconnects sends the id of its last event.
-  std::string flush(const core::Config& config, core::Instant now);
+  std::string flush(const core::Config& config, const core::Config& named, core::Instant now);
   // The kept events after this id; all of them if the id is unknown.
   [[nodiscard]] std::string after(std::string_view id) const;
 
@@ -40,7 +41,7 @@ class EventStream {
 
   void keep(const net::Json& record, bool frequent);
   void drop_oldest();
-  void add_deliveries(const core::Config& config, core::Instant now);
+  void add_deliveries(const core::Config& config, const core::Config& named);
 
   std::string boot_;
   std::uint64_t number_ = 0, sent_ = 0;  // of the last event, and of the last that flush() has returned
@@ -49,6 +50,7 @@ class EventStream {
   core::Record delivered_;                       // the last delivery
   std::string type_;                             // of its event
   std::uint64_t deliveries_ = 0;                 // since the last event about them
+  bool replays_ = false;                         // those are a replay
   core::Instant deliveries_sent_{};
 };
 

@@ -48,10 +48,16 @@ void add_placement(Metrics& metrics, const core::Node& node) {
   each_reason(metrics, Reason::no_leader, Reason::standby, node.parts().last_reason);
 }
 
+// These count from the group's founding. During a replay they would climb again, and rate() would show that as traffic.
+void add_totals(Metrics& metrics, const NodeRuntime& runtime, const core::Dispatch* dispatch) {
+  metrics.counter("bellwether_committed_total", "Events that the node knows to be committed.")
+      .sample(runtime.engine.node().commit());
+  metrics.counter("bellwether_delivered_total", "Events that the node has delivered.").sample(runtime.delivered.last());
+  if (dispatch != nullptr)
+    metrics.counter("bellwether_crashes_completed_total", "Crashes that are completed.").sample(dispatch->completed());
+}
+
 void add_order(Metrics& metrics, const core::Node& node) {
-  metrics.counter("bellwether_committed_total", "Events that the node knows to be committed.").sample(node.commit());
-  metrics.counter("bellwether_delivered_total", "Events that the node has delivered.")
-      .sample(node.parts().log.delivered());
   metrics.gauge("bellwether_log_entries", "Events in the node's log since its last snapshot.")
       .sample(node.log().size() - node.log().base().seq);
   metrics.gauge("bellwether_outbox_events", "Events submitted at the node that are not decided yet.")
@@ -120,7 +126,6 @@ void add_traffic(Metrics& metrics, const NodeRuntime& runtime, const net::Member
 void add_dispatch(Metrics& metrics, const core::Dispatch& dispatch) {
   metrics.gauge("bellwether_crashes_open", "Crashes that are reported and not completed.")
       .sample(dispatch.crashes().size());
-  metrics.counter("bellwether_crashes_completed_total", "Crashes that are completed.").sample(dispatch.completed());
   const auto free = std::ranges::count_if(dispatch.ambulances(), [](const auto& unit) { return unit.second.free(); });
   metrics.gauge("bellwether_ambulances", "Ambulances that have ever registered.").sample(dispatch.ambulances().size());
   metrics.gauge("bellwether_ambulances_free", "Ambulances that are free for a call.").sample(free);
@@ -165,9 +170,10 @@ std::string metrics_of(const net::Json& status, const NodeRuntime* runtime, cons
   metrics.counter("bellwether_peer_lies_total", "Messages of a peer that were refused, since they cannot be true.");
   each_peer(metrics, *runtime, *membership,
             [&](core::Member peer) { return counts.lies.contains(peer) ? counts.lies.at(peer) : 0; });
-  if (const core::CityState* const city = core::city_of(node);
-      city != nullptr && runtime->config.apps.of<core::CityPlan>().dispatch.on)
-    add_dispatch(metrics, city->dispatch);
+  const core::CityState* const city = core::city_of(node);
+  const bool dispatches = city != nullptr && runtime->config.apps.of<core::CityPlan>().dispatch.on;
+  if (dispatches) add_dispatch(metrics, city->dispatch);
+  if (counts.has_replayed) add_totals(metrics, *runtime, dispatches ? &city->dispatch : nullptr);
   return metrics.text();
 }
 

@@ -15,6 +15,7 @@ namespace tools {
 struct RecordCounts {
   std::uint64_t suspicions = 0, terms_led = 0, leaders_followed = 0, acknowledged = 0, rejected = 0;
   std::map<core::Member, std::uint64_t> lies;  // by their sender
+  bool has_replayed = false;                   // the events from before this start (replay_watch.hpp)
   void on(const core::Record& fact);
 };
 

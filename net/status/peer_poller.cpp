@@ -10,10 +10,17 @@ namespace tools {
 
 using net::Json;
 
+namespace {
+
+// A member that is frozen or cut off fails its request only after seconds. Its last answer is not current for so long.
+constexpr core::Duration kOverdue = core::Duration::s(1);
+
+}  // namespace
+
 Json summary_of(const Json& status) {
   Json summary = Json::object();
-  for (const char* key : {"state", "role", "epoch", "leader", "hears_quorum", "commit", "delivered", "log", "buffers",
-                          "incarnation", "uptime_ms", "lamps", "lead_reason", "reserved", "lag_ms"})
+  for (const char* key : {"state", "role", "epoch", "leader", "leader_name", "hears_quorum", "commit", "delivered",
+                          "log", "buffers", "incarnation", "uptime_ms", "lamps", "lead_reason", "reserved", "lag_ms"})
     if (const auto found = status.find(key); found != status.end()) summary[key] = *found;
   return summary;
 }
@@ -36,19 +43,26 @@ void PeerPoller::poll(const net::Membership& membership, core::Member self, cons
 void PeerPoller::on_result(core::Member member, const net::LineCall::Answer& answer) {
   Peer& one = peers_[member];
   const core::Instant now = net::machine_time();
-  const Json status = net::parse_received(answer.line);
+  Json status = net::parse_received(answer.line);
   one.pending = false;
   if (status.is_object() && status.value("type", Json()) == "STATUS") {
-    one.status = summary_of(status);
+    one.status = std::move(status);
     one.problem.clear();
     one.round_trip = now - one.asked;
     one.since = now;
   } else {
-    if (one.problem.empty()) one.since = now;
+    if (one.problem.empty()) one.since = one.asked;
     one.status = nullptr;
     one.problem = answer.error.empty() ? "what answers there is no node" : answer.error;
   }
   on_answer_();
+}
+
+const Json* PeerPoller::answer_of(core::Member member, core::Instant now) const {
+  const auto found = peers_.find(member);
+  if (found == peers_.end()) return nullptr;
+  const Peer& one = found->second;
+  return one.status.is_null() || (one.pending && now - one.asked > kOverdue) ? nullptr : &one.status;
 }
 
 Json PeerPoller::about(core::Member member, core::Instant now) const {
@@ -56,10 +70,12 @@ Json PeerPoller::about(core::Member member, core::Instant now) const {
   if (found == peers_.end()) return nullptr;
   const Peer& one = found->second;
   if (one.status.is_null() && one.problem.empty()) return nullptr;
-  return {{"said", one.status},
+  const Json* const answer = answer_of(member, now);
+  const std::string problem = one.problem.empty() ? "its answer is overdue" : one.problem;
+  return {{"said", answer == nullptr ? Json() : summary_of(*answer)},
           {"since_ms", (now - one.since).ns / 1'000'000},
-          {"took_us", one.status.is_null() ? Json() : Json(one.round_trip.ns / 1'000)},
-          {"trouble", one.problem.empty() ? Json() : Json(one.problem)}};
+          {"took_us", answer == nullptr ? Json() : Json(one.round_trip.ns / 1'000)},
+          {"trouble", answer == nullptr ? Json(problem) : Json()}};
 }
 
 }  // namespace tools

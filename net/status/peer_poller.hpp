@@ -26,11 +26,13 @@ class PeerPoller {
   // Its last answer: {"said":{...},"since_ms":12,"took_us":340,"trouble":null}. If it does not answer, `said` is null,
   // `trouble` has the reason, and `since_ms` tells for how long. Null as a whole: there is no result yet.
   [[nodiscard]] net::Json about(core::Member member, core::Instant now) const;
+  // All of that answer; null: it does not answer. Valid until the next result.
+  [[nodiscard]] const net::Json* answer_of(core::Member member, core::Instant now) const;
 
  private:
   struct Peer {
     bool pending = false;        // a request has no result yet
-    core::Instant asked, since;  // since: of its last answer, or of the first failure after it
+    core::Instant asked, since;  // since: of its last answer, or of the first request that failed after it
     core::Duration round_trip;
     net::Json status;     // null: it does not answer
     std::string problem;  // why it does not answer

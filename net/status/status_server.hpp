@@ -5,6 +5,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <deque>
+#include <optional>
 #include <string_view>
 
 #include "net/api/client_api.hpp"
@@ -13,6 +14,7 @@
 #include "net/status/event_stream.hpp"
 #include "net/status/node_metrics.hpp"
 #include "net/status/peer_poller.hpp"
+#include "net/status/replay_watch.hpp"
 
 namespace tools {
 
@@ -42,6 +44,7 @@ class StatusServer {
                                    net::HttpActions actions);
   [[nodiscard]] net::Json status() const;
   [[nodiscard]] net::Json members(const net::Json& self, core::Instant now) const;
+  [[nodiscard]] net::Json condition(const net::Json& self, core::Instant now) const;
   [[nodiscard]] net::Json rates() const;
   [[nodiscard]] net::HttpAnswer health() const;
   [[nodiscard]] std::string status_event() const;
@@ -58,7 +61,8 @@ class StatusServer {
   const net::Membership* membership_ = nullptr;
   EventStream stream_;
   RecordCounts counts_;
-  std::deque<Sample> samples_;  // of the last second
+  std::optional<ReplayWatch> replay_;  // from begin() on
+  std::deque<Sample> samples_;  // of the last second, without a replay
   bool changed_ = false;        // since the status was sent
   core::Instant status_sent_{}, polled_{};
   boost::asio::steady_timer timer_;

@@ -29,12 +29,19 @@ test('a city starts, shows corridors, outlives its leader and leaves nothing beh
     await page.waitForSelector(sight, { state: 'attached' });
   city.stdin.write('\n');
   for (const pattern of [/n3 is dead/, /n2 leads/, /n3 leads/]) await says(pattern);
+  assert.doesNotMatch(await page.innerText('.feed'), /replays/); // n1 has founded the group
   assert.doesNotMatch(await page.innerText('.feed'), /yours\/2/, 'a refused request has crashed a car');
   await page.click('button:text-is("Crash a car")');
   await page.waitForSelector('.car[data-name="yours/2"]', { state: 'attached' });
-  await page.click('button:text-is("Kill the leader")');
+  await page.locator('button:text-is("Kill the leader (n3)")').evaluate(async (button) => {
+    button.click();
+    await new Promise((resolve) => setTimeout(resolve, 700)); // n2 leads by now, but a second click is not for it
+    button.click();
+  });
   assert.equal(await page.textContent('.lamp.unknown'), 'R');
-  for (const pattern of [/n3 is dead.*lamps turn red/, /n3 leads/]) await says(pattern);
+  await says(/n3 is dead.*lamps turn red/);
+  assert.equal((await says(/n2 is dead|n3 restarts/))[0], 'n3 restarts');
+  await says(/n3 leads/);
   assert.deepEqual(await faultsOfAccess(page), []);
   assert.deepEqual(errors, []);
 
@@ -68,6 +75,8 @@ async function assertGuarded(browser, url) {
     assert.equal(await status(path, 'GET', secret), 404);
     assert.equal(await status(path, 'OPTIONS', secret), 405); // the preflight of another site
   }
+  for (const query of ['', '?node=', '?node=n3%0Ac'])
+    assert.equal(await status(`city/kill-leader${query}`, 'POST', secret), 400);
   for (const path of ['/', 'status.json', 'metrics'])
     assert.ok(!(await (await fetch(new URL(path, url))).text()).includes(secret));
   const { page, context } = await open(browser, url.replace(secret, 'wrong'));

@@ -17,8 +17,10 @@ async function freePorts(count) {
 }
 
 /** A process of the program; it ends with this one, whatever becomes of it. */
-const begin = (program, flags) =>
-  spawn('setpriv', ['--pdeathsig', 'KILL', program, ...flags.split(/\s+/)], { stdio: ['ignore', 'ignore', 'pipe'] });
+const begin = (program, flags, prefix = []) =>
+  spawn('setpriv', ['--pdeathsig', 'KILL', ...prefix, program, ...flags.trim().split(/\s+/)], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
 
 /** Three members, n1 to n3, each with a page of its own, and the clients of a small city. */
 export class Group {
@@ -26,20 +28,23 @@ export class Group {
   nodes = [];
   clients = [];
   urls = [];
+  /** By node: further flags, and the words of a program that runs it. */
+  flags = [];
+  prefixes = [];
 
-  /** `lights`: settings of the traffic lights, as in a file of settings. */
+  /** `lights`: settings of the traffic lights, as in a file of settings; left out: there are none. */
   constructor(program, lights) {
     this.program = program;
     this.lights = lights;
   }
 
   async start() {
-    this.ports = await freePorts(3);
-    writeFileSync(join(this.folder, 'group.yaml'), `lights: {${this.lights}}`);
+    this.ports = await freePorts(4); // the last is for a newcomer
+    writeFileSync(join(this.folder, 'group.yaml'), this.lights ? `lights: {${this.lights}}` : '{}');
     await Promise.all([0, 1, 2].map((i) => this.startNode(i, 0)));
   }
   get servers() {
-    return this.ports.map((port) => `127.0.0.1:${port}`).join();
+    return this.ports.slice(0, 3).map((port) => `127.0.0.1:${port}`).join();
   }
   startClient(flags) {
     this.clients.push(begin(this.program, `client --server ${this.servers} ${flags}`));
@@ -47,9 +52,9 @@ export class Group {
   /** Until it has said where it can be looked at. */
   async startNode(i, http) {
     const flags = `node --config ${join(this.folder, 'group.yaml')} --tcp-port ${this.ports[i]} --id ${i + 1}
-      --data ${join(this.folder, `n${i + 1}`)} --expect 3 --places 3 --discovery seeds --seed ${this.servers}
-      --http ${http}`;
-    const node = begin(this.program, flags);
+      --data ${join(this.folder, `n${i + 1}`)} --discovery seeds --seed ${this.servers}
+      ${i < 3 ? '--expect 3' : ''} --http ${http} ${this.flags[i] ?? ''}`;
+    const node = begin(this.program, flags, this.prefixes[i]);
     this.nodes[i] = node;
     for await (const line of createInterface({ input: node.stderr })) {
       const said = /http:\/\/\S+/.exec(line);

@@ -12,6 +12,7 @@ const group = new Group(program, 'intersections: 1, green: 2s, yellow: 500ms, al
 let browser, page, errors, requests;
 
 before(async () => {
+  group.flags = Array(3).fill('--places 3');
   await group.start();
   browser = await launch();
   ({ page, errors, requests } = await open(browser, group.urls[0]));

@@ -9,30 +9,33 @@ namespace {
 using core::Kind;
 
 struct Fed {
-  core::Config config;
+  core::Config config, named;
+  bool replays = false;
   tools::EventStream stream{77};
   core::Instant now = core::Instant{} + core::Duration::s(100);
 
   Fed() {
     for (const char* name : {"n1", "n2", "n3"}) config.members.push_back({.name = name, .id = {}});
+    named = config;
   }
+  void on(const core::Record& record) { stream.on(config, named, record, replays); }
   void role(core::Epoch epoch) {
-    stream.on(config, {.at = {5}, .kind = Kind::role, .role = core::Role::leader, .node = 0, .epoch = epoch});
+    on({.at = {5}, .kind = Kind::role, .role = core::Role::leader, .node = 0, .epoch = epoch});
   }
   void deliver(core::Seq seq) {
     const core::Event event{
         .id = core::EventId::of(1, seq), .depends_on = {}, .type = "message", .payload = "", .rejects = {}};
     core::Record fact{.kind = Kind::deliver, .node = 0, .epoch = 1, .seq = seq};
     fact.id = event.id, fact.event = &event;
-    stream.on(config, fact);
+    on(fact);
   }
   void dispatch(int crash) {
     core::Details details;
     details = core::details_of(
         core::DispatchFact{.crash = "car/" + std::to_string(crash), .step = core::DispatchStep::queued});
-    stream.on(config, {.kind = Kind::dispatch, .node = 0, .more = &details});
+    on({.kind = Kind::dispatch, .node = 0, .more = &details});
   }
-  std::string take() { return stream.flush(config, now); }
+  std::string take() { return stream.flush(config, named, now); }
 };
 
 std::size_t count(const std::string& text, const std::string& part) {
@@ -61,6 +64,25 @@ TEST_CASE("event stream: deliveries are summarised, at most once a second", "[ev
   CHECK(fed.take().empty());
   fed.now = fed.now + core::Duration::s(1);
   CHECK_THAT(fed.take(), Catch::Contains("\"seq\":501") && Catch::Contains("\"count\":1}"));
+}
+
+TEST_CASE("event stream: a replay is counted apart, and tells no old step of dispatch again", "[event_stream]") {
+  Fed fed;
+  fed.replays = true;
+  for (core::Seq seq = 1; seq <= 300; ++seq) fed.deliver(seq);
+  fed.dispatch(1);
+  fed.replays = false;
+  fed.deliver(301);
+  const std::string told = fed.take();
+  CHECK_THAT(told, Catch::Contains("\"count\":300,\"replay\":true}") && Catch::Contains("\"count\":1}"));
+  CHECK(count(told, "event: record") == 2);
+}
+
+TEST_CASE("event stream: a member with another name than its place has both", "[event_stream]") {
+  Fed fed;
+  fed.named.members[2].name = "fresh";
+  fed.on({.kind = Kind::leader, .node = 0, .peer = 2, .epoch = 4});
+  CHECK_THAT(fed.take(), Catch::Contains(R"("node":"n1","leader":"n3","epoch":4,"leader_name":"fresh"})"));
 }
 
 TEST_CASE("event stream: a listener that reconnects gets what it has missed, a new one all that is kept",

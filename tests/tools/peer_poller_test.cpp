@@ -58,6 +58,12 @@ TEST_CASE("peer poller: a member that does not answer is reported, with the time
   CHECK(answering->calls == 3);
   CHECK(silent.calls == 1);  // its answer is still pending
 
+  poller.poll(membership, 0);  // an answer that is overdue outdates the last one
+  CHECK(poller.answer_of(1, net::machine_time() + core::Duration::s(2)) == nullptr);
+  CHECK(poller.about(1, net::machine_time() + core::Duration::s(2))["said"].is_null());
+  tests::until(io, [&] { return changes == 4; });
+  CHECK(poller.answer_of(1, net::machine_time() + core::Duration::s(2)) != nullptr);
+
   answering.reset();
   const core::Instant lost = net::machine_time();
   poller.poll(membership, 0);
@@ -66,7 +72,7 @@ TEST_CASE("peer poller: a member that does not answer is reported, with the time
   CHECK(first["trouble"] == "Connection refused");
   CHECK(first["took_us"].is_null());
   poller.poll(membership, 0);
-  tests::until(io, [&] { return changes == 5; });
+  tests::until(io, [&] { return changes == 6; });
   CHECK(poller.about(1, lost + core::Duration::s(60))["since_ms"] == first["since_ms"]);  // not since the last request
 }
 

@@ -12,6 +12,7 @@
 #include "sim/scenario/units.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/live/city/city_processes.hpp"
+#include "tools/live/node/city_actions.hpp"
 #include "tools/live/remote/line_source.hpp"
 
 namespace tools {
@@ -53,6 +54,8 @@ class CityTerminal {
 
   void on_key(const std::string& line) {
     if (line == "c") return city_.crash_a_car(), tell("your car crashes");
+    for (std::size_t node = 0; node < CityProcesses::kNodes; ++node)
+      if (line == std::string{kKillLine} + CityProcesses::name_of(node)) return city_.kill(node);
     if (!line.empty()) return tell(kCityKeys);
     leader_ ? city_.kill(*leader_) : tell("nobody leads now");
   }

@@ -9,6 +9,8 @@ namespace tools {
 // In the environment, because other users can read the arguments of a process.
 constexpr const char* kCitySecretVariable = "BELLWETHER_CITY_SECRET";
 
+constexpr std::string_view kKillLine = "kill ";  // the name of a node follows
+
 // None, unless that variable is set.
 net::HttpActions city_actions();
 

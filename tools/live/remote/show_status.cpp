@@ -7,16 +7,16 @@
 #include <set>
 #include <sstream>
 
-#include "core/trace/reason.hpp"
 #include "net/client/line_call.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/secure/token.hpp"
+#include "net/status/group_condition.hpp"
+#include "net/status/member_remarks.hpp"
 #include "net/wire/json_value.hpp"
 #include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/live/remote/find_nodes.hpp"
-#include "tools/live/remote/spare_voters.hpp"
 
 namespace tools {
 namespace {
@@ -104,46 +104,13 @@ std::vector<std::string> row(const Json& status) {
           phis(status)};
 }
 
-// A later release may have other reasons.
-std::string reason_text(const std::string& name) {
-  const auto* const known = std::ranges::find(core::kReasonTexts, name, &core::ReasonText::name);
-  return known == core::kReasonTexts.end() ? cell_text(name) : std::string{known->clause};
-}
-
-void print_placement(const Json& status) {
-  const std::string name = cell_text(status["node"]["name"]);
-  const std::string reason = net::text_or_empty(status, "lead_reason");
-  if (!reason.empty() && status["role"] == "leader")
-    std::cout << name << ": leads because " << reason_text(reason) << '\n';
-  if (const std::string reserved = net::text_or_empty(status, "reserved"); !reserved.empty())
-    std::cout << name << ": is reserved because " << reason_text(reserved) << '\n';
-}
-
-void print_troubles(const Json& status) {
-  const std::string name = cell_text(status["node"]["name"]);
-  if (status.contains("trouble")) std::cout << name << ": " << cell_text(status["trouble"]) << '\n';
-  if (const std::string why = net::text_or_empty(status, "not_ready"); why.starts_with("waits"))
-    std::cout << name << ": " << cell_text(why) << '\n';
-  if (const Json gaps = status.value("history_gaps", Json::array());
-      !gaps.empty() && gaps.is_array() && gaps[0].is_object())
-    std::cout << name << ": its history lacks the events " << cell_text(gaps[0].value("first", Json())) << " to "
-              << cell_text(gaps[0].value("last", Json())) << (gaps.size() > 1 ? " and others" : "")
-              << (status.value("history_complete", Json()) == true ? ", and no voter has them\n" : " so far\n");
-  for (const Json& peer : status.value("peers", Json::array()))
-    if (peer.contains("other_settings"))
-      std::cout << name << ": ignores " << peer.value("name", "")
-                << ", whose settings differ: " << cell_text(peer["other_settings"]) << '\n';
-}
-
-void print_table(const std::vector<Json>& status) {
+void print_table(const std::vector<Json>& status, const GroupCondition& group) {
   std::vector<std::vector<std::string>> rows{
       {"node", "address", "role", "epoch", "leader", "commit", "log", "outbox/held", "up", "lag", "phi of the others"}};
   for (const Json& one : status) rows.push_back(row(one));
-  const SpareVoters spare{status};
-  const std::vector<std::string>& voters = spare.voters;
-  for (const std::string& name : voters)
+  for (const std::string& name : group.voters)
     if (std::ranges::none_of(status, [&](const Json& one) { return net::text_or_empty(one["node"], "name") == name; }))
-      rows.push_back({cell_text(name), "-", std::ranges::count(spare.down, name) > 0 ? "down" : "runs"});
+      rows.push_back({cell_text(name), "-", std::ranges::count(group.down, name) > 0 ? "down" : "runs"});
   std::vector<std::size_t> widths(rows[0].size());
   for (const auto& cells : rows)
     for (std::size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
@@ -152,21 +119,33 @@ void print_table(const std::vector<Json>& status) {
     for (std::size_t i = 0; i < cells.size(); ++i) line += cells[i] + std::string(widths[i] + 2 - cells[i].size(), ' ');
     std::cout << line.substr(0, line.find_last_not_of(' ') + 1) << '\n';
   }
-  for (const Json& one : status) print_placement(one);
-  for (const Json& one : status) print_troubles(one);
-  if (voters.empty()) return;
-  std::cout << inert_text(spare.describe()) << "voters:";
-  for (const std::string& voter : voters) std::cout << ' ' << cell_text(voter);
+}
+
+void print_sentences(const std::vector<Json>& status, const GroupCondition& group) {
+  for (const Json& one : status)
+    for (const Remark& remark : remarks_on(one))
+      std::cout << cell_text(one["node"]["name"]) << ": " << cell_text(remark.text) << '\n';
+  std::cout << cell_text(group.verdict) << '\n';
+  for (const std::string& line : group.advice) std::cout << cell_text(line) << '\n';
+  if (group.voters.empty()) return;
+  std::cout << "voters:";
+  for (const std::string& voter : group.voters) std::cout << ' ' << cell_text(voter);
   std::cout << '\n';
 }
 
 void show(Answers& answers, bool as_json) {
   std::sort(answers.status.begin(), answers.status.end(),
             [](const Json& a, const Json& b) { return cell_text(a["node"]["name"]) < cell_text(b["node"]["name"]); });
-  if (!as_json) return answers.status.empty() ? void() : print_table(answers.status);
   Json all{{"nodes", answers.status}, {"silent", answers.silent}};
-  if (!answers.status.empty()) all["may_fail"] = SpareVoters{answers.status}.may_fail;
-  std::cout << inert_json(json_text(all, 2)) << '\n';
+  if (!answers.status.empty()) {
+    const GroupCondition group = condition_of({answers.status.begin(), answers.status.end()});
+    all.update({{"may_fail", group.may_fail}, {"can_serve", group.can_serve}});
+    if (!as_json) {
+      print_table(answers.status, group);
+      print_sentences(answers.status, group);
+    }
+  }
+  if (as_json) std::cout << inert_json(json_text(all, 2)) << '\n';
 }
 
 }  // namespace

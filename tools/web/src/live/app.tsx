@@ -1,57 +1,19 @@
 // The layout of the page.
 import { useEffect } from 'preact/hooks';
-import { CityButtons } from './buttons';
 import { City } from './city';
 import { Feed } from './feed';
+import { Header } from './header';
 import { Links } from './links';
-import { Members } from './members';
+import { Members, UnknownMembers } from './members';
 import { Plots } from './plots';
-import { connection, status, type Connection } from './state';
-import { span } from './words';
-
-const words: Record<Connection, string> = {
-  connecting: 'connecting …',
-  live: 'live',
-  silent: 'silent: connected, but the node says nothing',
-  lost: 'lost, trying again',
-};
-
-function Header() {
-  const now = status.value;
-  return (
-    <header>
-      <h1>
-        {now === null ? 'bellwether' : `Group ${now.node.group}`}
-        {now !== null && <span class="quiet"> as {now.node.member ?? now.node.node.name} sees it</span>}
-      </h1>
-      {now?.members !== undefined && <Leader />}
-      <CityButtons />
-      <p class={`connection ${connection.value}`} role="status">
-        <span aria-hidden="true">{connection.value === 'live' ? '●' : '○'}</span> {words[connection.value]}
-      </p>
-    </header>
-  );
-}
-
-function Leader() {
-  const { leader, epoch, hears_quorum: quorum, uptime_ms: uptime } = status.value!.node;
-  return (
-    <p class="leader" role="status">
-      {leader == null ? <strong class="bad">nobody leads</strong> : <strong>♛ {leader} leads</strong>}
-      {epoch !== undefined && <span> epoch {epoch}</span>}
-      {quorum === false && <strong class="bad"> · hears no quorum</strong>}
-      <span class="quiet"> · up {span(Math.floor(uptime / 1000) * 1000)}</span>
-    </p>
-  );
-}
+import { connection, status } from './state';
 
 /** Shown while there is no group, or while the node is not a member. */
 function Waiting() {
   const { state, progress, trouble } = status.value!.node;
   return (
     <section aria-label="State">
-      <h2>{state === 'joining' ? 'This node asks to be admitted' : 'There is no group yet'}</h2>
-      <p>{progress}</p>
+      <p>{state === 'founding' ? `This node has ${progress}` : progress}</p>
       {trouble !== undefined && <p class="bad">{trouble}</p>}
     </section>
   );
@@ -66,10 +28,10 @@ export function App() {
   return (
     <>
       <Header />
-      <main class={connection.value === 'live' ? '' : 'stale'}>
+      <main>
         <div class="overview">
-          {now === null && <p>Asking the node …</p>}
-          {now !== null && (now.members === undefined ? <Waiting /> : <Group />)}
+          {now?.members !== undefined && <Group />}
+          {now?.members === undefined && connection.value === 'live' && <Waiting />}
         </div>
         <Feed />
       </main>
@@ -77,13 +39,15 @@ export function App() {
   );
 }
 
+/** Without word from the node, only the plots stay: they have a time axis. */
 function Group() {
+  const isLive = connection.value === 'live';
   return (
     <>
-      <Members />
-      <City />
+      {isLive ? <Members /> : <UnknownMembers />}
+      {isLive && <City />}
       <Plots />
-      <Links />
+      {isLive && <Links />}
     </>
   );
 }

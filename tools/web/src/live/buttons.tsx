@@ -1,10 +1,14 @@
 // The keys of the terminal of `bellwether city`, for a page that was opened with the secret that it has printed.
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { status } from './state';
+import { connection, status } from './state';
 
 const allowed = signal(false);
 const problem = signal('');
+/** The node that the button has just killed. A successor leads within milliseconds; a second click is not for it. */
+const victim = signal<string | null>(null);
+const SECOND_CLICK = 2000; // ms
+let victimTimer: ReturnType<typeof setTimeout> | undefined;
 
 const secret = (): string | null => new URLSearchParams(location.hash.slice(1)).get('secret');
 
@@ -20,14 +24,24 @@ export async function checkSecret(): Promise<void> {
   allowed.value = secret() !== null && (await post('check-secret'));
 }
 
+function kill(node: string): void {
+  victim.value = node;
+  clearTimeout(victimTimer);
+  victimTimer = setTimeout(() => (victim.value = null), SECOND_CLICK);
+  void post(`kill-leader?node=${node}`);
+}
+
 export function CityButtons(): JSX.Element {
-  const hasLeader = Boolean(status.value?.node.leader);
+  const isLive = connection.value === 'live';
+  const target = isLive ? (victim.value ?? status.value!.condition.leader) : null;
   return (
     <>
       {allowed.value && (
         <p class="controls">
-          <button disabled={!hasLeader} onClick={() => void post('kill-leader')}>Kill the leader</button>
-          <button onClick={() => void post('crash-car')}>Crash a car</button>
+          <button class={victim.value === null ? '' : 'spent'} disabled={target === null} onClick={() => kill(target!)}>
+            Kill the leader{target !== null && ` (${target})`}
+          </button>
+          <button disabled={!isLive} onClick={() => void post('crash-car')}>Crash a car</button>
         </p>
       )}
       {problem.value !== '' && <p class="bad" role="alert">{problem.value}</p>}

@@ -1,6 +1,6 @@
 // What has happened, newest first.
 import { feed, paused, shownFeed, topic, type FeedEntry, type Topic } from './state';
-import { feedText } from './words';
+import { clock, feedText } from './words';
 
 const topics: [Topic, string][] = [
   ['all', 'all'],
@@ -16,8 +16,6 @@ const marks: Record<string, string> = {
   reject: '✗',
   violation: '✗',
 };
-
-const clock = (milliseconds: number): string => new Date(milliseconds).toLocaleTimeString('en-GB');
 
 const Line = ({ told }: { told: FeedEntry }) => (
   <li class={told.what.kind}>

@@ -7,7 +7,7 @@ function Row({ peer, member }: { peer: Peer; member: Member | undefined }) {
   const answered = member?.took_us == null ? '–' : `${(member.took_us / 1000).toFixed(1)} ms`;
   return (
     <tr>
-      <th scope="row">{peer.member}</th>
+      <th scope="row">{peer.name}</th>
       <td class={peer.connected ? '' : 'bad'}>{peer.connected ? 'up' : '✗ down'}</td>
       <td>{count(peer.sent.messages)}</td>
       <td>{bytes(peer.sent.bytes)}</td>
@@ -43,7 +43,7 @@ export function Links() {
   const { node, members } = status.value!;
   const others = (node.peers ?? []).filter((peer) => peer.member !== node.member);
   return (
-    <section class="links" aria-label={`Links and buffers of ${node.member}`}>
+    <section class="links" aria-label={`Links and buffers of ${node.node.name}`}>
       <div class="scroll" tabIndex={0} role="region" aria-label="Links">
         <table>
           <thead>

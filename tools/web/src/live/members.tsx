@@ -6,12 +6,12 @@ import { count, span } from './words';
 
 /** φ of the peer, against the threshold at which it is suspected. */
 function Phi({ peer, threshold }: { peer: Peer; threshold: number | null | undefined }) {
-  if (threshold == null) return null;
+  if (threshold == null || peer.other_settings !== undefined) return null;
   const phi = peer.suspected ? threshold : Math.min(peer.phi ?? 0, threshold);
   const said = peer.suspected ? 'suspected' : `φ ${phi.toFixed(1)} of ${threshold}`;
   return (
     <div class="phi">
-      <div class="bar" role="meter" aria-label={`φ of ${peer.member}`} aria-valuemin={0} aria-valuemax={threshold}
+      <div class="bar" role="meter" aria-label={`φ of ${peer.name}`} aria-valuemin={0} aria-valuemax={threshold}
         aria-valuenow={Number(phi.toFixed(1))} aria-valuetext={said}>
         <span style={{ width: `${(100 * phi) / threshold}%` }} />
       </div>
@@ -27,46 +27,64 @@ function condition(member: Member, peer: Peer | undefined): [string, boolean] {
   if (member.self) return ['this node', false];
   const since = ` for ${span(member.since_ms ?? 0)}`;
   if (member.said === null) return silent(member) ? [`silent${since}`, true] : ['not asked yet', false];
+  if (peer?.other_settings !== undefined) return ['ignored, since its settings differ', true];
   if (peer?.suspected) return ['suspected', true];
   if (peer?.connected === false) return ['no connection to it', true];
   return ['heard', false];
 }
 
-function Belief({ member, node }: { member: Member; node: NodeStatus }) {
-  const leader = member.said?.leader;
-  if (leader === undefined) return <dd>–</dd>;
-  const name = leader === member.member ? 'itself' : (leader ?? 'nobody');
-  return <dd class={leader === node.leader ? '' : 'bad'}>{name}</dd>;
+function Belief({ member, leader }: { member: Member; leader: string | null }) {
+  const followed = member.said?.leader_name;
+  if (followed === undefined) return <dd>–</dd>;
+  const name = member.said?.role === 'leader' ? 'itself' : (followed ?? 'nobody');
+  return <dd class={followed !== null && followed === leader ? '' : 'bad'}>{name}</dd>;
 }
 
-function Card({ member, node }: { member: Member; node: NodeStatus }) {
+function Card({ member, node, leader }: { member: Member; node: NodeStatus; leader: string | null }) {
   const peer = member.self ? undefined : node.peers?.find((one) => one.member === member.member);
   const [state, bad] = condition(member, peer);
-  const gone = silent(member) || peer?.suspected === true;
-  const leads = node.leader === member.member && !gone;
+  const gone = silent(member);
+  const leads = member.name === leader && member.said?.role === 'leader';
+  const troubled = bad || member.remarks.some((remark) => remark.trouble);
   const role = gone ? 'gone' : (member.said?.role ?? member.said?.state ?? '');
-  const card = useFlash(`${state.split(' for ')[0]} ${role} ${leads} ${member.said?.epoch} ${member.said?.leader}`);
+  const card = useFlash([state.split(' for ')[0], role, leads, member.said?.epoch, member.said?.leader_name].join());
+  const classes = `card ${leads ? 'leads' : ''} ${troubled ? 'troubled' : ''} ${gone ? 'gone' : ''}`;
   return (
-    <li ref={card} class={`card ${leads ? 'leads' : ''} ${gone ? 'gone' : ''}`} data-member={member.member}>
+    <li ref={card} class={classes} data-member={member.member}>
       <h2>
-        {leads && <span aria-hidden="true">♛ </span>}
-        {member.member}
-        {member.name !== member.member && <span class="quiet"> {member.name}</span>} <span class="role">{role}</span>
+        <span>
+          {leads && <span aria-hidden="true">♛ </span>}
+          {member.name}
+        </span>{' '}
+        <span class="role">{role}</span>
       </h2>
       <p class={`state ${bad ? 'bad' : ''}`}>
         {bad ? '✗ ' : ''}
         {state}
         {!member.voter && <span class="quiet"> · no vote</span>}
       </p>
+      {member.remarks.map(({ text, trouble }) => (
+        <p key={text} class={`remark ${trouble ? 'bad' : ''}`}>
+          {text}
+        </p>
+      ))}
       <dl>
-        <dt>epoch</dt>
-        <dd>{member.said?.epoch ?? '–'}</dd>
-        <dt>follows</dt>
-        <Belief member={member} node={node} />
-        <dt>commit</dt>
-        <dd>{count(member.said?.commit)}</dd>
-        <dt>delivered</dt>
-        <dd>{count(member.said?.delivered)}</dd>
+        <div>
+          <dt>epoch</dt>
+          <dd>{member.said?.epoch ?? '–'}</dd>
+        </div>
+        <div>
+          <dt>follows</dt>
+          <Belief member={member} leader={leader} />
+        </div>
+        <div>
+          <dt>commit</dt>
+          <dd>{count(member.said?.commit)}</dd>
+        </div>
+        <div>
+          <dt>delivered</dt>
+          <dd>{count(member.said?.delivered)}</dd>
+        </div>
       </dl>
       {peer !== undefined && <Phi peer={peer} threshold={node.phi_threshold} />}
     </li>
@@ -87,12 +105,29 @@ function useFlash(what: string) {
 }
 
 export function Members() {
-  const { members, node } = status.value!;
+  const { members, node, condition } = status.value!;
   return (
     <section aria-label="Members">
       <ul class="cards">
         {members!.map((member) => (
-          <Card key={member.member} member={member} node={node} />
+          <Card key={member.member} member={member} node={node} leader={condition.leader} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** While the node is silent. */
+export function UnknownMembers() {
+  return (
+    <section aria-label="Members">
+      <ul class="cards">
+        {status.value!.members!.map(({ member, name }) => (
+          <li key={member} class="card" data-member={member}>
+            <h2 class="quiet">
+              <span>{name}</span> <span class="role">unknown</span>
+            </h2>
+          </li>
         ))}
       </ul>
     </section>

@@ -100,7 +100,7 @@ function Plot({ title, lines }: { title: string; lines: Line[] }) {
       <figcaption>
         <strong>{title}</strong>
         {named.map((line, i) => (
-          <span key={line.label}>
+          <span key={i}>
             <Stroke line={line} /> {values[i]}
           </span>
         ))}
@@ -131,11 +131,11 @@ function silence(threshold: number): Line[] {
   const { node } = status.value!;
   const others = (node.peers ?? []).filter((peer) => peer.member !== node.member);
   const lines = others.map((peer, i) => ({
-    label: peer.member,
+    label: peer.name,
     colour: colours[i % colours.length]!,
     dash: dashes[i % dashes.length]!,
     value: (moment: PlotSample) => (moment.phi[peer.member] === null ? threshold : (moment.phi[peer.member] ?? null)),
-    said: (moment: PlotSample) => moment.phi[peer.member]?.toFixed(1) ?? 'gone',
+    said: ({ phi }: PlotSample) => (phi[peer.member] === null ? 'suspected' : (phi[peer.member]?.toFixed(1) ?? '–')),
   }));
   return [...lines, { label: 'threshold', colour: '--bad', dash: [1, 4], unnamed: true, value: () => threshold }];
 }
@@ -145,7 +145,9 @@ export function Plots() {
   return (
     <section class="plots" aria-label="Plots">
       <Plot title="Events per second" lines={throughput} />
-      {threshold != null && <Plot title={`φ, suspected at ${threshold}`} lines={silence(threshold)} />}
+      {threshold != null && (
+        <Plot title={`Silence of peers (φ), suspected at ${threshold}`} lines={silence(threshold)} />
+      )}
     </section>
   );
 }

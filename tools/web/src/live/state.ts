@@ -16,13 +16,17 @@ export interface FeedEntry {
 export interface PlotSample {
   /** Seconds since 1970, by this browser's clock. */
   at: number;
-  commits: number;
-  deliveries: number;
+  /** null, and no φ: the node is silent. */
+  commits: number | null;
+  deliveries: number | null;
   phi: Record<string, number | null>;
 }
 
 export const connection = signal<Connection>('connecting');
+/** The last one that has arrived. It is current only while the connection is live. */
 export const status = signal<Status | null>(null);
+/** When that was, by this browser's clock: milliseconds since 1970. */
+export const heard = signal(Date.now());
 /** Newest first, at most FEED_LIMIT of each topic, so that dispatch events do not push out elections. */
 export const feed = signal<FeedEntry[]>([]);
 /** Oldest first, of the last PLOT_SECONDS. */
@@ -52,24 +56,35 @@ function topicOf(kind: string): Exclude<Topic, 'all'> {
 /** When the node's program was started, by this browser's clock: milliseconds since 1970. */
 let begun = Date.now();
 
+function plot(sample: Omit<PlotSample, 'at'>): void {
+  const at = Date.now() / 1000;
+  const last = history.value.at(-1);
+  if (last !== undefined && at - last.at < LEAST_GAP) return;
+  history.value = [...history.value.filter((one) => one.at > at - PLOT_SECONDS), { at, ...sample }];
+}
+
 export function onStatus(next: Status): void {
   status.value = next;
+  heard.value = Date.now();
+  connection.value = 'live';
   begun = Date.now() - next.node.uptime_ms;
-  const now = Date.now() / 1000;
-  const last = history.value.at(-1);
-  if (last !== undefined && now - last.at < LEAST_GAP) return;
   const others = (next.node.peers ?? []).filter((peer) => peer.member !== next.node.member);
-  const moment = {
-    at: now,
+  plot({
     commits: next.rates?.commits ?? 0,
     deliveries: next.rates?.deliveries ?? 0,
     phi: Object.fromEntries(others.map((peer) => [peer.member, peer.phi])),
-  };
-  history.value = [...history.value.filter((one) => one.at > now - PLOT_SECONDS), moment];
+  });
+}
+
+/** The plots go on, with a gap. */
+export function onSilence(kind: 'silent' | 'lost'): void {
+  connection.value = kind;
+  plot({ commits: null, deliveries: null, phi: {} });
 }
 
 /** `what.at` counts from when the node's program was started. */
 export function onRecord(id: string, what: LiveRecord): void {
+  if (feed.value.some((one) => one.id === id)) return; // a new connection gets all records that the node keeps
   const when = begun + what.at / 1e6;
   const room = { group: FEED_LIMIT, events: FEED_LIMIT, city: FEED_LIMIT };
   feed.value = [{ id, when, what }, ...feed.value].filter((one) => room[topicOf(one.what.kind)]-- > 0);

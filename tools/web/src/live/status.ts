@@ -10,8 +10,7 @@ export interface MemberStatus {
   uptime_ms: number;
   role?: Role;
   epoch?: number;
-  leader?: string | null;
-  hears_quorum?: boolean;
+  leader_name?: string | null;
   commit?: number;
   delivered?: number;
   log?: { first: number; last: number };
@@ -19,9 +18,24 @@ export interface MemberStatus {
   incarnation?: number;
 }
 
+/** A sentence of `bellwether status` about a member, without its name. */
+export interface Remark {
+  text: string;
+  trouble: boolean;
+}
+
+/** Whether the group can serve, in the sentences of `bellwether status`. */
+export interface Condition {
+  can_serve: boolean;
+  verdict: string;
+  /** The name of a leader that works. */
+  leader: string | null;
+  advice: string[];
+}
+
 export interface Member {
+  /** Its place in the group, which is unique. People know it by its `name`. */
   member: string;
-  /** The name that it was given; a member that joined later is named by its place in the group. */
   name: string;
   host: string;
   tcp_port: number;
@@ -32,6 +46,7 @@ export interface Member {
   since_ms: number | null;
   took_us?: number | null;
   trouble: string | null;
+  remarks: Remark[];
 }
 
 interface Traffic {
@@ -42,6 +57,8 @@ interface Traffic {
 /** Another member as this node knows it. */
 export interface Peer {
   member: string;
+  name: string;
+  other_settings?: string;
   suspected: boolean;
   phi: number | null;
   connected: boolean;
@@ -101,6 +118,7 @@ export interface Dispatch {
 export interface Status {
   format: 'bellwether-status';
   version: 1;
+  condition: Condition;
   node: NodeStatus;
   /** These, once the node takes part in its group. */
   members?: Member[];
@@ -117,6 +135,12 @@ export interface LiveRecord {
   epoch?: number;
   leader?: string | null;
   peer?: string;
+  /** Of members that have another name than their place. */
+  node_name?: string;
+  leader_name?: string;
+  peer_name?: string;
+  /** The deliveries are of events from before the node's start or snapshot. */
+  replay?: boolean;
   phi_milli?: number;
   seq?: number;
   event?: string | null;

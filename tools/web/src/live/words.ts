@@ -23,12 +23,20 @@ export function span(milliseconds: number): string {
   return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h`;
 }
 
+/** "07:51:03", of milliseconds since 1970. */
+export const clock = (milliseconds: number): string => new Date(milliseconds).toLocaleTimeString('en-GB');
+
+function deliveryText(node: string | undefined, { count: events, seq, replay }: LiveRecord): string {
+  if (events === 1) return `${node} ${replay ? 'replays' : 'delivers'} #${seq}`;
+  return `${node} ${replay ? `replays ${count(events)} earlier` : `delivers ${count(events)}`} events, up to #${seq}`;
+}
+
 /** An entry of the feed: a record, a number of deliveries, or a note that records were left out. */
 export function feedText(what: LiveRecord): string {
   if (what.kind === 'left_out') return `${count(what.count)} more records are not shown`;
-  if (what.kind === 'deliver')
-    return `${what.node} delivers ${what.count === 1 ? '' : `${count(what.count)} events, up to `}#${what.seq}`;
+  const { node_name: node = what.node, leader_name: leader = what.leader, peer_name: peer = what.peer } = what;
+  if (what.kind === 'deliver') return deliveryText(node, what);
   const { crash = '', step = '', ambulance = null, hospital = null } = what;
   if (what.kind === 'dispatch') return `${shortName(crash)}: ${stepText({ step, ambulance, hospital })}`;
-  return recordText({ ...what });
+  return recordText({ ...what, node, leader, peer });
 }
