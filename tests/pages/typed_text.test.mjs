@@ -49,6 +49,8 @@ for (const [size, options] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
       ]) {
         await replace();
         await page.waitForSelector('button:text-is("Back to your text")');
+        await outcome(page);
+        await page.waitForFunction(() => location.hash.includes(window.__viewer.state.linkedScenario.value));
         await reload(page);
         await press(page, 'Back to your text');
         await assertHolds(page, MINE);
