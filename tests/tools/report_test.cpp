@@ -138,9 +138,9 @@ TEST_CASE("a story has each change of the voters once") {
     records.back().event = event;
   }
   const std::string text = story_of(records);
-  CHECK(has(text, "1.000 s  the voters are now n1 and n2, without n3\n"));
+  CHECK(has(text, "1.000 s  the group removes n3; the voters are now n1 and n2\n"));
   CHECK_FALSE(has(text, "2.000 s"));
-  CHECK(has(text, "3.000 s  the voters are now n1, n2 and n3, with n3\n"));
+  CHECK(has(text, "3.000 s  the group adds n3; the voters are now n1, n2 and n3\n"));
 }
 
 TEST_CASE("a run and a summary have the results of the failure detectors") {

@@ -214,10 +214,10 @@ void StoryLines::on_deliver(const Record& record) {
     if (voters_.has(member) && !before.has(member)) added.push_back(member);
     if (!voters_.has(member) && before.has(member)) removed.push_back(member);
   }
-  std::string text = "the voters are now " + members_text(voters, scenario_.group);
-  if (!added.empty()) text += ", with " + members_text(added, scenario_.group);
-  if (!removed.empty()) text += ", without " + members_text(removed, scenario_.group);
-  add_line(record, text);
+  std::string text;
+  if (!added.empty()) text += "the group adds " + members_text(added, scenario_.group) + "; ";
+  if (!removed.empty()) text += "the group removes " + members_text(removed, scenario_.group) + "; ";
+  add_line(record, text + "the voters are now " + members_text(voters, scenario_.group));
 }
 
 void StoryLines::on_dispatch(const Record& record) {

@@ -6,6 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/json/json.hpp"
+#include "sim/check/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -241,8 +242,9 @@ std::optional<sim::Failure> ReplayOracle::wanted_failure_in(const sim::Scenario&
 
 void ReplayOracle::progress(const std::string& pass, const sim::Scenario& smallest) {
   const sim::Size size = sim::size_of(smallest);
-  text_ = "shrinking: " + pass + "; " + std::to_string(size.nodes) + " nodes, " + std::to_string(size.faults) +
-          " faults, " + std::to_string(size.sends) + " sends, " + std::to_string(size.fates) + " fates";
+  text_ = "shrinking: " + pass + "; " + sim::counted(size.nodes, "node") + ", " +
+          sim::counted(size.faults, "fault") + ", " + sim::counted(size.sends, "send") + ", " +
+          sim::counted(size.fates, "fate");
   if (line_ && line_->due()) line_->show(text_);
 }
 
