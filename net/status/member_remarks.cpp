@@ -11,8 +11,9 @@ namespace {
 using net::Json;
 using net::text_or_empty;
 
-// A later release may have other reasons.
+// A later release may have other reasons. The clause of `backoff` claims too much, but it is part of recordings.
 std::string reason_text(const std::string& name) {
+  if (name == "backoff") return "it was away or lost the lead lately, so it waits before it takes over";
   const auto* const known = std::ranges::find(core::kReasonTexts, name, &core::ReasonText::name);
   return known == core::kReasonTexts.end() ? name : std::string{known->clause};
 }
