@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/detect/phi.hpp"
+
 namespace core {
 
 namespace {
@@ -17,9 +19,8 @@ Duration times(Duration deviation, std::int64_t k) {
 // enough. Without it, one long gap among few samples would make the bound several times longer.
 Duration bound_of(const GapStatistics& arrivals, const Timing& timing, std::int64_t k) {
   if (timing.detector == DetectorKind::fixed) return timing.fixed_timeout;
-  const Duration deviation = std::max(arrivals.stddev(), timing.phi_min_stddev);
-  const Duration bound = arrivals.mean() + timing.phi_acceptable_pause + times(deviation, k);
-  return std::min(bound, longest_bound(timing, k));
+  const auto [mean, deviation] = expected_silence(arrivals, timing);
+  return std::min(mean + times(deviation, k), longest_bound(timing, k));
 }
 
 Duration longest_bound(const Timing& timing, std::int64_t k) {

@@ -23,6 +23,10 @@ double phi(double silence, double mean, double stddev) {
   return std::clamp(tail / kLn10, 0.0, 300.0);
 }
 
+ExpectedSilence expected_silence(const GapStatistics& arrivals, const Timing& timing) {
+  return {arrivals.mean() + timing.phi_acceptable_pause, std::max(arrivals.stddev(), timing.phi_min_stddev)};
+}
+
 std::int64_t deviations_at(std::uint32_t threshold_milli) {
   std::int64_t low = -40'000'000, high = 40'000'000;  // millionths; phi(-40) = 0, phi(40) is above 100
   while (low < high) {

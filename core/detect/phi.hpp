@@ -7,11 +7,19 @@
 #include <cstdint>
 
 #include "core/base/time.hpp"
+#include "core/detect/arrivals.hpp"
+#include "core/group/config.hpp"
 
 namespace core {
 
 // Also decides when a peer is suspected, by way of deviations_at(). At most 300, so that it stays finite.
 double phi(double silence, double mean, double stddev);
+
+// What phi() measures the silence of a peer by.
+struct ExpectedSilence {
+  Duration mean, deviation;
+};
+ExpectedSilence expected_silence(const GapStatistics& arrivals, const Timing& timing);
 
 // How many standard deviations past the mean the silence crosses `threshold_milli` / 1000, in millionths: the
 // inverse of phi() at mean 0 and deviation 1, computed once per group. REQUIRES: 0 < threshold_milli <= 100'000.

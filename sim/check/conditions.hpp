@@ -63,6 +63,7 @@ class Conditions {
   // A sync takes longer than the silence after which a node is suspected: the node is as good as stopped, once it
   // writes something.
   [[nodiscard]] bool hangs(Member member) const;
+  [[nodiscard]] std::int32_t drift_ppm(Member member) const { return devices_.drift_ppm(member); }
   // The clock's rate is as right as the group assumes.
   [[nodiscard]] bool clock_is_right(Member member) const;
   // The silence after which a node with regular heartbeats is suspected, and the longest that any node can bear.

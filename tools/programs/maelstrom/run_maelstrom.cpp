@@ -14,6 +14,7 @@
 #include "tools/programs/launch/test_programs.hpp"
 #include "tools/programs/maelstrom/nemesis.hpp"
 #include "tools/programs/maelstrom/test_result.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/runner/run_scenarios.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"
 #include "tools/runs/trace/record_text.hpp"
@@ -79,7 +80,7 @@ std::optional<Result> test_once(const MaelstromOptions& options, const Job& job,
   std::optional<OutputFile> file;
   std::optional<JsonlTrace> trace;
   if (!options.trace.empty() && job.seed == options.seeds.last)
-    sinks.push_back(&trace.emplace(file.emplace(options.trace), scenario, job.seed, Mode::sim));
+    sinks.push_back(&trace.emplace(file.emplace(options.trace), scenario, job.seed, Mode::sim, repeat_arguments(job)));
   LogPrinter log{options, scenario};
   if (options.logs()) sinks.push_back(&log);
   NemesisWatch nemesis;

@@ -6,9 +6,8 @@
 namespace tools {
 namespace {
 
-std::string command(const std::string& program, const std::string& name, const Job& job,
-                    const std::string& seeds = "") {
-  return shell_word(program) + " " + name + " " + shell_word(job.scenario->file) + set_flags(*job.scenario) +
+std::string arguments(const std::string& name, const Job& job, const std::string& seeds = "") {
+  return name + " " + shell_word(job.scenario->file) + set_flags(*job.scenario) +
          (seeds.empty() ? " --seed " + std::to_string(job.seed) : " --seeds " + seeds) +
          (job.tested.empty() ? "" : " --program " + shell_word(job.tested));
 }
@@ -16,17 +15,20 @@ std::string command(const std::string& program, const std::string& name, const J
 }  // namespace
 
 std::string repeat_command(const std::string& program, const Job& job) {
-  if (!job.front.empty())
-    return shell_word(program) + " maelstrom test --seed " + std::to_string(job.seed) + " " + job.front;
-  return command(program, job.mode == Mode::sim ? "run" : "live", job);
+  return shell_word(program) + " " + repeat_arguments(job);
+}
+
+std::string repeat_arguments(const Job& job) {
+  if (!job.front.empty()) return "maelstrom test --seed " + std::to_string(job.seed) + " " + job.front;
+  return arguments(job.mode == Mode::sim ? "run" : "live", job);
 }
 
 std::string explain_command(const std::string& program, const Job& job) {
-  return command(program, "explain", job);
+  return shell_word(program) + " " + arguments("explain", job);
 }
 
 std::string debug_command(const std::string& program, const Job& job) {
-  return command(program, "debug", job);
+  return shell_word(program) + " " + arguments("debug", job);
 }
 
 bool can_be_confirmed_live(const sim::Scenario& scenario) {
@@ -34,7 +36,7 @@ bool can_be_confirmed_live(const sim::Scenario& scenario) {
 }
 
 std::string confirm_command(const std::string& program, const Job& job) {
-  return command(program, "live", job, "1..5");
+  return shell_word(program) + " " + arguments("live", job, "1..5");
 }
 
 }  // namespace tools

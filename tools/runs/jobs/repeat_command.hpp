@@ -10,6 +10,9 @@ namespace tools {
 // The command that repeats this run, for a shell.
 std::string repeat_command(const std::string& program, const Job& job);
 
+// The same without the name of the program, as a trace has it.
+std::string repeat_arguments(const Job& job);
+
 // The command that explains why it fails.
 std::string explain_command(const std::string& program, const Job& job);
 

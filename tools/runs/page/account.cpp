@@ -1,12 +1,14 @@
 #include "tools/runs/page/account.hpp"
 
 #include "core/json/json.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "tools/runs/explain/explain_report.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
 #include "tools/runs/report/story.hpp"
 #include "tools/runs/report/story_folds.hpp"
 #include "tools/runs/report/waiting_text.hpp"
+#include "tools/runs/trace/record_kinds.hpp"
 
 namespace tools {
 namespace {
@@ -19,12 +21,30 @@ Json waiting_json(const Waiting& waiting, const sim::Names& names) {
           {"text", waiting_text(waiting, names)}};
 }
 
+// What `diff` leaves aside.
+Json comparison_rules() {
+  Json derived = Json::array(), for_display = Json::array();
+  for (const core::KindInfo& kind : core::kKindInfos)
+    if ((kind.flags & core::KindInfo::kDerived) != 0) derived.push_back(std::string{kind.name});
+  for (const std::string_view field : kFieldsForDisplay) for_display.push_back(std::string{field});
+  return {{"derived", std::move(derived)}, {"for_display", std::move(for_display)}};
+}
+
 }  // namespace
+
+Account::Account(const Job& job) : job_{job}, story_{*job.scenario}, disks_{*job.scenario}, clients_{*job.scenario} {
+  if (sim::node_traits(*job.scenario).have_roles) detectors_.emplace(*job.scenario);
+}
+
+void Account::stop_at_gap() {
+  if (detectors_) detectors_->stop();
+}
 
 void Account::listen(std::vector<core::RecordSink*>& sinks, bool explained) {
   sinks.push_back(&story_);
   sinks.push_back(&disks_);
   sinks.push_back(&clients_);
+  if (detectors_) sinks.push_back(&*detectors_);
   if (explained) sinks.push_back(&graph_);
 }
 
@@ -35,6 +55,8 @@ Json Account::end(const Result* result, const std::string& program) {
   for (Explanation& further : explain_further(graph_, scenario)) explanations.push_back(std::move(further));
   Json account = explanations_json(explanations, job_, program);
   account["name"] = scenario.name;
+  account["comparison"] = comparison_rules();
+  if (detectors_) account["detectors"] = detectors_->json();
   const Result& measured = result != nullptr ? *result : measured_;
   const std::vector<StoryLine> lines = story_.in_hindsight(measured);
   const std::vector<Fold> folds = folds_of(lines);

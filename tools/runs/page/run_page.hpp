@@ -1,6 +1,7 @@
 // The HTML page of one run: its trace, its story, and an explanation if it failed.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <string>
@@ -8,6 +9,7 @@
 #include <vector>
 
 #include "tools/runs/jobs/campaign.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/page/account.hpp"
 #include "tools/runs/page/report_file.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"
@@ -24,7 +26,7 @@ class RunPage : private core::RecordSink {
   // one.
   RunPage(ReportFile& file, const Job& job, Repetition repeat = {})
       : file_{file},
-        trace_{file.next_trace(*job.scenario), *job.scenario, job.seed, job.mode},
+        trace_{file.next_trace(*job.scenario), *job.scenario, job.seed, job.mode, repeat_arguments(job)},
         account_{job},
         repeat_{std::move(repeat)} {}
 
@@ -46,6 +48,7 @@ class RunPage : private core::RecordSink {
   Repetition repeat_;
   std::uint64_t written_ = 0;
   std::optional<core::Instant> whole_until_, events_until_;
+  std::array<std::optional<core::Instant>, core::kKinds> first_left_out_;  // by kind
 };
 
 }  // namespace tools

@@ -16,6 +16,7 @@
 #include "tools/base/terminal.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/figures/run_times.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/page/run_page.hpp"
 #include "tools/runs/report/progress.hpp"
 #include "tools/runs/report/story.hpp"
@@ -116,7 +117,8 @@ ExitCode run_one(const Job& job, const RunOptions& options, const Runner& runner
   if (!options.json && !print) sinks.push_back(&story);
   if (!options.json && job.mode == Mode::live) sinks.push_back(&meanwhile.emplace(*job.scenario));
   if (!options.trace.empty())
-    sinks.push_back(&trace.emplace(trace_file.emplace(options.trace), *job.scenario, job.seed, job.mode));
+    sinks.push_back(
+        &trace.emplace(trace_file.emplace(options.trace), *job.scenario, job.seed, job.mode, repeat_arguments(job)));
   if (!options.report.empty())
     page.emplace(report_file.emplace(options.report), job, repetition_of(job, runner)).listen(sinks);
   RunProgress progress{*job.scenario};

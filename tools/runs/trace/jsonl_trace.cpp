@@ -21,12 +21,13 @@ Json expectations_json(const sim::Judgement& judgement) {
   return list;
 }
 
-JsonlTrace::JsonlTrace(ByteSink& out, const sim::Scenario& scenario, std::uint64_t seed, Mode mode)
+JsonlTrace::JsonlTrace(ByteSink& out, const sim::Scenario& scenario, std::uint64_t seed, Mode mode,
+                       const std::string& repeat)
     : out_(out), scenario_(scenario) {
-  write_header(scenario, seed, mode);
+  write_header(scenario, seed, mode, repeat);
 }
 
-void JsonlTrace::write_header(const sim::Scenario& scenario, std::uint64_t seed, Mode mode) {
+void JsonlTrace::write_header(const sim::Scenario& scenario, std::uint64_t seed, Mode mode, const std::string& repeat) {
   Json config = scenario_json(scenario);
   config["seed"] = seed;
   JsonLine line(buffer_);
@@ -34,6 +35,7 @@ void JsonlTrace::write_header(const sim::Scenario& scenario, std::uint64_t seed,
   line.raw("scenario", json_text(scenario.name)).number("seed", seed).text("mode", name_of(mode));
   line.raw("quorum", json_text(config["group"]["quorum"])).raw("storage", json_text(config["group"]["storage"]));
   line.raw("nodes", json_text(config["nodes"])).raw("config", json_text(config));
+  if (!repeat.empty()) line.raw("repeat", json_text(repeat));
   line.end();
 }
 

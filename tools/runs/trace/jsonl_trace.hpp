@@ -17,8 +17,10 @@ constexpr int kTraceVersion = 1;
 
 class JsonlTrace : public core::RecordSink {
  public:
-  // Writes the header. REQUIRES: `out` and `scenario` outlive the trace.
-  JsonlTrace(ByteSink& out, const sim::Scenario& scenario, std::uint64_t seed, Mode mode = Mode::sim);
+  // Writes the header. `repeat`: the arguments that make this run again, if there are any.
+  // REQUIRES: `out` and `scenario` outlive the trace.
+  JsonlTrace(ByteSink& out, const sim::Scenario& scenario, std::uint64_t seed, Mode mode = Mode::sim,
+             const std::string& repeat = "");
 
   void on(const core::Record& record) override;
   // Writes the last line and commits `out`. Throws BadInput if the file could not be written.
@@ -27,7 +29,7 @@ class JsonlTrace : public core::RecordSink {
   void flush();
 
  private:
-  void write_header(const sim::Scenario& scenario, std::uint64_t seed, Mode mode);
+  void write_header(const sim::Scenario& scenario, std::uint64_t seed, Mode mode, const std::string& repeat);
 
   ByteSink& out_;
   const sim::Scenario& scenario_;

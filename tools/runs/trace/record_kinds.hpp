@@ -2,11 +2,16 @@
 // the pages and the guides show what stands there.
 #pragma once
 
+#include <array>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace tools {
+
+// Fields of records and of the header that do not count when traces are compared.
+inline constexpr std::array<std::string_view, 2> kFieldsForDisplay{"phi_milli", "repeat"};
 
 struct RecordKind {
   std::string name;

@@ -4,11 +4,16 @@
 #include <array>
 
 #include "core/trace/kind.hpp"
+#include "tools/runs/trace/record_kinds.hpp"
 
 namespace tools {
 namespace {
 
 constexpr std::size_t kBefore = 4, kAfter = 3;
+
+bool is_for_display(const std::string& field) {
+  return std::ranges::count(kFieldsForDisplay, field) > 0;
+}
 
 // In the order of `a`, then the fields that only `b` has.
 std::vector<std::string> names_that_differ(const Json& a, const Json& b) {
@@ -56,7 +61,7 @@ std::vector<HeaderField> compare_headers(const TraceReader& a, const TraceReader
     if (name.starts_with(kRegions) && !compares_regions) continue;
     std::string path = name.substr(1);
     std::replace(path.begin(), path.end(), '/', '.');
-    out.push_back({path, one.value(name, Json()), other.value(name, Json())});
+    if (!is_for_display(path)) out.push_back({path, one.value(name, Json()), other.value(name, Json())});
   }
   return out;
 }
@@ -98,7 +103,7 @@ Divergence divergence(TraceReader& trace, bool has_line) {
 
 std::vector<std::string> differing_fields(const Json& a, const Json& b) {
   std::vector<std::string> out = names_that_differ(a, b);
-  std::erase(out, "phi_milli");
+  std::erase_if(out, is_for_display);
   if (a.contains("counts") && b.contains("counts") &&
       same_json(without_derived(a["counts"]), without_derived(b["counts"])))
     std::erase(out, "counts");

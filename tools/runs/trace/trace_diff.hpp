@@ -35,7 +35,7 @@ struct TraceDiff {
 // REQUIRES: both readers are at the header. Throws BadInput if a line that must be parsed is no record.
 TraceDiff compare(TraceReader& a, TraceReader& b);
 
-// The fields in which the records differ, without phi_milli, which is for display only.
+// The fields in which the records differ, without those that are for display only.
 std::vector<std::string> differing_fields(const Json& a, const Json& b);
 
 }  // namespace tools

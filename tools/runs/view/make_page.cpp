@@ -7,8 +7,10 @@
 #include "sim/check/verdict.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/free_name.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/base/output_place.hpp"
+#include "tools/base/style.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/page/account.hpp"
 #include "tools/runs/page/report_file.hpp"
@@ -17,11 +19,19 @@
 namespace tools {
 namespace {
 
-// The trace does not name the file of its scenario; the page offers to save the scenario under this name.
+// If the trace does not say how it was made, the page saves its scenario. The name is not that of the original file,
+// which may lack what --set has changed.
 sim::Scenario scenario_to_save(const RecordReader& reader) {
   sim::Scenario scenario = reader.scenario();
-  scenario.file = scenario.name + ".yaml";
+  scenario.file = "scenario-of-trace.yaml";
   return scenario;
+}
+
+void add_way_to_repeat(const Json& header, const Job& job, const std::string& program, Json& account) {
+  if (const Json arguments = header.value("repeat", Json()); arguments.is_string())
+    account["repeat"] = shell_word(program) + " " + inert_text(arguments.text(), Keep::nothing);
+  else
+    account["save_as"] = job.scenario->file;
 }
 
 // Only a violation needs the causal graph, which takes much memory.
@@ -68,7 +78,9 @@ Json add_trace(const std::string& path, ReportFile& report, const std::string& p
   measured.outcome.judgement = judge.judgement({}, std::vector<core::EventId>(scenario.events.size()));
   measured.waits = std::make_shared<const ClientWaits>(waits.end(end));
   listener.on_measured(std::move(measured));
-  return listener.end(nullptr, program);
+  Json account = listener.end(nullptr, program);
+  add_way_to_repeat(reader.header(), job, program, account);
+  return account;
 }
 
 }  // namespace

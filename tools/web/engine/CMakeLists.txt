@@ -36,7 +36,7 @@ foreach(folder core/base core/json core/group core/detect core/order core/messag
   unit(${name} ${folder}/*)
 endforeach()
 unit(trace tools/runs/trace/json* tools/runs/trace/record_* tools/runs/trace/*_text tools/runs/trace/map_json
-  tools/runs/page/account)
+  tools/runs/page/account tools/runs/page/detector_history)
 unit(jobs tools/base/inert_text tools/base/style tools/base/status_line tools/runs/jobs/*)
 unit(shrink tools/search/fuzz/shrink_failure tools/search/fuzz/replay_oracle tools/search/fuzz/regress_file
   tools/search/fuzz/fair_shrinking tools/search/fuzz/excuses)

@@ -12,6 +12,7 @@
 #include "tools/runs/figures/client_waits.hpp"
 #include "tools/runs/figures/run_times.hpp"
 #include "tools/search/fuzz/regress_file.hpp"
+#include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/page/account.hpp"
 #include "tools/runs/report/recurrence.hpp"
 #include "tools/runs/report/verdict_json.hpp"
@@ -65,7 +66,7 @@ Json problems_json(const std::vector<sim::Problem>& problems) {
 Json run_with_trace(const sim::Scenario& scenario, std::uint64_t most_records) {
   const Job job{&scenario, scenario.seed};
   PageTrace out;
-  JsonlTrace trace(out, scenario, job.seed);
+  JsonlTrace trace(out, scenario, job.seed, job.mode, repeat_arguments(job));
   RecordLimit limit;
   limit.left = most_records;
   Account account(job);
@@ -73,7 +74,9 @@ Json run_with_trace(const sim::Scenario& scenario, std::uint64_t most_records) {
   account.listen(sinks);
   const std::optional<Result> result = with_waits(with_times(run_job))(job, sinks);
   result ? trace.end(result->outcome) : trace.flush();
-  return account.end(result ? &*result : nullptr, "bellwether");
+  Json told = account.end(result ? &*result : nullptr, "bellwether");
+  told["save_as"] = kFile;
+  return told;
 }
 
 Json shrunk_json(const sim::Scenario& scenario) {
