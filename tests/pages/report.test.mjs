@@ -278,7 +278,7 @@ test('exports: Mermaid that parses, a row of CSV for each visible record, pictur
     };
     const lines = (await save('Mermaid sequence diagram')).toString().trimEnd().split('\n');
     assert.equal(lines.shift(), 'sequenceDiagram');
-    const statement = /^ {2}(participant p\d+ as \S.*|p\d+(->>|-x|--\))p\d+: [^;#]+|Note over p\d+(,p\d+)?: [^;#]+)$/;
+    const statement = /^ {2}(participant n\d|n\d(->>|-x)n\d: [^;#]+|Note over n\d(,n\d)?: [^;#]+)$/;
     for (const line of lines) assert.match(line, statement);
     assert.ok(lines.filter((line) => line.includes('->>')).length > 20);
     assert.ok(lines.some((line) => line.includes('-x')));
@@ -289,7 +289,7 @@ test('exports: Mermaid that parses, a row of CSV for each visible record, pictur
       return shown.value.filter((one, i) => one && trace.value.at[i] >= from && trace.value.at[i] <= to).length;
     }, view);
     assert.equal(rows.length, visible + 1);
-    assert.equal(rows[0], 'place,at_ns,node,kind,peer,label,event,seq,epoch');
+    assert.equal(rows[0], 'place,at_ns,node,kind,peer,label,event,seq,epoch,text,body');
     assert.match((await save('Picture, SVG')).toString(), /^<svg [^]*<\/svg>\s*$/);
     assert.equal((await save('Picture, PNG')).subarray(1, 4).toString(), 'PNG');
   }));

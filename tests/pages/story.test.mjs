@@ -186,7 +186,7 @@ test('a held event has a bar from its hold to its release, and keeps its name', 
     const texts = await shown();
     assert.equal(texts.filter((text) => /\bm2\b/.test(text)).length, matching(records, { event: 'q:1' }).length);
     assert.ok(texts.some((text) => text.includes(`${(Math.floor(release.waited / 1e6) / 1e3).toFixed(3)} s`)));
-    assert.match(await page.evaluate(() => window.__viewer.mermaid()), /Note over p0: delivers m2 as no\. 3/);
+    assert.match(await page.evaluate(() => window.__viewer.mermaid()), /Note over p: delivers m2 as no\. 3/);
     for (const query of ['event:q:1', 'm2', 'q:1']) {
       await page.fill('#search', query);
       await page.waitForFunction((text) => window.__viewer.state.query.value === text, query);
@@ -225,7 +225,7 @@ test('a hold without a release ends with the leadership of its node, or with the
     ['release', { event: 'b:2' }, 2],
   ])
     assert.deepEqual(readHolds(traceOf([1, 'hold', { event: 'b:1' }], [2, kind, more])), [{ lane: 0, from: 0, to }]);
-  const shortened = traceOf([1, 'hold', { event: 'b:1' }], [2, 'end', { counts: { release: 1 } }]);
+  const shortened = Object.assign(traceOf([1, 'hold', { event: 'b:1' }], [2, 'end']), { gaps: { release: 2 } });
   assert.deepEqual(readHolds(shortened), []);
 });
 
@@ -239,11 +239,12 @@ test('a fate is momentary, lasts until its time, or lasts to the end', async () 
 test('where the deliveries of a shortened trace end, no wait for the last one is made up', async () => {
   const { readWaits } = await importSource('latency/waits.ts');
   const [first, second, third] = [1, 2, 3].map((seq) => ({ event: `a:${seq}`, seq }));
-  const waits = readWaits(traceOf(
+  const trace = traceOf(
     [10, 'submit', first], [11, 'ack', first], [12, 'deliver', first], [15, 'deliver', { ...first, node: 'b' }],
     [20, 'submit', second], [22, 'ack', second], [23, 'deliver', second],
-    [30, 'submit', third], [33, 'ack', third], [40, 'end', { counts: { deliver: 6 } }],
-  ));
+    [30, 'submit', third], [33, 'ack', third], [40, 'end'],
+  );
+  const waits = readWaits(Object.assign(trace, { gaps: { deliver: 24 } }));
   assert.deepEqual(waits.acknowledged.map(({ wait }) => wait), [1, 2, 3]);
   assert.deepEqual([waits.delivered, waits.deliveriesEnd], [[{ place: 0, wait: 5 }], 23]);
 });

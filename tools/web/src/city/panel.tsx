@@ -24,9 +24,14 @@ export function CityPanel() {
     follow(name);
     cursor.value = city.crashes.get(name)?.steps[0]?.at ?? cursor.value;
   };
+  const known = city.trace.knownUntil('light', 'dispatch');
   return (
     <section class="city" aria-label="City">
-      <CityMap city={city.viewAt(cursor.value)} followed={[followed, step?.ambulance ?? '', step?.hospital ?? '']} />
+      {cursor.value < known ? (
+        <CityMap city={city.viewAt(cursor.value)} followed={[followed, step?.ambulance ?? '', step?.hospital ?? '']} />
+      ) : (
+        <p class="map gap">This shortened report has no map after {clock(known, 3)}.</p>
+      )}
       <Player until={city.trace.until} />
       {city.crashes.size > 0 && (
         <select aria-label="Follow a crash" value={crash ? followed : ''} onChange={choose}>

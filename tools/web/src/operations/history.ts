@@ -57,7 +57,7 @@ export function readOperations(trace: Trace): Operation[] {
     else if (!name.startsWith('c0:'))
       all.set(name, { name, row, asked: place, answered: NOWHERE, from: at, to: trace.until, result: 'open' });
   }
-  return [...all.values()];
+  return [...all.values()].filter(({ answered }) => answered !== NOWHERE || !trace.lacks('answer'));
 }
 
 function fieldsText(body: Body): string {

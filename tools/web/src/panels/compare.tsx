@@ -1,33 +1,46 @@
 // The first difference between two traces, and a summary of all differences.
 import { computed } from '@preact/signals';
-import { countDifferences, differing, firstDifferencePerNode } from '../trace/compare';
+import type { JSX } from 'preact';
+import {
+  countDifferences, differing, firstDifferencePerNode, headerDifferences, lineNumberOf, type Parting,
+} from '../trace/compare';
 import { leadersOf, orderDifference } from '../trace/outcome';
 import { NOWHERE, type Trace } from '../trace/trace';
 import { clock, sentence } from '../trace/words';
 import { showRecordOf } from '../report/look';
-import { accounts, current, firstDifferenceAt, selected, traces } from '../report/state';
+import { accounts, comparison, current, parting, selected, traces } from '../report/state';
 
 const BEFORE = 3;
 const AFTER = 8;
+const MOST_SETTINGS = 12;
 
-const nodes = computed(() => firstDifferencePerNode(traces.value[0]!, traces.value[1]!));
+const pair = computed(() => traces.value as [Trace, Trace]);
+const nodes = computed(() => firstDifferencePerNode(...pair.value, parting.value!, comparison.value));
+const settings = computed(() => headerDifferences(...pair.value, comparison.value));
 const leaders = computed(() => traces.value.map(leadersOf));
-const order = computed(() => orderDifference(traces.value[0]!, traces.value[1]!));
-const counts = computed(() => countDifferences(traces.value[0]!, traces.value[1]!));
+const order = computed(() => orderDifference(...pair.value));
+const counts = computed(() => countDifferences(...pair.value, comparison.value));
 
 export function Compare() {
-  const at = firstDifferenceAt.value;
-  if (at === NOWHERE) return <p class="pad">The two traces are equal, record by record.</p>;
+  const at = parting.value;
+  if (at === null)
+    return (
+      <div class="compare">
+        <p>The two traces are equal, record by record.</p>
+        <section><Settings /></section>
+      </div>
+    );
   return (
     <div class="compare">
-      <Leaders />
-      <Order />
-      <section>
-        <h2>They part at record {at.toLocaleString('en')}</h2>
-        <Both place={at} />
-        <SideBySide place={at} />
+      {leaders.value.some((places) => places.length > 0) && <Leaders />}
+      {traces.value.some((one) => one.count('deliver') > 0) && <Order />}
+      <section class="parting">
+        <h2>They part at line {lineNumberOf(pair.value[0], at).toLocaleString('en')}</h2>
+        <Both places={at} />
+        <SideBySide places={at} />
       </section>
       <section>
+        <Settings />
         <h2>Where each node parts</h2>
         <Nodes />
         <h2>Records of each kind</h2>
@@ -72,9 +85,11 @@ function Order() {
 }
 
 /** The fields of both records; differences are emphasised. */
-function Both({ place }: { place: number }) {
-  const both = traces.value.map((one) => (place < one.size ? one.fields(place) : {})) as Record<string, unknown>[];
-  const differ = differing(both[0]!, both[1]!);
+function Both({ places }: { places: Parting }) {
+  const both: Record<string, unknown>[] = traces.value.map((one, i) =>
+    places[i]! < one.size ? one.fields(places[i]!) : { ...one.end },
+  );
+  const differ = differing(both[0]!, both[1]!, comparison.value);
   const names = [...new Set(both.flatMap((one) => Object.keys(one)))];
   const text = (value: unknown) => (typeof value === 'object' ? JSON.stringify(value) : String(value ?? '–'));
   return (
@@ -84,7 +99,7 @@ function Both({ place }: { place: number }) {
           <th scope="col">field</th>
           {both.map((_, i) => (
             <th key={i} scope="col">
-              <button class="small" onClick={() => showRecordOf(i, place)}>
+              <button class="small" onClick={() => showRecordOf(i, places[i]!)}>
                 {name(i)}
               </button>
             </th>
@@ -105,19 +120,38 @@ function Both({ place }: { place: number }) {
   );
 }
 
-function SideBySide({ place }: { place: number }) {
-  const first = Math.max(0, place - BEFORE);
-  const last = Math.min(place + AFTER, Math.max(...traces.value.map((one) => one.size)));
+function Settings(): JSX.Element | null {
+  if (settings.value.length === 0) return null;
+  const more = settings.value.length - MOST_SETTINGS;
+  return (
+    <>
+      <h2>The settings differ</h2>
+      <ul class="settings">
+        {settings.value.slice(0, MOST_SETTINGS).map(({ field, a, b }) => (
+          <li key={field}>
+            <b>{field}:</b> {JSON.stringify(a)} in A, {JSON.stringify(b)} in B
+          </li>
+        ))}
+        {more > 0 && <li class="quiet">and {more} more</li>}
+      </ul>
+    </>
+  );
+}
+
+function SideBySide({ places }: { places: Parting }) {
+  const first = -Math.min(BEFORE, ...places);
+  const last = Math.min(AFTER, Math.max(...traces.value.map((one, i) => one.size - places[i]!)));
   const rows = Array.from({ length: last - first }, (_, i) => first + i);
   return (
     <table class="beside">
       <caption>Before and after</caption>
       <tbody>
-        {rows.map((at) => (
-          <tr key={at} class={at < place ? '' : 'differs'}>
-            {traces.value.map((one, i) => (
-              <td key={i}>{at < one.size && <Line of={one} place={at} number={i} />}</td>
-            ))}
+        {rows.map((row) => (
+          <tr key={row} class={row < 0 ? '' : 'differs'}>
+            {traces.value.map((one, i) => {
+              const place = places[i]! + row;
+              return <td key={i}>{place < one.size && <Line of={one} place={place} number={i} />}</td>;
+            })}
           </tr>
         ))}
       </tbody>
@@ -138,9 +172,9 @@ function Nodes() {
   if (nodes.value.length === 0) return <p class="quiet">Every node does the same in both.</p>;
   return (
     <ul class="partings">
-      {nodes.value.map(({ node, a, b }) => (
+      {nodes.value.map(({ node, places }) => (
         <li key={node}>
-          <b>{node}</b> {[a, b].map((place, i) => <End key={i} number={i} place={place} />)}
+          <b>{node}</b> {places.map((place, i) => <End key={i} number={i} place={place} />)}
         </li>
       ))}
     </ul>
@@ -148,7 +182,7 @@ function Nodes() {
 }
 
 function End({ number, place }: { number: number; place: number }) {
-  if (place === NOWHERE) return <span class="quiet">{'AB'[number]} has no more</span>;
+  if (place === traces.value[number]!.size) return <span class="quiet">{'AB'[number]} has no more</span>;
   return (
     <button class="small" onClick={() => showRecordOf(number, place)}>
       {'AB'[number]} {clock(traces.value[number]!.at[place]!, 3)}

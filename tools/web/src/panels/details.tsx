@@ -3,7 +3,7 @@ import { modelOf } from '../diagram/stage';
 import { FUTURE, PAST } from '../trace/causes';
 import { historyOf, path } from '../trace/chains';
 import { originText } from '../trace/origin';
-import { KIND, meaningOf } from '../trace/kinds';
+import { KIND, meaningOf, type KindName } from '../trace/kinds';
 import { nodeStateAt, type NodeState } from '../trace/node_state';
 import { findNext } from '../trace/steps';
 import { NOBODY, NOWHERE, type Trace } from '../trace/trace';
@@ -156,17 +156,21 @@ const NAMES: [keyof NodeState, string][] = [
   ['suspects', 'suspects'],
 ];
 
+/** The records that a value comes from, if a shortened report may lack them. */
+const SOURCES: Record<string, KindName> = { delivered: 'deliver', committed: 'commit', suspects: 'suspect' };
+
 /** Values that this record has changed are emphasised. */
 function State({ trace: all, place }: { trace: Trace; place: number }) {
   const node = all.node[place]!;
   if (node === NOBODY) return null;
   const now = nodeStateAt(all, node, place);
+  const isKnown = (key: string): boolean => !(key in SOURCES) || all.at[place]! < all.knownUntil(SOURCES[key]!);
   const before = nodeStateAt(all, node, place - 1);
   return (
     <>
       <h3>{nameOf(all, node)} then</h3>
       <dl class="pairs two">
-        {NAMES.map(([key, name]) => (
+        {NAMES.filter(([key]) => isKnown(key)).map(([key, name]) => (
           <div key={key} class={now[key] === before[key] ? '' : 'changed'}>
             <dt>{name}</dt>
             <dd>

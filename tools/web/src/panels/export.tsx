@@ -1,10 +1,13 @@
 // Exports the visible part of the diagram to a file or to the clipboard.
 import { exportSvg } from '../diagram/svg';
 import { scale } from '../diagram/scale';
-import { csv, mermaid } from '../trace/mermaid';
-import { notice, places, trace, view } from '../report/state';
+import { csv } from '../trace/csv';
+import { mermaid } from '../trace/mermaid';
+import { hiddenNodes, hits, notice, onlyMatches, places, trace, view } from '../report/state';
 import { copy } from './copy';
 import { Menu } from './menu';
+
+const MOST_ARROWS = 200; // Mermaid reads at most 50,000 characters
 
 export function ExportMenu() {
   return (
@@ -22,18 +25,24 @@ export function ExportMenu() {
 }
 
 /** Shown records within the window. */
-export function inSight(): number[] {
+function inSight(): number[] {
   const { from, to } = view.value;
   const axis = scale.value!;
   return Array.from(places.value).filter((place) => axis.of(place) >= from && axis.of(place) <= to);
 }
 
+/** It counts the heartbeats, so it gets them even while they are hidden. */
 export function asMermaid(): string {
-  return mermaid(trace.value!, inSight());
+  const { from, to } = view.value;
+  const first = scale.value!.first(from);
+  const between = Array.from({ length: scale.value!.first(to) - first }, (_, i) => first + i);
+  const matching = between.filter((place) => !onlyMatches.value || hits.value[place]);
+  const lanes = [...trace.value!.nodes.keys()].filter((lane) => !hiddenNodes.value.has(lane));
+  return mermaid(trace.value!, matching, lanes, MOST_ARROWS);
 }
 
 /** The scenario from the trace's header, as JSON, which is valid YAML; without an empty description. */
-function scenarioText(): string {
+export function scenarioText(): string {
   const { description, ...rest } = trace.value!.header.config;
   const text = JSON.stringify(description ? { ...rest, description } : rest, null, 2);
   return text.replace(/"seed": "(\d+)"/, '"seed": $1');

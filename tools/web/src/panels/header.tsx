@@ -63,7 +63,7 @@ function Figures({ trace: all }: { trace: Trace }) {
     ['duration', config.duration ?? span(all.until)],
     ['records', all.size.toLocaleString('en')],
   ];
-  const deliveries = all.count('deliver');
+  const deliveries = all.end?.counts.deliver ?? all.count('deliver');
   if (hasClients.value) figures.push(['operations', operations.value.length.toLocaleString('en')]);
   if (!ofPrograms.value || deliveries > 0) figures.push(['deliveries', deliveries.toLocaleString('en')]);
   if (!ofPrograms.value) figures.push(['elections', leadersOf(all).length], ['epochs', highestEpoch(all)]);

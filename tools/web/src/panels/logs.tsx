@@ -5,7 +5,7 @@ import { modelOf, size } from '../diagram/stage';
 import { select } from '../report/look';
 import { cursor, hiddenNodes, selected, trace } from '../report/state';
 import { KIND } from '../trace/kinds';
-import { differAt, nextChange, numbersOfNote, readLogs, type Log } from '../trace/logs';
+import { differAt, endOfStep, nextChange, numbersOfNote, readLogs, startOfStep, type Log } from '../trace/logs';
 import { NOWHERE, type Trace } from '../trace/trace';
 import { clock, sentence } from '../trace/words';
 import { Entry, EntryTable } from './entry_table';
@@ -16,10 +16,12 @@ const LEAST_NUMBERS = 5;
 const MOST_NODES = 50;
 const MOST_HELD = 3;
 
+const isAtSelected = computed(() => selected.value !== NOWHERE && trace.value!.at[selected.value] === cursor.value);
+
 /** The place after the last record that counts. Until the cursor is set, that is the end of the run. */
 const until = computed<number>(() => {
   const all = trace.value!;
-  if (selected.value !== NOWHERE && all.at[selected.value] === cursor.value) return selected.value + 1;
+  if (isAtSelected.value) return endOfStep(all, selected.value);
   return cursor.value === 0 ? all.size : all.first(cursor.value + 1);
 });
 
@@ -27,9 +29,19 @@ const replacements = computed<number[]>(() => readLogs(trace.value!, trace.value
 
 export function Logs(): JSX.Element {
   const all = trace.value!;
+  const known = all.knownUntil('store', 'commit', 'deliver');
+  if (until.value > all.first(known))
+    return (
+      <div class="logs">
+        <div class="acts">
+          <h2>This shortened report has no logs after {clock(known, 3)}</h2>
+          <button onClick={() => select(all.first(known) - 1)}>Show them until then</button>
+        </div>
+      </div>
+    );
   const { logs } = readLogs(all, until.value);
   const lanes = all.nodes.map((_, lane) => lane).filter((lane) => !hiddenNodes.value.has(lane));
-  const chosen = until.value === selected.value + 1 && all.kind[selected.value] === KIND.store;
+  const chosen = isAtSelected.value && all.kind[selected.value] === KIND.store;
   const room = Math.max(LEAST_NUMBERS, Math.floor((size.value.width - FACTS_WIDTH) / COLUMN_WIDTH));
   const numbers = numbersOfNote(all, logs, chosen ? all.seq[selected.value]! : 0, room);
   const facts = { last: (lane: number) => logs[lane]!.last, committed: (lane: number) => logs[lane]!.committed };
@@ -50,8 +62,7 @@ export function Logs(): JSX.Element {
 }
 
 function Steps({ all }: { all: Trace }): JSX.Element {
-  const isAtChange = until.value === selected.value + 1;
-  const earlier = nextChange(all, until.value - (isAtChange ? 2 : 1), -1);
+  const earlier = nextChange(all, (isAtSelected.value ? startOfStep(all, selected.value) : until.value) - 1, -1);
   const later = nextChange(all, until.value, 1);
   const replaces = replacements.value.find((place) => place >= until.value) ?? replacements.value[0];
   return (
@@ -72,7 +83,7 @@ function Key({ all }: { all: Trace }): JSX.Element {
       <span class="entry committed">committed</span>
       <span class="entry stored">only stored</span>
       <span class="entry replaced"><span>replaced</span></span>
-      e2: epoch 2{all.lacks('store') && '; this shortened trace lacks the later entries'}
+      e2: epoch 2
     </span>
   );
 }

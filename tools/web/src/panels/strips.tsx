@@ -6,10 +6,10 @@ import 'uplot/dist/uPlot.min.css';
 import { type Colours, readColours, whenColoursChange } from '../diagram/colours';
 import { scale } from '../diagram/scale';
 import { layoutNow } from '../diagram/stage';
-import { detectorHistory, curve, type DetectorHistory, type PeerHistory } from '../trace/phi';
+import { detectorHistory, curve, limitOf, type DetectorHistory, type PeerHistory } from '../trace/phi';
 import { NOBODY, NOWHERE } from '../trace/trace';
 import { clock, nameOf } from '../trace/words';
-import { axis, selected, trace, view, type Window } from '../report/state';
+import { axis, selected, shownAccount, trace, view, type Window } from '../report/state';
 
 const HEIGHT = { many: 38, few: 64 }; // px of a strip
 const FEW = 2; // strips
@@ -22,7 +22,7 @@ const observer = computed(() => {
   if (chosen.value !== NOBODY && chosen.value < trace.value!.nodes.length) return chosen.value;
   return selected.value === NOWHERE ? 0 : Math.max(0, trace.value!.node[selected.value]!);
 });
-const history = computed(() => detectorHistory(trace.value!, observer.value));
+const history = computed(() => detectorHistory(trace.value!, shownAccount.value!.detectors!, observer.value));
 
 /** The visible period in nanoseconds. */
 const period = computed<Window>(() => {
@@ -39,6 +39,11 @@ function margins(width: number): { left: number; right: number } {
 }
 
 export function Strips() {
+  if (shownAccount.value!.detectors !== undefined) return <Plots />;
+  return <p class="strips-head quiet">For φ of this trace, make its page with <code>bellwether view</code>.</p>;
+}
+
+function Plots() {
   const box = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);
   const [colours, setColours] = useState<Colours | null>(null);
@@ -67,14 +72,15 @@ export function Strips() {
 }
 
 function Heading({ more }: { more: number }) {
-  const { timing } = history.value;
+  const { detector } = history.value;
+  const fixed = 'timeout' in detector;
   const { from, to } = period.value;
-  const limit = timing.fixed ? `the timeout, ${timing.threshold} s` : `the threshold, ${timing.threshold}`;
+  const limit = fixed ? `the timeout, ${limitOf(detector)} s` : `the threshold, ${limitOf(detector)}`;
   const all = trace.value!;
   return (
     <p class="strips-head">
       <label>
-        {timing.fixed ? 'Silence of its peers, as heard by ' : 'Suspicion φ of its peers, by '}
+        {fixed ? 'Silence of its peers, as heard by ' : 'Suspicion φ of its peers, by '}
         <select value={observer.value} onChange={(event) => (chosen.value = Number(event.currentTarget.value))}>
           {all.nodes.map((name, lane) => (
             <option key={name} value={lane}>
@@ -86,6 +92,7 @@ function Heading({ more }: { more: number }) {
       <span class="quiet">
         {clock(from, 3)} to {clock(to, 3)}; dashed: {limit}; shaded: suspected
         {more > 0 ? `; ${more} calmer peers are left out` : ''}
+        {all.knownUntil('recv') < to && `; this shortened report has no φ after ${clock(all.knownUntil('recv'), 3)}`}
       </span>
     </p>
   );
@@ -110,17 +117,18 @@ function Strip({ one, history: of, width, colours }: Shape) {
   }, [one, width, colours]);
   useEffect(() => {
     const times = values.map((_, i) => (from + ((i + 1) * (to - from)) / columns) / 1e9);
-    plot.current!.setData([times, values.map((value) => value && Math.min(value, of.timing.threshold * 1.5))], false);
+    plot.current!.setData([times, values.map((value) => value && Math.min(value, limitOf(of.detector) * 1.5))], false);
     plot.current!.setScale('x', { min: from / 1e9, max: to / 1e9 });
   }, [from, to, one, width, colours, selected.value]);
   const name = nameOf(trace.value!, one.peer);
   const times = one.suspected.filter((span) => span.from < to && span.to >= from).length;
   const highest = Math.max(0, ...values.map((value) => value ?? 0));
+  const calm = values.some((value) => value !== null) ? `≤ ${highest.toFixed(1)}` : '–';
   return (
     <div class="strip">
       <span>
         {name}
-        <small class={times > 0 ? 'problem' : 'quiet'}>{times > 0 ? 'suspected' : `≤ ${highest.toFixed(1)}`}</small>
+        <small class={times > 0 ? 'problem' : 'quiet'}>{times > 0 ? 'suspected' : calm}</small>
       </span>
       <div ref={box} role="img" aria-label={`${name}: at most ${highest.toFixed(1)}, suspected ${times} times`} />
     </div>
@@ -130,7 +138,7 @@ function Strip({ one, history: of, width, colours }: Shape) {
 const faint = (colour: string) => `color-mix(in srgb, ${colour} 23%, transparent)`;
 
 function options(one: PeerHistory, of: DetectorHistory, width: number, { of: hue }: Colours): uPlot.Options {
-  const { threshold } = of.timing;
+  const threshold = limitOf(of.detector);
   return {
     width,
     height: of.peers.length > FEW ? HEIGHT.many : HEIGHT.few,

@@ -2,13 +2,13 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { chainOf, followSelection, open, ordersOf, stories, type Story } from '../report/stories';
 import { select, showChain } from '../report/look';
-import { openCard, selected, shownAccount, trace } from '../report/state';
+import { openCard, selected, trace } from '../report/state';
 import { NOWHERE } from '../trace/trace';
 import { clock } from '../trace/words';
 import type { Step, Thread } from '../report/account';
-import { Copy } from './copy';
 import { Icon } from './icon';
 import { Orders } from './orders';
+import { Repeat } from './repeat';
 import { Results, StoryLines } from './story';
 import { ViewButtons } from './view_buttons';
 
@@ -140,15 +140,5 @@ function StepLine({ step }: { step: Step }) {
       <time>{clock(step.at, 3)}</time>
       {place === null ? <span>{step.text}</span> : <button onClick={() => select(place)}>{step.text}</button>}
     </li>
-  );
-}
-
-function Repeat() {
-  const { repeat } = shownAccount.value!;
-  if (repeat === '') return null;
-  return (
-    <p class="repeat">
-      <span class="quiet">Run it again:</span> <code>{repeat}</code> <Copy text={repeat} label="Copy the command" />
-    </p>
   );
 }

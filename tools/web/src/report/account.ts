@@ -52,11 +52,47 @@ export interface WaitAccount {
   text: string;
 }
 
+/** What does not count when traces are compared. */
+export interface Comparison {
+  /** Kinds of records that older traces lack. */
+  derived: string[];
+  /** Fields. */
+  for_display: string[];
+}
+
+/** The failure detector of a node: a fixed timeout in nanoseconds, or φ. */
+export type Detector = {
+  /** The peers with other settings. Of their messages, only SETTINGS counts. */
+  refused: number[];
+} & (
+  | { timeout: number }
+  | {
+      threshold: number;
+      /** What it expects of a silence before any heartbeat, in nanoseconds. */
+      first: { mean: number; deviation: number };
+      /** Four numbers whenever that changes: the peer; and in microseconds the time, the mean and the deviation. */
+      changes: number[];
+    }
+);
+
+export interface Detectors {
+  /** φ of silences that are `from`, `from + step`, … deviations longer than the mean. */
+  phi: { from: number; step: number; values: number[] };
+  nodes: Detector[];
+}
+
 export interface TraceAccount {
   /** The name of the file, or of the scenario. */
   name: string;
   /** The command that repeats this run; '' if there is none. */
   repeat: string;
+  /** That command needs the scenario of the trace in a file of this name. */
+  save_as?: string;
+  comparison: Comparison;
+  /** Programs have none, nor has a trace that was dropped onto the page. */
+  detectors?: Detectors;
+  /** Of a shortened report: for each kind, the time of its first record that is left out. */
+  gaps?: Record<string, number>;
   /** Those of one invariant are about its first violations, in the order of the trace. */
   explanations: Explanation[];
   story?: StoryLine[];

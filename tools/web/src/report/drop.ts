@@ -35,7 +35,7 @@ async function compareWithFile(file: File): Promise<void> {
   });
   const kept = accounts.value[0]!;
   current.value = 0;
-  accounts.value = [kept, { name: file.name, repeat: '', explanations: [] }];
+  accounts.value = [kept, { name: file.name, repeat: '', explanations: [], comparison: kept.comparison }];
   traces.value = [traces.value[0]!, fresh];
   detailed.value = true;
   tab.value = 'compare';

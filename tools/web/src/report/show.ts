@@ -9,6 +9,7 @@ import { openFirst } from './stories';
 /** Shows the whole of the first one. Whatever names a record or a lane of the old ones is forgotten. */
 export function showTraces(traces: Trace[], accounts: TraceAccount[]): void {
   stopSliding();
+  traces.forEach((trace, i) => (trace.gaps = accounts[i]!.gaps ?? {}));
   batch(() => {
     for (const place of [state.selected, state.hovered, state.pinned, state.openCard]) place.value = NOWHERE;
     state.chain.value = [];

@@ -71,11 +71,14 @@ export const speed = signal(4);
 /** A short message to the reader about the last command. */
 export const notice = signal('');
 
-/** The first place where the two traces differ; NOWHERE if they are equal, or if there is only one. */
-export const firstDifferenceAt = computed(() => {
+export const comparison = computed(() => accounts.value[0]!.comparison);
+/** The first places where the two traces differ; null if they are equal, or if there is only one. */
+export const parting = computed(() => {
   const [a, b] = traces.value;
-  return a === undefined || b === undefined ? NOWHERE : firstDifference(a, b);
+  return a === undefined || b === undefined ? null : firstDifference(a, b, comparison.value);
 });
+/** That place in the trace that is shown, or NOWHERE. */
+export const firstDifferenceAt = computed(() => parting.value?.[current.value] ?? NOWHERE);
 
 export const parsed = computed(() => parse(query.value));
 

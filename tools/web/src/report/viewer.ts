@@ -1,9 +1,8 @@
 // Data for the tests of the page: `__viewer` in the browser's console.
 import { path } from '../trace/chains';
 import { detectorHistory, curve } from '../trace/phi';
-import { csv } from '../trace/mermaid';
 import { what } from '../trace/words';
-import { asMermaid, inSight } from '../panels/export';
+import { asMermaid } from '../panels/export';
 import * as state from './state';
 import { stories } from './stories';
 
@@ -14,11 +13,10 @@ export function exposeToTests(): void {
     stories,
     path: (from: number, to: number) => path(state.trace.value!, from, to),
     phiAt: (node: number, peer: number, at: number) => {
-      const history = detectorHistory(state.trace.value!, node);
+      const history = detectorHistory(state.trace.value!, state.shownAccount.value!.detectors!, node);
       return curve(history, history.peers.find((one) => one.peer === peer)!, at - 1, at, 1)[0];
     },
     mermaid: asMermaid,
-    csv: () => csv(state.trace.value!, inSight()),
     what: (place: number) => what(state.trace.value!, place),
   });
 }

@@ -92,12 +92,27 @@ export function numbersOfNote(trace: Trace, logs: Log[], chosen: number, most: n
   return [...numbers].slice(0, most).sort((a, b) => a - b);
 }
 
-const CHANGES = [KIND.store, KIND.commit, KIND.snapshot, KIND.hold, KIND.release];
+/** The `store` records after a restart list what the node has found on its disk: with it, they are one step. */
+export function startOfStep(trace: Trace, place: number): number {
+  let first = place;
+  while (trace.kind[first] === KIND.store && trace.node[first - 1] === trace.node[place]) --first;
+  return trace.kind[first] === KIND.restart ? first : place;
+}
+
+/** The place after the step that this record belongs to. */
+export function endOfStep(trace: Trace, place: number): number {
+  let end = place + 1;
+  if (trace.kind[startOfStep(trace, place)] !== KIND.restart) return end;
+  while (end < trace.size && trace.kind[end] === KIND.store && trace.node[end] === trace.node[place]) ++end;
+  return end;
+}
+
+const CHANGES = [KIND.restart, KIND.store, KIND.commit, KIND.snapshot, KIND.hold, KIND.release];
 
 /** The nearest record from `start` on, in this direction, that changes a log or a causal buffer. */
 export function nextChange(trace: Trace, start: number, way: 1 | -1): number {
   const kinds = trace.kind.includes(KIND.store) ? CHANGES : [...CHANGES, KIND.deliver];
   for (let place = start; place >= 0 && place < trace.size; place += way)
-    if (kinds.includes(trace.kind[place]!)) return place;
+    if (kinds.includes(trace.kind[place]!)) return startOfStep(trace, place);
   return NOWHERE;
 }

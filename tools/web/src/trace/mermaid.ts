@@ -1,73 +1,113 @@
-// A part of a trace as text: a sequence diagram for Mermaid, and a table for spreadsheets.
-import { KIND } from './kinds';
-import { NOBODY, NOWHERE, type Trace } from './trace';
-import { nameOf, what } from './words';
+// A part of a trace as a sequence diagram for Mermaid: the same text as that of `export --to mermaid`. With its reader
+// of traces, the program's code would make a report too large, so tests/pages/copies.mjs compares the two.
+import { inert } from './inert';
+import { NOBODY, type Trace } from './trace';
+import { clock, what } from './words';
 
-const MOST = 200; // messages; Mermaid reads at most 50,000 characters
-const LONG = 20; // so many records left out in a row get a note
+const MOST_IN_NOTE = 4; // records of a node
+const MANY_HIDDEN = 10; // so many heartbeats get a note at once
 
-/** `places`: ascending indices of records. A note counts the records that are left out between them. */
-export function mermaid(trace: Trace, places: readonly number[]): string {
-  const lanes = lanesOf(trace, places);
-  const out = ['sequenceDiagram', ...lanes.map((lane) => `  participant p${lane} as ${plain(trace.nodes[lane]!)}`)];
-  const over = `Note over ${lanes.length > 1 ? `p${lanes[0]},p${lanes.at(-1)}` : `p${lanes[0] ?? 0}`}`;
-  let messages = 0;
-  let previous = places[0] ?? 0;
+const HEARTBEATS = ['HEARTBEAT', 'PROBE', 'PROBE_ACK'];
+const OF_EVENTS = ['submit', 'hold', 'release', 'deliver', 'ack', 'reject', 'request', 'answer'];
+const OF_NODE = ['role', 'restart', 'crash', 'pause', 'resume', 'leave', 'snapshot'];
+const KEYWORDS = (
+  'accdescr acctitle activate actor alt and as autonumber box break create critical deactivate destroy details else ' +
+  'end left link links loop note nowrap of off opt option over par par_over participant properties rect right ' +
+  'sequencediagram title wrap'
+).split(' ');
+
+/** In Mermaid `;` ends a line, `#` begins a character code, `<` a tag, and `%%` a directive. */
+const plain = (text: string): string =>
+  inert(text).replaceAll('#', 'no. ').replaceAll(';', ',').replaceAll('<', '#60;').replaceAll('%%', '%#37;');
+
+const isReserved = (name: string): boolean => !/^[a-z_]\w*$/i.test(name) || KEYWORDS.includes(name.toLowerCase());
+
+/** `places` and `lanes` are ascending. After `most` messages, a note says that the rest is left out. */
+export function mermaid(trace: Trace, places: readonly number[], lanes: readonly number[], most: number): string {
+  const diagram = new Diagram(trace, lanes);
+  const shown = new Set([NOBODY, ...lanes]);
+  let arrows = 0;
   for (const place of places) {
-    if (place - previous > LONG) out.push(`  ${over}: … ${place - previous - 1} records hidden …`);
-    const line = lineOf(trace, place, over);
-    if (line === '') continue;
-    previous = place;
-    if (trace.kind[place] === KIND.send && ++messages > MOST) {
-      out.push(`  ${over}: … ${places.filter((later) => later >= place).length} more records not shown …`);
-      break;
+    const [kind, node] = [trace.kindOf(place), trace.node[place]!];
+    if (!shown.has(node)) continue;
+    if (kind === 'recv' || kind === 'drop') {
+      if (!shown.has(trace.peer[place]!)) continue;
+      if (HEARTBEATS.includes(trace.labelOf(place)) && trace.fields(place).body === undefined) diagram.hideHeartbeat();
+      else if (++arrows > most) return diagram.end(`… the messages from ${clock(trace.at[place]!, 3)} on are left out`);
+      else diagram.arrow(place);
+    } else if (OF_EVENTS.includes(kind)) {
+      diagram.event(place);
+    } else if (OF_NODE.includes(kind)) {
+      diagram.moment(place, node);
+    } else if (kind === 'fate' || kind === 'violation' || (/^(fault|heal)$/.test(kind) && trace.fields(place).text)) {
+      diagram.moment(place, NOBODY);
     }
-    out.push(`  ${line}`);
   }
-  return out.join('\n') + '\n';
+  return diagram.end();
 }
 
-/** The lanes of the nodes in these records, receivers of messages included; ascending. */
-function lanesOf(trace: Trace, places: readonly number[]): number[] {
-  const lanes = new Set<number>();
-  for (const place of places) {
-    lanes.add(trace.node[place]!);
-    if (trace.kind[place] === KIND.send) lanes.add(trace.peer[place]!);
+class Diagram {
+  readonly #lines = ['sequenceDiagram'];
+  /** By lane. */
+  readonly #names: string[];
+  /** The records of each lane, and the heartbeats, that have no note yet. */
+  readonly #events = new Map<number, string[]>();
+  #hidden = 0;
+
+  constructor(readonly trace: Trace, readonly lanes: readonly number[]) {
+    const numbered = lanes.some((lane) => isReserved(trace.nodes[lane]!));
+    this.#names = trace.nodes.map((name, lane) => (numbered ? `p${lane + 1}` : name));
+    for (const lane of lanes)
+      this.#lines.push(`  participant ${this.#names[lane]}${numbered ? ` as ${plain(trace.nodes[lane]!)}` : ''}`);
   }
-  lanes.delete(NOBODY);
-  return [...lanes].sort((a, b) => a - b);
-}
 
-/** Empty for `recv` and `drop`: the arrow of their message shows them. */
-function lineOf(trace: Trace, place: number, over: string): string {
-  const kind = trace.kind[place]!;
-  const node = trace.node[place]!;
-  if (kind === KIND.recv || kind === KIND.drop) return '';
-  if (kind === KIND.send) {
-    const end = trace.partner[place]!;
-    const arrow = end === NOWHERE ? '--)' : trace.kind[end] === KIND.recv ? '->>' : '-x';
-    return `p${node}${arrow}p${trace.peer[place]}: ${plain(trace.labelOf(place))}`;
+  hideHeartbeat(): void {
+    ++this.#hidden;
   }
-  const text = plain(what(trace, place));
-  return `${node < 0 ? over : `Note over p${node}`}: ${text}`;
-}
 
-/** In Mermaid a semicolon ends a line, and # begins an entity. */
-const plain = (text: string) => text.replaceAll('#', 'no. ').replace(/[;\n]/g, ',').trim();
+  arrow(place: number): void {
+    this.#noteEvents();
+    if (this.#hidden >= MANY_HIDDEN) this.#noteHidden();
+    const { kind, type, reason } = this.trace.fields(place);
+    const [from, to] = [this.#names[this.trace.peer[place]!], this.#names[this.trace.node[place]!]];
+    const lost = kind === 'drop' ? plain(` (${String(reason)})`) : '';
+    this.#lines.push(`  ${from}${lost ? '-x' : '->>'}${to}: ${plain(String(type))}${lost}`);
+  }
 
-export function csv(trace: Trace, places: readonly number[]): string {
-  const rows = places.map((place) => [
-    place,
-    trace.at[place],
-    nameOf(trace, trace.node[place]!),
-    trace.kindOf(place),
-    nameOf(trace, trace.peer[place]!),
-    trace.labelOf(place),
-    trace.eventName(place),
-    trace.seq[place] || '',
-    trace.epoch[place] || '',
-  ]);
-  const cell = (value: unknown) => (/[",\n]/.test(String(value)) ? `"${String(value).replaceAll('"', '""')}"` : value);
-  const head = ['place', 'at_ns', 'node', 'kind', 'peer', 'label', 'event', 'seq', 'epoch'];
-  return [head, ...rows].map((row) => row.map(cell).join(',')).join('\r\n') + '\r\n';
+  event(place: number): void {
+    const lane = this.trace.node[place]!;
+    if (!this.#events.has(lane)) this.#events.set(lane, []);
+    this.#events.get(lane)!.push(what(this.trace, place));
+  }
+
+  moment(place: number, lane: number): void {
+    this.#noteEvents();
+    this.#note(lane, `${clock(this.trace.at[place]!, 3)} ${what(this.trace, place)}`);
+  }
+
+  end(lastNote = ''): string {
+    this.#noteEvents();
+    if (this.#hidden > 0) this.#noteHidden();
+    if (lastNote !== '') this.#note(NOBODY, lastNote);
+    return this.#lines.join('\n') + '\n';
+  }
+
+  /** NOBODY: over all lanes. */
+  #note(lane: number, text: string): void {
+    const ends = new Set(lane === NOBODY ? [this.lanes[0]!, this.lanes.at(-1)!] : [lane]);
+    this.#lines.push(`  Note over ${[...ends].map((end) => this.#names[end]).join()}: ${plain(text)}`);
+  }
+
+  #noteEvents(): void {
+    for (const [lane, texts] of [...this.#events].sort(([one], [other]) => one - other)) {
+      const more = texts.length > MOST_IN_NOTE ? ` … ${texts.length - MOST_IN_NOTE} more` : '';
+      this.#note(lane, texts.slice(0, MOST_IN_NOTE).join(', ') + more);
+    }
+    this.#events.clear();
+  }
+
+  #noteHidden(): void {
+    this.#note(NOBODY, `… ${this.#hidden} heartbeat${this.#hidden === 1 ? '' : 's'} hidden`);
+    this.#hidden = 0;
+  }
 }

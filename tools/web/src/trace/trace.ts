@@ -59,6 +59,8 @@ export class Trace {
   /** The complete records of faults, violations, lights, dispatch, and positions on the map. */
   rare = new Map<number, Fields>();
   end: End | null = null;
+  /** See `TraceAccount`. */
+  gaps: Record<string, number> = {};
 
   #blocks: string[] = [];
   #open: string[] = [];
@@ -109,9 +111,13 @@ export class Trace {
     for (let place = 0; place < this.size; ++place) if (this.kind[place] === KIND[kind]) ++count;
     return count;
   }
+  /** The time before which no record of these kinds, or of any kind, is left out; Infinity if none is. */
+  knownUntil(...kinds: KindName[]): number {
+    return Math.min(...(kinds.length > 0 ? kinds : KINDS).map((kind) => this.gaps[kind] ?? Infinity));
+  }
   /** The run had more records of this kind: the trace is shortened. */
   lacks(kind: KindName): boolean {
-    return (this.end?.counts[kind] ?? 0) > this.count(kind);
+    return kind in this.gaps;
   }
 
   /** The record as it stands in the file. */

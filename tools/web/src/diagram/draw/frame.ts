@@ -6,6 +6,7 @@ import { drawArrows } from './arrows';
 import { drawCalls } from './calls';
 import { drawDensity } from './density';
 import { drawFaultBars, drawFaultShade, drawFlags, drawViolations } from './faults';
+import { drawGap, drawWhileKnown } from './gap';
 import { drawGrid, drawGutter, drawTicks } from './lines';
 import { drawBands, drawBandTexts } from './bands';
 import { drawHolds, drawHoldTexts } from './holds';
@@ -35,8 +36,10 @@ export function drawFrame(pen: Pen, scene: Scene): void {
 }
 
 function drawPlot(pen: Pen, scene: Scene): void {
+  const labels = new Labels(pen, scene.input.layout); // the most important ones first
   drawRegionStrips(pen, scene);
   drawGrid(pen, scene);
+  drawGap(pen, labels, scene);
   drawFaultShade(pen, scene);
   if (!scene.single) drawDensity(pen, scene);
   drawBands(pen, scene);
@@ -44,7 +47,6 @@ function drawPlot(pen: Pen, scene: Scene): void {
   drawWaitBars(pen, scene);
   if (scene.single) drawArrows(pen, scene);
   drawMoves(pen, scene);
-  const labels = new Labels(pen, scene.input.layout); // the most important ones first
   drawHoldTexts(labels, scene);
   drawBandTexts(labels, scene);
   if (scene.single) drawMarks(pen, scene);
@@ -54,7 +56,7 @@ function drawPlot(pen: Pen, scene: Scene): void {
     drawWords(labels, scene);
   }
   drawEndsOfMoves(pen, scene);
-  drawLamps(pen, scene);
-  drawCalls(pen, scene);
+  drawWhileKnown(pen, scene, 'light', drawLamps);
+  drawWhileKnown(pen, scene, 'dispatch', drawCalls);
   drawViolations(pen, scene);
 }
