@@ -90,7 +90,7 @@ foreach(top core net)
   get_property(${top}_folders GLOBAL PROPERTY bellwether_folders_${top})
 endforeach()
 folder_tests(core ${core_folders})
-folder_tests(sim bellwether_sim_library bellwether_sim_socket)
+folder_tests(sim bellwether_sim_library bellwether_sim_kernel_tcp_ip bellwether_sim_search_states)
 target_sources(sim_tests PRIVATE ../tools/search/check/worker_threads.cpp)  # one source, not all of tools/
 set_source_files_properties(../tools/search/check/worker_threads.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 folder_tests(net ${net_folders} OpenSSL::SSL)

@@ -2,7 +2,7 @@
 // and the containers of the core. Pointers never count, only what they point to.
 //
 // A class derived from Hasher can hash some types in its own way, by overloads of hash() for itself, and leave out
-// fields by name, with a static function skips(name). See sim/explore/state_hasher.hpp.
+// fields by name, with a static function skips(name). See sim/run/stepped/state_hasher.hpp.
 #pragma once
 
 #include <concepts>

@@ -1,12 +1,12 @@
 #include "sim/library/application_run.hpp"
 
 #include "core/group/names.hpp"
-#include "sim/hunt/concrete.hpp"
-#include "sim/hunt/shrink.hpp"
+#include "sim/hardware/network/network.hpp"
 #include "sim/library/history_recorder.hpp"
 #include "sim/library/replica_check.hpp"
-#include "sim/network/network.hpp"
-#include "sim/world/workload.hpp"
+#include "sim/run/world/workload.hpp"
+#include "sim/search/shrinking/concrete.hpp"
+#include "sim/search/shrinking/shrink.hpp"
 
 namespace sim {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <bellwether/simulate.hpp>
 
-#include "sim/hunt/failure.hpp"
+#include "sim/search/shrinking/failure.hpp"
 
 namespace sim {
 

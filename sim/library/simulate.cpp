@@ -7,14 +7,14 @@
 
 #include "core/base/text_input.hpp"
 #include "core/library/user_application.hpp"
-#include "sim/check/names.hpp"
-#include "sim/hunt/swarm.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/library/application_run.hpp"
 #include "sim/library/history_recorder.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/text_check.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace bellwether {
 namespace {

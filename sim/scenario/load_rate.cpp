@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/tcp/loss_cost.hpp"
+#include "sim/base/tcp/loss_cost.hpp"
 
 namespace sim {
 namespace {

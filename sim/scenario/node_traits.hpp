@@ -1,5 +1,5 @@
 // What the nodes of a scenario can do. Code asks here, and looks at `test` or `servers` only to read their settings.
-// sim/world/nodes.hpp runs them.
+// sim/run/world/nodes.hpp runs them.
 #pragma once
 
 #include "core/trace/record.hpp"

@@ -164,7 +164,7 @@ struct DiskFault {
 struct Remove {
   Target who;
 };
-// The nodes send forged messages beside their true ones: see sim/world/forgery.hpp.
+// The nodes send forged messages beside their true ones: see sim/run/world/forgery.hpp.
 struct Liar {
   Target who;
 };
@@ -267,9 +267,9 @@ struct LightsLoad {
   Duration cars_every;               // with `plan: demand`: the time between two reports of waiting cars; 0: no reports
 };
 
-class ProgramLauncher;  // sim/world/programs.hpp
+class ProgramLauncher;  // sim/run/world/programs.hpp
 
-// Where the seed makes a program switch threads: see sim/process/kernel/thread_order.hpp.
+// Where the seed makes a program switch threads: see sim/kernel/state/thread_order.hpp.
 struct ThreadSwitches {
   std::uint32_t share_ppm = 20'000;  // of system calls and clock reads; 0: each thread runs until it waits
   Duration stall = Duration::ms(1);  // how long a thread is held back at most
@@ -320,7 +320,7 @@ struct TestLoad {
   bool is_built_in = false;               // `program: built-in`: the built-in nodes serve the test
 };
 
-// The node that a request is for, whichever that is in a run: see sim/record/role_tracker.hpp.
+// The node that a request is for, whichever that is in a run: see sim/run/record/role_tracker.hpp.
 enum class AskedRole : std::uint8_t { leader, follower, struck };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were
@@ -408,11 +408,11 @@ struct Expect {
   std::vector<std::string> judged{};  // rules of programs and servers, each of which must have something to judge
 };
 
-// What a sync makes durable of the files of programs: see sim/process/disk/journal.hpp.
+// What a sync makes durable of the files of programs: see sim/kernel/disk/journal.hpp.
 enum class DiskModel : std::uint8_t { posix, ext4 };
 
-class CommandLauncher;  // sim/record/trace_command.hpp
-class EventContent;     // sim/world/workload.hpp
+class CommandLauncher;  // sim/run/record/trace_command.hpp
+class EventContent;     // sim/run/world/workload.hpp
 struct Servers;         // sim/scenario/servers.hpp
 
 // Where a scenario comes from. None of this changes its runs.

@@ -9,7 +9,7 @@
 
 namespace sim {
 
-// What the programs implement. Each has a generator (sim/workload) and a checker (sim/history).
+// What the programs implement. Each has a generator (sim/programs/clients) and a checker (sim/judge/histories).
 enum class DataModel : std::uint8_t {
   none,
   echo,

@@ -90,7 +90,7 @@ TEST_CASE("cycles are noticed, also long ones and those by way of a subdirectory
 TEST_CASE("the protocol, the engine and the simulator's actor include no application") {
   for (const SourceFile& file : house::read_tree(SOURCE_DIR)) {
     const bool general = (file.in("core") && !file.in("core/apps")) || file.in("net/port") || file.in("net/runtime") ||
-                         file.path == "sim/world/actor.hpp";
+                         file.path == "sim/run/world/actor.hpp";
     for (const std::string& line : file.lines)
       if (general && line.starts_with("#include \"core/apps/")) FAIL_CHECK(file.path + ": " + line);
   }
@@ -152,13 +152,13 @@ TEST_CASE("a foreign symbol is noticed") {
 TEST_CASE("includes that point the wrong way are noticed") {
   CHECK(includes("core/a.cpp", "#include \"core/base/time.hpp\""));
   CHECK(includes("core/a.cpp", "#include <vector>"));
-  CHECK_FALSE(includes("core/a.cpp", "#include \"sim/world/replay.hpp\""));
+  CHECK_FALSE(includes("core/a.cpp", "#include \"sim/run/world/replay.hpp\""));
   CHECK_FALSE(includes("core/a.cpp", "#include <unistd.h>"));
   CHECK_FALSE(includes("core/a.cpp", "  #  include <nlohmann/json.hpp>"));
   CHECK(includes("sim/a.cpp", "#include \"core/base/time.hpp\""));
   CHECK(includes("sim/scenario/decode.cpp", "#include <yaml-cpp/yaml.h>"));
   CHECK_FALSE(includes("sim/scenario/decode.hpp", "#include <yaml-cpp/yaml.h>"));
-  CHECK_FALSE(includes("sim/world/a.cpp", "#include <yaml-cpp/yaml.h>"));
+  CHECK_FALSE(includes("sim/run/world/a.cpp", "#include <yaml-cpp/yaml.h>"));
   CHECK_FALSE(includes("sim/a.cpp", "#include \"net/a.hpp\""));
   CHECK_FALSE(includes("sim/a.cpp", "#include \"tools/a.hpp\""));
   CHECK_FALSE(includes("net/a.cpp", "#include \"sim/a.hpp\""));
@@ -192,8 +192,8 @@ TEST_CASE("banned names are noticed, look-alikes are not") {
   CHECK_FALSE(bans("const char* s = \"rand(\";"));
   CHECK_FALSE(bans("bool volatile_storage = floating;"));
   CHECK_FALSE(bans("std::thread t;", "tools/x.cpp"));
-  CHECK_FALSE(bans("std::thread t;", "sim/process/x.cpp"));
-  CHECK(bans("std::thread t;", "sim/history/x.cpp"));
+  CHECK_FALSE(bans("std::thread t;", "sim/kernel/calls/x.cpp"));
+  CHECK(bans("std::thread t;", "sim/programs/clients/x.cpp"));
 }
 
 TEST_CASE("wide, tabbed and unguarded files are noticed") {

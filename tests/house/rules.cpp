@@ -115,9 +115,14 @@ bool may_use_public(const std::string& folder, const std::string& name) {
   return name == "bellwether/application.hpp" || folder == (name == "bellwether/simulate.hpp" ? "sim" : "net");
 }
 
+bool runs_processes(const SourceFile& file) {
+  if (file.in("sim/kernel")) return !file.in("sim/kernel/tcp_ip");
+  return file.in("sim/programs") && !file.in("sim/programs/clients") && !file.in("sim/programs/output");
+}
+
 // Users give the library their code as functions, and a test gives its clients a checker; neither is part of a state.
 bool takes_functions(const SourceFile& file) {
-  return file.in("core/include") || file.in("sim/include") || file.in("sim/workload");
+  return file.in("core/include") || file.in("sim/include") || file.in("sim/programs/clients");
 }
 
 }  // namespace
@@ -138,7 +143,7 @@ Complaints include_direction(const SourceFile& file) {
     if (!ours && folder == "sim")
       allowed = allowed || (target == "yaml-cpp" && file.in("sim/scenario") && !file.is_header());
     if (!ours && target == "bellwether") allowed = may_use_public(folder, name);
-    if (!ours && folder == "sim") allowed = allowed || file.in("sim/process") || name == "pcre2.h";
+    if (!ours && folder == "sim") allowed = allowed || runs_processes(file) || name == "pcre2.h";
     if (!ours && folder == "net")
       allowed = allowed || target == "boost" || target == "sqlite3.h" || target == "gnutls" || target == "fcntl.h" ||
                 target == "pwd.h" || name == "sys/mman.h" || name == "sys/resource.h" || name == "sys/stat.h" ||
@@ -161,7 +166,7 @@ Complaints include_direction(const SourceFile& file) {
 }
 
 Complaints banned_names(const SourceFile& file) {
-  if ((!file.in("core") && !file.in("sim")) || file.in("sim/process")) return {};
+  if ((!file.in("core") && !file.in("sim")) || runs_processes(file)) return {};
   Complaints found;
   for (std::size_t i = 0; i < file.code.size(); ++i)
     for (const Ban& ban : kBans)

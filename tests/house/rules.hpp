@@ -18,7 +18,7 @@ Complaints groups_of_tools(const SourceFile& file);
 Complaints include_cycles(const std::vector<SourceFile>& files);
 
 // What makes a run depend on the machine, the clock or the library is not written in core and sim. The
-// exception is sim/process, which runs real processes.
+// exceptions are the directories of sim/kernel and sim/programs that run real processes.
 Complaints banned_names(const SourceFile& file);
 
 // Lines have at most 120 characters and no tabs; headers are included once.

@@ -1,8 +1,8 @@
 // The judge's deadlines follow the timers of a scenario.
 #include <catch2/catch.hpp>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/world/replay.hpp"
 #include "tests/sim/decode_support.hpp"
 
 namespace {

@@ -1,5 +1,5 @@
 // Clocks: exact, never going back, and convertible to true time.
-#include "sim/machine/clock.hpp"
+#include "sim/hardware/machine/clock.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,12 +1,12 @@
 // A run whose random decisions are written into the scenario must be the same run.
-#include "sim/hunt/concrete.hpp"
+#include "sim/search/shrinking/concrete.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <string>
 #include <vector>
 
-#include "sim/hunt/swarm.hpp"
+#include "sim/search/random/swarm.hpp"
 #include "tests/sim/world_support.hpp"
 
 namespace {

@@ -1,5 +1,5 @@
 // What survives on a disk: after a kill, a power cut, a torn write, and damage.
-#include "sim/machine/disk.hpp"
+#include "sim/hardware/machine/disk.hpp"
 
 #include <catch2/catch.hpp>
 #include <set>

@@ -1,4 +1,4 @@
-#include "sim/queue/due_wheel.hpp"
+#include "sim/base/queue/due_wheel.hpp"
 
 #include <catch2/catch.hpp>
 #include <queue>
@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/rng.hpp"
-#include "sim/queue/event_queue.hpp"
+#include "sim/base/queue/event_queue.hpp"
 
 namespace {
 

@@ -1,8 +1,8 @@
 // Effects made by hand, executed one by one.
 #include <catch2/catch.hpp>
 
-#include "sim/world/effect_executor.hpp"
-#include "sim/world/simulated_lamps.hpp"
+#include "sim/run/world/effect_executor.hpp"
+#include "sim/run/world/simulated_lamps.hpp"
 #include "tests/sim/world_support.hpp"
 
 using namespace world_test;

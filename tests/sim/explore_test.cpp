@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/explore/search.hpp"
+#include "sim/search/states/search.hpp"
 #include "tools/search/check/worker_threads.hpp"
 
 namespace {

@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/faults.hpp"
+#include "sim/search/random/swarm.hpp"
 
 TEST_CASE("each struct of a fault has a row, and each row is found by its action") {
   std::set<std::size_t> structs;

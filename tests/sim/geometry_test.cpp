@@ -1,4 +1,4 @@
-#include "sim/network/geometry.hpp"
+#include "sim/hardware/network/geometry.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

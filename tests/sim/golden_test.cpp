@@ -8,8 +8,8 @@
 #include <sstream>
 #include <thread>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
-#include "sim/world/replay.hpp"
 #include "tests/pinned.hpp"
 
 namespace {

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/hunt/swarm.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace hidden_outage {
 

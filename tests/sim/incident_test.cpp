@@ -3,9 +3,9 @@
 #include <catch2/catch.hpp>
 #include <map>
 
-#include "sim/hunt/concrete.hpp"
-#include "sim/hunt/shrink_edit.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
+#include "sim/search/shrinking/concrete.hpp"
+#include "sim/search/shrinking/shrink_edit.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tests/sim/world_support.hpp"
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/rng.hpp"
-#include "sim/network/latency_table.hpp"
+#include "sim/hardware/network/latency_table.hpp"
 
 namespace {
 

@@ -1,4 +1,4 @@
-#include "sim/audit/leader_logs.hpp"
+#include "sim/judge/steps/leader_logs.hpp"
 
 #include <catch2/catch.hpp>
 

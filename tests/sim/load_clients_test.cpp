@@ -3,9 +3,9 @@
 #include <catch2/catch.hpp>
 #include <map>
 
-#include "sim/check/load_requests.hpp"
-#include "sim/hunt/swarm.hpp"
+#include "sim/judge/invariants/load_requests.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
+#include "sim/search/random/swarm.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tests/sim/world_support.hpp"
 

@@ -1,10 +1,10 @@
 // When loads end that have no `stop`.
 #include <catch2/catch.hpp>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/world/replay.hpp"
 
 namespace {
 

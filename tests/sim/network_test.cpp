@@ -1,4 +1,4 @@
-#include "sim/network/network.hpp"
+#include "sim/hardware/network/network.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

@@ -3,7 +3,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/network/network.hpp"
+#include "sim/hardware/network/network.hpp"
 #include "tests/sim/world_support.hpp"
 
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/record/recorder.hpp"
+#include "sim/run/record/recorder.hpp"
 
 #include <catch2/catch.hpp>
 

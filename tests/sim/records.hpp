@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/group/voters.hpp"
-#include "sim/check/verdict.hpp"
+#include "sim/judge/invariants/verdict.hpp"
 
 namespace records {
 

@@ -1,12 +1,12 @@
 // Scenarios with steps: their records, their verdict, and the shrinking of paths.
-#include "sim/explore/replay_steps.hpp"
+#include "sim/run/stepped/replay_steps.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <string>
 
-#include "sim/explore/shrink_path.hpp"
-#include "sim/hunt/failure.hpp"
+#include "sim/search/shrinking/failure.hpp"
+#include "sim/search/states/shrink_path.hpp"
 #include "tests/sim/decode_support.hpp"
 
 namespace {

@@ -1,11 +1,11 @@
 // Shrinking with test oracles that only inspect the scenario, so that the smallest result is known in advance.
-#include "sim/hunt/shrink.hpp"
+#include "sim/search/shrinking/shrink.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "sim/hunt/swarm.hpp"
+#include "sim/search/random/swarm.hpp"
 #include "tests/sim/world_support.hpp"
 
 namespace {

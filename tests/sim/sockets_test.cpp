@@ -1,8 +1,8 @@
 // TCP and UDP between simulated computers under link faults, without any process.
 #include <cerrno>
 
+#include "sim/kernel/tcp_ip/lan.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/socket/lan.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tests/sim/world_support.hpp"
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <vector>
 
-#include "sim/hunt/swarm.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
+#include "sim/search/random/swarm.hpp"
 
 using core::Duration;
 using core::Kind;

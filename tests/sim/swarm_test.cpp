@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/group/settings.hpp"
-#include "sim/hunt/failure.hpp"
-#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/settle.hpp"
+#include "sim/search/random/swarm.hpp"
+#include "sim/search/shrinking/failure.hpp"
 
 namespace {
 

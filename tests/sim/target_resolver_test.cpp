@@ -1,4 +1,4 @@
-#include "sim/world/target_resolver.hpp"
+#include "sim/run/world/target_resolver.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 #include <vector>
 
-#include "sim/tcp/loss_cost.hpp"
-#include "sim/tcp/receiver.hpp"
+#include "sim/base/tcp/loss_cost.hpp"
+#include "sim/base/tcp/receiver.hpp"
 
 using core::Duration;
 using sim::tcp::kSegmentBytes;

@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
+#include "sim/search/random/swarm.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tests/sim/world_support.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/rng.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 
 using namespace sim;
 

@@ -1,9 +1,9 @@
 // Records of messages that nobody reads are only counted and hashed.
 #include <catch2/catch.hpp>
 
-#include "sim/hunt/swarm.hpp"
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace {
 

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 #include <thread>
 
-#include "sim/record/record_digest.hpp"
+#include "sim/run/record/record_digest.hpp"
 #include "tests/sim/world_support.hpp"
 
 using namespace world_test;

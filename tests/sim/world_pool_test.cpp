@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 #include <memory>
 
-#include "sim/world/message_pool.hpp"
+#include "sim/run/world/message_pool.hpp"
 
 using core::Message;
 using sim::MessagePool;

@@ -1,8 +1,8 @@
 // A run that may end when the group is at rest: it goes on as long as the group owes something.
 #include <catch2/catch.hpp>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
-#include "sim/world/replay.hpp"
 
 namespace {
 

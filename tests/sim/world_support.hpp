@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 
 namespace world_test {
 

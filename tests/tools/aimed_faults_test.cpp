@@ -2,10 +2,10 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "sim/hunt/shrink_search.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/search/search.hpp"
+#include "sim/search/shrinking/shrink_search.hpp"
+#include "sim/search/styles/search.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"

@@ -1,7 +1,7 @@
 // `program: built-in` plays a file that was written for a user's program.
 #include <catch2/catch.hpp>
 
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/process/table/call_table.hpp"
+#include "sim/kernel/table/call_table.hpp"
 #include "tests/pinned.hpp"
 
 namespace tools::program {

@@ -1,6 +1,6 @@
 // What the real kernel forbids a server, even if the simulator should miss a path.
 #if defined(__linux__) && defined(__x86_64__)
-#include "sim/process/tracee/confinement.hpp"
+#include "sim/kernel/tracee/confinement.hpp"
 
 #include <sys/prctl.h>
 #include <unistd.h>

@@ -6,8 +6,8 @@
 #include <sstream>
 #include <string>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
-#include "sim/world/replay.hpp"
 #include "tests/pinned.hpp"
 #include "tools/runs/report/detector.hpp"
 

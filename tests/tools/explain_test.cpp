@@ -5,7 +5,7 @@
 #include <array>
 #include <catch2/catch.hpp>
 
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tests/sim/records.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/scenario_files.hpp"

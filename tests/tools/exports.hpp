@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/runs/explain/causal_graph.hpp"
 #include "tools/runs/export/export.hpp"

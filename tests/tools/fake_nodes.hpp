@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/text/json.hpp"
-#include "sim/workload/plan.hpp"
-#include "sim/world/outside.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/programs/clients/plan.hpp"
+#include "sim/run/world/outside.hpp"
 
 namespace tests {
 

@@ -3,9 +3,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace {
 

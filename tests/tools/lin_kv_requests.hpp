@@ -1,7 +1,7 @@
 // Requests of Maelstrom's workload `lin-kv`.
 #pragma once
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 
 namespace tests {
 

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "sim/scenario/decode.hpp"
-#include "sim/search/search.hpp"
+#include "sim/search/styles/search.hpp"
 
 namespace {
 

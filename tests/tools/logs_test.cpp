@@ -3,7 +3,7 @@
 #include <regex>
 #include <sstream>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"

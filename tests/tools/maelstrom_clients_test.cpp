@@ -2,11 +2,11 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "sim/history/check.hpp"
+#include "sim/judge/histories/check.hpp"
+#include "sim/programs/clients/maelstrom_clients.hpp"
+#include "sim/programs/clients/scattered_values.hpp"
+#include "sim/programs/clients/topology.hpp"
 #include "sim/scenario/format_test.hpp"
-#include "sim/workload/maelstrom_clients.hpp"
-#include "sim/workload/scattered_values.hpp"
-#include "sim/workload/topology.hpp"
 #include "tests/tools/fake_nodes.hpp"
 
 using tests::FakeGroup;

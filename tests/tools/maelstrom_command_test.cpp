@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/json/json.hpp"
-#include "sim/process/program_output.hpp"
+#include "sim/programs/actor/program_output.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 

@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "sim/workload/maelstrom_clients.hpp"
+#include "sim/programs/clients/maelstrom_clients.hpp"
 #include "tests/tools/fake_nodes.hpp"
 #include "tests/tools/lin_kv_requests.hpp"
 

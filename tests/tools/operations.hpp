@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/history/check.hpp"
+#include "sim/judge/histories/check.hpp"
 
 namespace operations {
 

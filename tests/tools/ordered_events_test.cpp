@@ -1,5 +1,5 @@
 // The workloads `total-order` and `causal-order`: histories that are right, and one that is wrong for each rule.
-#include "sim/workload/ordered_events.hpp"
+#include "sim/programs/clients/ordered_events.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
 // Programs as nodes of a simulated group.
 #include <catch2/catch.hpp>
 
-#include "sim/process/program_actor.hpp"
+#include "sim/programs/actor/program_actor.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/virtual_program.hpp"
 

@@ -3,17 +3,17 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
-#include "sim/hunt/shrink.hpp"
-#include "sim/hunt/shrink_search.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/search/search.hpp"
+#include "sim/search/shrinking/shrink.hpp"
+#include "sim/search/shrinking/shrink_search.hpp"
+#include "sim/search/styles/search.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
+#include "tools/programs/launch/test_programs.hpp"
 #include "tools/search/fuzz/fuzz_run.hpp"
 #include "tools/search/fuzz/program_paths.hpp"
-#include "tools/programs/launch/test_programs.hpp"
 
 using tests::has;
 

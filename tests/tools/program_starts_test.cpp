@@ -3,9 +3,9 @@
 #include <cstdlib>
 #include <set>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/test_scenario.hpp"
-#include "sim/search/search.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/search/styles/search.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tools/base/in_order.hpp"

@@ -1,7 +1,7 @@
 // The verdict on programs: no pass without a test, no failure for what Maelstrom allows, and what a run leaves behind.
 #include <catch2/catch.hpp>
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"

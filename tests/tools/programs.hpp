@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "sim/process/virtual_process.hpp"
+#include "sim/programs/actor/virtual_process.hpp"
 #include "tests/tools/skip.hpp"
 
 namespace tests {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
-#include "sim/world/replay.hpp"
 
 namespace tools_test {
 

@@ -7,15 +7,15 @@
 #include <fstream>
 
 #include "core/json/json.hpp"
-#include "sim/hunt/failure.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
+#include "sim/search/shrinking/failure.hpp"
 #include "tests/net/recorded_group.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/text.hpp"
-#include "tools/search/fuzz/shrink_failure.hpp"
 #include "tools/live/replay/rebuild_scenario.hpp"
 #include "tools/live/replay/similarity.hpp"
+#include "tools/search/fuzz/shrink_failure.hpp"
 
 using tests::has;
 

@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/runs/report/story.hpp"

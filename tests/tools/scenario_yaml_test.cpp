@@ -4,11 +4,11 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
-#include "sim/hunt/swarm.hpp"
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/write/yaml_text.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/search/random/swarm.hpp"
 #include "tests/tools/records.hpp"
 #include "tools/base/scenario_files.hpp"
 

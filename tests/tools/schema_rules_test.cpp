@@ -10,11 +10,11 @@
 
 #include "core/base/rng.hpp"
 #include "core/json/json.hpp"
-#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/scenario/yaml_tree.hpp"
+#include "sim/search/random/swarm.hpp"
 #include "tools/runs/schema/schema.hpp"
 
 namespace {

@@ -5,7 +5,7 @@
 
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/request_rates.hpp"
-#include "sim/search/draft.hpp"
+#include "sim/search/styles/draft.hpp"
 
 namespace {
 

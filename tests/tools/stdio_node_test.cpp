@@ -2,10 +2,10 @@
 #include <catch2/catch.hpp>
 
 #include "core/apps/key_value/key_value.hpp"
+#include "sim/programs/clients/store_requests.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/lin_kv_requests.hpp"
 #include "tests/tools/programs.hpp"
-#include "sim/workload/store_requests.hpp"
 
 using tests::cas_of, tests::read_of, tests::write_of;
 using tools::Json;

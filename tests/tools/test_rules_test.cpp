@@ -6,11 +6,11 @@
 #include <set>
 #include <sstream>
 
-#include "sim/history/check.hpp"
+#include "sim/judge/histories/check.hpp"
+#include "sim/programs/clients/service.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/workloads.hpp"
-#include "sim/workload/service.hpp"
 
 namespace {
 
@@ -24,7 +24,7 @@ Names names_in(const auto& list) {
 Names names_in_sources() {
   const std::regex name{"\"([a-z]+(-[a-z]+)+)\""};
   Names found;
-  for (const std::string folder : {"/sim/history", "/sim/workload", "/tools/programs/launch",
+  for (const std::string folder : {"/sim/judge/histories", "/sim/programs/clients", "/tools/programs/launch",
                                    "/tools/programs/maelstrom"})
     for (const auto& entry : std::filesystem::recursive_directory_iterator{SOURCE_DIR + folder}) {
       if (entry.path().extension() != ".cpp") continue;

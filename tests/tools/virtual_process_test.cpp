@@ -1,5 +1,5 @@
 // Unmodified programs under virtual time. Each test writes its program, and runs it for some seconds of its clock.
-#include "sim/process/virtual_process.hpp"
+#include "sim/programs/actor/virtual_process.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/process/virtual_process.hpp"
+#include "sim/programs/actor/virtual_process.hpp"
 #include "tests/tools/folder.hpp"
 
 namespace tests {

@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 
-#include "sim/history/packed_elements.hpp"
-#include "sim/workload/stats.hpp"
+#include "sim/judge/histories/packed_elements.hpp"
+#include "sim/programs/clients/stats.hpp"
 #include "tests/tools/operations.hpp"
 
 using namespace operations;

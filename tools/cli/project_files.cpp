@@ -5,7 +5,7 @@
 #include <set>
 #include <sstream>
 
-#include "sim/process/computer/copied_files.hpp"
+#include "sim/programs/computer/copied_files.hpp"
 
 namespace tools {
 namespace {

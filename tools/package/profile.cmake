@@ -20,7 +20,7 @@ else()
   return()
 endif()
 
-with_all_used(profiled bellwether_sim_world bellwether_tools_search_coverage)
+with_all_used(profiled bellwether_sim_run_world bellwether_tools_search_coverage)
 list(REMOVE_ITEM profiled bellwether_core_json)
 foreach(target ${profiled})
   get_target_property(hot ${target} BELLWETHER_HOT)

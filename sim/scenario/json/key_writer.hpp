@@ -2,10 +2,10 @@
 // possible value (an empty text, a number below the range) is left out.
 #pragma once
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/format.hpp"
 #include "sim/scenario/json/scenario_json_parts.hpp"
 #include "sim/scenario/word_list.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 

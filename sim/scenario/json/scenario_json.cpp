@@ -1,5 +1,6 @@
 #include "sim/scenario/json/scenario_json.hpp"
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/format_expect.hpp"
 #include "sim/scenario/format_group.hpp"
 #include "sim/scenario/format_network.hpp"
@@ -10,7 +11,6 @@
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/json/servers_json.hpp"
 #include "sim/scenario/load_end.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 namespace {

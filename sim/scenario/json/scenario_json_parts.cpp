@@ -1,9 +1,9 @@
 #include "sim/scenario/json/scenario_json_parts.hpp"
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/format_messages.hpp"
 #include "sim/scenario/format_nodes.hpp"
 #include "sim/scenario/json/key_writer.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 namespace {

@@ -1,9 +1,9 @@
 // The keys of servers in the JSON form of a scenario.
 #pragma once
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 

@@ -4,9 +4,9 @@
 #include <sstream>
 
 #include "core/base/text_input.hpp"
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/write/yaml_text.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 namespace {

@@ -1,6 +1,6 @@
 #include "sim/scenario/write/yaml_text.hpp"
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 
 #include <algorithm>
 #include <array>

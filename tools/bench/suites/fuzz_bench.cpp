@@ -1,9 +1,9 @@
 // `fuzz` as it is used: scenarios drawn, run, judged and counted. Groups of five only, and an item is a minute of
 // virtual time, so that the figure does not depend on what else the seeds draw.
-#include "sim/hunt/swarm.hpp"
+#include "sim/search/random/swarm.hpp"
+#include "tools/base/heap/heap.hpp"
 #include "tools/bench/suites/measure.hpp"
 #include "tools/search/fuzz/fuzz_run.hpp"
-#include "tools/base/heap/heap.hpp"
 
 namespace bench {
 namespace {

@@ -1,10 +1,10 @@
 // Events through a group of five in the simulator, with loss and snapshots, each count in a process of its own: time
 // and memory an event are to stay flat however many there are.
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
+#include "tools/base/heap/heap.hpp"
 #include "tools/bench/suites/child.hpp"
 #include "tools/bench/suites/measure.hpp"
 #include "tools/bench/suites/scenarios.hpp"
-#include "tools/base/heap/heap.hpp"
 
 namespace bench {
 namespace {

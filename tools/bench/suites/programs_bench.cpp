@@ -3,7 +3,7 @@
 #include <array>
 
 #include "core/base/bad_input.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/bench/run_benchmarks.hpp"
 #include "tools/bench/suites/programs_floor.hpp"
 #include "tools/bench/suites/shipped_files.hpp"

@@ -11,7 +11,7 @@
 #include <map>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/tracee/descriptor.hpp"
+#include "sim/kernel/tracee/descriptor.hpp"
 
 namespace bench {
 namespace {

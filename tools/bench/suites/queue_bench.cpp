@@ -1,7 +1,7 @@
 // The event queue in the hold model: as many events as there are stay pending; the earliest is taken out and another,
 // somewhat later, put in.
 #include "core/base/rng.hpp"
-#include "sim/queue/event_queue.hpp"
+#include "sim/base/queue/event_queue.hpp"
 #include "tools/bench/suites/bare.hpp"
 #include "tools/bench/suites/measure.hpp"
 

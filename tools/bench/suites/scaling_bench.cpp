@@ -2,8 +2,8 @@
 // the same in both; at 0.67, ten times the items cost fifteen times as much.
 #include <fstream>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/decode.hpp"
-#include "sim/world/replay.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/run_folder.hpp"

@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/tracee/launch.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/kernel/tracee/launch.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/base/scenario_files.hpp"
 #include "tools/bench/run_benchmarks.hpp"
 #include "tools/bench/suites/shipped_files.hpp"

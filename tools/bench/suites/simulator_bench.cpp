@@ -1,6 +1,6 @@
 // The whole simulator at its commonest work: nodes that hear from each other every second, with loss, the phi detector,
 // the judge and the digest, and without a trace.
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/bench/suites/bare.hpp"
 #include "tools/bench/suites/measure.hpp"
 #include "tools/bench/suites/scenarios.hpp"

@@ -2,7 +2,7 @@
 #include <iostream>
 #include <memory>
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/cli/base/commands.hpp"

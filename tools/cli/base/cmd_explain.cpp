@@ -3,9 +3,9 @@
 #include <iostream>
 #include <memory>
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/scenario_files.hpp"

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "sim/process/tracee/descriptor.hpp"
+#include "sim/kernel/tracee/descriptor.hpp"
 
 namespace tools {
 

@@ -9,7 +9,7 @@
 
 #include "core/apps/city/lamp.hpp"
 #include "core/node/node.hpp"
-#include "sim/world/client_lines.hpp"
+#include "sim/run/world/client_lines.hpp"
 
 namespace tools {
 

@@ -1,6 +1,6 @@
 #include "tools/live/emulator/emulated_environment.hpp"
 
-#include "sim/record/carried_events.hpp"
+#include "sim/run/record/carried_events.hpp"
 #include "sim/scenario/message_items.hpp"
 
 namespace tools {

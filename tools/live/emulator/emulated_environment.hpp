@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "net/port/clock.hpp"
-#include "sim/machine/clock.hpp"
-#include "sim/network/latency_table.hpp"
-#include "sim/network/network.hpp"
-#include "sim/world/forgery.hpp"
+#include "sim/hardware/machine/clock.hpp"
+#include "sim/hardware/network/latency_table.hpp"
+#include "sim/hardware/network/network.hpp"
+#include "sim/run/world/forgery.hpp"
 #include "tools/live/emulator/environment_change.hpp"
 #include "tools/live/emulator/shared_memory_log.hpp"
 

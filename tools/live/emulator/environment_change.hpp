@@ -8,8 +8,8 @@
 #include <string_view>
 #include <variant>
 
-#include "sim/machine/disk.hpp"
-#include "sim/network/network.hpp"
+#include "sim/hardware/machine/disk.hpp"
+#include "sim/hardware/network/network.hpp"
 
 namespace tools {
 

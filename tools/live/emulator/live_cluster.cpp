@@ -10,7 +10,7 @@
 #include "core/base/check.hpp"
 #include "core/client/hand_over.hpp"
 #include "net/port/clock.hpp"
-#include "sim/machine/clock.hpp"
+#include "sim/hardware/machine/clock.hpp"
 #include "tools/live/emulator/node_process.hpp"
 
 namespace tools {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "net/mesh/sockets.hpp"
-#include "sim/record/recorder.hpp"
-#include "sim/world/machines.hpp"
+#include "sim/run/record/recorder.hpp"
+#include "sim/run/world/machines.hpp"
 #include "tools/live/emulator/child_process.hpp"
 #include "tools/live/emulator/control_messages.hpp"
 #include "tools/live/emulator/environment_change.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "net/runtime/engine.hpp"
-#include "sim/world/desk.hpp"
+#include "sim/run/world/desk.hpp"
 #include "tools/live/emulator/node_output.hpp"
 #include "tools/live/emulator/shared_memory_log.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "sim/world/lamp_emulator.hpp"
+#include "sim/run/world/lamp_emulator.hpp"
 #include "tools/live/emulator/shared_memory_log.hpp"
 
 namespace tools {

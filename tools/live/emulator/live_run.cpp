@@ -7,13 +7,13 @@
 #include <thread>
 
 #include "net/record/recording_file_reader.hpp"
-#include "sim/record/recorder.hpp"
+#include "sim/run/record/recorder.hpp"
+#include "sim/run/world/fault_injector.hpp"
+#include "sim/run/world/membership.hpp"
+#include "sim/run/world/traffic.hpp"
+#include "sim/run/world/workload.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/scenario/unplayed.hpp"
-#include "sim/world/fault_injector.hpp"
-#include "sim/world/membership.hpp"
-#include "sim/world/traffic.hpp"
-#include "sim/world/workload.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/live/emulator/client_processes.hpp"
 #include "tools/live/emulator/live_cluster.hpp"

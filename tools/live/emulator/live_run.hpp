@@ -6,7 +6,7 @@
 #include <span>
 
 #include "net/wire/frames.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 
 namespace tools {
 

@@ -9,7 +9,7 @@
 
 #include "core/apps/city/lamp.hpp"
 #include "core/trace/record.hpp"
-#include "sim/world/client_lines.hpp"
+#include "sim/run/world/client_lines.hpp"
 
 namespace tools {
 

@@ -12,7 +12,7 @@
 
 #include "net/member/member_host.hpp"
 #include "net/member/node_server.hpp"
-#include "sim/process/tracee/open_files.hpp"
+#include "sim/kernel/tracee/open_files.hpp"
 #include "tools/base/heap/free_lists.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/inert_text.hpp"

@@ -8,7 +8,7 @@
 #include "net/mesh/endpoint_text.hpp"
 #include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/live/remote/find_nodes.hpp"
 

@@ -14,7 +14,7 @@
 #include "net/status/group_condition.hpp"
 #include "net/status/member_remarks.hpp"
 #include "net/wire/json_value.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/live/remote/find_nodes.hpp"
 

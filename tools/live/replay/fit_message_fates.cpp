@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/base/interrupt.hpp"
 
 namespace tools {

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/run/world/decision_log.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/world/decision_log.hpp"
 #include "tools/live/replay/recorded_group.hpp"
 
 namespace tools {

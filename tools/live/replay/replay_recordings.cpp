@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <iostream>
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/interrupt.hpp"

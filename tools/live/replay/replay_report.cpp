@@ -5,7 +5,7 @@
 
 #include "core/group/names.hpp"
 #include "net/record/describe.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/report/findings.hpp"
 #include "tools/runs/report/verdict_json.hpp"

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "sim/check/names.hpp"
-#include "sim/history/wire.hpp"
-#include "sim/process/computer/terminal_text.hpp"
-#include "sim/socket/packet_text.hpp"
-#include "sim/workload/agreed_values.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/invariants/names.hpp"
+#include "sim/kernel/tcp_ip/packet_text.hpp"
+#include "sim/programs/clients/agreed_values.hpp"
+#include "sim/programs/computer/terminal_text.hpp"
 #include "tools/runs/explain/deciding_messages.hpp"
 
 namespace tools {

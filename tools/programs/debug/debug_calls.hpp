@@ -2,7 +2,7 @@
 // matched by their contents.
 #pragma once
 
-#include "sim/process/debug/breakpoint.hpp"
+#include "sim/programs/debug/breakpoint.hpp"
 #include "tools/runs/explain/causal_graph.hpp"
 
 namespace tools {

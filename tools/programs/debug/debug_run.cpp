@@ -4,8 +4,8 @@
 
 #include "core/base/bad_input.hpp"
 #include "core/group/names.hpp"
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/world/replay.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/scenario_files.hpp"

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "sim/check/names.hpp"
-#include "sim/hunt/failure.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/invariants.hpp"
-#include "sim/text/excerpt.hpp"
+#include "sim/search/shrinking/failure.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/runs/explain/completion.hpp"
 #include "tools/runs/explain/explain.hpp"

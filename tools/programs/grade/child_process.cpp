@@ -12,8 +12,8 @@
 #include <csignal>
 #include <cstring>
 
-#include "sim/history/wire.hpp"
-#include "sim/process/tracee/descriptor.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/kernel/tracee/descriptor.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/interrupt.hpp"
 

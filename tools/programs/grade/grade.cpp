@@ -6,8 +6,8 @@
 #include <memory>
 #include <set>
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/program_leaders.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"

@@ -1,6 +1,6 @@
 #include "tools/programs/grade/grade_documents.hpp"
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/statistics/csv_cells.hpp"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/check/names.hpp"
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/base/inert_text.hpp"
 
 namespace tools {

@@ -5,8 +5,8 @@
 #include <csignal>
 #include <iostream>
 
-#include "sim/process/tracee/search_path.hpp"
-#include "sim/process/virtual_process.hpp"
+#include "sim/kernel/tracee/search_path.hpp"
+#include "sim/programs/actor/virtual_process.hpp"
 #include "sim/scenario/decode.hpp"
 #include "tools/base/heap/free_lists.hpp"
 #include "tools/programs/grade/memory_file.hpp"

@@ -7,7 +7,7 @@
 #include <array>
 #include <string>
 
-#include "sim/process/tracee/descriptor.hpp"
+#include "sim/kernel/tracee/descriptor.hpp"
 #include "tools/base/exit_code.hpp"
 
 namespace tools {

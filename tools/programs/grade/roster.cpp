@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/process/tracee/confinement.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/kernel/tracee/confinement.hpp"
 #include "sim/scenario/command_words.hpp"
-#include "sim/text/group_text.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/interrupt.hpp"

@@ -5,7 +5,7 @@
 #include <cstring>
 #include <sstream>
 
-#include "sim/process/tracee/search_path.hpp"
+#include "sim/kernel/tracee/search_path.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/programs/grade/child_process.hpp"

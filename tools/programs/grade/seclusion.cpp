@@ -3,7 +3,7 @@
 #include <cstring>
 #include <future>
 
-#include "sim/process/tracee/confinement.hpp"
+#include "sim/kernel/tracee/confinement.hpp"
 #include "tools/base/exit_code.hpp"
 
 namespace tools {

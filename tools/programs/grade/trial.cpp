@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "tools/programs/grade/run_apart.hpp"
 
 namespace tools {

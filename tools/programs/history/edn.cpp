@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/history/wire.hpp"
+#include "sim/judge/histories/wire.hpp"
 
 namespace tools {
 namespace {

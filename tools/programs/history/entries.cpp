@@ -4,10 +4,10 @@
 #include <array>
 #include <map>
 
-#include "sim/history/values.hpp"
-#include "sim/history/wire.hpp"
+#include "sim/judge/histories/values.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/programs/clients/planned_requests.hpp"
 #include "sim/scenario/workloads.hpp"
-#include "sim/workload/planned_requests.hpp"
 
 namespace tools {
 namespace {

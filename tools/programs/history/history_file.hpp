@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/history/check.hpp"
+#include "sim/judge/histories/check.hpp"
 
 namespace tools {
 

@@ -4,13 +4,13 @@
 #include <iostream>
 #include <set>
 
-#include "sim/check/names.hpp"
-#include "sim/check/verdict.hpp"
-#include "sim/history/values.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/histories/values.hpp"
+#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/invariants/verdict.hpp"
+#include "sim/programs/clients/stats.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/workloads.hpp"
-#include "sim/text/group_text.hpp"
-#include "sim/workload/stats.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/heap/free_lists.hpp"
 #include "tools/base/inert_text.hpp"

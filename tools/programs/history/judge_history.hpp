@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/exit_code.hpp"
 
 namespace tools {

@@ -20,7 +20,7 @@
 #include <system_error>
 #include <utility>
 
-#include "sim/process/tracee/native_frames.hpp"
+#include "sim/kernel/tracee/native_frames.hpp"
 #include "tools/programs/hosted/copy_names.hpp"
 
 namespace tools {

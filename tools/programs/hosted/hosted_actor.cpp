@@ -2,13 +2,13 @@
 
 #include <sstream>
 
-#include "sim/history/wire.hpp"
-#include "sim/process/program_actor.hpp"
-#include "sim/process/tracee/virtual_clock.hpp"
-#include "sim/record/timeline.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/kernel/tracee/virtual_clock.hpp"
+#include "sim/programs/actor/program_actor.hpp"
+#include "sim/run/record/timeline.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/start_date.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/programs/hosted/node_loader.hpp"
 
 namespace tools {

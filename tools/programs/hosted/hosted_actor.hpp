@@ -1,7 +1,7 @@
 // One node of a shared object, from its start to its crash.
 #pragma once
 
-#include "sim/process/computer/computers.hpp"
+#include "sim/programs/computer/computers.hpp"
 #include "tools/programs/hosted/hosted_object.hpp"
 #include "tools/programs/hosted/node_saves.hpp"
 #include "tools/programs/hosted/run_monitor.hpp"

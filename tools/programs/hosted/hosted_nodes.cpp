@@ -2,14 +2,14 @@
 
 #include <set>
 
-#include "sim/check/names.hpp"
-#include "sim/process/computer/program_computers.hpp"
-#include "sim/process/disk/file_pattern.hpp"
-#include "sim/record/recorder.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/names.hpp"
+#include "sim/kernel/disk/file_pattern.hpp"
+#include "sim/programs/computer/program_computers.hpp"
+#include "sim/run/record/recorder.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/text/group_text.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/programs/hosted/hosted_actor.hpp"
 

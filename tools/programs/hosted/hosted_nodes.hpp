@@ -1,7 +1,7 @@
 // Nodes from <bellwether/node.hpp> that run inside this process.
 #pragma once
 
-#include "sim/process/computer/computers.hpp"
+#include "sim/programs/computer/computers.hpp"
 
 namespace tools {
 

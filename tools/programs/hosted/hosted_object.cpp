@@ -3,8 +3,8 @@
 #include <bellwether/monitor.hpp>
 #include <cstring>
 
-#include "sim/history/wire.hpp"
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/histories/wire.hpp"
 #include "tools/programs/hosted/refused_calls.hpp"
 
 namespace tools {

@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/computer/computers.hpp"
+#include "sim/programs/computer/computers.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "tools/programs/hosted/elf_image.hpp"
 #include "tools/programs/hosted/file_bytes.hpp"

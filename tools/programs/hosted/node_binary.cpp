@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/base/bad_input.hpp"
-#include "sim/observe/observer.hpp"
+#include "sim/programs/output/observer.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/program_leaders.hpp"

@@ -9,7 +9,7 @@
 #include <map>
 
 #include "core/base/bad_input.hpp"
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
 #include "tools/programs/hosted/file_bytes.hpp"
 #include "tools/programs/hosted/image_imports.hpp"

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/check/names.hpp"
-#include "sim/history/wire.hpp"
-#include "sim/text/excerpt.hpp"
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/invariants/names.hpp"
 
 namespace tools {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "core/trace/record.hpp"
-#include "sim/world/nodes.hpp"
+#include "sim/run/world/nodes.hpp"
 
 namespace tools {
 

@@ -20,7 +20,7 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
 #include "tools/programs/hosted/node_threads.hpp"
 

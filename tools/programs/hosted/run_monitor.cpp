@@ -3,12 +3,12 @@
 #include <bellwether/monitor.hpp>
 #include <filesystem>
 
-#include "sim/check/verdict.hpp"
-#include "sim/history/wire.hpp"
-#include "sim/record/recorder.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/invariants/verdict.hpp"
+#include "sim/run/record/recorder.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/monitor_rules.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/programs/hosted/node_loader.hpp"
 
 namespace tools {

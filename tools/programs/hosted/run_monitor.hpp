@@ -4,8 +4,8 @@
 #include <list>
 #include <set>
 
-#include "sim/process/computer/computers.hpp"
-#include "sim/record/troubled_nodes.hpp"
+#include "sim/programs/computer/computers.hpp"
+#include "sim/run/record/troubled_nodes.hpp"
 #include "tools/programs/hosted/hosted_object.hpp"
 
 namespace tools {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 
 namespace tools {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "core/group/settings.hpp"
+#include "sim/programs/clients/built_in_server.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/parts.hpp"
 #include "sim/scenario/program_leaders.hpp"
-#include "sim/workload/built_in_server.hpp"
 #include "tools/base/exit_code.hpp"
 
 namespace tools {

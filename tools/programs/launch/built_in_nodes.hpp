@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "sim/process/computer/computers.hpp"
+#include "sim/programs/computer/computers.hpp"
 
 namespace tools {
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/computer/copied_files.hpp"
+#include "sim/programs/computer/copied_files.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/program_leaders.hpp"
@@ -76,7 +76,7 @@ std::string with_other_build(const std::string& variant, const std::string& prog
   return command_line(words);
 }
 
-// Files are named from {here}, which servers see under a fixed name (sim/process/system/here_alias.hpp).
+// Files are named from {here}, which servers see under a fixed name (sim/kernel/system/here_alias.hpp).
 class ServerCommands {
  public:
   ServerCommands(const sim::Scenario& scenario, const fs::path& folder)

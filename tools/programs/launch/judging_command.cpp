@@ -3,12 +3,12 @@
 #include <sstream>
 
 #include "core/group/names.hpp"
-#include "sim/process/computer/computers.hpp"
-#include "sim/process/computer/terminal_text.hpp"
-#include "sim/record/trace_command.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/programs/computer/computers.hpp"
+#include "sim/programs/computer/terminal_text.hpp"
+#include "sim/run/record/trace_command.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/invariants.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"

@@ -4,10 +4,10 @@
 #include <set>
 
 #include "core/base/bad_input.hpp"
-#include "sim/check/verdict.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/verdict.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/text/group_text.hpp"
 
 namespace tools {
 namespace {

@@ -1,7 +1,7 @@
 // What `live` cannot play of a scenario with programs or servers.
 #pragma once
 
-#include "sim/process/live/host.hpp"
+#include "sim/programs/live/host.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {

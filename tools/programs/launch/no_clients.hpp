@@ -1,7 +1,7 @@
 // The outside of servers that get no requests.
 #pragma once
 
-#include "sim/world/programs.hpp"
+#include "sim/run/world/programs.hpp"
 
 namespace tools {
 

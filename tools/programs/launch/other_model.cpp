@@ -1,7 +1,7 @@
 #include "tools/programs/launch/other_model.hpp"
 
-#include "sim/hunt/failure.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/search/shrinking/failure.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 #include "tools/runs/report/findings.hpp"
 

@@ -4,10 +4,10 @@
 #include <map>
 #include <mutex>
 
-#include "sim/check/names.hpp"
-#include "sim/hunt/failure.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/invariants.hpp"
-#include "sim/text/excerpt.hpp"
+#include "sim/search/shrinking/failure.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/run_folder.hpp"

@@ -1,10 +1,10 @@
 #include "tools/programs/launch/shared_setups.hpp"
 
 #include "core/base/bad_input.hpp"
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/test_scenario.hpp"
-#include "sim/world/replay.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/run_folder.hpp"
 #include "tools/programs/launch/no_clients.hpp"

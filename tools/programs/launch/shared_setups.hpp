@@ -2,8 +2,8 @@
 // many runs can share its result, and each of them is the same when it runs alone.
 #pragma once
 
-#include "sim/process/computer/computers.hpp"
-#include "sim/process/shared_cache.hpp"
+#include "sim/programs/actor/shared_cache.hpp"
+#include "sim/programs/computer/computers.hpp"
 
 namespace tools {
 

@@ -6,9 +6,9 @@
 #include <fstream>
 #include <mutex>
 
-#include "sim/check/names.hpp"
-#include "sim/history/wire.hpp"
-#include "sim/process/computer/copied_files.hpp"
+#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/invariants/names.hpp"
+#include "sim/programs/computer/copied_files.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/output_file.hpp"

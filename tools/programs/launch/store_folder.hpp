@@ -13,8 +13,8 @@
 #include <mutex>
 #include <string>
 
-#include "sim/history/operation.hpp"
-#include "sim/process/computer/computers.hpp"
+#include "sim/judge/histories/operation.hpp"
+#include "sim/programs/computer/computers.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {

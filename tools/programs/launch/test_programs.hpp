@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/process/live/host.hpp"
+#include "sim/programs/clients/plan.hpp"
+#include "sim/programs/live/host.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/workload/plan.hpp"
 #include "tools/base/mode.hpp"
 
 namespace tools {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/check/verdict.hpp"
-#include "sim/hunt/random.hpp"
+#include "sim/judge/invariants/verdict.hpp"
+#include "sim/search/random/random.hpp"
 
 namespace tools {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/programs/launch/second_run.hpp"
 #include "tools/runs/report/program_stats.hpp"
 #include "tools/runs/report/rule_accounts.hpp"

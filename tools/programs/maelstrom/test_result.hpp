@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/text/json.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/base/style.hpp"
 #include "tools/runs/jobs/campaign.hpp"
 

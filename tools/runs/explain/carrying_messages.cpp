@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "sim/check/names.hpp"
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/runs/explain/step_text.hpp"
 
 namespace tools {

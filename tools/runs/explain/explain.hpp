@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/world/replay.hpp"
 #include "tools/runs/explain/causal_graph.hpp"
 
 namespace tools {

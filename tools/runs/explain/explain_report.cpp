@@ -1,7 +1,7 @@
 #include "tools/runs/explain/explain_report.hpp"
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/json.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 
 namespace tools {

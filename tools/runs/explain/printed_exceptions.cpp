@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "sim/text/exception_reader.hpp"
+#include "sim/base/text/exception_reader.hpp"
 
 namespace tools {
 namespace {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "sim/check/names.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/runs/explain/carrying_messages.hpp"
 #include "tools/runs/explain/completion.hpp"
 #include "tools/runs/explain/deciding_messages.hpp"

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "sim/check/names.hpp"
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/runs/explain/step_text.hpp"
 
 namespace tools {

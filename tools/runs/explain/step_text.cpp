@@ -3,9 +3,9 @@
 #include <set>
 
 #include "core/json/json.hpp"
-#include "sim/check/names.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/runs/explain/causes.hpp"
 
 namespace tools {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/text/excerpt.hpp"
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "tools/runs/export/heartbeats.hpp"
 
 namespace tools {

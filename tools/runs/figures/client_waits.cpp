@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/check/load_requests.hpp"
-#include "sim/check/outages.hpp"
-#include "sim/network/latency_table.hpp"
+#include "sim/hardware/network/latency_table.hpp"
+#include "sim/judge/invariants/load_requests.hpp"
+#include "sim/judge/invariants/outages.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/workloads.hpp"
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "sim/check/bit_set.hpp"
+#include "sim/judge/invariants/bit_set.hpp"
 
 namespace tools {
 namespace {

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "sim/world/replay.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/runs/jobs/run_options.hpp"
 
 namespace tools {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/runs/explain/causal_graph.hpp"
 #include "tools/runs/jobs/campaign.hpp"
 #include "tools/runs/page/detector_history.hpp"

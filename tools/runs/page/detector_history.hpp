@@ -9,8 +9,8 @@
 #include "core/detect/failure_detector.hpp"
 #include "core/detect/phi.hpp"
 #include "core/json/json.hpp"
-#include "sim/check/conditions.hpp"
-#include "sim/machine/clock.hpp"
+#include "sim/hardware/machine/clock.hpp"
+#include "sim/judge/invariants/conditions.hpp"
 
 namespace tools {
 

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "core/json/json.hpp"
-#include "sim/check/names.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/names.hpp"
 
 namespace tools {
 namespace {

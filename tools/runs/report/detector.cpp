@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 
 namespace tools {
 namespace {

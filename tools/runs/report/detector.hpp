@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/verdict.hpp"
+#include "sim/judge/invariants/verdict.hpp"
 
 namespace tools {
 

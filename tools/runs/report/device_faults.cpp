@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "tools/runs/trace/fault_text.hpp"
 
 namespace tools {

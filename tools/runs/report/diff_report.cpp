@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tools/runs/report/difference_text.hpp"
 #include "tools/runs/trace/record_text.hpp"
 

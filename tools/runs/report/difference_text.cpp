@@ -1,6 +1,6 @@
 #include "tools/runs/report/difference_text.hpp"
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tools/runs/trace/record_text.hpp"
 
 namespace tools {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/apps/city/lights.hpp"
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/base/inert_text.hpp"
 
 namespace tools {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "tools/base/inert_text.hpp"
 
 namespace tools {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "sim/base/text/group_text.hpp"
 #include "sim/scenario/faults.hpp"
-#include "sim/text/group_text.hpp"
 
 namespace tools {
 

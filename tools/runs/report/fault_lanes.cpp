@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/text/group_text.hpp"
 #include "sim/scenario/message_items.hpp"
-#include "sim/text/group_text.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/trace/fault_text.hpp"
 

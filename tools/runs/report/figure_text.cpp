@@ -4,7 +4,7 @@
 #include <functional>
 #include <vector>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/style.hpp"
 #include "tools/runs/figures/leading_figures.hpp"

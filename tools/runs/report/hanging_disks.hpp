@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/check/conditions.hpp"
+#include "sim/judge/invariants/conditions.hpp"
 
 namespace tools {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/exemptions.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/exemptions.hpp"
 
 namespace tools {
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "sim/text/json.hpp"
-#include "sim/world/replay.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/run/world/replay.hpp"
 #include "tools/base/style.hpp"
 
 namespace tools {

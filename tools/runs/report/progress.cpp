@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/units.hpp"
 
 namespace tools {

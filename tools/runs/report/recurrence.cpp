@@ -4,7 +4,7 @@
 #include <fstream>
 #include <set>
 
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 
 namespace tools {
 namespace {

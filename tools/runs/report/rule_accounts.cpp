@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "tools/runs/report/judged_time.hpp"
 

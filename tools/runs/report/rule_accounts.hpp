@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/verdict.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/verdict.hpp"
 #include "tools/base/style.hpp"
 
 namespace tools {

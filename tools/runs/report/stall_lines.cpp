@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/check/names.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/group_text.hpp"
 
 namespace tools {
 namespace {

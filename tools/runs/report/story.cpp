@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "core/group/voters.hpp"
-#include "sim/check/leader_overlaps.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/leader_overlaps.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/excerpt.hpp"
-#include "sim/text/group_text.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/report/detector.hpp"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tools/base/style.hpp"
 
 namespace tools {

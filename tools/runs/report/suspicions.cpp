@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "sim/check/names.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/group_text.hpp"
 
 namespace tools {
 namespace {

@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/check/names.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/runs/report/load_spans.hpp"
 
 namespace tools {

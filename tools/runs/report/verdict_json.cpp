@@ -1,7 +1,7 @@
 #include "tools/runs/report/verdict_json.hpp"
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/figures/figure_table.hpp"
 #include "tools/runs/report/judged_time.hpp"

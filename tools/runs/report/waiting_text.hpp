@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/check/names.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/runs/report/waiting_clients.hpp"
 
 namespace tools {

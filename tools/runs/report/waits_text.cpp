@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
-#include "sim/check/names.hpp"
-#include "sim/text/group_text.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/names.hpp"
 
 namespace tools {
 namespace {

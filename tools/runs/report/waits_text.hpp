@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 
 namespace tools {

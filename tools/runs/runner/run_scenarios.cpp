@@ -3,9 +3,9 @@
 #include <iostream>
 #include <optional>
 
-#include "sim/check/names.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/node_traits.hpp"
-#include "sim/text/excerpt.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/interrupt.hpp"

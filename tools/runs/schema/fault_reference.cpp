@@ -1,7 +1,7 @@
 #include "tools/runs/schema/fault_reference.hpp"
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/faults.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <map>
 
-#include "sim/check/exemptions.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/exemptions.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/invariants.hpp"
-#include "sim/text/json.hpp"
 #include "tools/runs/schema/fault_reference.hpp"
 #include "tools/runs/schema/schema.hpp"
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/json/key_writer.hpp"
-#include "sim/text/json.hpp"
 
 namespace tools {
 

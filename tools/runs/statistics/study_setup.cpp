@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <span>
 
-#include "sim/text/excerpt.hpp"
+#include "sim/base/text/excerpt.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/style.hpp"
 #include "tools/runs/statistics/scenario_settings.hpp"

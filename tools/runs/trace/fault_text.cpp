@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/group_text.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format_network.hpp"
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/message_items.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/excerpt.hpp"
-#include "sim/text/group_text.hpp"
 
 namespace tools {
 namespace {

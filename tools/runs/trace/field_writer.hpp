@@ -8,7 +8,7 @@
 
 #include "core/apps/city/names.hpp"
 #include "core/group/names.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/runs/trace/map_json.hpp"
 #include "tools/runs/trace/record_fields.hpp"
 

@@ -1,7 +1,7 @@
 #include "tools/runs/trace/jsonl_trace.hpp"
 
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
-#include "sim/text/json.hpp"
 #include "tools/runs/trace/field_writer.hpp"
 #include "tools/runs/trace/json_line.hpp"
 

@@ -5,9 +5,9 @@
 #include <string>
 
 #include "core/trace/record.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/text/json.hpp"
-#include "sim/world/replay.hpp"
 #include "tools/base/byte_sink.hpp"
 #include "tools/base/mode.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "core/apps/city/geo_point.hpp"
 #include "core/event/event.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 
 namespace tools {
 

@@ -1,6 +1,6 @@
 #include "tools/runs/trace/record_kinds.hpp"
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/runs/trace/records_json.hpp"
 
 namespace tools {

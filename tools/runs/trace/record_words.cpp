@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/check/names.hpp"
-#include "sim/text/group_text.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/runs/trace/field_writer.hpp"
 
 namespace tools {

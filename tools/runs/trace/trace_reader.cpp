@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "core/base/json_scan.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/input_place.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "core/base/text_input.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 
 namespace tools {
 

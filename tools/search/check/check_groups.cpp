@@ -8,8 +8,8 @@
 #include <iostream>
 
 #include "core/base/check.hpp"
-#include "sim/explore/shrink_path.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/search/states/shrink_path.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/interrupt.hpp"

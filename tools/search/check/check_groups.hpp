@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/explore/search_limits.hpp"
-#include "sim/explore/state.hpp"
+#include "sim/run/stepped/state.hpp"
+#include "sim/search/states/search_limits.hpp"
 #include "tools/base/exit_code.hpp"
 
 namespace tools {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/explore/model.hpp"
+#include "sim/run/stepped/model.hpp"
 #include "sim/scenario/decode.hpp"
 #include "tools/base/exit_code.hpp"
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "sim/explore/state.hpp"
+#include "sim/run/stepped/state.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {

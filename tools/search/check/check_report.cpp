@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/text/json.hpp"
-#include "tools/search/fuzz/regress_file.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
+#include "tools/search/fuzz/regress_file.hpp"
 
 namespace tools {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/json/json.hpp"
-#include "sim/explore/search.hpp"
+#include "sim/search/states/search.hpp"
 #include "tools/base/style.hpp"
 #include "tools/search/fuzz/shrink_failure.hpp"
 

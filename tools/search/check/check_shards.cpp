@@ -4,7 +4,7 @@
 #include <stdexcept>
 
 #include "core/base/digest.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/commit.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/shard_set.hpp"

@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "sim/explore/workers.hpp"
+#include "sim/search/states/workers.hpp"
 
 namespace tools {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
-#include "sim/hunt/swarm.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace tools {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/check/names.hpp"
-#include "sim/hunt/swarm.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/workloads.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace tools {
 namespace {

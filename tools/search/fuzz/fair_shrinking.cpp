@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/hunt/generalise.hpp"
+#include "sim/base/text/json.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/key_writer.hpp"
@@ -12,7 +12,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/text/json.hpp"
+#include "sim/search/shrinking/generalise.hpp"
 #include "tools/search/fuzz/excuses.hpp"
 
 namespace tools {

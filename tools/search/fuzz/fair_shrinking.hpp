@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "sim/hunt/failure.hpp"
+#include "sim/search/shrinking/failure.hpp"
 
 namespace tools {
 

@@ -7,13 +7,13 @@
 #include <fstream>
 #include <iostream>
 
-#include "sim/check/names.hpp"
-#include "sim/process/computer/copied_files.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/names.hpp"
+#include "sim/programs/computer/copied_files.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/test_scenario.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/inert_text.hpp"

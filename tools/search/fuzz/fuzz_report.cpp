@@ -2,10 +2,10 @@
 
 #include <filesystem>
 
-#include "sim/check/names.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "sim/scenario/placeholders.hpp"
-#include "sim/text/group_text.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/explain/rules.hpp"
 #include "tools/runs/explain/seed_results.hpp"

@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "sim/hunt/failure.hpp"
-#include "sim/search/search.hpp"
+#include "sim/search/shrinking/failure.hpp"
+#include "sim/search/styles/search.hpp"
 #include "tools/search/coverage/coverage.hpp"
 
 namespace tools {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "sim/hunt/swarm.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/search/random/swarm.hpp"
 
 namespace tools {
 

@@ -11,8 +11,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "sim/hunt/random.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/search/random/random.hpp"
 #include "tools/search/fuzz/fuzz_run.hpp"
 #include "tools/search/fuzz/variants.hpp"
 

@@ -1,6 +1,6 @@
 #include "tools/search/fuzz/reach.hpp"
 
-#include "sim/check/outages.hpp"
+#include "sim/judge/invariants/outages.hpp"
 
 namespace tools {
 namespace {

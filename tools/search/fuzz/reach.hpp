@@ -1,7 +1,7 @@
 // Which kinds of fault and which situations the runs of a search in programs have reached, by their records.
 #pragma once
 
-#include "sim/record/troubled_nodes.hpp"
+#include "sim/run/record/troubled_nodes.hpp"
 #include "tools/search/fuzz/fuzz_run.hpp"
 
 namespace tools {

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/hunt/failure.hpp"
-#include "sim/hunt/shrink.hpp"
+#include "sim/search/shrinking/failure.hpp"
+#include "sim/search/shrinking/shrink.hpp"
 #include "tools/base/status_line.hpp"
 #include "tools/search/fuzz/shrink_failure.hpp"
 

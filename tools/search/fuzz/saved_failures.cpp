@@ -3,9 +3,9 @@
 #include <filesystem>
 #include <iostream>
 
+#include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "sim/world/send_limit.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/interrupt.hpp"

@@ -3,13 +3,13 @@
 #include <iostream>
 
 #include "core/base/bad_input.hpp"
-#include "sim/check/verdict.hpp"
+#include "sim/base/text/group_text.hpp"
+#include "sim/judge/invariants/verdict.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/scenario/word_list.hpp"
-#include "sim/text/group_text.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/terminal.hpp"

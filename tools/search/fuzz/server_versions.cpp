@@ -3,12 +3,12 @@
 #include <set>
 
 #include "core/base/bad_input.hpp"
-#include "sim/process/computer/computers.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/programs/computer/computers.hpp"
+#include "sim/run/world/replay.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/servers.hpp"
-#include "sim/text/excerpt.hpp"
-#include "sim/world/replay.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
 namespace tools {

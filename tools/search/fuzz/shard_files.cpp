@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <map>
 
-#include "sim/text/json.hpp"
+#include "sim/base/text/json.hpp"
 #include "tools/base/commit.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/free_name.hpp"

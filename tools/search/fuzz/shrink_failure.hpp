@@ -6,8 +6,8 @@
 #include <functional>
 #include <optional>
 
-#include "sim/hunt/failure.hpp"
-#include "sim/hunt/shrink.hpp"
+#include "sim/search/shrinking/failure.hpp"
+#include "sim/search/shrinking/shrink.hpp"
 
 namespace tools {
 

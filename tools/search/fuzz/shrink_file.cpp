@@ -5,9 +5,9 @@
 #include <sstream>
 
 #include "core/json/json.hpp"
-#include "sim/check/tested_rules.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/tested_rules.hpp"
 #include "sim/scenario/units.hpp"
-#include "sim/text/json.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/input_place.hpp"

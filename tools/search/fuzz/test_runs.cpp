@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/workloads.hpp"
-#include "sim/search/last_writes.hpp"
-#include "sim/world/send_limit.hpp"
+#include "sim/search/styles/last_writes.hpp"
 #include "tools/base/interrupt.hpp"
 
 namespace tools {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/search/search.hpp"
+#include "sim/search/styles/search.hpp"
 
 namespace tools {
 

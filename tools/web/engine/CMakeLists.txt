@@ -29,8 +29,9 @@ endfunction()
 
 foreach(folder core/base core/json core/group core/detect core/order core/message core/store core/app
     core/step core/replicate core/elect core/placement core/node core/client core/apps/city
-    core/apps/key_value sim/text sim/scenario sim/scenario/json sim/scenario/write sim/network sim/machine sim/tcp
-    sim/queue sim/check sim/audit sim/record sim/explore sim/world sim/hunt
+    core/apps/key_value sim/base/text sim/scenario sim/scenario/json sim/scenario/write sim/hardware/network
+    sim/hardware/machine sim/base/tcp sim/base/queue sim/judge/invariants sim/judge/steps sim/run/record sim/run/stepped
+    sim/run/world sim/search/random sim/search/shrinking
     tools/runs/figures tools/runs/report tools/runs/explain)
   string(REPLACE / _ name ${folder})
   unit(${name} ${folder}/*)
@@ -40,7 +41,7 @@ unit(trace tools/runs/trace/json* tools/runs/trace/record_* tools/runs/trace/*_t
 unit(jobs tools/base/inert_text tools/base/style tools/base/status_line tools/runs/jobs/*)
 unit(shrink tools/search/fuzz/shrink_failure tools/search/fuzz/replay_oracle tools/search/fuzz/regress_file
   tools/search/fuzz/fair_shrinking tools/search/fuzz/excuses)
-unit(probe sim/search/probe sim/search/failover_reader sim/search/draft)
+unit(probe sim/search/styles/probe sim/search/styles/failover_reader sim/search/styles/draft)
 unit(yaml ${yaml}/src/d* ${yaml}/src/ex* ${yaml}/src/null ${yaml}/src/parser ${yaml}/src/r* ${yaml}/src/s* ${yaml}/src/tag)
 
 # The program has this table from the assembler, whose directives differ here.

@@ -11,7 +11,7 @@
 #include "core/group/names.hpp"
 #include "core/group/settings.hpp"
 #include "net/member/node_status.hpp"
-#include "sim/workload/service.hpp"
+#include "sim/programs/clients/service.hpp"
 
 namespace tools {
 namespace {

@@ -13,8 +13,8 @@
 
 #include "net/member/data_directory.hpp"
 #include "net/member/live_node.hpp"
+#include "sim/programs/clients/store_requests.hpp"
 #include "tools/base/exit_code.hpp"
-#include "sim/workload/store_requests.hpp"
 
 namespace tools {
 

@@ -6,9 +6,9 @@
 #include <iostream>
 #include <set>
 
-#include "sim/check/names.hpp"
-#include "sim/text/excerpt.hpp"
-#include "sim/text/json.hpp"
+#include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/json.hpp"
+#include "sim/judge/invariants/names.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/style.hpp"

@@ -1,0 +1,65 @@
+#include "sim/programs/computer/crash_loops.hpp"
+
+#include <algorithm>
+
+#include "sim/judge/invariants/names.hpp"
+#include "sim/scenario/servers.hpp"
+
+namespace tools::program {
+namespace {
+
+constexpr const char* kCrashLoop = "crash-loop";
+
+// A file that lets its servers end, or demonstrates another violation, is not failed for a loop besides.
+bool judges_crash_loops(const sim::Expect& expect) {
+  if (!expect.violations.empty()) return std::ranges::count(expect.violations, kCrashLoop) > 0;
+  return std::ranges::count(expect.tolerated, "server-ended") == 0;
+}
+
+}  // namespace
+
+void CrashLoops::on(const core::Record& record) {
+  using namespace sim::effect;
+  if (record.kind != core::Kind::fault) return;
+  const sim::Fault& fault = scenario_.faults.at(record.number);
+  const sim::FaultType& type = type_of(fault.action);
+  std::erase_if(faults_until_, [&](const auto& one) { return type.has(one.first); });
+  const bool delays_writes = type.has(kDisk) && !type.has(kLoseWrites);
+  if (!delays_writes &&
+      !type.has(kStop | kStopInTurn | kPause | kCloseLinks | kDegradeLinks | kClock | kDamage | kRemove))
+    return;
+  core::Instant& until = faults_until_[type.ended_by()];
+  until = std::max(until, fault.lasts ? record.at + *fault.lasts : core::Instant::never());
+}
+
+void CrashLoops::on_server_end(core::Member node, std::size_t server, End last) {
+  constexpr core::Duration kStableUptime = core::Duration::s(10);
+  Loop& loop = loops_[{node, server}];
+  if (last.uptime >= kStableUptime) {
+    loop = {};
+    return;
+  }
+  if (std::ranges::all_of(faults_until_, [&](const auto& one) { return one.second <= last.at; })) ++loop.ends;
+  loop.longest_uptime = std::max(loop.longest_uptime, last.uptime);
+  loop.last = std::move(last);
+}
+
+void CrashLoops::end(core::Instant now, core::Effects& out) const {
+  constexpr std::size_t kLeastEnds = 3;
+  constexpr core::Duration kStartDelay = core::Duration::ms(200);
+  if (!judges_crash_loops(scenario_.expect)) return;
+  for (const auto& [server, loop] : loops_) {
+    const core::Duration period =
+        scenario_.servers->restart_after.value_or(core::Duration{}) + kStartDelay + loop.longest_uptime * 2;
+    if (loop.ends < kLeastEnds || now > loop.last.at + period) continue;
+    out.fact({.kind = core::Kind::violation, .node = server.first},
+             core::Details{.text = kCrashLoop,
+                           .detail = "a server ended " + std::to_string(loop.ends) + " times in a row within " +
+                                     sim::in_seconds(loop.longest_uptime) +
+                                     " of its start, with no fault in force; last, " + loop.last.report,
+                           .fact = loop.last.signature,
+                           .happened = loop.last.at});
+  }
+}
+
+}  // namespace tools::program
