@@ -47,14 +47,17 @@ std::string repeat(const std::string& text, int times) {
 TEST_CASE("the tree keeps the include direction") {
   require_clean(house::include_direction);
 }
-TEST_CASE("the groups of tools/ keep their order") {
-  require_clean(house::groups_of_tools);
+TEST_CASE("the parts of sim/ and tools/ keep their order") {
+  require_clean(house::order_of_parts);
   const auto complaints = [](const std::string& path, const std::string& included) {
-    return house::groups_of_tools(SourceFile(path, "#include \"" + included + "\"\n")).size();
+    return house::order_of_parts(SourceFile(path, "#include \"" + included + "\"\n")).size();
   };
   CHECK(complaints("tools/search/fuzz/x.cpp", "tools/runs/report/x.hpp") == 0);
   CHECK(complaints("tools/runs/report/x.cpp", "tools/search/fuzz/x.hpp") == 1);
   CHECK(complaints("tools/helpers/x.cpp", "tools/base/x.hpp") == 1);
+  CHECK(complaints("sim/run/world/x.cpp", "sim/judge/steps/x.hpp") == 0);
+  CHECK(complaints("sim/kernel/calls/x.cpp", "sim/programs/actor/x.hpp") == 1);
+  CHECK(complaints("sim/hunt/x.cpp", "sim/base/text/x.hpp") == 1);
 }
 TEST_CASE("core and sim avoid banned names") {
   require_clean(house::banned_names);

@@ -11,8 +11,8 @@ using Complaints = std::vector<std::string>;
 // headers include only each other and the standard library.
 Complaints include_direction(const SourceFile& file);
 
-// Each source below tools/ is in a group, and includes only that and the groups before it.
-Complaints groups_of_tools(const SourceFile& file);
+// Each source below sim/ and tools/ is in one of their parts, and includes only that and the parts before it.
+Complaints order_of_parts(const SourceFile& file);
 
 // No directory includes itself by way of others. Nor does one with all that is below it, such as sim/scenario.
 Complaints include_cycles(const std::vector<SourceFile>& files);

@@ -32,13 +32,6 @@ std::vector<std::string> expectations_not_varied(const Scenario& scenario);  // 
 // Removes the `prints` of each `run`, which a right server may miss under other faults. False: none has one.
 bool expect_no_output(Scenario& scenario);
 
-// The faults of a test as operations: those that follow each other within `expect.settle` belong together. Returns a
-// few of them in a random order, on other nodes, shorter, and often overlapping. One that destroys a disk's state or
-// removes a node keeps its times, and has `settle` of calm before and after it. All expectations remain.
-// REQUIRES: shuffle_problem() is empty.
-Scenario shuffle(const Scenario& scenario, std::uint64_t seed);
-std::string shuffle_problem(const Scenario& scenario);  // a clause, or ""
-
 // One record of a run: the nth of its kind, from 1.
 struct RecordPlace {
   core::Kind kind{};

@@ -1,4 +1,5 @@
-// A scenario of programs or servers as a list of operations, from which each run takes a few.
+#include "sim/search/styles/shuffle.hpp"
+
 #include <algorithm>
 #include <numeric>
 

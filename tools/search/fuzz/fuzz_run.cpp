@@ -14,6 +14,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/styles/last_writes.hpp"
+#include "sim/search/styles/shuffle.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/programs/launch/other_model.hpp"
 #include "tools/search/fuzz/excuses.hpp"
