@@ -16,7 +16,7 @@ workload:
 
 test('the lamps go on, and the diagram, the logs and φ mark the gap', async (t) => {
   writeFileSync(file('long.yaml'), LONG_CITY);
-  assert.match(bellwether('run', file('long.yaml'), '--report', file('long.html')).stdout, /shortened/);
+  assert.match(bellwether('run', file('long.yaml'), '--report', file('long.html')).stderr, /shortened/);
   const browser = await launch();
   t.after(() => browser.close());
   const { page, errors } = await open(browser, 'about:blank', { viewport: { width: 1200, height: 768 } });
