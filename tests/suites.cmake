@@ -92,7 +92,7 @@ suite(engine pages 40 ${pages} tests/pages/engine.test.mjs)
 suite(pages_playground rest 200 ${pages} tests/pages/playground.test.mjs)
 suite(pages_report rest 200 ${pages} tests/pages/report.test.mjs tests/pages/view.test.mjs tests/pages/access.test.mjs)
 suite(pages_diagram rest 200 ${pages} ${others})
-suite(pages_copies rest 900 ${pages} tests/pages/copies_all.mjs)
+suite(pages_copies rest 400 ${pages} tests/pages/copies_all.mjs)
 suite(pages_sample pages 80 ${pages} tests/pages/copies.test.mjs tests/pages/facts.test.mjs
   tests/pages/playground.test.mjs tests/pages/view.test.mjs tests/pages/live.test.mjs)
 set_tests_properties(pages_playground pages_report pages_diagram pages_sample PROPERTIES RESOURCE_LOCK browser)  # it uses two cores

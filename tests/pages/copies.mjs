@@ -48,6 +48,12 @@ export function assertSameMermaid({ path, trace }, lanes = [...trace.nodes.keys(
   assert.equal(made.length, stdout.split('\n').length);
 }
 
+/** Then the record of a suspicion may wait for a sync, while φ goes on rising. */
+function hasHadDiskFault(trace, node, until) {
+  const isOfDisk = ({ kind, name, nodes }) => kind === 'fault' && name === 'disk' && nodes.includes(trace.nodes[node]);
+  return [...trace.rare.values()].some((record) => record.at <= until && isOfDisk(record));
+}
+
 /** Returns the number of suspicions that it has checked. */
 export function assertSamePhi({ trace, account: { detectors, gaps } }) {
   if (detectors === undefined || gaps !== undefined) return 0;
@@ -63,7 +69,8 @@ export function assertSamePhi({ trace, account: { detectors, gaps } }) {
     const history = histories.get(node);
     const [drawn] = curve(history, history.peers.find(({ peer }) => peer === trace.peer[place]), at - 1, at, 1);
     const top = 1.5 * threshold; // of the plot
-    assert.ok(Math.abs(Math.min(drawn, top) - Math.min(told, top)) < 0.02, `${drawn} for ${told} at ${at}`);
+    const error = Math.min(drawn, top) - Math.min(told, top);
+    assert.ok(error > -0.02 && (error < 0.02 || hasHadDiskFault(trace, node, at)), `${drawn} for ${told} at ${at}`);
     ++checked;
   }
   return checked;
