@@ -14,6 +14,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/test_scenario.hpp"
 #include "sim/scenario/units.hpp"
+#include "sim/search/styles/shuffle.hpp"
 #include "tools/base/heap/heap.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/inert_text.hpp"
