@@ -204,7 +204,7 @@ test('a report tells its story and its results, answers "why?" of a fault, and c
     'crash.html',
     async (page) => {
       assert.match(await page.textContent('.results'), /✓ at_least: .*860 ack, wanted 780/);
-      await page.click('.story button:text-is("n5 crashes")');
+      await page.click('.story button:has-text("n5 crashes (after n5 orders")');
       await page.keyboard.press('w');
       assert.match(await page.textContent('.notice'), /The scenario asks for it: .*nth: 200.*crash: leader/);
       for (const key of '0++++++') await page.keyboard.press(key);
