@@ -175,6 +175,22 @@ TEST_CASE("a node that serves nobody is told once, and the pauses of the others'
   CHECK(run.json["clients"]["longest_node_stall"]["node"] == "n3");
 }
 
+TEST_CASE("the longest stall is listed beside others, even if only one node's clients have waited") {
+  const auto at = [](std::int64_t ms) { return core::Instant{} + core::Duration::ms(ms); };
+  tools::StallWatch watch{2, core::Duration::s(1)};
+  watch.on_fault();
+  watch.on_begin(0, at(0));
+  watch.on_served(0, at(1'400));
+  watch.on_begin(0, at(5'000));
+  watch.on_begin(1, at(7'000));
+  watch.on_served(1, at(7'001));  // from now on, only the client of node 0 waits
+  watch.on_failed(0, at(10'000));
+  watch.end(at(20'000));
+  CHECK(watch.longest() == core::Duration::ms(2'999));
+  REQUIRE(watch.long_ones().size() == 3);
+  CHECK(watch.long_ones().back().length() == watch.longest());
+}
+
 TEST_CASE("an event stays unanswered if its node crashes, and returns by a snapshot") {
   const Told run{R"(nodes: 3
 group: {snapshot_every: 20}

@@ -72,6 +72,7 @@ void StallWatch::end(core::Instant at) {
   if (all_.from) add(all_.until_end(at));
   for (core::Member node = 0; node < nodes_.size(); ++node)
     if (nodes_[node].from) add_own(node, nodes_[node].until_end(at));
+  list_longest();
 }
 
 bool StallWatch::is_usual_start(core::Instant until) const {
@@ -96,8 +97,19 @@ void StallWatch::add(const Stall& stall) {
   longest_ = std::max(longest_, stall.length());
   if (stall.length() <= long_from_) return;
   std::vector<core::Member> only_at = left_behind(stall);
-  if (only_at.empty() || stall.length() > long_from_ * kVeryLong)
-    long_ones_.push_back({stall.from, stall.to, stall.has_ended, std::move(only_at)});
+  const bool is_listed = only_at.empty() || stall.length() > long_from_ * kVeryLong;
+  Stall own{stall.from, stall.to, stall.has_ended, std::move(only_at)};
+  if (is_listed)
+    long_ones_.push_back(std::move(own));
+  else if (own.length() > longest_unlisted_.length())
+    longest_unlisted_ = std::move(own);
+}
+
+// A summary gives the longest stall beside the list, so the list must have it.
+void StallWatch::list_longest() {
+  const auto is_shorter = [&](const Stall& stall) { return stall.length() < longest_unlisted_.length(); };
+  if (long_ones_.empty() || !std::ranges::all_of(long_ones_, is_shorter)) return;
+  long_ones_.insert(std::ranges::lower_bound(long_ones_, longest_unlisted_.from, {}, &Stall::from), longest_unlisted_);
 }
 
 void StallWatch::add_own(core::Member node, const Stall& stall) {

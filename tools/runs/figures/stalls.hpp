@@ -62,6 +62,7 @@ class StallWatch {
   [[nodiscard]] bool is_usual_start(core::Instant until) const;
   [[nodiscard]] std::vector<core::Member> left_behind(const Stall& stall) const;
   void add(const Stall& stall);
+  void list_longest();
   void add_own(core::Member node, const Stall& stall);
 
   core::Duration long_from_;
@@ -69,6 +70,7 @@ class StallWatch {
   Clients all_;
   std::vector<Clients> nodes_;
   std::vector<Stall> long_ones_;
+  Stall longest_unlisted_;
   core::Duration longest_;
   std::vector<std::optional<Stall>> longest_of_nodes_;
 };
