@@ -33,11 +33,13 @@ test('a city starts, shows corridors, outlives its leader and leaves nothing beh
   assert.doesNotMatch(await page.innerText('.feed'), /yours\/2/, 'a refused request has crashed a car');
   await page.click('button:text-is("Crash a car")');
   await page.waitForSelector('.car[data-name="yours/2"]', { state: 'attached' });
-  await page.locator('button:text-is("Kill the leader (n3)")').evaluate(async (button) => {
+  const meanwhile = await page.locator('button:text-is("Kill the leader (n3)")').evaluate(async (button) => {
     button.click();
     await new Promise((resolve) => setTimeout(resolve, 700)); // n2 leads by now, but a second click is not for it
     button.click();
+    return [button.textContent, button.disabled];
   });
+  assert.deepEqual(meanwhile, ['n3 is killed', true]);
   assert.equal(await page.textContent('.lamp.unknown'), 'R');
   await says(/n3 is dead.*lamps turn red/);
   assert.equal((await says(/n2 is dead|n3 restarts/))[0], 'n3 restarts');

@@ -8,7 +8,6 @@ const problem = signal('');
 /** The node that the button has just killed. A successor leads within milliseconds; a second click is not for it. */
 const victim = signal<string | null>(null);
 const SECOND_CLICK = 2000; // ms
-let victimTimer: ReturnType<typeof setTimeout> | undefined;
 
 const secret = (): string | null => new URLSearchParams(location.hash.slice(1)).get('secret');
 
@@ -25,21 +24,22 @@ export async function checkSecret(): Promise<void> {
 }
 
 function kill(node: string): void {
+  if (victim.value !== null) return;
   victim.value = node;
-  clearTimeout(victimTimer);
-  victimTimer = setTimeout(() => (victim.value = null), SECOND_CLICK);
+  setTimeout(() => (victim.value = null), SECOND_CLICK);
   void post(`kill-leader?node=${node}`);
 }
 
 export function CityButtons(): JSX.Element {
   const isLive = connection.value === 'live';
-  const target = isLive ? (victim.value ?? status.value!.condition.leader) : null;
+  const target = isLive && victim.value === null ? status.value!.condition.leader : null;
   return (
     <>
       {allowed.value && (
         <p class="controls">
-          <button class={victim.value === null ? '' : 'spent'} disabled={target === null} onClick={() => kill(target!)}>
-            Kill the leader{target !== null && ` (${target})`}
+          <button disabled={target === null} onClick={() => kill(target!)}>
+            {victim.value === null ? 'Kill the leader' : `${victim.value} is killed`}
+            {target !== null && ` (${target})`}
           </button>
           <button disabled={!isLive} onClick={() => void post('crash-car')}>Crash a car</button>
         </p>

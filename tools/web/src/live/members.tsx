@@ -46,7 +46,7 @@ function Card({ member, node, leader }: { member: Member; node: NodeStatus; lead
   const gone = silent(member);
   const leads = member.name === leader && member.said?.role === 'leader';
   const troubled = bad || member.remarks.some((remark) => remark.trouble);
-  const role = gone ? 'gone' : (member.said?.role ?? member.said?.state ?? '');
+  const role = gone ? 'down' : (member.said?.role ?? member.said?.state ?? '');
   const card = useFlash([state.split(' for ')[0], role, leads, member.said?.epoch, member.said?.leader_name].join());
   const classes = `card ${leads ? 'leads' : ''} ${troubled ? 'troubled' : ''} ${gone ? 'gone' : ''}`;
   return (
