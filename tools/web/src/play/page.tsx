@@ -32,7 +32,10 @@ function NoRun() {
   return (
     <main class="empty">
       <h1>Break a distributed protocol</h1>
-      <p>The scenario says which nodes fail, and when. It is simulated in this page; nothing leaves your machine.</p>
+      <p>
+        The scenario in the editor has not run yet. It says which nodes fail, and when. It is simulated in this page;
+        nothing leaves your machine.
+      </p>
       {task.value === null && <button class="primary" onClick={() => void run()}>Run this scenario</button>}
     </main>
   );

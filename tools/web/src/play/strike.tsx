@@ -23,13 +23,19 @@ function strike(event: MouseEvent): void {
   void addFault(`{at: ${Number(fields.get('at'))}s, ${action}${lasts}}`);
 }
 
+/** At 0 s no node has done anything yet, so a fault strikes in the middle of the run unless the cursor is set. */
+function openForm(): void {
+  cursor.value ||= Math.floor(traces.value[0]!.until / 2e9) * 1e9;
+  pointed.value = { ...pointed.value };
+}
+
 /** Without the details, the form waits until a node is pointed at. */
 export function Strike() {
   const [untouched] = useState(pointed.value);
   if (detailed.value || pointed.value !== untouched) return <FaultForm />;
   return (
     <p class="strike">
-      <button onClick={() => (pointed.value = { ...untouched })}>Add a fault</button>
+      <button onClick={openForm}>Add a fault</button>
       <span class="quiet">or click a lane where it should fail</span>
     </p>
   );
