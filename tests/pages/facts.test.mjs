@@ -132,3 +132,15 @@ test('a restarted node has the log that its disk kept, in one step', async () =>
     assert.deepEqual([await last(), await kind()], ['7', 'restart']);
   });
 });
+
+test('a page counts the violations as the terminal does, and that of a trace does not say that all held', async () => {
+  const { stdout } = bellwether('run', 'scenarios/split-brain.yaml', '--report', file('split.html'));
+  const all = stdout.match(/^ {2}· \w+ at [\d.]+ s:/gm).length + Number(/… (\d+) more violations/.exec(stdout)[1]);
+  await visit('split.html', async (page) => {
+    const listed = await page.evaluate(() => window.__viewer.state.trace.value.count('violation'));
+    assert.match(await page.innerText('.verdict'), new RegExp(`there are ${all - listed} more`));
+  });
+  bellwether('run', scenario('restart', RESTART), '--trace', file('calm.jsonl'));
+  bellwether('view', file('calm.jsonl'), '-o', file('calm.html'));
+  await visit('calm.html', async (page) => assert.doesNotMatch(await page.innerText('.results'), /Everything held/i));
+});

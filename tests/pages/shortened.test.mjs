@@ -35,6 +35,7 @@ test('the lamps go on, and the diagram, the logs and φ mark the gap', async (t)
   };
   assert.notEqual(await mapAt(132), await mapAt(140));
   assert.equal(await page.evaluate(() => window.__viewer.drawn.gaps), 1);
+  assert.match(await page.innerText('.figures'), /records\s+[\d,]+ of [\d,]+/);
   await page.click('#tab-logs');
   assert.match(await page.innerText('.logs'), /no logs after \d+\.\d+ s/i);
   const drawn = await page.evaluate(() => [20e9, 140e9].map((at) => window.__viewer.phiAt(0, 1, at)));

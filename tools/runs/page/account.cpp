@@ -76,6 +76,7 @@ Json Account::end(const Result* result, const std::string& program) {
     for (const Stall& stall : measured.waits->stalls)
       account["stalls"].push_back({{"from", stall.from.ns}, {"to", stall.to.ns}});
   if (outcome == nullptr) return account;
+  account["unlisted_violations"] = outcome->judgement.violation_count - outcome->judgement.violations.size();
   account["notes"] = outcome->judgement.notes;
   account["rules"] = accounts_json(outcome->judgement.rules);
   for (const Figure& figure : figures_of(*result))

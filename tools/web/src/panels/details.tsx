@@ -110,6 +110,8 @@ function delay(all: Trace, place: number, partner: number): string {
 function Causes() {
   const all = causes.value;
   if (all === null) return null;
+  if (trace.value!.knownUntil() < Infinity)
+    return <p class="quiet">A shortened report cannot count its causes and effects.</p>;
   let past = 0;
   let future = 0;
   for (let i = 0; i < all.length; ++i) {

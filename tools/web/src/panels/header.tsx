@@ -61,7 +61,7 @@ function Figures({ trace: all }: { trace: Trace }) {
     ['seed', seed],
     ['nodes', all.nodes.length],
     ['duration', config.duration ?? span(all.until)],
-    ['records', all.size.toLocaleString('en')],
+    ['records', recordsText(all)],
   ];
   const deliveries = all.end?.counts.deliver ?? all.count('deliver');
   if (hasClients.value) figures.push(['operations', operations.value.length.toLocaleString('en')]);
@@ -86,6 +86,12 @@ function Figures({ trace: all }: { trace: Trace }) {
       )}
     </dl>
   );
+}
+
+function recordsText(all: Trace): string {
+  const kept = all.size.toLocaleString('en');
+  if (all.knownUntil() === Infinity) return kept;
+  return `${kept} of ${Object.values(all.end!.counts).reduce((sum, count) => sum + count).toLocaleString('en')}`;
 }
 
 function highestEpoch(all: Trace): number {

@@ -47,6 +47,7 @@ export function Results() {
   const expectations = end.expectations ?? [];
   const remarks = notes.filter((note) => !note.startsWith('not exercised'));
   const untested =
+    rules === undefined ||
     notes.some((note) => note.startsWith('not tested')) ||
     expectations.some((one) => one.tested === false) ||
     rules?.some((rule) => rule.status === 'barely tested');
@@ -57,6 +58,7 @@ export function Results() {
       <h3>{end.verdict === 'pass' && violations === 0 && !untested ? 'Everything held' : 'Results'}</h3>
       <ul>
         {rules ? <Rules rules={rules} /> : <li><b>invariants:</b> {violations === 0 ? 'none' : 'some'} violated</li>}
+        {!rules && <li class="quiet">A trace does not say how well its run has tested them.</li>}
         {expectations.map(({ name, held, tested, detail }, i) => (
           <Result key={i} name={name} status={!held ? 'failed' : tested === false ? 'not tested' : ifHeld(name)}>
             {detail}

@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { chainOf, followSelection, open, ordersOf, stories, type Story } from '../report/stories';
 import { select, showChain } from '../report/look';
-import { openCard, selected, trace } from '../report/state';
+import { openCard, selected, shownAccount, trace } from '../report/state';
 import { NOWHERE } from '../trace/trace';
 import { clock } from '../trace/words';
 import type { Step, Thread } from '../report/account';
@@ -16,6 +16,7 @@ export function Verdict() {
   const firsts = stories.value.filter(({ turn }) => turn === 0);
   const found = firsts.filter(({ standing }) => standing !== 'tolerated');
   const tolerated = firsts.slice(found.length);
+  const unlisted = shownAccount.value!.unlisted_violations ?? 0;
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => void (box.current!.scrollTop = 0), [trace.value]);
   useLayoutEffect(followSelection, [selected.value]);
@@ -25,6 +26,7 @@ export function Verdict() {
         <h2 id="verdict-title">{heading(found, tolerated.length)}</h2>
         <ViewButtons />
       </div>
+      {unlisted > 0 && <p class="quiet">The first violations of each rule are listed; there are {unlisted} more.</p>}
       {found.map((one) => <Card key={one.invariant} first={one} />)}
       {found.length > 0 && <h2>What happened</h2>}
       <StoryLines />
@@ -113,7 +115,7 @@ function Turns({ story }: { story: Story }) {
   return (
     <span class="acts turns">
       <button aria-label="Previous violation of this rule" onClick={() => go(-1)}>‹</button>
-      <span class="quiet">{story.turn + 1} of {same.length}</span>
+      <span class="quiet">{story.turn + 1} of {same.length} listed</span>
       <button aria-label="Next violation of this rule" onClick={() => go(1)}>›</button>
     </span>
   );

@@ -95,6 +95,8 @@ export interface TraceAccount {
   gaps?: Record<string, number>;
   /** Those of one invariant are about its first violations, in the order of the trace. */
   explanations: Explanation[];
+  /** Those after the first ones of each rule, which a trace does not have. */
+  unlisted_violations?: number;
   story?: StoryLine[];
   figures?: { name: string; text: string; detail?: boolean }[];
   notes?: string[];

@@ -11,7 +11,7 @@ export function drawGap(pen: Pen, labels: Labels, scene: Scene): void {
   if (begin === Infinity) return;
   const x = Math.max(scene.near(model.trace.first(begin)), layout.left);
   if (x >= layout.right) return;
-  pen.hatch(x, layout.top, layout.right - x, layout.height - layout.top, colours.of.line, 'lines');
+  pen.rect(x, layout.top, layout.right - x, layout.height - layout.top, colours.of.quiet, 0.15);
   pen.lines([x, layout.top, x, layout.height], { colour: colours.of.quiet });
   const lettering = { colour: colours.of.text, halo: colours.of.ground, size: 11, align: 'right' } as const;
   const texts = [`shortened: most records after ${clock(begin, 3)} are left out`, 'shortened'];
