@@ -26,7 +26,8 @@ test('Mermaid of the page is that of `export`', () => {
 
 test('so it is for awkward text', () => {
   const words = AWKWARD.map((text) => `'${JSON.stringify(text).slice(1, -1).replaceAll("'", '\\u0027')}'`);
-  const run = runOf('awkward', 'tests/pages/gossip.yaml', '--program', `python3 tests/pages/gossip.py x ${words.join(' ')}`);
+  const program = `python3 tests/pages/gossip.py x ${words.join(' ')}`;
+  const run = runOf('awkward', 'tests/pages/gossip.yaml', '--program', program);
   assert.ok(AWKWARD.every((text) => run.trace.labels.includes(text)));
   assertSameMermaid(run);
 });
@@ -52,7 +53,8 @@ test('φ is that of the nodes, also with other settings, pauses and clocks that 
 });
 
 test('traces part where `diff` says', () => {
-  const restart = scenario('restart', 'duration: 9s\nnodes: 3\nworkload: [{submit: 2/s}]\nfaults: [{at: 6s, crash: n1}]');
+  const text = 'duration: 9s\nnodes: 3\nworkload: [{submit: 2/s}]\nfaults: [{at: 6s, crash: n1}]';
+  const restart = scenario('restart', text);
   const run = runOf('restart', restart);
   const lines = readFileSync(run.path, 'utf8').trimEnd().split('\n');
   const changed = (name, all) => {

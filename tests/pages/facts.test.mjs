@@ -44,7 +44,8 @@ const gossip = (name, words) =>
 
 test('the command of a page repeats its run, whether or not the trace says how it was made', async () => {
   const text = 'duration: 20s\nnodes: 3\nworkload: [{submit: 2/s}]\nfaults: [{at: 4s, isolate: n1, for: 6s}]';
-  const { stdout } = bellwether('run', scenario('set', text), '--set', 'group.quorum=none', '--trace', file('set.jsonl'));
+  const flags = ['--set', 'group.quorum=none', '--trace', file('set.jsonl')];
+  const { stdout } = bellwether('run', scenario('set', text), ...flags);
   const trace = readFileSync(file('set.jsonl'), 'utf8');
   writeFileSync(file('old.jsonl'), trace.replace(/,"repeat":"[^"]*"/, ''));
   const { digest, verdict } = JSON.parse(trace.trimEnd().split('\n').at(-1));

@@ -190,7 +190,8 @@ test('a held event has a bar from its hold to its release, and keeps its name', 
     for (const query of ['event:q:1', 'm2', 'q:1']) {
       await page.fill('#search', query);
       await page.waitForFunction((text) => window.__viewer.state.query.value === text, query);
-      const isCarrier = (text) => query === 'm2' && /^sends \w+ to \w+ with .*\bm2\b/.test(text); // its row has the word
+      // The row of a message that carries m2 has that word, too.
+      const isCarrier = (text) => query === 'm2' && /^sends \w+ to \w+ with .*\bm2\b/.test(text);
       assert.deepEqual((await shown()).filter((text) => !isCarrier(text)), texts, query);
     }
   }));

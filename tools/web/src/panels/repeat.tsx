@@ -17,8 +17,8 @@ export function Repeat(): JSX.Element | null {
   return (
     <p class="repeat">
       {name !== undefined && <button class="small" onClick={() => save(name)}>Save {name}</button>}
-      <span class="quiet">{name === undefined ? 'Run it again:' : ' and run it again:'}</span> <code>{repeat}</code>{' '}
-      <Copy text={repeat} label="Copy the command" />
+      <span class="quiet">{name === undefined ? 'Run it again:' : ' and run it again:'}</span>{' '}
+      <code>{repeat}</code> <Copy text={repeat} label="Copy the command" />
     </p>
   );
 }
