@@ -6,6 +6,7 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/search/shrinking/shrink_search.hpp"
 #include "sim/search/styles/search.hpp"
+#include "sim/search/styles/shuffle.hpp"
 #include "tests/tools/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
