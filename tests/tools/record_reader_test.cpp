@@ -22,7 +22,7 @@ constexpr const char* kHeader =
 void write_again(const std::string& in, const std::string& out) {
   tools::RecordReader reader(in);
   tools::OutputFile file(out);
-  tools::JsonlTrace trace(file, reader.scenario(), reader.seed());
+  tools::JsonlTrace trace(file, reader.scenario(), reader.seed(), tools::Mode::sim, reader.header()["repeat"].text());
   while (reader.next()) trace.on(reader.record());
   CHECK(reader.end().has_value());
   trace.end({});

@@ -130,7 +130,9 @@ TEST_CASE("a header that does not say how the run was made is one of a simulated
                     R"("duration":"9s","nodes":3}})"
                     "\n");
   REQUIRE(folder.call("view t -o page.html") == 0);
-  CHECK(account(folder.read("page.html"))["traces"][0]["repeat"].get<std::string>().ends_with("run s.yaml --seed 1"));
+  const auto told = account(folder.read("page.html"))["traces"][0];
+  CHECK(told["save_as"] == "scenario-of-trace.yaml");
+  CHECK(told["repeat"].get<std::string>().ends_with("run scenario-of-trace.yaml --seed 1"));
 }
 
 TEST_CASE("what makes no page is said, and no page is left behind") {
