@@ -258,7 +258,7 @@ TEST_CASE("a program that ends is a problem, and what it said is told", "[progra
   CHECK(folder.call("maelstrom test -w echo --node-count 1 --time-limit 3 --bin python3 -- node.py") == 1);
   const std::string out = folder.read("out");
   CHECK(out.find("ended by itself with exit code 1 at 0.00") != std::string::npos);
-  CHECK(out.find(" s; the last line for it was {") != std::string::npos);
+  CHECK(out.find("  the last line for it was {") != std::string::npos);
   CHECK(out.find("ValueError: no idea") != std::string::npos);
 }
 

@@ -148,7 +148,7 @@ TEST_CASE("programs near a file are named from its folder", "[programs]") {
   const tests::Folder folder{"program_paths"};
   folder.write("mine.py", "");
   const std::string here = folder.path.string();
-  CHECK(tools::command_from(here + "/test.yaml", "python3 " + here + "/mine.py -v") == "python3 mine.py -v");
+  CHECK(tools::command_from(here + "/test.yaml", "python3 " + here + "/mine.py -v") == "python3 {here}/mine.py -v");
   CHECK(tools::command_from(here + "/test.yaml", here + "/mine.py") == "./mine.py");
   CHECK(tools::command_from(here + "/out/test.yaml", here + "/mine.py 'a b'") == "../mine.py 'a b'");
   CHECK(tools::command_from(here + "/test.yaml", "/bin/sh -c /no/such/file") == "/bin/sh -c /no/such/file");
