@@ -3,7 +3,7 @@
 #include <cstdio>
 
 #include "tests/house/rules.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 

@@ -1,6 +1,4 @@
 // Announcements of nodes survive encoding, and other data is not accepted as one.
-#include <unistd.h>
-
 #include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
@@ -9,6 +7,7 @@
 #include "net/discovery/group_file.hpp"
 #include "net/wire/json_value.hpp"
 #include "tests/net/peers.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 
@@ -89,9 +88,8 @@ TEST_CASE("announcements with changed bytes do no harm") {
 }
 
 TEST_CASE("a flipped bit anywhere in the group file changes nothing") {
-  const fs::path folder = fs::temp_directory_path() / ("bellwether_group_file_bits" + std::to_string(getpid()));
-  fs::create_directories(folder);
-  const fs::path path = folder / "group.json";
+  const tests::Folder folder("group_file");
+  const fs::path path = folder.path / "group.json";
   net::GroupFile written;
   written.group = "demo";
   written.self = tests::peer(2).identity;
@@ -111,13 +109,11 @@ TEST_CASE("a flipped bit anywhere in the group file changes nothing") {
     noticed += damage.empty() ? 0 : 1;
   }
   CHECK(noticed > 1000);
-  fs::remove_all(folder);
 }
 
 TEST_CASE("the group file is read back, and a damaged one differs from a missing one") {
-  const fs::path folder = fs::temp_directory_path() / ("bellwether_group_file_test" + std::to_string(getpid()));
-  fs::create_directories(folder);
-  const fs::path path = folder / "group.json";
+  const tests::Folder folder("group_file");
+  const fs::path path = folder.path / "group.json";
   std::string damage;
   CHECK_FALSE(net::read_group_file(path, damage));
   net::GroupFile written;
@@ -141,6 +137,5 @@ TEST_CASE("the group file is read back, and a damaged one differs from a missing
   std::ofstream(path.string() + ".copy") << "{";
   CHECK_THROWS_WITH(net::read_group_file(path, damage),
                     Catch::Contains("group.json") && Catch::Contains("move this one aside"));
-  CHECK_THROWS_AS(net::write_group_file(folder / "none" / "group.json", written), net::StoreError);
-  fs::remove_all(folder);
+  CHECK_THROWS_AS(net::write_group_file(folder.path / "none" / "group.json", written), net::StoreError);
 }

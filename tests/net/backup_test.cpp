@@ -3,7 +3,7 @@
 #include "net/backup/backup_reader.hpp"
 #include "net/backup/backup_writer.hpp"
 #include "tests/net/peers.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 

@@ -8,9 +8,9 @@
 #include "net/mesh/mesh.hpp"
 #include "net/port/client_turn.hpp"
 #include "net/secure/credentials.hpp"
-#include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/until.hpp"
 
 namespace {
 

@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 

@@ -1,7 +1,5 @@
 // Three nodes on real sockets in one process: they elect a leader, order and deliver events, and continue without one
 // node.
-#include <unistd.h>
-
 #include <boost/asio/io_context.hpp>
 #include <catch2/catch.hpp>
 #include <condition_variable>
@@ -13,11 +11,11 @@
 #include "net/mesh/sockets.hpp"
 #include "net/runtime/engine.hpp"
 #include "net/store/store.hpp"
-#include "tests/net/addresses.hpp"
-#include "tests/net/memory_directory.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/quick_group.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 
 namespace {
 
@@ -60,7 +58,7 @@ struct Group {
   core::Config config;
   asio::io_context io;
   net::Addresses addresses = tests::free_addresses(io, 3);
-  fs::path folder = tests::memory_directory() / ("bellwether_engine_test" + std::to_string(getpid()));
+  tests::Folder folder{"engine", tests::memory_directory()};
   std::vector<Told> told{3};
   std::vector<std::unique_ptr<net::Store>> stores{3};
   std::vector<std::unique_ptr<HangingDisk>> disks{3};
@@ -71,7 +69,6 @@ struct Group {
   std::vector<std::string> complaints;
 
   explicit Group(core::Storage storage = core::Storage::memory) : config{tests::quick_group(storage)} {
-    fs::create_directories(folder);
     for (std::size_t i = 0; i < 3; ++i) start(static_cast<core::Member>(i));
   }
   ~Group() {
@@ -82,7 +79,6 @@ struct Group {
     io.restart();
     io.poll();
     stores.clear();
-    fs::remove_all(folder);
   }
   Group(const Group&) = delete;
   Group& operator=(const Group&) = delete;
@@ -90,7 +86,8 @@ struct Group {
   void start(core::Member member, net::Form form = net::Form::binary) {
     core::PersistentState durable;
     if (config.storage == core::Storage::durable) {
-      stores[member] = std::make_unique<net::Store>(folder / config.members[member].name, config, member, "demo");
+      const fs::path file = folder.path / config.members[member].name;
+      stores[member] = std::make_unique<net::Store>(file, config, member, "demo");
       durable = stores[member]->load();
       disks[member] = std::make_unique<HangingDisk>(*stores[member]);
     }

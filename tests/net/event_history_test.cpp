@@ -6,7 +6,7 @@
 
 #include "tests/core/logs.hpp"
 #include "tests/net/store_files.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 

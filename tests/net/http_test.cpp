@@ -8,7 +8,7 @@
 
 #include "net/http/server.hpp"
 #include "net/mesh/incoming_connections.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/until.hpp"
 
 namespace {
 

@@ -15,6 +15,7 @@
 #include "core/group/settings.hpp"
 #include "net/store/store.hpp"
 #include "tests/net/messages.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 
@@ -30,17 +31,11 @@ struct Said {
 
 struct Writer {
   core::Config config = tests::group_of(3);
-  fs::path folder = fs::temp_directory_path() / ("bellwether_killed_writer" + std::to_string(getpid()));
+  tests::Folder folder{"killed_writer"};
   Said* said = new (mmap(nullptr, sizeof(Said), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0)) Said;
 
-  Writer() {
-    core::seal(config);
-    fs::create_directories(folder);
-  }
-  ~Writer() {
-    fs::remove_all(folder);
-    munmap(said, sizeof(Said));
-  }
+  Writer() { core::seal(config); }
+  ~Writer() { munmap(said, sizeof(Said)); }
   Writer(const Writer&) = delete;
   Writer& operator=(const Writer&) = delete;
 
@@ -57,7 +52,7 @@ struct Writer {
 
   // Writes a few events at a time until it is killed or cannot continue.
   [[noreturn]] void write() const {
-    net::Store store(folder / "n1", config, 0, "demo");
+    net::Store store(folder.path / "n1", config, 0, "demo");
     const core::PersistentState durable = store.load();
     if (durable.log.size() < said->taken || !is_whole(durable)) ++said->wrong;
     for (std::uint64_t number = durable.log.size();;) {
@@ -84,7 +79,7 @@ struct Writer {
       _exit(3);
     }
   }
-  [[nodiscard]] core::PersistentState load() const { return net::Store(folder / "n1", config, 0, "demo").load(); }
+  [[nodiscard]] core::PersistentState load() const { return net::Store(folder.path / "n1", config, 0, "demo").load(); }
 };
 
 }  // namespace

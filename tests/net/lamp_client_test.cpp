@@ -10,7 +10,7 @@
 
 #include "net/city/client/lamp_client.hpp"
 #include "net/city/lamps.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/until.hpp"
 
 namespace asio = boost::asio;
 using net::Json;
@@ -63,9 +63,7 @@ struct Bench {
     net::Finder finder({first});
     net::LampClient lamp(io, finder, {0, 0}, {}, [this](const Json& told) { news.push_back(told); });
     lamp.start();
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-    while (!until() && std::chrono::steady_clock::now() < end) io.run_one_for(std::chrono::milliseconds(100));
-    CHECK(until());
+    tests::until(io, until);
   }
   [[nodiscard]] bool told(const char* event) const {
     return std::any_of(news.begin(), news.end(), [&](const Json& one) { return one["event"] == event; });

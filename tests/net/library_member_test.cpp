@@ -7,9 +7,10 @@
 #include <thread>
 
 #include "net/client/line_call.hpp"
-#include "tests/net/addresses.hpp"
 #include "tests/net/unreliable_network.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 
 using bellwether::Decision;
 using bellwether::make;
@@ -44,11 +45,6 @@ std::string append(Member& member, const std::string& payload = "") {
   INFO(decision.reason);
   REQUIRE(decision.outcome == Outcome::applied);
   return member.read<Text>([](const Text& app) { return app.text; });
-}
-
-void wait_until(auto&& holds) {
-  for (int left = 6'000; left > 0 && !holds(); --left) std::this_thread::sleep_for(10ms);
-  REQUIRE(holds());
 }
 
 struct Group {
@@ -136,7 +132,7 @@ TEST_CASE("Member: over a transport, a directory that was emptied or is an old c
   options.moved = !emptied;
   group.members[0].emplace(options, make<Text>, group.network.transport(0));
   std::future<Decision> later = group[1].submit({"append", "3"});
-  wait_until([&] { return group.rolled_back > 0; });
+  tests::until([&] { return group.rolled_back > 0; });
   CHECK(later.wait_for(2s) == std::future_status::timeout);
   group.network.isolate(2, false);
   CHECK(decided(later));
@@ -162,9 +158,9 @@ TEST_CASE("Member: with sockets a group is founded, joined and left") {
   for (int i = 0; i < 30; ++i) append(group[0], "x");  // the next member needs a snapshot
   group.members[2].emplace(group.with_sockets(2, 0), make<Text>);
   CHECK(append(group[2], "y") == std::string(30, 'x') + "y");
-  wait_until([&] { return group[0].status().voters == std::vector<std::string>{"a", "b", "c"}; });
+  tests::until([&] { return group[0].status().voters == std::vector<std::string>{"a", "b", "c"}; });
   // Any member may lead: on a busy machine, the highest counts as slow.
-  wait_until([&] {
+  tests::until([&] {
     const std::string leader = group[0].status().leader;
     return (leader == "a" || leader == "b" || leader == "c") && leader == group[1].status().leader;
   });
@@ -245,7 +241,7 @@ TEST_CASE("Member: many threads submit, and callbacks may read and submit") {
   };
   std::array threads{std::thread{submit_some}, std::thread{submit_some}, std::thread{submit_some}};
   for (std::thread& thread : threads) thread.join();
-  wait_until([&] { return done == 300; });
+  tests::until([&] { return done == 300; });
   CHECK(append(group[1]).size() == 600);
 }
 
@@ -277,7 +273,7 @@ TEST_CASE("Member: one whose application refuses the group's snapshot halts, and
   options.log = [&](const std::string& line) { log += line; };
   {
     Member older{options, make<Older>, group.network.transport(0)};
-    wait_until([&] { return older.status().state == bellwether::Status::State::stopped; });
+    tests::until([&] { return older.status().state == bellwether::Status::State::stopped; });
     CHECK(older.wait() == bellwether::Ending::halted);
     CHECK_THAT(older.status().trouble, Catch::Contains("restore() refuses"));
     CHECK_THAT(log, Catch::Contains("restore() refuses"));
@@ -394,7 +390,7 @@ TEST_CASE("Member: ids, origins and causes are the same after a join, a leave an
   REQUIRE(decided(start(0, 1).submit({"question"})));
   const std::string lines = lines_of(start(1, 0).submit_after({"a:1"}, {"reply"}));
   CHECK(lines == "a:1 from a\nplace-1:1 from place-1 after a:1\n");
-  wait_until([&] { return group[1].status().voters.size() == 2; });
+  tests::until([&] { return group[1].status().voters.size() == 2; });
   group[1].leave();
   REQUIRE(group[1].wait() == bellwether::Ending::left);
   group.kill(0);

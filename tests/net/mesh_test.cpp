@@ -12,9 +12,9 @@
 #include "net/mesh/mesh.hpp"
 #include "net/mesh/sockets.hpp"
 #include "net/secure/credentials.hpp"
-#include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/until.hpp"
 
 namespace {
 

@@ -11,6 +11,7 @@
 #include "net/record/replay.hpp"
 #include "tests/net/recorded_group.hpp"
 #include "tests/net/recorded_node.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 
@@ -57,14 +58,6 @@ void live_a_little(tests::RecordedGroup& group) {
   group.until_led_by(2);
 }
 
-struct Folder {
-  fs::path path = fs::temp_directory_path() / ("bellwether_record_test" + std::to_string(getpid()));
-  Folder() { fs::remove_all(path); }
-  ~Folder() { fs::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
-};
-
 struct Small {
   std::string file;
   std::uint64_t inputs_before = 0, outputs_before = 0;  // the submission
@@ -104,7 +97,7 @@ struct ProbeCounter final : net::Transport, core::RecordSink {
 
 // n3 hears that the links of its leader n4 are thin. It probes n1, n2 and n4, between heartbeats to all.
 TEST_CASE("a replay shows no difference where messages to several members alternate") {
-  const Folder folder;
+  const tests::Folder folder("record");
   net::InitialState state{.group = "demo", .config = tests::quick_group(Storage::durable), .self = 2};
   state.config.members.push_back({.name = "n4", .id = {0, 4}});
   state.config.takeover = core::Takeover::eager;  // so it needs no entries first
@@ -154,7 +147,7 @@ TEST_CASE("a replay of recorded nodes shows no difference") {
 }
 
 TEST_CASE("a replay reports the first different output") {
-  const Folder folder;
+  const tests::Folder folder("record");
   // It stores another event than it got.
   const Small kept = record_small(folder.path, "hullo");
   const net::ReplayResult first = replay_file(kept.file);
@@ -182,7 +175,7 @@ TEST_CASE("a replay reports the first different output") {
 }
 
 TEST_CASE("a truncated recording is read up to its end") {
-  const Folder folder;
+  const tests::Folder folder("record");
   const std::string whole = read(record_small(folder.path).file);
   const std::string file = (folder.path / "cut.rec").string();
   write(file, whole);
@@ -244,9 +237,9 @@ TEST_CASE("a full disk ends the recording, but not the node") {
   group.submit(0);
   group.until_delivered(0, 1);
   const net::InitialState initial_state = net::RecordingReader(group.recordings()[0]).initial_state();
-  CHECK_THROWS_WITH(net::RecordingWriter(group.folder / "none", initial_state, group.clock),
+  CHECK_THROWS_WITH(net::RecordingWriter(group.folder.path / "none", initial_state, group.clock),
                     Catch::Contains("cannot be started"));
-  CHECK(fs::is_empty(group.folder / "none"));
+  CHECK(fs::is_empty(group.folder.path / "none"));
   setrlimit(RLIMIT_FSIZE, &before);
   std::signal(SIGXFSZ, old);
   const net::ReplayResult rerun = replay_file(group.recordings()[0]);
@@ -257,8 +250,7 @@ TEST_CASE("a full disk ends the recording, but not the node") {
 }
 
 TEST_CASE("other files are rejected with a reason") {
-  const Folder folder;
-  fs::create_directories(folder.path);
+  const tests::Folder folder("record");
   const std::string file = (folder.path / "foreign.rec").string();
   const auto complaint = [&](const std::string& bytes) {
     write(file, bytes);

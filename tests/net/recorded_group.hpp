@@ -1,8 +1,6 @@
 // Three nodes on real sockets in one process; a recording of each run of a node is in a folder.
 #pragma once
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <filesystem>
@@ -15,10 +13,10 @@
 #include "net/record/recording_writer.hpp"
 #include "net/runtime/engine.hpp"
 #include "net/store/store.hpp"
-#include "tests/net/addresses.hpp"
-#include "tests/net/memory_directory.hpp"
 #include "tests/net/quick_group.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 
 namespace tests {
 
@@ -35,13 +33,13 @@ class RecordedGroup {
       : config{quick_group(storage)}, lamps_{city.lamps}, limit_{limit}, block_{block} {
     config.apps.of<core::CityPlan>() = city.plan;
     core::seal(config);
+    std::filesystem::create_directory(folder.path / "disk");
     for (core::Member member = 0; member < 3; ++member) start(member);
   }
   ~RecordedGroup() {
     for (core::Member member = 0; member < 3; ++member) kill(member);
     io.restart();
     io.poll();
-    std::filesystem::remove_all(folder);
   }
   RecordedGroup(const RecordedGroup&) = delete;
   RecordedGroup& operator=(const RecordedGroup&) = delete;
@@ -71,13 +69,13 @@ class RecordedGroup {
                             ? core::Rng::stream(1, core::Purpose::node, {member})
                             : core::Rng::stream(1, core::Purpose::node, {member, process.incarnation});
     if (config.storage == core::Storage::durable) {
-      process.store = std::make_unique<net::Store>(folder / "disk" / initial_state.config.members[member].name, config,
-                                                   member, initial_state.group);
+      const std::filesystem::path file = folder.path / "disk" / initial_state.config.members[member].name;
+      process.store = std::make_unique<net::Store>(file, config, member, initial_state.group);
       initial_state.durable = process.store->load();
     } else if (process.incarnation > 1) {
       initial_state.durable = core::PersistentState::forgotten(member, process.incarnation);
     }
-    process.recording.emplace(folder / "recordings", initial_state, clock, limit_, block_);
+    process.recording.emplace(folder.path / "recordings", initial_state, clock, limit_, block_);
     process.sockets.emplace(io, codec, member, addresses, initial_state.form, [](const std::string&) {});
     process.engine = std::make_unique<net::Engine>(
         io,
@@ -112,7 +110,7 @@ class RecordedGroup {
   // The files, in the order of their names.
   [[nodiscard]] std::vector<std::string> recordings() const {
     std::vector<std::string> files;
-    for (const auto& entry : std::filesystem::directory_iterator(folder / "recordings"))
+    for (const auto& entry : std::filesystem::directory_iterator(folder.path / "recordings"))
       if (entry.path().extension() == ".rec") files.push_back(entry.path().string());
     std::sort(files.begin(), files.end());
     return files;
@@ -121,19 +119,12 @@ class RecordedGroup {
   core::Config config;
   boost::asio::io_context io;
   net::Addresses addresses = free_addresses(io, 3);
-  std::filesystem::path folder = fresh_folder();
+  Folder folder{"recorded_group", memory_directory()};
   net::MessageCodec codec{config, "demo"};
   net::Clock clock;
   std::vector<Process> processes = std::vector<Process>(3);
 
  private:
-  static std::filesystem::path fresh_folder() {
-    std::filesystem::path folder = memory_directory() / ("bellwether_recorded_group" + std::to_string(getpid()));
-    std::filesystem::remove_all(folder);
-    std::filesystem::create_directories(folder / "disk");
-    return folder;
-  }
-
   std::vector<net::DeviceTransport*> lamps_;
   std::uint64_t limit_;
   std::size_t block_;

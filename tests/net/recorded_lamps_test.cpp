@@ -7,6 +7,7 @@
 #include "net/record/replay.hpp"
 #include "tests/net/recorded_group.hpp"
 #include "tests/net/recorded_node.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 
@@ -99,19 +100,10 @@ net::ReplayResult replay_file(const std::string& file) {
   return net::replay(recorded);
 }
 
-struct Folder {
-  std::filesystem::path path =
-      std::filesystem::temp_directory_path() / ("bellwether_recorded_lamps" + std::to_string(getpid()));
-  Folder() { std::filesystem::remove_all(path); }
-  ~Folder() { std::filesystem::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
-};
-
 }  // namespace
 
 TEST_CASE("commands to lamps are replayed without a difference, and a changed one is found") {
-  const Folder folder;
+  const tests::Folder folder("recorded_lamps");
   const net::ReplayResult whole = replay_file(record_crossing(folder.path));
   CHECK(!whole.difference);
   CHECK(whole.ending == net::Ending::whole);
@@ -130,7 +122,7 @@ TEST_CASE("commands to lamps are replayed without a difference, and a changed on
 }
 
 TEST_CASE("a missing command and a changed report are noticed") {
-  const Folder folder;
+  const tests::Folder folder("recorded_lamps");
   const net::ReplayResult missing = replay_file(record_crossing(folder.path, {.nth_green = 2, .how = nullptr}));
   REQUIRE(missing.difference);
   CHECK(missing.difference->now == "the command to the lamp 1 at intersection 1 to be green");

@@ -17,6 +17,7 @@
 
 #include "net/record/recording_file.hpp"
 #include "net/record/recording_file_reader.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 
@@ -24,18 +25,10 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kBlock = 4'096, kOdd = 1'000;  // which O_DIRECT does not allow
 
-struct Place {
-  fs::path folder;
-  std::string file = (folder / "tape").string(), tail = file + ".tail";
+struct Place : tests::Folder {
+  std::string file = (path / "tape").string(), tail = file + ".tail";
 
-  explicit Place(const fs::path& disk = fs::temp_directory_path())
-      : folder{disk / ("bellwether_tape_test" + std::to_string(getpid()))} {
-    fs::remove_all(folder);
-    fs::create_directories(folder);
-  }
-  ~Place() { fs::remove_all(folder); }
-  Place(const Place&) = delete;
-  Place& operator=(const Place&) = delete;
+  explicit Place(const fs::path& disk = fs::temp_directory_path()) : Folder{"tape", disk} {}
 };
 
 std::unique_ptr<net::RecordingFile> begin(const std::string& file, std::size_t block = kBlock) {
@@ -196,7 +189,7 @@ TEST_CASE("a full disk ends the file where it is") {
   recording->append(bytes(100, 3 * kBlock - 1));
   CHECK_THROWS_AS(recording->append("12"), std::system_error);
   recording.reset();
-  CHECK_THROWS_AS(begin((place.folder / "other").string()), std::system_error);  // no room for the tail
+  CHECK_THROWS_AS(begin((place.path / "other").string()), std::system_error);  // no room for the tail
   setrlimit(RLIMIT_FSIZE, &before);
   std::signal(SIGXFSZ, old);
   CHECK(contents(place.file) == bytes(0, 3 * kBlock - 1));

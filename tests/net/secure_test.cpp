@@ -15,9 +15,10 @@
 #include "net/mesh/datagrams.hpp"
 #include "net/mesh/mesh.hpp"
 #include "net/secure/credentials.hpp"
-#include "tests/net/addresses.hpp"
 #include "tests/net/messages.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 
 namespace {
 
@@ -29,12 +30,8 @@ using Problem = net::DatagramSeal::Problem;
 
 const std::string kOne(32, '1'), kTwo(32, '2');
 
-struct KeyFolder {
-  fs::path path = fs::temp_directory_path() / ("bellwether_keys" + std::to_string(getpid()));
-  KeyFolder() { fs::create_directories(path); }
-  ~KeyFolder() { fs::remove_all(path); }
-  KeyFolder(const KeyFolder&) = delete;
-  KeyFolder& operator=(const KeyFolder&) = delete;
+struct KeyFolder : tests::Folder {
+  KeyFolder() : Folder{"keys"} {}
 
   // Why the file with this text is refused.
   [[nodiscard]] std::string problem(const std::string& text, mode_t mode = 0600) const {

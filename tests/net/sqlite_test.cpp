@@ -5,7 +5,7 @@
 #include <cerrno>
 
 #include "net/store/sqlite.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 

@@ -1,8 +1,6 @@
 // The files of a store as values, so that tests can damage them and put them back.
 #pragma once
 
-#include <unistd.h>
-
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -11,8 +9,8 @@
 
 #include "core/base/codec.hpp"
 #include "net/store/store.hpp"
-#include "tests/net/memory_directory.hpp"
 #include "tests/net/messages.hpp"
+#include "tests/support/folder.hpp"
 
 namespace tests {
 
@@ -21,19 +19,11 @@ using Files = std::map<std::string, std::string>;  // content by name
 // A folder that vanishes with the test. In memory, where there is such a place: thousands of syncs take a while.
 class StoreFolder {
  public:
-  explicit StoreFolder(const std::string& name) {
-    namespace fs = std::filesystem;
-    path_ = memory_directory() / ("bellwether_" + name + std::to_string(getpid()));
-    fs::remove_all(path_);
-    fs::create_directories(path_);
-  }
-  ~StoreFolder() { std::filesystem::remove_all(path_); }
-  StoreFolder(const StoreFolder&) = delete;
-  StoreFolder& operator=(const StoreFolder&) = delete;
+  explicit StoreFolder(const std::string& name) : folder_{name, memory_directory()} {}
 
   [[nodiscard]] const core::Config& config() const { return config_; }
-  [[nodiscard]] std::filesystem::path file() const { return path_ / "store.db"; }
-  [[nodiscard]] const std::filesystem::path& path() const { return path_; }
+  [[nodiscard]] std::filesystem::path file() const { return path() / "store.db"; }
+  [[nodiscard]] const std::filesystem::path& path() const { return folder_.path; }
   // Files that are restored count as copies: by default they are accepted here.
   [[nodiscard]] net::Store open(net::CopiedStore copied = net::CopiedStore::use) const {
     return {file(), config_, 1, "demo", {.copied = copied}};
@@ -41,21 +31,21 @@ class StoreFolder {
 
   [[nodiscard]] Files read() const {
     Files files;
-    for (const auto& entry : std::filesystem::directory_iterator(path_)) {
+    for (const auto& entry : std::filesystem::directory_iterator(path())) {
       std::ifstream in(entry.path(), std::ios::binary);
       files[entry.path().filename().string()] = {std::istreambuf_iterator<char>(in), {}};
     }
     return files;
   }
   void restore(const Files& files) const {
-    for (const auto& entry : std::filesystem::directory_iterator(path_)) std::filesystem::remove_all(entry.path());
+    for (const auto& entry : std::filesystem::directory_iterator(path())) std::filesystem::remove_all(entry.path());
     for (const auto& [name, bytes] : files)
-      std::ofstream(path_ / name, std::ios::binary).write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+      std::ofstream(path() / name, std::ios::binary).write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   }
 
  private:
   core::Config config_ = group_of(3);
-  std::filesystem::path path_;
+  Folder folder_;
 };
 
 // All of a state, to compare it.

@@ -10,7 +10,7 @@
 #include "net/store/redo.hpp"
 #include "tests/net/store_files.hpp"
 #include "tests/net/writings.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 

@@ -1,5 +1,4 @@
 // The store compared with the core's model of persistent state, and wrong or damaged files.
-#include <unistd.h>
 #include <catch2/catch.hpp>
 
 #include <fstream>
@@ -7,7 +6,7 @@
 #include "net/store/store.hpp"
 #include "tests/net/messages.hpp"
 #include "tests/net/writings.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace {
 
@@ -19,14 +18,10 @@ using net::StoreError;
 using tests::event;
 using tests::Writings;
 
-struct Home {
-  fs::path path = fs::temp_directory_path() / ("bellwether_store_test" + std::to_string(getpid()));
+struct Home : tests::Folder {
   core::Config config = tests::group_of(3);
 
-  Home() { fs::create_directories(path); }
-  ~Home() { fs::remove_all(path); }
-  Home(const Home&) = delete;
-  Home& operator=(const Home&) = delete;
+  Home() : Folder{"store"} {}
 
   [[nodiscard]] fs::path file() const { return path / "n2.db"; }
   [[nodiscard]] Store open() const { return Store(file(), config, 1, "demo"); }

@@ -3,7 +3,7 @@
 
 #include "net/member/admission_client.hpp"
 #include "tests/net/peers.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/until.hpp"
 #include "tests/tools/line_server.hpp"
 
 namespace {

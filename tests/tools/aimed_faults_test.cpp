@@ -7,7 +7,7 @@
 #include "sim/search/shrinking/shrink_search.hpp"
 #include "sim/search/styles/search.hpp"
 #include "sim/search/styles/shuffle.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/scenario_files.hpp"

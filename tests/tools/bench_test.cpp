@@ -3,7 +3,7 @@
 #include <cstdio>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tools/bench/bench_compare.hpp"
 #include "tools/bench/suites/live_group.hpp"
 

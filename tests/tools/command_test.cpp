@@ -1,16 +1,13 @@
 // The real program, as a user calls it: exit codes, and what goes to stdout and stderr.
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;
@@ -21,10 +18,8 @@ namespace fs = std::filesystem;
 using json = core::Json;
 
 // A folder of its own for a test, with scenarios in it.
-struct Folder {
-  fs::path path = fs::temp_directory_path() / ("bellwether_command_test" + std::to_string(getpid()));
-
-  Folder() {
+struct Folder : tests::Folder {
+  Folder() : tests::Folder("command_test") {
     fs::create_directories(path / "results");
     write("good.yaml",
           "version: 1\nname: good\nseed: 5\nduration: 40s\nnodes: 3\n"
@@ -32,16 +27,7 @@ struct Folder {
     write("bad.yaml", "version: 1\nname: bad\nnodes: three\n");
     write("fails.yaml", "version: 1\nname: fails\nduration: 20s\nnodes: 3\nexpect: {at_least: {pause: 1}}\n");
   }
-  ~Folder() { fs::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
 
-  void write(const std::string& name, const std::string& text) const { std::ofstream(path / name) << text; }
-  [[nodiscard]] std::string read(const std::string& name) const {
-    std::ostringstream text;
-    text << std::ifstream(path / name).rdbuf();
-    return text.str();
-  }
   [[nodiscard]] bool has(const std::string& name) const { return fs::exists(path / name); }
   [[nodiscard]] std::size_t files() const {
     return static_cast<std::size_t>(std::distance(fs::directory_iterator(path), fs::directory_iterator{}));

@@ -9,7 +9,7 @@
 #include <fstream>
 #include <thread>
 
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 TEST_CASE("with Landlock, a server can write only in its own directories") {
   constexpr long kCreateRuleset = 444;

@@ -1,6 +1,5 @@
 // Where two traces part: what is compared, what is said, and what is no trace at all.
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include <catch2/catch.hpp>
 #include <cstdlib>
@@ -9,6 +8,7 @@
 #include <functional>
 #include <sstream>
 
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/runs/report/diff_report.hpp"
@@ -18,7 +18,6 @@ using tests::has;
 
 namespace {
 
-namespace fs = std::filesystem;
 using tools::Json;
 using Lines = std::vector<std::string>;
 
@@ -32,17 +31,11 @@ const Lines kTrace{
     R"({"kind":"end","at":2000000000,"verdict":"pass","digest":"00ff","counts":{"start":1}})"};
 
 // A folder with two traces, a and b, that goes when the test ends.
-struct Folder {
-  fs::path path = fs::temp_directory_path() / ("bellwether_diff_test" + std::to_string(getpid()));
-
-  Folder(const std::string& a, const std::string& b) {
-    fs::create_directories(path);
-    std::ofstream(path / "a", std::ios::binary) << a;
-    std::ofstream(path / "b", std::ios::binary) << b;
+struct Folder : tests::Folder {
+  Folder(const std::string& a, const std::string& b) : tests::Folder("diff_test") {
+    write("a", a);
+    write("b", b);
   }
-  ~Folder() { fs::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
 };
 
 std::string joined(const Lines& lines) {

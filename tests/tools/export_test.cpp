@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;

@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;

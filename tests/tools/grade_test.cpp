@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/base/exit_code.hpp"

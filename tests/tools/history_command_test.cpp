@@ -1,7 +1,7 @@
 // `history`: files as Jepsen and others write them.
 #include <catch2/catch.hpp>
 
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 
 namespace {

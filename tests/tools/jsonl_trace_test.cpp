@@ -3,13 +3,11 @@
 #include "core/json/json.hpp"
 #include "tools/base/output_file.hpp"
 
-#include <unistd.h>
-
 #include <catch2/catch.hpp>
 #include <filesystem>
-#include <fstream>
 #include <sstream>
 
+#include "tests/support/folder.hpp"
 #include "tests/tools/records.hpp"
 #include "tools/base/exit_code.hpp"
 
@@ -20,23 +18,15 @@ using core::Kind;
 using core::Record;
 using tools_test::record;
 
-const std::string kPath = std::filesystem::temp_directory_path() / ("bellwether_trace_test" + std::to_string(getpid()));
-
-std::string read(const std::string& path) {
-  std::ostringstream text;
-  text << std::ifstream(path).rdbuf();
-  return text.str();
-}
-
 // The lines of a whole trace: header, what `records` are, end.
 std::vector<std::string> trace_of(const std::vector<Record>& records, const sim::Outcome& outcome = {},
                                   const sim::Scenario& scenario = tools_test::three_nodes()) {
-  tools::OutputFile file(kPath);
+  const tests::Folder folder("trace");
+  tools::OutputFile file(folder.path / "file");
   tools::JsonlTrace trace(file, scenario, 42);
   for (const Record& one : records) trace.on(one);
   trace.end(outcome);
-  std::istringstream in(read(kPath));
-  std::filesystem::remove(kPath);
+  std::istringstream in(folder.read("file"));
   std::vector<std::string> lines;
   for (std::string line; std::getline(in, line);) lines.push_back(line);
   REQUIRE(lines.size() == records.size() + 2);
@@ -249,24 +239,21 @@ TEST_CASE("text is escaped, so that every line is JSON") {
 }
 
 TEST_CASE("a file appears whole or not at all") {
-  std::ofstream(kPath) << "old";
+  const tests::Folder folder("whole_file");
+  folder.write("file", "old");
   {
-    tools::OutputFile file(kPath);
+    tools::OutputFile file(folder.path / "file");
     file.write("half");
   }
-  CHECK(read(kPath) == "old");
+  CHECK(folder.read("file") == "old");
   {
-    tools::OutputFile file(kPath);
+    tools::OutputFile file(folder.path / "file");
     file.write("new");
-    CHECK(read(kPath) == "old");
+    CHECK(folder.read("file") == "old");
     file.commit();
   }
-  CHECK(read(kPath) == "new");
-  std::size_t left = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(kPath).parent_path()))
-    left += entry.path().string().starts_with(kPath) ? 1U : 0U;
-  CHECK(left == 1);
-  std::filesystem::remove(kPath);
+  CHECK(folder.read("file") == "new");
+  CHECK(std::distance(std::filesystem::directory_iterator(folder.path), {}) == 1);
 }
 
 TEST_CASE("where nothing can be written is found at once, a full disk at the end") {

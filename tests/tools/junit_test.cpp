@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/runs/report/markup_text.hpp"
 

@@ -6,7 +6,7 @@
 #include <catch2/catch.hpp>
 #include <csignal>
 
-#include "tests/tools/child.hpp"
+#include "tests/support/child.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/live/node/line_printer.hpp"
 

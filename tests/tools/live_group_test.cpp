@@ -11,7 +11,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/json/json.hpp"
-#include "tests/tools/live_group.hpp"
+#include "tests/support/live_group.hpp"
 #include "tests/tools/skip.hpp"
 #include "tests/tools/text.hpp"
 

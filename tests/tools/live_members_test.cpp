@@ -8,9 +8,9 @@
 #include <set>
 
 #include "net/discovery/announcement.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/live_group.hpp"
+#include "tests/support/until.hpp"
 #include "tests/tools/line_server.hpp"
-#include "tests/tools/live_group.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;

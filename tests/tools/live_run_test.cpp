@@ -12,7 +12,7 @@
 
 #include "net/port/clock.hpp"
 #include "sim/scenario/decode.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tools/live/emulator/child_process.hpp"
 #include "tools/live/emulator/live_run.hpp"
 

@@ -7,9 +7,8 @@
 
 #include "core/apps/city/plan.hpp"
 #include "core/json/json.hpp"
-#include "tests/net/memory_directory.hpp"
-#include "tests/net/until.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/runs/trace/trace_reader.hpp"
 
@@ -218,9 +217,7 @@ TEST_CASE("a live run that is broken off leaves no process behind", "[live]") {
   CHECK(folder.read("err").find("interrupted") != std::string::npos);
   CHECK_FALSE(node_runs(name));
   CHECK(folder.call("live long.yaml", "timeout -s KILL 2") == 137);
-  const auto end = std::chrono::steady_clock::now() + tests::kPatience;
-  while (node_runs(name) && std::chrono::steady_clock::now() < end) usleep(20'000);
-  CHECK_FALSE(node_runs(name));
+  tests::until([&] { return !node_runs(name); });
 }
 
 TEST_CASE("what only the simulator can do is refused before anything runs", "[live]") {

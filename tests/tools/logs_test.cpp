@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "sim/base/text/excerpt.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/records.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/runs/export/text_log.hpp"

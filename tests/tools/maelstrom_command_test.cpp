@@ -3,7 +3,7 @@
 
 #include "core/json/json.hpp"
 #include "sim/programs/actor/program_output.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/programs.hpp"
 
 namespace {

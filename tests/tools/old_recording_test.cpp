@@ -4,7 +4,7 @@
 
 #include "net/record/format.hpp"
 #include "net/record/hash64.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 
 TEST_CASE("an output that differs in a recording of the last release is no failure, and is not called equal") {

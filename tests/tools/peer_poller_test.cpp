@@ -4,7 +4,7 @@
 #include "net/port/clock.hpp"
 #include "net/status/peer_poller.hpp"
 #include "tests/net/peers.hpp"
-#include "tests/net/until.hpp"
+#include "tests/support/until.hpp"
 #include "tests/tools/line_server.hpp"
 
 namespace {

@@ -8,7 +8,7 @@
 #include "sim/search/shrinking/shrink.hpp"
 #include "sim/search/shrinking/shrink_search.hpp"
 #include "sim/search/styles/search.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/programs/launch/test_programs.hpp"

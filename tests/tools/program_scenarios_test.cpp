@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/programs.hpp"
 
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/run/world/replay.hpp"
 #include "sim/scenario/test_scenario.hpp"
 #include "sim/search/styles/search.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/programs.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/scenario_files.hpp"

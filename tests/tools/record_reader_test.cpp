@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/runs/trace/jsonl_trace.hpp"

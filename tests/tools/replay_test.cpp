@@ -11,7 +11,7 @@
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/search/shrinking/failure.hpp"
 #include "tests/net/recorded_group.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/live/replay/rebuild_scenario.hpp"
 #include "tools/live/replay/similarity.hpp"
@@ -127,7 +127,7 @@ TEST_CASE("stored recordings have their leaders and deliveries in the simulator"
   if (std::getenv("REWRITE") != nullptr) {
     tests::RecordedGroup group(storage);
     live_a_little(group);
-    tar("--numeric-owner -czf", storage, group.folder / "recordings");
+    tar("--numeric-owner -czf", storage, group.folder.path / "recordings");
   }
   const std::vector<tools::RecordedRun> runs = stored_runs(storage);
   const tools::RebuiltScenario rebuilt = tools::rebuild_scenario(runs, nullptr, nullptr);
@@ -191,7 +191,7 @@ TEST_CASE("`replay` tells of nodes and of their group") {
   for (int i = 0; i < 5; ++i) group.submit(0);
   group.until_delivered(1, 5);
   const tests::Folder out("replay_test");
-  const std::string folder = (group.folder / "recordings").string(), file = out.path / "group.yaml";
+  const std::string folder = (group.folder.path / "recordings").string(), file = out.path / "group.yaml";
 
   const Call whole = call("replay " + folder + " -o " + file);
   CHECK(whole.code == 0);

@@ -1,7 +1,7 @@
 // tools/setup.sh and tools/run, in a folder without sources. Nothing is built or installed.
 #include <catch2/catch.hpp>
 
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;

@@ -11,7 +11,7 @@
 #include "core/json/json.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/search/fuzz/regress_file.hpp"
 #include "tools/search/fuzz/shrink_failure.hpp"

@@ -3,7 +3,7 @@
 
 #include "core/apps/key_value/key_value.hpp"
 #include "sim/programs/clients/store_requests.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tests/tools/lin_kv_requests.hpp"
 #include "tests/tools/programs.hpp"
 

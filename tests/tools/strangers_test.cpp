@@ -8,7 +8,7 @@
 #include <filesystem>
 
 #include "core/json/json.hpp"
-#include "tests/tools/live_group.hpp"
+#include "tests/support/live_group.hpp"
 #include "tests/tools/text.hpp"
 
 using tests::has;

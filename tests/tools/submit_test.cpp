@@ -6,9 +6,9 @@
 #include <optional>
 #include <thread>
 
-#include "tests/net/until.hpp"
-#include "tests/tools/child.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/child.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 #include "tests/tools/line_server.hpp"
 #include "tests/tools/text.hpp"
 

@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "core/json/json.hpp"
-#include "tests/tools/live_group.hpp"
+#include "tests/support/live_group.hpp"
 #include "tests/tools/text.hpp"
 
 using json = core::Json;

@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/json/json.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 #include "tools/runs/page/packed_text.hpp"
 #include "tools/runs/page/pages.hpp"
 

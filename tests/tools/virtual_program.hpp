@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/programs/actor/virtual_process.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/folder.hpp"
 
 namespace tests {
 

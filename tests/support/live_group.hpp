@@ -1,23 +1,19 @@
 // A group of real processes on the loopback, as users start them in several shells.
 #pragma once
 
-#include <poll.h>
-
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <catch2/catch.hpp>
-#include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "core/json/json.hpp"
-#include "tests/net/addresses.hpp"
-#include "tests/net/memory_directory.hpp"
-#include "tests/net/until.hpp"
-#include "tests/tools/child.hpp"
-#include "tests/tools/folder.hpp"
+#include "tests/support/addresses.hpp"
+#include "tests/support/child.hpp"
+#include "tests/support/folder.hpp"
+#include "tests/support/until.hpp"
 
 namespace tests {
 
@@ -74,12 +70,11 @@ struct LiveGroup {
     return leader;
   }
   void until(const std::function<bool()>& holds) const {
-    const auto end = std::chrono::steady_clock::now() + kPatience;
-    while (!holds()) {
+    tests::until([&] {
+      if (holds()) return true;
       for (std::size_t i = 0; i < nodes.size(); ++i) UNSCOPED_INFO(folder.read("n" + std::to_string(i + 1) + ".err"));
-      REQUIRE(std::chrono::steady_clock::now() < end);
-      poll(nullptr, 0, 10);  // meanwhile the processes have the machine
-    }
+      return false;
+    });
   }
   [[nodiscard]] std::size_t lines(const std::string& file) const {
     const std::string text = folder.read(file);

@@ -3,11 +3,13 @@
 
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 #include <string>
+#include <system_error>
 
 namespace tests {
 
@@ -18,13 +20,22 @@ inline std::string signalled_once(const std::string& condition, const std::strin
   return "SIGNAL=" + signal + " ONCE='" + condition + "' " + kInterrupted;
 }
 
+// A directory in memory, where there is one. Syncs there are quick, whatever else keeps the machine's disk busy. With
+// short timers, nodes would otherwise take their disks for slow, and leave the lead to a lower node.
+inline std::filesystem::path memory_directory() {
+  const std::filesystem::path memory = "/dev/shm";
+  return access(memory.c_str(), W_OK | X_OK) == 0 ? memory : std::filesystem::temp_directory_path();
+}
+
 struct Folder {
   std::filesystem::path path;
 
-  // `name`: of the test; no two at once have the same.
-  explicit Folder(const std::string& name, const std::filesystem::path& parent = std::filesystem::temp_directory_path())
-      : path(parent / ("bellwether_" + name + std::to_string(getpid()))) {
-    std::filesystem::create_directories(path);
+  // `name` tells whose folder it is, should a killed test leave it behind.
+  explicit Folder(const std::string& name,
+                  const std::filesystem::path& parent = std::filesystem::temp_directory_path()) {
+    std::string pattern = parent / ("bellwether_" + name + "_XXXXXX");
+    if (mkdtemp(pattern.data()) == nullptr) throw std::system_error(errno, std::generic_category(), pattern);
+    path = pattern;
   }
   ~Folder() { std::filesystem::remove_all(path); }
   Folder(const Folder&) = delete;
