@@ -6,21 +6,10 @@ import pathlib
 import signal
 import subprocess
 import tempfile
-import time
+
+from support.lab import Wrong, until
 
 HANG_SECONDS = 300  # only ends a test that would never finish
-
-
-class Failure(Exception):
-    pass
-
-
-def wait_until(condition, what):
-    deadline = time.monotonic() + HANG_SECONDS
-    while not condition():
-        if time.monotonic() > deadline:
-            raise Failure(f"gave up waiting for {what}")
-        time.sleep(0.02)
 
 
 def shell_for(line):
@@ -74,9 +63,9 @@ class Job:
                     yield dict(line.split(":\t", 1) for line in path.read_text().splitlines() if ":\t" in line)
 
     def expect_exit(self, codes):
-        wait_until(self.has_exited, "its exit")
+        until(self.has_exited, HANG_SECONDS, "it exits")
         if self.process.returncode not in codes:
-            raise Failure(f"exit code {self.process.returncode}\n{self.output()[-1500:]}")
+            raise Wrong(f"exit code {self.process.returncode}\n{self.output()[-1500:]}")
 
 
 def run(line, directory):

@@ -4,12 +4,15 @@ import csv
 import io
 import json
 import os
+import pathlib
 import random
 import re
 import subprocess
-import time
+import sys
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from desk import BELLWETHER, ECHO, ECHO_TEST, SCENARIOS, Desk, DeskWithPrograms
+from support.lab import Wrong, require, until
 
 STORY = {"version": 1, "name": "saved", "description": "Zoë's \U0001F600 group", "duration": "6s", "nodes": 3,
          "network": {"default": {"latency": "1ms..9ms", "loss": "1%"}},
@@ -157,14 +160,17 @@ class NodeFiles(Desk):
         with subprocess.Popen([BELLWETHER, "node", "--config", self.directory / config], cwd=self.directory / "work",
                               env=home, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as node:
             ask = [BELLWETHER, "submit", "--to", "127.0.0.1:8888", "--key", self.directory / key]
-            end = time.monotonic() + 60
-            while node.poll() is None and time.monotonic() < end:
-                if subprocess.run(ask, input=b"hello\n", capture_output=True, timeout=60).returncode == 0:
-                    node.terminate()
-                    return
-                time.sleep(0.1)
-            node.kill()
-            self.fail(node.stderr.read())
+
+            def acknowledges():
+                require(node.poll() is None, "the node has ended")
+                return subprocess.run(ask, input=b"hello\n", capture_output=True, timeout=60).returncode == 0
+
+            try:
+                until(acknowledges, 60, "the node acknowledges an event")
+            except Wrong:
+                node.kill()
+                self.fail(node.stderr.read())
+            node.terminate()
 
     def test_the_home_directory_and_a_key_beside_the_file(self):
         self.save("etc/key", ("\ufeff" + KEY.replace("\n", "\r\n")).encode(), 0o600)

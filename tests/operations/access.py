@@ -8,8 +8,8 @@ import subprocess
 import sys
 
 from addresses import set_hosts
-from lab import ALL, OriginalClient, line, shell, text, until
 from links import make_machines
+from support.lab import ALL, OriginalClient, line, shell, text, until
 
 PRIVATE_PATHS = "/", "/status.json", "/events", "/tail", "/unknown"
 HTTP_CODE = ("import http.client, sys; c = http.client.HTTPConnection(sys.argv[1]); c.request('GET', sys.argv[2]); "

@@ -4,7 +4,7 @@ import pathlib
 import socket
 import threading
 
-from lab import shell, until
+from support.lab import shell, until
 
 
 def set_hosts(lines, sources="files"):

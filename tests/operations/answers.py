@@ -8,8 +8,8 @@ import subprocess
 import threading
 import time
 
-from lab import ALL, begin_call, shell, until
 from links import found_on_machines
+from support.lab import ALL, begin_call, shell, until
 
 
 def case_key_value(lab):

@@ -6,7 +6,7 @@ import pathlib
 import socketserver
 import threading
 
-from lab import ALL, Load, begin_call, files, shell, text, unpack, until
+from support.lab import ALL, Load, begin_call, files, shell, text, unpack, until
 
 
 def succeeds(lab, words):

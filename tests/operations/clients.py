@@ -7,8 +7,8 @@ import subprocess
 import threading
 import time
 
-from lab import ALL, until
 from links import firewall, found_on_machines
+from support.lab import ALL, until
 
 RATE, LOAD_SECONDS, FAULT_AT, FAULT_SECONDS = 30, 16, 3, 8
 FAULTS = ("crash", 3), ("pause", 3), ("pause", 1), ("isolate", 3), ("terminate", 3)

@@ -6,7 +6,7 @@ import socket
 import sqlite3
 import time
 
-from lab import ALL, files, shell, until
+from support.lab import ALL, files, shell, until
 
 
 def refused(lab, words, flags=""):

@@ -4,8 +4,8 @@ import json
 import random
 import threading
 
-from lab import ALL, shell, until
 from links import limit_bandwidth, make_machines
+from support.lab import ALL, shell, until
 
 # Of a length's encoding, redo records, pages, repeats, rows, messages, backups, windows, pieces, and the maximum.
 THRESHOLDS = 0, 128, 4_000, 4 << 10, 8 << 10, 16_000, 16 << 10, 64 << 10, 128 << 10, 256 << 10, 512 << 10, 1 << 20

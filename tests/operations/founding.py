@@ -1,7 +1,7 @@
 """An empty directory founds no second group, and the backup of one group replaces none of another."""
 import pathlib
 
-from lab import ALL, shell, until
+from support.lab import ALL, shell, until
 
 
 def case_no_founding_while_a_seed_is_silent(lab):

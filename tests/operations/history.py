@@ -3,8 +3,8 @@ import json
 import re
 import urllib.request
 
-from lab import ALL, shell, text, until
 from links import limit_bandwidth, make_machines
+from support.lab import ALL, shell, text, until
 
 COUNT = 3000  # of a kilobyte each, which take seconds on a thin link
 

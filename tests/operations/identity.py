@@ -1,7 +1,7 @@
 """Groups, members, histories and events that could be taken for others."""
 import pathlib
 
-from lab import ALL, shell, unpack, until
+from support.lab import ALL, shell, unpack, until
 
 
 def grow_and_lose_the_founder(lab):

@@ -4,7 +4,7 @@ import os
 import re
 import signal
 
-from lab import ALL, Load, is_sanitized, shell, until
+from support.lab import ALL, Load, is_sanitized, shell, until
 
 QUICK = "timing: {heartbeat_interval: 100ms, answer_timeout: 300ms}\n"
 

@@ -4,8 +4,8 @@ import signal
 import socket
 import subprocess
 
-from lab import ALL, until
 from links import firewall, found_on_machines
+from support.lab import ALL, until
 
 
 def send(lab, i, *requests):

@@ -2,7 +2,7 @@
 import json
 
 from disks import snapshot
-from lab import ALL, shell, until
+from support.lab import ALL, shell, until
 
 
 def lose_a_write(lab, at=3):

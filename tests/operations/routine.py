@@ -4,8 +4,8 @@ import signal
 import subprocess
 import time
 
-from lab import ALL, Load, shell, text, until
 from links import make_machines
+from support.lab import ALL, Load, shell, text, until
 
 
 def case_nohup(lab):

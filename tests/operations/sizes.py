@@ -5,8 +5,8 @@ import socket
 import subprocess
 import time
 
-from lab import ALL, Load, shell, until
 from links import limit_bandwidth, make_machines
+from support.lab import ALL, Load, shell, until
 
 
 def results(lab, i, verb, lines):

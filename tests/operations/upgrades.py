@@ -8,8 +8,8 @@ import sys
 import threading
 import time
 
-from lab import ALL, TESTS, shell, text, unpack, until
 from repetitions import numbered, other_clients, send
+from support.lab import ALL, TESTS, shell, text, unpack, until
 
 
 def has_all(lab, ids=ALL):

@@ -9,9 +9,12 @@ import pathlib
 import re
 import socket
 import subprocess
+import sys
 import time
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from desk import Cost, Failed
+from support.lab import Wrong, require, until
 
 PATIENCE = 120  # seconds
 
@@ -37,12 +40,15 @@ class Server(contextlib.AbstractContextManager):
         self.process.wait()
 
     def wait_until(self, condition):
-        end = time.monotonic() + PATIENCE
-        while not condition():
-            if self.process.poll() is not None or time.monotonic() > end:
-                self.__exit__()
-                raise Failed(f"{self.process.args[0]} did not get ready: {self.log.read_text()[-300:]}")
-            time.sleep(0.05)
+        def holds():
+            result = condition()
+            require(result or self.process.poll() is None, "it has ended")
+            return result
+        try:
+            until(holds, PATIENCE)
+        except Wrong as wrong:
+            self.__exit__()
+            raise Failed(f"{self.process.args[0]} did not get ready: {self.log.read_text()[-300:]}") from wrong
 
     def web(self):
         return contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.http_port, timeout=PATIENCE))

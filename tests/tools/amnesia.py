@@ -15,8 +15,8 @@ import signal
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import ALL, QUICK_TIMING, Batch, Lab, free_ports, require, until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import ALL, QUICK_TIMING, Batch, Lab, free_ports, require, until
 
 EVENTS = 1000
 EARLY_COPY, LATE_COPY = 4, 5

@@ -19,8 +19,8 @@ import subprocess
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import ALL, Lab, ask, connect, is_sanitized, line, require, until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import ALL, Lab, ask, connect, is_sanitized, line, require, until
 from strangers import BEACONS, BY_BEACONS, MAX, REGISTRY, costly_lines, message, send_datagram
 
 PROGRAM = os.path.abspath(sys.argv[1])

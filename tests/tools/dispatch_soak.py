@@ -14,8 +14,8 @@ import sys
 import tempfile
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import ALL, Lab, free_ports, require, text, until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import ALL, Lab, free_ports, require, text, until
 
 DRAIN = 180  # seconds for what is open when the last crash is reported
 

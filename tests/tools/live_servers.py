@@ -16,8 +16,8 @@ import sys
 import tempfile
 import unittest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import until
 
 PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
 SHIPPED = pathlib.Path(__file__).resolve().parents[2] / "scenarios"

@@ -14,8 +14,8 @@ import pathlib
 import socket
 import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import ALL, Lab, free_ports
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import ALL, Lab, free_ports
 
 PATIENCE = 120  # seconds for the whole workflow
 STEP = 0.3  # seconds between the steps of an ambulance; the originals take 2

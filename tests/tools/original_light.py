@@ -16,8 +16,8 @@ import struct
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import PATIENCE, Lab, free_ports
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import PATIENCE, Lab, free_ports
 
 GROUP, FIRST_PORT = "239.255.255.250", 6000
 

@@ -5,7 +5,7 @@ import random
 import shutil
 import time
 
-from lab import ALL, Load, require, text, until
+from support.lab import ALL, Load, require, text, until
 
 OLD_EVENTS = 100_000  # so that a copy of the history takes longer than the orchestrator
 

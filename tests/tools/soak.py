@@ -28,10 +28,10 @@ import tempfile
 import threading
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import ALL, Lab, connect, line, require, shell, text, until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from rotation import Rotation
 from strangers import BEACONS, BY_BEACONS, MAX, REGISTRY, costly_lines, message, send_datagram
+from support.lab import ALL, Lab, connect, line, require, shell, text, until
 
 FAULT_SECONDS = 5  # longer than it takes to replace a silent leader
 LONGEST_GAP = 15  # tests/servers/node_timing_test.py has the exact bound

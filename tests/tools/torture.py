@@ -24,8 +24,8 @@ import sys
 import tempfile
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "operations"))
-from lab import ALL, PATIENCE, QUICK_TIMING, Batch, Lab, Wrong, free_ports, until
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from support.lab import ALL, PATIENCE, QUICK_TIMING, Batch, Lab, Wrong, free_ports, until
 
 LIFE = 25  # cycles of a group until it is replaced
 STORE = ["store.db", "store.db-wal", "store.db-marks", "group.json", "group.json.copy", "peers.seen"]

@@ -26,7 +26,7 @@ QUICK_TIMING = """timing: {heartbeat_interval: 50ms, phi_min_stddev: 20ms, phi_a
 
 
 class Wrong(AssertionError):
-    """A group has lost something, disagrees, or does not recover."""
+    """What must hold does not, as when a group has lost something, disagrees, or does not recover."""
 
 
 def require(holds, what):
@@ -117,7 +117,7 @@ class Lab:
         self.printed = {}  # of nodes from start_printing()
 
     def __enter__(self):
-        self.origin = os.getcwd()
+        self.origin, self.environment = os.getcwd(), os.environ.copy()
         os.makedirs(self.folder, exist_ok=True)
         os.chdir(self.folder)
         os.environ["XDG_STATE_HOME"] = self.folder
@@ -130,6 +130,8 @@ class Lab:
         if failure:
             subprocess.run("tail -n 15 *.log", shell=True)
         os.chdir(self.origin)
+        os.environ.clear()
+        os.environ.update(self.environment)
         if failure and self.keeps_folder:
             print(f"see {self.folder}", flush=True)
         else:
