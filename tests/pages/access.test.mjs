@@ -1,10 +1,11 @@
 // Whether people with other needs can use the report: axe-core's rules in several states of the page.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { faultsOfAccess, open } from './browser.mjs';
-import { browser, file, program, visit } from './reports.mjs';
+import { browser, visit } from './reports.mjs';
 
 const STATES = {
   open: async () => {},
@@ -56,7 +57,7 @@ for (const [name, scenario] of [
   test(`the statistics of many runs are accessible, light and dark, wide and narrow: ${name}`, async () => {
     const common = 'version: 1\nduration: 15s\nnodes: 3\nfaults: [{at: 5s, crash: n3}]\n';
     writeFileSync(file(`${name}.yaml`), common + scenario);
-    spawnSync(program, ['run', file(`${name}.yaml`), '--seeds', '1..5', '--report', file(`${name}.html`)]);
+    bellwether('run', file(`${name}.yaml`), '--seeds', '1..5', '--report', file(`${name}.html`));
     for (const [colorScheme, width] of Object.entries({ light: 400, dark: 1400 })) {
       const options = { colorScheme, viewport: { width, height: 900 } };
       const { page, context, errors, requests } = await open(browser, `file://${file(`${name}.html`)}`, options);

@@ -2,18 +2,18 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
+import { emptyFolder } from '../support/folder.mjs';
+import { program } from '../support/program.mjs';
 import { faultsOfAccess, importSource, launch, open } from './browser.mjs';
 
 test('a city starts, shows corridors, outlives its leader and leaves nothing behind', async (t) => {
-  const [folder, browser] = [mkdtempSync(join(tmpdir(), 'bellwether-city-')), await launch()];
+  const [folder, browser] = [emptyFolder(), await launch()];
   const options = { env: { TMPDIR: folder, HOME: folder }, stdio: ['pipe', 'pipe', 'inherit'] };
-  const city = spawn(process.env.BELLWETHER, ['city', '--down', '3s', '--for', '2m'], options);
-  t.after(() => (city.kill('SIGKILL'), rmSync(folder, { recursive: true }), browser.close()));
+  const city = spawn(program, ['city', '--down', '3s', '--for', '2m'], options);
+  t.after(() => (city.kill('SIGKILL'), browser.close()));
   const lines = createInterface({ input: city.stdout })[Symbol.asyncIterator]();
   const says = async (pattern) => {
     for (let line; !(line = await lines.next()).done; ) if (pattern.test(line.value)) return pattern.exec(line.value);

@@ -1,16 +1,14 @@
 // Clients in the diagram: where they wait, where they move, when none is served; and the regions of the nodes.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { after, before, test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { launch, open, showDetails } from './browser.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-clients-'));
 const LAPTOP = { viewport: { width: 1200, height: 768 } };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const SECOND = 1e9;
@@ -18,24 +16,21 @@ const FIRST_WAIT = 'Client c4 waits 5.016 s at n4, then moves to n1.';
 let browser;
 
 before(async () => (browser = await launch()));
-after(async () => {
-  await browser.close();
-  rmSync(folder, { recursive: true });
-});
+after(() => browser.close());
 
 /** The page that `view` makes of the trace of a scenario file. @type {(scenario: string) => string} */
 function pageOf(scenario) {
-  const [trace, out] = [join(folder, 'run.jsonl'), join(folder, 'run.html')];
-  spawnSync(program, ['run', scenario, '--trace', trace]);
-  assert.equal(spawnSync(program, ['view', trace, '-o', out]).status, 0);
+  const [trace, out] = [file('run.jsonl'), file('run.html')];
+  bellwether('run', scenario, '--trace', trace);
+  assert.equal(bellwether('view', trace, '-o', out).status, 0);
   return out;
 }
 
 /** The report of a run. @type {(keys: string) => string} */
 function reportOf(keys) {
-  const [scenario, out] = [join(folder, 'own.yaml'), join(folder, 'own.html')];
+  const [scenario, out] = [file('own.yaml'), file('own.html')];
   writeFileSync(scenario, `version: 1\n${keys}`);
-  assert.equal(spawnSync(program, ['run', scenario, '--report', out]).status, 0);
+  assert.equal(bellwether('run', scenario, '--report', out).status, 0);
   return out;
 }
 

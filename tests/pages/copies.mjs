@@ -1,10 +1,8 @@
 // Holds what the page works out from a trace against what the program says of the same trace.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { after } from 'node:test';
+import { readFileSync } from 'node:fs';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { importSource } from './browser.mjs';
 
 const { Trace } = await importSource('trace/trace.ts');
@@ -13,13 +11,6 @@ const { curve, detectorHistory } = await importSource('trace/phi.ts');
 const compare = await importSource('trace/compare.ts');
 
 const MOST_MESSAGES = 100_000;
-
-const program = resolve(process.env.BELLWETHER ?? 'build/release/bellwether');
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-copies-'));
-after(() => rmSync(folder, { recursive: true }));
-
-export const file = (name) => join(folder, name);
-export const bellwether = (...words) => spawnSync(program, words, { encoding: 'utf8', maxBuffer: 2 ** 30 });
 
 export function traceIn(path) {
   const [line, ...records] = readFileSync(path, 'utf8').trimEnd().split('\n');

@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { importSource } from './browser.mjs';
-import { assertSameDifference, assertSameMermaid, assertSamePhi, bellwether, file, runOf, traceIn } from './copies.mjs';
+import { assertSameDifference, assertSameMermaid, assertSamePhi, runOf, traceIn } from './copies.mjs';
 
 const AWKWARD = [
   '=1+1<b>%%', '%%%{init}%%', 'a;b#c', '-1', '-1+1', '+x', ' @x', "'=x", 'a,"b"', '::error::x', '##[x]', 'é ::a::',

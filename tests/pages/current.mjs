@@ -2,19 +2,16 @@
 // `tools/test`, since the playground is not regenerated with each commit: `tools/test --playground` runs it.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { after, test } from 'node:test';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { file, folder } from '../support/folder.mjs';
+import { program } from '../support/program.mjs';
 import { element, engine, files, read, traceOf } from './engine.mjs';
 
 const STALE = 'the engine of the playground differs from the program; regenerate it with tools/web/engine/build';
-const program = resolve(process.env.BELLWETHER ?? 'build/release/bellwether');
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-engine-'));
-after(() => rmSync(folder, { recursive: true }));
 
 function native(command, text, ...flags) {
-  writeFileSync(join(folder, 'scenario.yaml'), text);
+  writeFileSync(file('scenario.yaml'), text);
   const options = { cwd: folder, encoding: 'utf8', argv0: 'bellwether' };
   return spawnSync(program, [command, 'scenario.yaml', ...flags], options);
 }

@@ -1,29 +1,23 @@
 // The space-time diagram in a real browser: what it draws, how it moves, and how fast, with runs of the program.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { file } from '../support/folder.mjs';
+import { succeed } from '../support/program.mjs';
 import { launch, open, showDetails } from './browser.mjs';
 
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-diagram-'));
 let browser;
 
 before(async () => (browser = await launch()));
-after(async () => {
-  await browser.close();
-  rmSync(folder, { recursive: true });
-});
+after(() => browser.close());
 
 /** The address of a report of a scenario, made now. */
 function report(name, scenario) {
-  const file = join(folder, `${name}.yaml`);
-  const out = join(folder, `${name}.html`);
-  writeFileSync(file, `version: 1\nname: ${name}\n${scenario}`);
-  execFileSync(program, ['run', file, '--report', out], { stdio: ['ignore', 'ignore', 'inherit'] });
+  const yaml = file(`${name}.yaml`);
+  const out = file(`${name}.html`);
+  writeFileSync(yaml, `version: 1\nname: ${name}\n${scenario}`);
+  succeed('run', yaml, '--report', out);
   return pathToFileURL(out).href;
 }
 

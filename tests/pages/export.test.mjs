@@ -1,21 +1,14 @@
 // The log for ShiViz, read in the language that ShiViz is written in, as its page does: the first line between ^ and $,
 // global and multiline, and every clock by its rules.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
-
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
+import { file } from '../support/folder.mjs';
+import { succeed } from '../support/program.mjs';
 
 /** What `export` writes of a part of a run of a shipped scenario. */
-function exported(t, scenario, ...flags) {
-  const folder = mkdtempSync(join(tmpdir(), 'bellwether-export-'));
-  t.after(() => rmSync(folder, { recursive: true }));
-  const trace = join(folder, 'trace');
-  execFileSync(program, ['run', `scenarios/${scenario}.yaml`, '--trace', trace], { stdio: 'ignore' });
-  return execFileSync(program, ['export', trace, ...flags], { encoding: 'utf8', maxBuffer: 1 << 28 });
+function exported(scenario, ...flags) {
+  succeed('run', `scenarios/${scenario}.yaml`, '--trace', file('trace'));
+  return succeed('export', file('trace'), ...flags);
 }
 
 /** The events in the log, and what of it no event covers. */
@@ -40,8 +33,8 @@ function checkClocks(events) {
 }
 
 for (const scenario of ['leader-crash', 'partition-leader-in-minority', 'split-brain', 'storm', 'city/city'])
-  test(`ShiViz reads a part of ${scenario}`, (t) => {
-    const { events, rest } = parsed(exported(t, scenario, '--to', 'shiviz', '--from', '10s', '--until', '14s'));
+  test(`ShiViz reads a part of ${scenario}`, () => {
+    const { events, rest } = parsed(exported(scenario, '--to', 'shiviz', '--from', '10s', '--until', '14s'));
     assert.ok(events.length > 500);
     assert.equal(rest, 0);
     checkClocks(events);

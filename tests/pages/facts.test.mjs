@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { launch, open, showDetails } from './browser.mjs';
-import { bellwether, file } from './copies.mjs';
 
 const SCREENS = [{ width: 1200, height: 768 }, { width: 390, height: 844 }];
 let browser;

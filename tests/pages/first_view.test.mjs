@@ -1,11 +1,12 @@
 // What the playground and a report show at first on a laptop, and what they offer on demand.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { faultsOfAccess, open } from './browser.mjs';
-import { browser, file, program, visit } from './reports.mjs';
+import { browser, visit } from './reports.mjs';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
 const PLAYGROUND = `file://${resolve('scenarios/playground.html')}`;
@@ -95,7 +96,7 @@ test('no label of a crowded map covers another label, a sign or a lamp', () => {
   const dispatch = '{cars: 20, ambulances: 8, hospitals: 1, beds: 20, crash_every: 1s, start: 2s}';
   const workload = `[{dispatch: ${dispatch}}, {lights: {intersections: 9}}]`;
   writeFileSync(file('crowd.yaml'), `{version: 1, nodes: 3, duration: 30s, workload: ${workload}}`);
-  spawnSync(program, ['run', file('crowd.yaml'), '--report', file('crowd.html')]);
+  bellwether('run', file('crowd.yaml'), '--report', file('crowd.html'));
   /** @type {(a: DOMRect, b: DOMRect) => boolean} */
   const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
   return visit('crowd.html', async (page) => {

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
+import { Group } from '../support/group.mjs';
+import { program } from '../support/program.mjs';
 import { faultsOfAccess, launch, open } from './browser.mjs';
-import { Group } from './group.mjs';
 
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
 const patience = { timeout: 20_000 };
 
-const group = new Group(program, 'intersections: 1, green: 2s, yellow: 500ms, all_red: 500ms');
+const group = new Group('intersections: 1, green: 2s, yellow: 500ms, all_red: 500ms');
 let browser, page, errors, requests;
 
 before(async () => {

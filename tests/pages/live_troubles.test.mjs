@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { execFile, spawnSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { Group } from '../support/group.mjs';
+import { program } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { faultsOfAccess, launch, open } from './browser.mjs';
-import { Group } from './group.mjs';
 
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
 const LAPTOP = { width: 1200, height: 768 };
 const PHONE = { width: 390, height: 844 };
 
@@ -17,7 +17,7 @@ after(() => browser?.close());
 
 /** A group of its own for the test, and the page of its first member. */
 async function watch(t, settings = {}) {
-  const group = Object.assign(new Group(program), settings);
+  const group = Object.assign(new Group(), settings);
   t.after(() => group.end());
   await group.start();
   const { page, context } = await open(browser, group.urls[0], { viewport: LAPTOP });
@@ -47,13 +47,10 @@ async function assertAsStatus({ page, run }) {
     );
     return [...remarks, ...texts(document, '.verdict, .viewpoint p')];
   };
-  let shown, printed;
-  for (let tries = 0; tries < 20; ++tries, await sleep(300)) {
-    printed = (await run('status', 0)).split('\n').filter((line) => !/ {2}|^voters:|^$/.test(line));
-    shown = await page.evaluate(read);
-    if (shown.join() === printed.join()) break;
-  }
-  assert.deepEqual(shown, printed);
+  await until(async () => {
+    const printed = (await run('status', 0)).split('\n').filter((line) => !/ {2}|^voters:|^$/.test(line));
+    assert.deepEqual(await page.evaluate(read), printed);
+  });
 }
 
 /** Nothing is wider than the window or than its card, and the verdict comes first. */

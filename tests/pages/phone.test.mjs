@@ -1,12 +1,12 @@
 // What a page shows first: the story of a run, and on a phone the figures.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { open } from './browser.mjs';
-import { browser, file, program, visit } from './reports.mjs';
+import { browser, visit } from './reports.mjs';
 
-const call = (...words) => spawnSync(program, words, { encoding: 'utf8' });
 writeFileSync(
   file('mine.yaml'),
   `version: 1
@@ -27,7 +27,7 @@ async function assertCellsFitPhone(name) {
 }
 
 test("a report opens on the whole run, with the terminal's times", () => {
-  const { stdout } = call('run', file('mine.yaml'), '--report', file('mine.html'));
+  const { stdout } = bellwether('run', file('mine.yaml'), '--report', file('mine.html'));
   const times = [...stdout.matchAll(/(\d+\.\d{3} s) {2}n\d leads/g)].map((found) => found[1]);
   return visit('mine.html', async (page) => {
     const { from, to } = await page.evaluate(() => window.__viewer.state.view.value);
@@ -38,13 +38,13 @@ test("a report opens on the whole run, with the terminal's times", () => {
 });
 
 test('percentiles fit a phone', () => {
-  call('run', file('mine.yaml'), '--seeds', '1..5', '--report', file('seeds.html'));
+  bellwether('run', file('mine.yaml'), '--seeds', '1..5', '--report', file('seeds.html'));
   return assertCellsFitPhone('seeds.html');
 });
 
 test('grades fit a phone, also beside a long name', () => {
   mkdirSync(file(`class/${'Wolfeschlegelsteinhausen_'.repeat(4)}`), { recursive: true });
-  const graded = call('grade', 'scenarios/programs/rubric.yml', file('class'), '--report', file('grades.html'));
+  const graded = bellwether('grade', 'scenarios/programs/rubric.yml', file('class'), '--report', file('grades.html'));
   assert.equal(graded.status, 1, graded.stderr);
   return assertCellsFitPhone('grades.html');
 });

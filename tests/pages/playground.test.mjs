@@ -1,11 +1,11 @@
 // The playground as a visitor uses it, from the disk.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
+import { succeed } from '../support/program.mjs';
 import { faultsOfAccess } from './browser.mjs';
 import { choose, frames, outcome, PAGE, play, press, scenario, write } from './playing.mjs';
-import { program, visit } from './reports.mjs';
+import { visit } from './reports.mjs';
 
 const digest = (page) => page.getAttribute('.figures code', 'title');
 
@@ -110,10 +110,10 @@ test('the first seed that fails is shown; its link and its file give the same di
       const wanted = await digest(page);
       const [download] = await Promise.all([page.waitForEvent('download'), choose(page, 'Share', 'Download')]);
       const file = await download.path();
-      execFileSync(program, ['validate', file]);
+      succeed('validate', file);
       if (process.env.PAGES_ARE_CURRENT) {
-        execFileSync(program, ['run', file, '--seeds', `1..${seed - 1}`]);
-        assert.throws(() => execFileSync(program, ['run', file]), ({ stdout }) => stdout.includes(wanted));
+        succeed('run', file, '--seeds', `1..${seed - 1}`);
+        assert.throws(() => succeed('run', file), ({ stdout }) => stdout.includes(wanted));
       }
       await choose(page, 'Share', 'Copy a link');
       await page.waitForSelector('.notice:text("Link copied")');

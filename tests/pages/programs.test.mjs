@@ -1,10 +1,11 @@
 // The page of a failing program opens on the failure.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { faultsOfAccess } from './browser.mjs';
-import { file, program, visit } from './reports.mjs';
+import { visit } from './reports.mjs';
 
 const faults = [0, 1, 2, 3, 4, 5].map((i) => ({ at: `${4 + i * 6}s`, isolate: `n${(i % 3) + 1}`, for: '5s' }));
 const workload = [{ test: 'lin-kv', rate: '20/s', concurrency: 6 }];
@@ -12,9 +13,9 @@ const workload = [{ test: 'lin-kv', rate: '20/s', concurrency: 6 }];
 const scenario = { version: 1, seed: 3, duration: '55s', nodes: 3, workload, faults };
 writeFileSync(file('stale.yaml'), JSON.stringify(scenario));
 const flags = ['--program', 'scenarios/programs/stale_reads.py', '--trace', file('stale.jsonl')];
-const run = spawnSync(program, ['run', file('stale.yaml'), ...flags, '--report', file('run.html')]);
-spawnSync(program, ['view', file('stale.jsonl'), '-o', file('view.html')]);
-const skip = /does not permit|only on Linux/.test(run.stderr) && String(run.stderr);
+const run = bellwether('run', file('stale.yaml'), ...flags, '--report', file('run.html'));
+bellwether('view', file('stale.jsonl'), '-o', file('view.html'));
+const skip = /does not permit|only on Linux/.test(run.stderr) && run.stderr;
 
 function wrongAnswer() {
   const records = readFileSync(file('stale.jsonl'), 'utf8').trim().split('\n').map((line) => JSON.parse(line));

@@ -1,10 +1,11 @@
 // The report of a run around its diagram, in a real browser: what it opens at, what it tells, and what can be done.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { succeed } from '../support/program.mjs';
 import { open } from './browser.mjs';
-import { browser, changed, file, program, visit } from './reports.mjs';
+import { browser, changed, visit } from './reports.mjs';
 
 /** What the page shows now, as plain data. */
 const now = (page) =>
@@ -47,8 +48,7 @@ test('a violating run opens at its first violation, with the card open and the c
 for (const run of ['split', 'crash', 'city'])
   test(`the page and the program have the same text for each record: ${run}`, () =>
     visit(`${run}.html`, async (page) => {
-      const words = ['logs', file(`${run}.jsonl`), '--heartbeats'];
-      const lines = execFileSync(program, words, { encoding: 'utf8', maxBuffer: 2 ** 30 }).split('\n');
+      const lines = succeed('logs', file(`${run}.jsonl`), '--heartbeats').split('\n');
       const texts = await page.evaluate(() => {
         const { state, what } = window.__viewer;
         return Array.from({ length: state.trace.value.size }, (_, place) => what(place));

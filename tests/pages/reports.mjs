@@ -1,32 +1,24 @@
 // Reports of some runs, made before the tests of the importing file, and a browser to open them.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { succeed } from '../support/program.mjs';
 import { launch, open, showDetails } from './browser.mjs';
 
-export const program = process.env.BELLWETHER ?? 'build/release/bellwether';
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-pages-'));
-export const file = (name) => join(folder, name);
-const bellwether = (...words) => execFileSync(program, words, { stdio: 'ignore' });
 export let browser;
 export let changed; // the number of the record that differs in other.jsonl
 
 before(async () => {
-  bellwether('run', 'scenarios/split-brain.yaml', '--trace', file('split.jsonl'), '--report', file('split.html'));
-  bellwether('run', 'scenarios/leader-crash.yaml', '--trace', file('crash.jsonl'), '--report', file('crash.html'));
+  succeed('run', 'scenarios/split-brain.yaml', '--trace', file('split.jsonl'), '--report', file('split.html'));
+  succeed('run', 'scenarios/leader-crash.yaml', '--trace', file('crash.jsonl'), '--report', file('crash.html'));
   writeFileSync(file('other.jsonl'), withOneLineChanged(readFileSync(file('crash.jsonl'), 'utf8')));
   const dispatch = 'scenarios/city/two-crashes-one-ambulance.yaml';
-  bellwether('run', dispatch, '--trace', file('city.jsonl'), '--report', file('city.html'));
-  bellwether('view', '--compare', file('crash.jsonl'), file('other.jsonl'), '-o', file('both.html'));
+  succeed('run', dispatch, '--trace', file('city.jsonl'), '--report', file('city.html'));
+  succeed('view', '--compare', file('crash.jsonl'), file('other.jsonl'), '-o', file('both.html'));
   browser = await launch();
 });
-after(async () => {
-  await browser.close();
-  rmSync(folder, { recursive: true });
-});
+after(() => browser.close());
 
 function withOneLineChanged(trace) {
   const lines = trace.split('\n');

@@ -1,11 +1,12 @@
 // The page of servers shows their sockets and what they send.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
-import { file, program, visit } from './reports.mjs';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
+import { visit } from './reports.mjs';
 
-const run = spawnSync(program, ['run', 'scenarios/servers/bully.yaml', '--report', file('bully.html')]);
-const skip = /does not permit|only on Linux/.test(run.stderr) && String(run.stderr);
+const run = bellwether('run', 'scenarios/servers/bully.yaml', '--report', file('bully.html'));
+const skip = /does not permit|only on Linux/.test(run.stderr) && run.stderr;
 
 test('packets are readable, and there are no panels for clients or suspicions', { skip }, () =>
   visit('bully.html', async (page) => {

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { launch, open, showDetails } from './browser.mjs';
-import { bellwether, file } from './copies.mjs';
 
 const LONG_CITY = `version: 1
 name: long-city

@@ -1,14 +1,11 @@
 // What a report makes of elections, logs, the causal buffer, named events, fates and waits, against its trace.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { faultsOfAccess, importSource, launch, open, showDetails } from './browser.mjs';
 
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-story-'));
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' };
 
 const ELECTIONS = `
@@ -33,16 +30,13 @@ messages:
 
 let browser;
 before(async () => (browser = await launch()));
-after(async () => {
-  await browser.close();
-  rmSync(folder, { recursive: true });
-});
+after(() => browser.close());
 
 /** Runs a scenario, and does `act` with the page of its report and with its records. */
 async function visit(scenario, act) {
-  const [yaml, trace, report] = ['run.yaml', 'run.jsonl', 'run.html'].map((name) => join(folder, name));
+  const [yaml, trace, report] = ['run.yaml', 'run.jsonl', 'run.html'].map(file);
   writeFileSync(yaml, `version: 1${scenario}`);
-  const { stderr } = spawnSync(program, ['run', yaml, '--trace', trace, '--report', report], { encoding: 'utf8' });
+  const { stderr } = bellwether('run', yaml, '--trace', trace, '--report', report);
   assert.doesNotMatch(stderr, /error/);
   const records = readFileSync(trace, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
   const { page, context, errors } = await open(browser, `file://${report}`, LAPTOP);

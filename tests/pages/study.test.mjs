@@ -1,10 +1,10 @@
 // The report of many runs: whether its plots show what the CSV file says, and cases that only made-up data has.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { file, folder } from '../support/folder.mjs';
+import { bellwether, program } from '../support/program.mjs';
 import { launch, open } from './browser.mjs';
 import { assertNear, pointsOf, readPlots, valueAt } from './plots.mjs';
 
@@ -21,9 +21,6 @@ faults: [{at: 5s, power_off: leader}]
 matrix: {nodes: [3, 8, 5], ${INTERVAL}: [200ms, 500ms]}
 `;
 
-const program = resolve(process.env.BELLWETHER ?? 'build/release/bellwether');
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-study-'));
-const file = (name) => join(folder, name);
 let browser, runs, figures;
 
 before(async () => {
@@ -37,10 +34,7 @@ before(async () => {
   figures = JSON.parse(data).files[0].figures;
   browser = await launch();
 });
-after(async () => {
-  await browser?.close();
-  rmSync(folder, { recursive: true });
-});
+after(() => browser?.close());
 
 async function visit(name, act, options) {
   const { page, context, errors, requests } = await open(browser, `file://${file(name)}`, options);
@@ -231,7 +225,7 @@ test('of 200 variants, a key that would make too many lines is chosen from a lis
 });
 
 test('a study does not lead with two figures that are nearly equal', () => {
-  spawnSync(program, ['run', 'scenarios/studies/phi-threshold.yaml', '--seeds', '1..3', '--report', file('phi.html')]);
+  bellwether('run', 'scenarios/studies/phi-threshold.yaml', '--seeds', '1..3', '--report', file('phi.html'));
   return visit('phi.html', async (page) => {
     const text = await page.innerText('main');
     assert.match(text, /^false suspicions$/m);

@@ -1,9 +1,11 @@
 // The playground neither loses nor changes what the user has typed.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { until } from '../support/until.mjs';
 import { faultsOfAccess, open } from './browser.mjs';
 import { choose, frames, LAPTOP, outcome, PAGE, PHONE, play, press, scenario, write } from './playing.mjs';
-import { browser, file } from './reports.mjs';
+import { browser } from './reports.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -12,10 +14,7 @@ const MINE = `${SMALL}name: mine # not run`;
 const LINKED = `${SMALL}name: linked`;
 
 /** @type {(page: Page, text: string) => Promise<void>} */
-async function assertHolds(page, text) {
-  for (let tries = 100; tries > 0 && (await scenario(page)) !== text; --tries) await page.waitForTimeout(50);
-  assert.equal(await scenario(page), text);
-}
+const assertHolds = (page, text) => until(async () => assert.equal(await scenario(page), text));
 
 /** @type {(page: Page) => Promise<string>} */
 async function reload(page) {

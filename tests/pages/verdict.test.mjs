@@ -1,16 +1,13 @@
 // A report shows what its run is about: each violation with its own card and marks, and each fault in its story.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { file } from '../support/folder.mjs';
+import { bellwether } from '../support/program.mjs';
 import { faultsOfAccess, launch, open } from './browser.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
-const program = process.env.BELLWETHER ?? 'build/release/bellwether';
-const folder = mkdtempSync(join(tmpdir(), 'bellwether-verdict-'));
 const SCREENS = [
   { width: 1200, height: 768 },
   { width: 390, height: 844 },
@@ -19,15 +16,12 @@ const SCREENS = [
 /** @type {import('playwright-core').Browser} */
 let browser;
 before(async () => (browser = await launch()));
-after(async () => {
-  await browser.close();
-  rmSync(folder, { recursive: true });
-});
+after(() => browser.close());
 
 /** @type {(text: string) => string} */
 function saved(text) {
-  writeFileSync(join(folder, 'run.yaml'), text);
-  return join(folder, 'run.yaml');
+  writeFileSync(file('run.yaml'), text);
+  return file('run.yaml');
 }
 
 /**
@@ -35,8 +29,8 @@ function saved(text) {
  * @type {(words: string[], act: (page: Page, violations: any[]) => Promise<void>) => Promise<void>}
  */
 async function visit(words, act) {
-  const [trace, report] = [join(folder, 'run.jsonl'), join(folder, 'run.html')];
-  spawnSync(program, ['run', ...words, '--trace', trace, '--report', report]);
+  const [trace, report] = [file('run.jsonl'), file('run.html')];
+  bellwether('run', ...words, '--trace', trace, '--report', report);
   const lines = readFileSync(trace, 'utf8').split('\n');
   const violations = lines.filter((line) => line.startsWith('{"kind":"violation"')).map((line) => JSON.parse(line));
   for (const viewport of SCREENS) {
@@ -60,7 +54,7 @@ async function assertMarked(page, requests) {
 }
 
 const ONCE = 'scenarios/programs/broadcast-once.yaml';
-const { stderr } = spawnSync(program, ['run', ONCE], { encoding: 'utf8' });
+const { stderr } = bellwether('run', ONCE);
 const skip = /does not permit|only on Linux/.test(stderr) && stderr;
 
 test('each violation marks its own operations, and has its own card', { skip }, () =>
@@ -103,8 +97,8 @@ test('a report opens on the violation that its scenario expects, on the first sc
 
 test('a run with only tolerated violations opens on its story', () => {
   const text = readFileSync('scenarios/city/conflicting-greens.yaml', 'utf8');
-  const file = saved(text.replace(/violations: \[(\w+)\]\s+tolerated: \[/, 'tolerated: [$1, '));
-  return visit([file], async (page, violations) => {
+  const scenario = saved(text.replace(/violations: \[(\w+)\]\s+tolerated: \[/, 'tolerated: [$1, '));
+  return visit([scenario], async (page, violations) => {
     assert.ok(violations.length > 0);
     assert.equal(await page.locator('.card.open').count(), 0);
     assert.equal(await page.textContent('#verdict-title'), 'What happened');

@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { emptyFolder } from './folder.mjs';
+import { program } from './program.mjs';
 
 async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
@@ -17,14 +18,14 @@ async function freePorts(count) {
 }
 
 /** A process of the program; it ends with this one, whatever becomes of it. */
-const begin = (program, flags, prefix = []) =>
+const begin = (flags, prefix = []) =>
   spawn('setpriv', ['--pdeathsig', 'KILL', ...prefix, program, ...flags.trim().split(/\s+/)], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
 
 /** Three members, n1 to n3, each with a page of its own, and the clients of a small city. */
 export class Group {
-  folder = mkdtempSync(join(tmpdir(), 'bellwether_live_page'));
+  folder = emptyFolder();
   nodes = [];
   clients = [];
   urls = [];
@@ -33,8 +34,7 @@ export class Group {
   prefixes = [];
 
   /** `lights`: settings of the traffic lights, as in a file of settings; left out: there are none. */
-  constructor(program, lights) {
-    this.program = program;
+  constructor(lights) {
     this.lights = lights;
   }
 
@@ -47,14 +47,14 @@ export class Group {
     return this.ports.slice(0, 3).map((port) => `127.0.0.1:${port}`).join();
   }
   startClient(flags) {
-    this.clients.push(begin(this.program, `client --server ${this.servers} ${flags}`));
+    this.clients.push(begin(`client --server ${this.servers} ${flags}`));
   }
   /** Until it has said where it can be looked at. */
   async startNode(i, http) {
     const flags = `node --config ${join(this.folder, 'group.yaml')} --tcp-port ${this.ports[i]} --id ${i + 1}
       --data ${join(this.folder, `n${i + 1}`)} --discovery seeds --seed ${this.servers}
       ${i < 3 ? '--expect 3' : ''} --http ${http} ${this.flags[i] ?? ''}`;
-    const node = begin(this.program, flags, this.prefixes[i]);
+    const node = begin(flags, this.prefixes[i]);
     this.nodes[i] = node;
     for await (const line of createInterface({ input: node.stderr })) {
       const said = /http:\/\/\S+/.exec(line);
@@ -72,6 +72,5 @@ export class Group {
   }
   end() {
     for (const one of [...this.nodes, ...this.clients]) one?.kill('SIGKILL');
-    rmSync(this.folder, { recursive: true, force: true });
   }
 }
