@@ -31,6 +31,7 @@ if(BELLWETHER_PROGRAM AND ALL_COMMANDS)
   find_path(BELLWETHER_SECCOMP_DIR seccomp.h REQUIRED)
   find_library(BELLWETHER_DW dw REQUIRED)
   find_path(BELLWETHER_DW_DIR elfutils/libdwfl.h REQUIRED)
+  find_library(BELLWETHER_ELF elf REQUIRED)  # of elfutils too
   find_package(LibArchive REQUIRED)
   find_package(simdjson REQUIRED)
   find_package(benchmark QUIET)

@@ -1,12 +1,8 @@
 #include "sim/kernel/tracee/machine_code.hpp"
 
-#include <elf.h>
-#include <fcntl.h>
-
 #include <algorithm>
 
-#include "sim/kernel/tracee/descriptor.hpp"
-#include "sim/kernel/tracee/tracee.hpp"
+#include "sim/kernel/tracee/elf_file.hpp"
 
 namespace tools::program {
 namespace {
@@ -111,25 +107,18 @@ bool ends_before_opcode(std::string_view code) {
   return decoder.offset() == code.size() && unusual <= kMostUnusual;
 }
 
-// Empty if not all of them are there.
-std::string bytes_at(const Descriptor& file, std::uint64_t offset, std::size_t size) {
-  std::string bytes(size, '\0');
-  if (pread(file.get(), bytes.data(), size, static_cast<off_t>(offset)) != std::ssize(bytes)) bytes.clear();
-  return bytes;
-}
-
 }  // namespace
 
 bool is_opcode_at(const std::string& path, std::uint64_t offset) {
   constexpr std::uint64_t kDecoded = 512;  // bytes before it
-  const Descriptor file{open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-  const auto header = value_in<Elf64_Ehdr>(bytes_at(file, 0, sizeof(Elf64_Ehdr)));
-  const std::string sections = bytes_at(file, header.e_shoff, header.e_shnum * sizeof(Elf64_Shdr));
-  for (std::string_view rest = sections; !rest.empty(); rest.remove_prefix(sizeof(Elf64_Shdr))) {
-    const auto section = value_in<Elf64_Shdr>(rest);
-    if ((section.sh_flags & SHF_EXECINSTR) == 0 || offset - section.sh_offset >= section.sh_size) continue;
-    const std::uint64_t size = std::min(offset - section.sh_offset, kDecoded);
-    return ends_before_opcode(bytes_at(file, offset - size, size));
+  const ElfFile file{path};
+  for (const auto& [name, header, contents] : file.sections()) {
+    const std::uint64_t place = offset - header.sh_offset;
+    if ((header.sh_flags & SHF_EXECINSTR) == 0 || place >= header.sh_size) continue;
+    if (contents == nullptr || contents->d_buf == nullptr) return false;
+    const std::string_view code{static_cast<const char*>(contents->d_buf), contents->d_size};
+    const std::uint64_t before = std::min(place, kDecoded);
+    return ends_before_opcode(code.substr(place - before, before));
   }
   return false;
 }

@@ -10,10 +10,10 @@
 #include <array>
 #include <cstring>
 #include <ctime>
-#include <span>
 #include <string>
 #include <string_view>
 
+#include "sim/kernel/tracee/elf_file.hpp"
 #include "sim/kernel/tracee/program_error.hpp"
 #include "sim/kernel/tracee/tracee.hpp"
 
@@ -142,18 +142,11 @@ void replace_vdso(pid_t thread, Address vdso) {
   const char* own = reinterpret_cast<const char*>(getauxval(AT_SYSINFO_EHDR));
   if (own == nullptr || vdso == 0) return;
   const auto* head = reinterpret_cast<const Elf64_Ehdr*>(own);
-  const std::span sections(reinterpret_cast<const Elf64_Shdr*>(own + head->e_shoff), head->e_shnum);
-  for (const Elf64_Shdr& section : sections) {
-    if (section.sh_type != SHT_DYNSYM) continue;
-    const char* names = own + sections[section.sh_link].sh_offset;
-    const std::span symbols(reinterpret_cast<const Elf64_Sym*>(own + section.sh_offset),
-                            section.sh_size / sizeof(Elf64_Sym));
-    for (const Elf64_Sym& symbol : symbols)
-      for (const ClockFunction& function : functions)
-        if (function.name == names + symbol.st_name)
-          jump_to(thread, vdso + symbol.st_value,
-                  kPageAddress + kPageSize + static_cast<Address>(function.code - bellwether_clock_code));
-  }
+  std::vector<char> image(own, own + head->e_shoff + head->e_shnum * sizeof(Elf64_Shdr));  // these headers end it
+  const ElfFile file{image};
+  for (const ClockFunction& function : functions)
+    if (const Address place = file.symbol(function.name, vdso); place != 0)
+      jump_to(thread, place, kPageAddress + kPageSize + static_cast<Address>(function.code - bellwether_clock_code));
 }
 
 }  // namespace

@@ -7,8 +7,8 @@
 
 #include <algorithm>
 
+#include "sim/kernel/tracee/elf_file.hpp"
 #include "sim/programs/computer/end_report.hpp"
-#include "sim/programs/debug/elf_file.hpp"
 
 namespace tools::program {
 

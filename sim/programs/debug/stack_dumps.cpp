@@ -8,10 +8,10 @@
 #include "sim/kernel/files/plain_files.hpp"
 #include "sim/kernel/state/signal_sending.hpp"
 #include "sim/kernel/state/signals.hpp"
+#include "sim/kernel/tracee/elf_file.hpp"
 #include "sim/kernel/tracee/launch.hpp"
 #include "sim/kernel/tracee/memory_map.hpp"
 #include "sim/programs/computer/computers.hpp"
-#include "sim/programs/debug/elf_file.hpp"
 #include "sim/programs/debug/function_calls.hpp"
 
 namespace tools::program {
@@ -84,8 +84,9 @@ std::string library_directories(pid_t process) {
 }  // namespace
 
 Runtime runtime_of(const Process& process) {
-  if (ElfFile{"/proc/" + std::to_string(process.id) + "/exe"}.section_names().find(".gopclntab") != std::string::npos)
-    return Runtime::go;
+  const ElfFile executable{"/proc/" + std::to_string(process.id) + "/exe"};
+  for (const ElfFile::Section& section : executable.sections())
+    if (section.name.ends_with(".gopclntab")) return Runtime::go;
   for (const Mapping& one : read_mappings(process.id)) {
     const std::string name = std::filesystem::path{one.path}.filename();
     if (name == "libjvm.so") return Runtime::java;
