@@ -43,7 +43,7 @@ if(ALL_COMMANDS)
   folder(search/fuzz USES sim/scenario/write tools/search/coverage tools/programs/launch)
   folder(search/check USES sim/search/states tools/search/fuzz)
 
-  folder(live/remote HOT USES sim/base/text net/status tools/base tools/base/quick_json)
+  folder(live/remote HOT USES net/status tools/base tools/base/quick_json)
   folder(live/backup USES tools/live/remote)
   folder(live/node/stdio USES sim/programs/clients net/member tools/base)
   folder(live/node USES sim/programs/actor net/city net/library net/status tools/runs/page tools/live/node/stdio)

@@ -4,6 +4,7 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/suggest.hpp"
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/text/words.hpp"
+
 namespace sim {
 namespace {
 

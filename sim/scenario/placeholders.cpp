@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/suggest.hpp"
 
@@ -150,12 +151,6 @@ std::string unknown_placeholder(std::string_view command) {
   return "the program gets " + unknown +
          " unchanged; the placeholders are {name}, {number}, {number0}, {address}, {all:TEXT}, {others:TEXT}, {here}, "
          "{program} and {bellwether}, as in {others:{name}:80}";
-}
-
-std::string replaced(std::string text, std::string_view placeholder, std::string_view value) {
-  for (std::size_t at = 0; (at = text.find(placeholder, at)) != std::string::npos; at += value.size())
-    text.replace(at, placeholder.size(), value);
-  return text;
 }
 
 }  // namespace sim

@@ -32,6 +32,4 @@ std::string misspelt_placeholder(std::string_view text);
 // The same on any other word in braces, such as {id}, unless the command has code in which those are usual.
 std::string unknown_placeholder(std::string_view command);
 
-std::string replaced(std::string text, std::string_view placeholder, std::string_view value);
-
 }  // namespace sim

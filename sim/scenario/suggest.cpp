@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/text_input.hpp"
+#include "sim/base/text/words.hpp"
 
 namespace sim {
 namespace {
@@ -11,12 +12,6 @@ constexpr std::size_t kLongestWord = 64;  // longer ones are never near anything
 constexpr std::size_t kLongestList = 40;
 
 }  // namespace
-
-std::string lower(std::string_view text) {
-  std::string out{text};
-  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return out;
-}
 
 std::size_t edit_distance(std::string_view a, std::string_view b) {
   const std::size_t width = b.size() + 1;

@@ -9,8 +9,6 @@ namespace sim {
 
 using Words = std::vector<std::string>;
 
-std::string lower(std::string_view text);  // of ASCII letters
-
 // Insertions, deletions, replacements and swaps of neighbours that turn `a` into `b` (restricted
 // Damerau-Levenshtein distance).
 std::size_t edit_distance(std::string_view a, std::string_view b);

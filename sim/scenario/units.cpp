@@ -5,6 +5,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/exponents.hpp"
 #include "sim/scenario/suggest.hpp"
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "sim/scenario/placeholders.hpp"
+#include "sim/base/text/words.hpp"
 
 namespace tools {
 namespace {

@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <set>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/servers.hpp"

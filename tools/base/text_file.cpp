@@ -25,9 +25,4 @@ std::string read_text_file(const std::string& path, std::size_t most_mib, const 
   return text;
 }
 
-std::string trimmed(const std::string& text) {
-  const std::size_t first = text.find_first_not_of(" \t");
-  return first == std::string::npos ? "" : text.substr(first, text.find_last_not_of(" \t") + 1 - first);
-}
-
 }  // namespace tools

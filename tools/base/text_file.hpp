@@ -11,7 +11,4 @@ std::string read_file_bytes(const std::string& path, std::size_t most_mib, const
 // The same, as core::plain_lines() gives it. It also throws if the file is not UTF-8.
 std::string read_text_file(const std::string& path, std::size_t most_mib, const std::string& advice);
 
-// Without blanks and tabs around it.
-std::string trimmed(const std::string& text);
-
 }  // namespace tools

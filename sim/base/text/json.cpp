@@ -4,14 +4,12 @@
 
 #include "core/base/text_input.hpp"
 #include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/words.hpp"
 
 namespace tools {
 
 std::string json_text(const Json& value, int indent) {
-  std::string text = value.dump_lossy(indent);
-  for (std::size_t at = text.find('\x7F'); at != std::string::npos; at = text.find('\x7F', at))
-    text.replace(at, 1, "\\u007f");
-  return text;
+  return sim::replaced(value.dump_lossy(indent), "\x7F", "\\u007f");
 }
 
 std::string as_utf8(const std::string& text) {

@@ -33,8 +33,4 @@ std::string in_seconds(core::Duration span) {
   return std::to_string(ms / 1000) + "." + fraction.substr(1) + " s";
 }
 
-std::string counted(std::uint64_t count, const std::string& noun) {
-  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
-}
-
 }  // namespace sim

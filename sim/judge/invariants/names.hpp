@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/group/config.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/judge/invariants/bit_set.hpp"
 
 namespace sim {
@@ -35,8 +36,5 @@ std::string in_seconds(core::Duration span);
 inline std::string in_seconds(core::Instant at) {
   return in_seconds(at - core::Instant{});
 }
-
-// "1 event", "2 events".
-std::string counted(std::uint64_t count, const std::string& noun);
 
 }  // namespace sim

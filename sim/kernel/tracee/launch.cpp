@@ -25,6 +25,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/base/text/words.hpp"
 #include "sim/kernel/tracee/confinement.hpp"
 #include "sim/kernel/tracee/image_name.hpp"
 #include "sim/kernel/tracee/open_files.hpp"
@@ -209,13 +210,6 @@ pid_t fork_without_files() {
   return id;
 }
 
-std::vector<char*> pointers_to(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  for (std::string& text : texts) pointers.push_back(text.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 // Python must not keep compiled modules: a second run would find them, and start sooner than the first one. .NET must
 // not open a socket for debuggers. Python's fault handler prints the stacks for `debug`.
 std::vector<std::string> make_environment() {
@@ -250,7 +244,7 @@ pid_t launch(const LaunchOptions& options) {
   const fs::path folder = fs::absolute(options.folder);
   std::vector<std::string> environment = options.environment.empty() ? make_environment() : options.environment;
   std::vector<sock_filter> filter(options.filter.begin(), options.filter.end());
-  const std::vector<char*> arguments = pointers_to(command), variables = pointers_to(environment);
+  const std::vector<char*> arguments = sim::pointers_to(command), variables = sim::pointers_to(environment);
   const std::string files = "/proc/" + std::to_string(getpid()) + "/fd/";
   Child child{.folder = folder.c_str(),
               .files = {files + std::to_string(options.input), files + std::to_string(options.output),

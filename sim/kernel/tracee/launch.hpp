@@ -28,8 +28,7 @@ struct LaunchOptions {
 // program. Throws ProgramError.
 pid_t launch(const LaunchOptions& options);
 
-std::vector<std::string> make_environment();                      // of a program that has none of its own
-std::vector<char*> pointers_to(std::vector<std::string>& texts);  // for exec
+std::vector<std::string> make_environment();  // of a program that has none of its own
 
 // As fork(), but the child has only the descriptors 0, 1 and 2. Other threads of the host hold files of their programs
 // for a moment; with a copy of those in the child, a program's close() would take effect at a random time.

@@ -1,10 +1,10 @@
 #include "sim/programs/computer/node_programs.hpp"
 
 #include "core/base/bad_input.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/programs/actor/program_actor.hpp"
 #include "sim/programs/computer/terminal_text.hpp"
 #include "sim/run/record/recorder.hpp"
-#include "sim/scenario/placeholders.hpp"
 
 namespace tools::program {
 

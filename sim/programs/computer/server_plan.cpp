@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "core/base/bad_input.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/kernel/system/fixed_files.hpp"
 #include "sim/kernel/system/here_alias.hpp"
 #include "sim/kernel/tracee/launch.hpp"

@@ -6,13 +6,13 @@
 
 #include "core/base/bad_input.hpp"
 #include "core/group/names.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/kernel/table/call_table.hpp"
 #include "sim/programs/computer/end_report.hpp"
 #include "sim/programs/computer/terminal_text.hpp"
 #include "sim/programs/debug/detach.hpp"
 #include "sim/programs/debug/thread_report.hpp"
 #include "sim/run/record/recorder.hpp"
-#include "sim/scenario/placeholders.hpp"
 
 namespace tools {
 namespace {

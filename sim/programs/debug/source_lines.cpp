@@ -4,12 +4,12 @@
 #include <fstream>
 
 #include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/kernel/files/paths.hpp"
 #include "sim/kernel/system/fixed_files.hpp"
 #include "sim/kernel/system/here_alias.hpp"
 #include "sim/programs/computer/copied_files.hpp"
 #include "sim/programs/computer/terminal_text.hpp"
-#include "sim/scenario/placeholders.hpp"
 
 namespace tools::program {
 

@@ -8,6 +8,7 @@
 
 #include "core/group/names.hpp"
 #include "sim/base/text/group_text.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/kernel/system/fixed_files.hpp"
 #include "sim/kernel/system/here_alias.hpp"
 #include "sim/kernel/tracee/open_files.hpp"
@@ -18,7 +19,6 @@
 #include "sim/programs/live/switch.hpp"
 #include "sim/run/record/recorder.hpp"
 #include "sim/scenario/late_faults.hpp"
-#include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/servers.hpp"
 
 namespace tools::live {

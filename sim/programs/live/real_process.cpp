@@ -10,6 +10,7 @@
 #include <cstring>
 #include <fstream>
 
+#include "sim/base/text/words.hpp"
 #include "sim/kernel/tracee/launch.hpp"
 #include "sim/kernel/tracee/search_path.hpp"
 #include "sim/programs/live/host.hpp"
@@ -93,7 +94,7 @@ RealProcess::RealProcess(const ProgramOptions& options, const RealMachine& machi
     prctl(PR_SET_TIMERSLACK, 50'000);  // the usual one
   };
   const auto run = [&] {
-    execve(command[0].c_str(), program::pointers_to(command).data(), program::pointers_to(environment).data());
+    execve(command[0].c_str(), sim::pointers_to(command).data(), sim::pointers_to(environment).data());
     dprintf(STDERR_FILENO, "%s cannot be started: %s\n", command[0].c_str(), strerror(errno));
   };
   child_.emplace([&] { machine.enter(); }, prepare, run);

@@ -5,10 +5,10 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/judge/invariants/names.hpp"
 #include "sim/judge/invariants/verdict.hpp"
 #include "sim/scenario/pattern_rules.hpp"
-#include "sim/scenario/suggest.hpp"
 
 namespace sim {
 namespace {

@@ -7,15 +7,14 @@
 #include <sstream>
 #include <vector>
 
+#include "sim/base/text/words.hpp"
+
 namespace tools {
 
 void start_own_command(ChildProcess& process, const std::filesystem::path& place, const OwnCommand& command) {
   std::istringstream line("bellwether " + command.arguments);
   std::vector<std::string> words(std::istream_iterator<std::string>{line}, {});
-  std::vector<char*> argv;
-  argv.reserve(words.size() + 1);
-  for (std::string& word : words) argv.push_back(word.data());
-  argv.push_back(nullptr);
+  const std::vector<char*> argv = sim::pointers_to(words);
   const std::filesystem::path folder = std::filesystem::absolute(place);
   process.start(command.name, [&](int connection) {
     setsid();  // Ctrl-C is for the parent alone

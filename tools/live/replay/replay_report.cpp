@@ -6,16 +6,13 @@
 #include "core/group/names.hpp"
 #include "net/record/describe.hpp"
 #include "sim/base/text/json.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"
 #include "tools/runs/report/findings.hpp"
 #include "tools/runs/report/verdict_json.hpp"
 
 namespace tools {
 namespace {
-
-std::string counted(std::size_t count, const std::string& thing) {
-  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
-}
 
 // "4.731 s"
 std::string in_seconds(core::Duration span) {
@@ -50,8 +47,8 @@ std::string run_text(const RecordedRun& run, const Style& style) {
   const net::ReplayResult& replayed = run.replayed;
   std::string text = style.mark(!replayed.difference) + " " + style.bold(run.file) + ": " +
                      core::name_of(run.initial_state.config, run.initial_state.self) + ", " +
-                     in_seconds(replayed.ended - replayed.begun) + ", " + counted(replayed.inputs, "input") + ", " +
-                     counted(replayed.outputs, "output") +
+                     in_seconds(replayed.ended - replayed.begun) + ", " + sim::counted(replayed.inputs, "input") + ", " +
+                     sim::counted(replayed.outputs, "output") +
                      (replayed.difference ? " equal, then one is not"
                       : replayed.compared ? ", all equal"
                                           : "; outputs are not compared: the protocol has changed since");

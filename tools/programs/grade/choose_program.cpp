@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "sim/scenario/suggest.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/programs/grade/handed_in.hpp"
 #include "tools/programs/grade/imports.hpp"
 #include "tools/programs/grade/program_file.hpp"

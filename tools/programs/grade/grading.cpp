@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "sim/scenario/placeholders.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/programs/grade/run_apart.hpp"

@@ -6,7 +6,7 @@
 #include <cctype>
 #include <fstream>
 
-#include "sim/scenario/suggest.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/programs/grade/not_started.hpp"
 
 namespace tools {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/text_input.hpp"
-#include "tools/base/text_file.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/programs/grade/handed_in.hpp"
 #include "tools/programs/grade/program_file.hpp"
 
@@ -54,7 +54,7 @@ bool loads_what_follows(const std::string& code) {
 }
 
 void add_quoted_paths(const std::string& line, Names& names) {
-  const bool extends_search = trimmed(line).starts_with("sys.path");
+  const bool extends_search = sim::trimmed(line).starts_with("sys.path");
   for (std::size_t at = 0, open = 0; (open = line.find_first_of("\"'`", at)) != std::string::npos;) {
     const std::size_t close = std::min(line.find(line[open], open + 1), line.size());
     const std::string code = line.substr(at, open - at);
@@ -84,7 +84,7 @@ Names imports_in(const fs::path& script) {
   const bool is_shell = program.is_shell_script();
   std::istringstream text{program.is_binary() ? "" : core::plain_lines(begin_of_file(script))};
   for (std::string line; std::getline(text, line);) {
-    if (trimmed(line).starts_with('#')) continue;
+    if (sim::trimmed(line).starts_with('#')) continue;
     if (is_shell) {
       add_started_files(line, names);
       continue;

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "core/base/text_input.hpp"
-#include "sim/scenario/suggest.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/text_check.hpp"
 #include "tools/base/terminal.hpp"
 #include "tools/programs/grade/handed_in.hpp"

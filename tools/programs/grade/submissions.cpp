@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "sim/scenario/suggest.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/programs/grade/course_files.hpp"
 #include "tools/programs/grade/imports.hpp"

@@ -9,6 +9,7 @@
 #include <fstream>
 #include <memory>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "tools/programs/grade/handed_in.hpp"
 #include "tools/programs/grade/not_started.hpp"

@@ -10,7 +10,7 @@
 #include <memory>
 
 #include "core/base/bad_input.hpp"
-#include "sim/scenario/placeholders.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/programs/hosted/loader_lock.hpp"
 
 namespace tools {

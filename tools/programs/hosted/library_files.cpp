@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "core/base/bad_input.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/programs/computer/computers.hpp"
-#include "sim/scenario/placeholders.hpp"
 #include "tools/programs/hosted/elf_image.hpp"
 #include "tools/programs/hosted/file_bytes.hpp"
 #include "tools/programs/hosted/loaded_library.hpp"

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/base/bad_input.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/programs/hosted/copy_names.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
 #include "tools/programs/hosted/sanitizer_report.hpp"
@@ -74,10 +75,7 @@ void restart_with_sanitizer(const std::string& runtime) {
   std::vector<std::string> words;
   std::ifstream command{"/proc/self/cmdline"};
   for (std::string word; std::getline(command, word, '\0');) words.push_back(word);
-  std::vector<char*> arguments;
-  arguments.reserve(words.size() + 1);
-  for (std::string& word : words) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
+  const std::vector<char*> arguments = sim::pointers_to(words);
 
   const char* const given = std::getenv(kPreload);
   const std::string users = given != nullptr ? given : "";

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "core/base/bad_input.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/programs/computer/copied_files.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"

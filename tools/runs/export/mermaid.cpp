@@ -4,7 +4,7 @@
 #include <cctype>
 #include <utility>
 
-#include "sim/scenario/suggest.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/inert_text.hpp"

@@ -1,6 +1,7 @@
 #include "tools/runs/page/report_file.hpp"
 
 #include "core/base/check.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/runs/page/pages.hpp"
 
@@ -18,9 +19,7 @@ std::string_view head() {
 
 // No HTML parser takes anything in it for the end of the script.
 std::string json_script(const std::string& id, const Json& json) {
-  std::string text = json.dump_lossy();
-  for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at))
-    text.replace(at, 1, "\\u003c");
+  const std::string text = sim::replaced(json.dump_lossy(), "<", "\\u003c");
   return "<script type=\"application/json\" id=\"" + id + "\">" + text + "</script>\n";
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/words.hpp"
 #include "tools/runs/report/difference_text.hpp"
 #include "tools/runs/trace/record_text.hpp"
 
@@ -108,7 +109,7 @@ std::string headers_text(const TraceDiff& diff) {
 }
 
 std::string equal_text(const TraceDiff& diff, const Style& style) {
-  const std::string records = std::to_string(diff.records) + (diff.records == 1 ? " record" : " records");
+  const std::string records = sim::counted(diff.records, "record");
   if (diff.digest.empty())
     return style.mark(true) + " equal, but incomplete: " + records + ", then both end without a verdict\n";
   return style.mark(true) + " equal: " + records + ", digest " + diff.digest + "\n";

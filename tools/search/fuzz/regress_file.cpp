@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <variant>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
@@ -101,14 +102,11 @@ std::string checked_story(const sim::Scenario& scenario, const sim::Failure& fai
 
 std::string size_in_words(const sim::Scenario& scenario) {
   const sim::Size size = sim::size_of(scenario);
-  const auto counted = [](std::size_t count, const std::string& thing) {
-    return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
-  };
-  std::string text = counted(size.nodes, "node");
-  if (size.faults > 0) text += ", " + counted(size.faults, "fault");
-  if (size.sends > 0) text += ", " + counted(size.sends, node_traits(scenario).serve_requests ? "request" : "send");
-  if (size.fates > 0) text += ", " + counted(size.fates, "message") + " lost or late";
-  if (size.steps > 0) text += ", " + counted(size.steps, "step");
+  std::string text = sim::counted(size.nodes, "node");
+  if (size.faults > 0) text += ", " + sim::counted(size.faults, "fault");
+  if (size.sends > 0) text += ", " + sim::counted(size.sends, node_traits(scenario).serve_requests ? "request" : "send");
+  if (size.fates > 0) text += ", " + sim::counted(size.fates, "message") + " lost or late";
+  if (size.steps > 0) text += ", " + sim::counted(size.steps, "step");
   return text;
 }
 

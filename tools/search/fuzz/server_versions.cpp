@@ -4,6 +4,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/base/text/excerpt.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/programs/computer/computers.hpp"
 #include "sim/run/world/replay.hpp"
 #include "sim/scenario/command_words.hpp"

@@ -9,9 +9,9 @@
 #include <regex>
 
 #include "core/base/bad_input.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "tools/base/input_place.hpp"
-#include "tools/base/text_file.hpp"
 #include "tools/runs/statistics/csv_cells.hpp"
 
 namespace tools {
@@ -97,7 +97,7 @@ void CsvReader::split_row() {
     else
       row_.back() += c;
   }
-  for (std::string& cell : row_) cell = trimmed(cell);
+  for (std::string& cell : row_) cell = sim::trimmed(cell);
   while (!row_.empty() && row_.back().empty()) row_.pop_back();
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/suggest.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/runs/statistics/compare/csv_reader.hpp"
