@@ -1,5 +1,6 @@
 #include "sim/scenario/json/scenario_json_parts.hpp"
 
+#include "core/base/digest.hpp"
 #include "sim/base/text/json.hpp"
 #include "sim/scenario/format_messages.hpp"
 #include "sim/scenario/format_nodes.hpp"
@@ -9,10 +10,7 @@ namespace tools {
 namespace {
 
 std::string uuid(core::Id128 id) {
-  constexpr std::string_view kHex = "0123456789abcdef";
-  std::string out;
-  for (const std::uint64_t half : {id.high, id.low})
-    for (int shift = 60; shift >= 0; shift -= 4) out += kHex[half >> shift & 15];
+  std::string out = core::Digest{id.high, id.low}.hex();
   for (const std::size_t dash : {8U, 13U, 18U, 23U}) out.insert(dash, "-");
   return out;
 }

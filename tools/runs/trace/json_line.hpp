@@ -8,16 +8,9 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/text/json_string.hpp"
+
 namespace tools {
-
-// Appends `text` (UTF-8) as a JSON string, quotes included.
-void append_json(std::string& out, std::string_view text);
-
-// Appends so many quotes, and returns the first. Writing between them is much faster than appending each piece.
-inline char* append_quotes(std::string& out, std::size_t bytes) {
-  out.append(bytes, '"');
-  return &out[out.size() - bytes];
-}
 
 class JsonLine {
  public:
