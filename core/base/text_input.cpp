@@ -74,6 +74,10 @@ std::optional<std::string> read_bytes(std::istream& in, std::size_t most) {
   return bytes;
 }
 
+std::string read_all(std::istream&& in) {
+  return read_bytes(in, SIZE_MAX).value_or("");
+}
+
 // False: nothing is left.
 bool TextInput::fill() {
   if (at_ < bytes_.size()) return true;

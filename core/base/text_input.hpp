@@ -29,6 +29,8 @@ std::optional<TextFlaw> flaw_in(std::string_view text);
 
 // All that is left of the stream. No value: that is more than `most`.
 std::optional<std::string> read_bytes(std::istream& in, std::size_t most);
+// The same without a limit, for a file that is opened in the call. Empty if it cannot be read.
+std::string read_all(std::istream&& in);
 
 // Reads the lines of a stream as plain_lines() gives them, and never holds much more than the caller allows.
 class TextInput {

@@ -1,8 +1,8 @@
 #include "net/discovery/group_file.hpp"
 
 #include <fstream>
-#include <sstream>
 
+#include "core/base/text_input.hpp"
 #include "core/order/snapshot.hpp"
 #include "net/store/disk_file.hpp"
 #include "net/wire/hex.hpp"
@@ -83,10 +83,9 @@ struct OneFile {
 
 OneFile read_one(const std::filesystem::path& file) {
   if (!std::filesystem::exists(file)) return {{}, "is missing"};
-  std::ostringstream text;
-  text << std::ifstream(file).rdbuf();
+  const std::string text = core::read_all(std::ifstream{file});
   try {
-    return {content_of(Json::parse_or_discard(text.str())), ""};
+    return {content_of(Json::parse_or_discard(text)), ""};
   } catch (const NewerGroupFile& newer) {
     return {{}, newer.what(), true};
   } catch (const BadValue& bad) {

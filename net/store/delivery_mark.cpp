@@ -1,9 +1,9 @@
 #include "net/store/delivery_mark.hpp"
 
 #include <fstream>
-#include <sstream>
 
 #include "core/base/codec.hpp"
+#include "core/base/text_input.hpp"
 #include "core/order/snapshot.hpp"
 
 namespace net {
@@ -23,12 +23,11 @@ std::string content_of(core::Point delivered) {
 }  // namespace
 
 core::Point DeliveryMark::load(const core::Log& log) {
-  std::ostringstream content;
-  content << std::ifstream(path_, std::ios::binary).rdbuf();
-  if (!content.view().starts_with(kDeliveredHead)) return {};
+  const std::string content = core::read_all(std::ifstream{path_});
+  if (!content.starts_with(kDeliveredHead)) return {};
   core::Point delivered;
-  core::Reader(content.view().substr(kDeliveredHead.size())).get(delivered);
-  if (!content.view().starts_with(content_of(delivered)) || !log.has(delivered)) return {};
+  core::Reader(std::string_view{content}.substr(kDeliveredHead.size())).get(delivered);
+  if (!content.starts_with(content_of(delivered)) || !log.has(delivered)) return {};
   written_ = delivered.seq;
   return delivered;
 }

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <fstream>
-#include <sstream>
 #include <utility>
 
 #include "core/base/codec.hpp"
+#include "core/base/text_input.hpp"
 
 namespace net {
 namespace {
@@ -17,11 +17,10 @@ constexpr std::string_view kSeenHead = "bellwether-seen 1\n";
 SeenPeers::SeenPeers(std::filesystem::path file, std::size_t members, std::span<const std::uint64_t> starts,
                      OnFailedWrite on_failure)
     : file_{std::move(file)}, on_failure_{std::move(on_failure)}, own_start_{starts.back()}, peers_(members) {
-  std::ostringstream content;
-  content << std::ifstream(file_, std::ios::binary).rdbuf();
-  if (!content.view().starts_with(kSeenHead)) return;
+  const std::string content = core::read_all(std::ifstream{file_});
+  if (!content.starts_with(kSeenHead)) return;
   std::pair<std::string, std::uint64_t> sealed;
-  core::Reader(content.view().substr(kSeenHead.size())).get(sealed);
+  core::Reader(std::string_view{content}.substr(kSeenHead.size())).get(sealed);
   if (core::checksum(sealed.first) != sealed.second) return;
   std::pair<std::uint64_t, std::vector<SeenPeer>> read;
   core::Reader(sealed.first).get(read);

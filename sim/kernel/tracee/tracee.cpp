@@ -11,6 +11,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "core/base/text_input.hpp"
+
 namespace tools::program {
 namespace {
 
@@ -132,9 +134,7 @@ std::string hex_text(std::uint64_t value) {
 }
 
 std::string read_proc(pid_t thread, const std::string& file) {
-  std::ostringstream text;
-  text << std::ifstream{"/proc/" + std::to_string(thread) + "/" + file}.rdbuf();
-  return text.str();
+  return core::read_all(std::ifstream{"/proc/" + std::to_string(thread) + "/" + file});
 }
 
 std::string name_of_thread(pid_t thread) {

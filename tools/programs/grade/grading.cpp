@@ -1,16 +1,17 @@
 #include "tools/programs/grade/grading.hpp"
 
+#include <fstream>
 #include <algorithm>
 #include <atomic>
 #include <filesystem>
 #include <optional>
 #include <utility>
 
+#include "core/base/text_input.hpp"
 #include "sim/base/text/words.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/programs/grade/run_apart.hpp"
-#include "tools/programs/hosted/file_bytes.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 #include "tools/runs/report/progress.hpp"
 
@@ -29,7 +30,7 @@ void hide_copy(const Rubric& rubric, const Submission& submission, const Grading
 // The run could write it only in its own folder.
 void move_page(Score& score, const std::string& name, const std::filesystem::path& folder) {
   OutputFile file{folder / name};
-  file.write(bytes_of_file(score.page));
+  file.write(core::read_all(std::ifstream{score.page}));
   file.commit();
   std::filesystem::remove(std::exchange(score.page, name));
 }

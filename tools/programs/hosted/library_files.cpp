@@ -5,14 +5,15 @@
 #include <algorithm>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <set>
 #include <sstream>
 
 #include "core/base/bad_input.hpp"
+#include "core/base/text_input.hpp"
 #include "sim/base/text/words.hpp"
 #include "sim/programs/computer/computers.hpp"
 #include "tools/programs/hosted/elf_image.hpp"
-#include "tools/programs/hosted/file_bytes.hpp"
 #include "tools/programs/hosted/loaded_library.hpp"
 
 namespace tools {
@@ -80,7 +81,7 @@ const LibraryFile& LibraryFiles::add(const std::string& path) {
   if (error) throw BadInput(path + " cannot be loaded: " + error.message());
   if (problems_.contains(canonical)) throw BadInput(problems_.at(canonical));
   if (files_.contains(canonical)) return files_.at(canonical);
-  LibraryFile& file = files_.emplace(canonical, LibraryFile{path, bytes_of_file(path)}).first->second;
+  LibraryFile& file = files_.emplace(canonical, LibraryFile{path, core::read_all(std::ifstream{path})}).first->second;
   file.writes_coverage =
       file.image.find("GCOV_PREFIX") != std::string::npos || file.image.find("LLVM_PROFILE_FILE") != std::string::npos;
   try {

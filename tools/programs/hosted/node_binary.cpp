@@ -2,15 +2,16 @@
 
 #include <bellwether/monitor.hpp>
 #include <filesystem>
+#include <fstream>
 #include <set>
 
 #include "core/base/bad_input.hpp"
+#include "core/base/text_input.hpp"
 #include "sim/programs/output/observer.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/program_leaders.hpp"
 #include "tools/base/input_place.hpp"
-#include "tools/programs/hosted/file_bytes.hpp"
 #include "tools/programs/hosted/node_loader.hpp"
 #include "tools/programs/hosted/sanitizer.hpp"
 
@@ -20,7 +21,8 @@ namespace {
 // Empty if it is a command from the PATH.
 std::string bytes_of_program(const std::string& path) {
   std::error_code any_text;
-  return path.starts_with('/') && std::filesystem::is_regular_file(path, any_text) ? bytes_of_file(path) : "";
+  return path.starts_with('/') && std::filesystem::is_regular_file(path, any_text) ? core::read_all(std::ifstream{path})
+                                                                                   : "";
 }
 
 // The headers leave these texts in a binary that uses them.

@@ -6,12 +6,13 @@
 
 #include <csignal>
 #include <cstring>
+#include <fstream>
 #include <map>
 
 #include "core/base/bad_input.hpp"
+#include "core/base/text_input.hpp"
 #include "sim/base/text/group_text.hpp"
 #include "tools/programs/hosted/crash_guard.hpp"
-#include "tools/programs/hosted/file_bytes.hpp"
 #include "tools/programs/hosted/image_imports.hpp"
 #include "tools/programs/hosted/loader_lock.hpp"
 #include "tools/programs/hosted/node_environment.hpp"
@@ -111,7 +112,7 @@ const LoadedNode& load_node(const std::string& path) {
 
 // Its own code may be without the sanitizer, and only a library of it with.
 std::string sanitizer_runtime_of(const std::string& path) {
-  const std::string image = bytes_of_file(path);
+  const std::string image = core::read_all(std::ifstream{path});
   const bool is_sanitized = imports_of(image).contains(kSanitizerInit);
   if (!is_sanitized && !has_library_path(image)) return "";
   for (const auto& [name, file] : libraries_of(path))
