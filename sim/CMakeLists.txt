@@ -54,8 +54,8 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   folder(programs/live HOT WITHOUT programs/live/elsewhere.cpp USES sim/programs/computer)
 else()
   file(GLOB tracing RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} kernel/tracee/*.cpp)
-  list(REMOVE_ITEM tracing kernel/tracee/confinement.cpp kernel/tracee/native_frames.cpp
-    kernel/tracee/search_path.cpp)
+  list(REMOVE_ITEM tracing kernel/tracee/confinement.cpp kernel/tracee/host_process.cpp
+    kernel/tracee/native_frames.cpp kernel/tracee/search_path.cpp)
   folder (kernel/tracee WITHOUT ${tracing} LINKS ${BELLWETHER_DW} USES sim/base/text)
   folder (programs/actor USES sim/programs/output sim/judge/histories sim/run/world sim/kernel/tracee)
   file(GLOB computers RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} programs/computer/*.cpp)

@@ -1,40 +1,28 @@
 #include "sim/kernel/tracee/search_path.hpp"
 
-#include <fcntl.h>
-#include <spawn.h>
-#include <sys/mman.h>
-#include <sys/wait.h>
-
-#include <array>
-#include <cerrno>
-#include <climits>
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>
 
-#include "sim/kernel/tracee/descriptor.hpp"
+#include "core/base/bad_input.hpp"
+#include "sim/kernel/tracee/host_process.hpp"
 
 namespace tools::program {
 namespace {
 
 // What `MANAGER prefix` prints, or "". It is asked outside the caller's directory, where the shim would run too.
-std::string prefix_by(std::string manager) {
-  const Descriptor output{memfd_create("prefix", MFD_CLOEXEC)};
-  posix_spawn_file_actions_t files{};
-  posix_spawn_file_actions_init(&files);
-  posix_spawn_file_actions_adddup2(&files, output.get(), STDOUT_FILENO);
-  posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-  posix_spawn_file_actions_addchdir_np(&files, "/");
-  std::string command = "prefix";
-  const std::array<char*, 3> words{manager.data(), command.data(), nullptr};
-  pid_t child = 0;
-  int status = -1;
-  if (posix_spawn(&child, manager.c_str(), &files, nullptr, words.data(), environ) == 0)
-    while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
-  posix_spawn_file_actions_destroy(&files);
-  std::string text(PATH_MAX, '\0');
-  if (status != 0 || pread(output.get(), text.data(), text.size(), 0) <= 0) return "";
-  return text.substr(0, text.find_first_of(std::string_view{"\n\0", 2}));
+std::string prefix_by(const std::string& manager) try {
+  const HostPipe output;
+  HostProcess process{
+      {.words = {manager, "prefix"}, .files = {kDevNull, output.writer.get(), kDevNull}, .folder = "/"}};
+  std::string text;
+  process.collect(output, [&](std::string_view more) {
+    text += more;
+    return true;
+  });
+  return process.wait() == 0 ? text.substr(0, text.find('\n')) : "";
+} catch (const BadInput&) {
+  return "";
 }
 
 // Each directory with a colon after it. The version `system` has none of its own.

@@ -1,17 +1,13 @@
 #include "sim/programs/debug/detach.hpp"
 
-#include <spawn.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 
-#include <algorithm>
 #include <csignal>
 #include <cstdlib>
-#include <cstring>
 
-#include "core/base/bad_input.hpp"
+#include "sim/kernel/tracee/host_process.hpp"
 #include "sim/kernel/tracee/launch.hpp"
 
 namespace tools::program {
@@ -60,20 +56,11 @@ DetachedMachine::~DetachedMachine() {
 int run_on_terminal(std::vector<std::string> words, const std::string& directory) {
   // posix_spawnp() alone would give up at an entry of PATH that is a loop.
   if (is_on_path(words[0])) words[0] = find_program(words[0], std::getenv("PATH"));
-  std::vector<char*> arguments(words.size() + 1);
-  std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_addchdir_np(&actions, directory.c_str());
-  pid_t child = 0;
-  const int error = posix_spawnp(&child, arguments[0], &actions, nullptr, arguments.data(), environ);
-  posix_spawn_file_actions_destroy(&actions);
-  if (error != 0) throw BadInput("bellwether: " + words[0] + " cannot be started: " + std::strerror(error));
+  HostProcess process{{.words = std::move(words), .folder = directory}};
   const auto handler = std::signal(SIGINT, SIG_IGN);
-  int status = 0;
-  while (waitpid(child, &status, 0) < 0 && errno == EINTR) kill(child, SIGTERM);
+  const int status = process.wait();
   std::signal(SIGINT, handler);
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+  return exit_code_of(status);
 }
 
 }  // namespace tools::program

@@ -1,51 +1,25 @@
 #include "tools/bench/suites/programs_floor.hpp"
 
-#include <fcntl.h>
 #include <sched.h>
-#include <spawn.h>
-#include <sys/wait.h>
 
 #include <array>
-#include <csignal>
 #include <future>
 #include <map>
 
 #include "core/base/bad_input.hpp"
-#include "sim/kernel/tracee/descriptor.hpp"
+#include "sim/kernel/tracee/host_process.hpp"
 
 namespace bench {
 namespace {
 
-struct PlainPipe {
-  PlainPipe() {
-    std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) throw tools::BadInput("cannot make a pipe");
-    reader = tools::program::Descriptor{ends[0]};
-    writer = tools::program::Descriptor{ends[1]};
-  }
-  tools::program::Descriptor reader, writer;
-};
-
 class PipedProgram {
  public:
-  PipedProgram(std::string interpreter, std::string program) {
-    posix_spawn_file_actions_t files{};
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_adddup2(&files, input_.reader.get(), STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&files, output_.writer.get(), STDOUT_FILENO);
-    std::string no_files = "PYTHONDONTWRITEBYTECODE=1";
-    const std::array<char*, 3> words{interpreter.data(), program.data(), nullptr}, variables{no_files.data()};
-    const int failed = posix_spawn(&id_, words[0], &files, nullptr, words.data(), variables.data());
-    posix_spawn_file_actions_destroy(&files);
+  PipedProgram(const std::string& interpreter, const std::string& program)
+      : process_{{.words = {interpreter, program},
+                  .files = {input_.reader.get(), output_.writer.get(), STDERR_FILENO},
+                  .environment = std::vector<std::string>{"PYTHONDONTWRITEBYTECODE=1"}}} {
     output_.writer = {};
-    if (failed != 0) throw tools::BadInput("cannot start " + interpreter);
   }
-  ~PipedProgram() {
-    kill(id_, SIGKILL);
-    waitpid(id_, nullptr, 0);
-  }
-  PipedProgram(const PipedProgram&) = delete;
-  PipedProgram& operator=(const PipedProgram&) = delete;
 
   void give(const InputLine& line) {
     if (write(input_.writer.get(), line.text.data(), line.text.size()) < 0)
@@ -63,8 +37,8 @@ class PipedProgram {
     }
   }
 
-  PlainPipe input_, output_;
-  pid_t id_ = 0;
+  tools::program::HostPipe input_, output_;
+  tools::program::HostProcess process_;
   std::array<char, 1 << 16> buffer_{};
 };
 

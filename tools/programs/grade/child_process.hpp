@@ -24,7 +24,7 @@ struct ChildEnd {
 };
 
 // All processes of its group end with it. Throws BadInput if it cannot be started.
-ChildEnd run_child(ChildCommand command, core::Duration limit);
+ChildEnd run_child(const ChildCommand& command, core::Duration limit);
 
 // The end of the output, for a message: ":\n" and some lines; "" if there is none.
 std::string last_words(const ChildEnd& end);
