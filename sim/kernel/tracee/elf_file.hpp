@@ -5,6 +5,9 @@
 
 #include <memory>
 #include <span>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "sim/kernel/tracee/descriptor.hpp"
 #include "sim/kernel/tracee/tracee.hpp"
