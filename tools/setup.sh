@@ -19,7 +19,8 @@ read -ra compiler_words <<<"$compiler"
 # Programs and headers. Two names of a header with | between them: either is enough.
 needed_to_run=("$compiler" cmake ninja yaml-cpp/yaml.h nlohmann/json.hpp CLI/CLI.hpp zlib.h)
 needed_by_all=("${needed_to_run[@]}" sqlite3.h gnutls/gnutls.h boost/asio.hpp benchmark/benchmark.h pcre2.h archive.h
-  seccomp.h elfutils/libdwfl.h simdjson.h 'catch2/catch.hpp|catch2/catch_all.hpp' openssl/ssl.h python3)
+  seccomp.h elfutils/libdwfl.h Zydis/Decoder.h simdjson.h 'catch2/catch.hpp|catch2/catch_all.hpp' openssl/ssl.h
+  python3)
 
 # package_of MANAGER NAME: the packages that contain a program or header. By default, a package has the program's name.
 package_of() {
@@ -45,6 +46,7 @@ package_of() {
     archive.h) all=libarchive-dev,libarchive-devel,libarchive ;;
     seccomp.h) all=libseccomp-dev,libseccomp-devel,libseccomp ;;
     elfutils/*) all=libdw-dev,elfutils-devel,libelf ;;
+    Zydis/*) all=libzydis-dev,zydis-devel,zydis ;;
     simdjson.h) all=libsimdjson-dev,simdjson-devel,simdjson ;;
     pcre2.h) all=libpcre2-dev,pcre2-devel,pcre2 ;;
     sqlite3.h) all=libsqlite3-dev,sqlite-devel,sqlite ;;
