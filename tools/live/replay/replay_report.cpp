@@ -47,8 +47,8 @@ std::string run_text(const RecordedRun& run, const Style& style) {
   const net::ReplayResult& replayed = run.replayed;
   std::string text = style.mark(!replayed.difference) + " " + style.bold(run.file) + ": " +
                      core::name_of(run.initial_state.config, run.initial_state.self) + ", " +
-                     in_seconds(replayed.ended - replayed.begun) + ", " + sim::counted(replayed.inputs, "input") + ", " +
-                     sim::counted(replayed.outputs, "output") +
+                     in_seconds(replayed.ended - replayed.begun) + ", " + sim::counted(replayed.inputs, "input") +
+                     ", " + sim::counted(replayed.outputs, "output") +
                      (replayed.difference ? " equal, then one is not"
                       : replayed.compared ? ", all equal"
                                           : "; outputs are not compared: the protocol has changed since");

@@ -21,8 +21,8 @@ namespace {
 // Empty if it is a command from the PATH.
 std::string bytes_of_program(const std::string& path) {
   std::error_code any_text;
-  return path.starts_with('/') && std::filesystem::is_regular_file(path, any_text) ? core::read_all(std::ifstream{path})
-                                                                                   : "";
+  if (!path.starts_with('/') || !std::filesystem::is_regular_file(path, any_text)) return "";
+  return core::read_all(std::ifstream{path});
 }
 
 // The headers leave these texts in a binary that uses them.

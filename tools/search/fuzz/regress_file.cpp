@@ -104,7 +104,8 @@ std::string size_in_words(const sim::Scenario& scenario) {
   const sim::Size size = sim::size_of(scenario);
   std::string text = sim::counted(size.nodes, "node");
   if (size.faults > 0) text += ", " + sim::counted(size.faults, "fault");
-  if (size.sends > 0) text += ", " + sim::counted(size.sends, node_traits(scenario).serve_requests ? "request" : "send");
+  if (size.sends > 0)
+    text += ", " + sim::counted(size.sends, node_traits(scenario).serve_requests ? "request" : "send");
   if (size.fates > 0) text += ", " + sim::counted(size.fates, "message") + " lost or late";
   if (size.steps > 0) text += ", " + sim::counted(size.steps, "step");
   return text;
