@@ -9,7 +9,7 @@ target_compile_definitions(bellwether_tools_base PUBLIC
 folder(runs/jobs NO_DECODER USES sim/run/world tools/base)
 folder(runs/trace HOT USES sim/scenario/json sim/run/world tools/base)
 folder(runs/figures HOT NO_DECODER USES tools/runs/jobs)
-folder(runs/report NO_DECODER USES tools/runs/figures tools/runs/trace)
+folder(runs/report USES tools/runs/figures tools/runs/trace)
 folder(runs/explain USES tools/runs/report)
 folder(runs/page LINKS ZLIB::ZLIB USES tools/runs/explain)
 folder(runs/statistics USES sim/scenario/write tools/runs/page)
