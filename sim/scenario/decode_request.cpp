@@ -1,12 +1,23 @@
 // workload, `request`: a single request of a client to a program.
-#include "sim/base/text/json_string.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/key_reader.hpp"
 
 namespace sim {
 namespace {
 
-using tools::json_string;
+// A request goes into the digest as text, so these escapes must stay.
+std::string json_string(const std::string& text) {
+  constexpr std::string_view kHex = "0123456789abcdef";
+  std::string out = "\"";
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (byte < 0x20)
+      out += std::string{"\\u00"} + kHex[byte >> 4] + kHex[byte & 15];
+    else
+      out += c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
+  }
+  return out + "\"";
+}
 
 // -12, 0.5, 2e9; JSON has no number that begins with + or with a 0 before another digit.
 bool is_json_number(std::string_view text) {
