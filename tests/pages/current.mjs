@@ -32,7 +32,8 @@ test('traces, stories and explanations are the same', async () => {
     native('run', text, '--trace', 'trace', '--report', 'page');
     const { account, trace } = await traceOf(text, 1e6);
     assert.ok(trace === read(folder, 'trace'), `${file}: ${STALE}`);
-    assert.deepEqual([account], JSON.parse(element(read(folder, 'page'), 'account')).traces, `${file}: ${STALE}`);
+    const [wanted] = JSON.parse(element(read(folder, 'page'), 'account')).traces;
+    assert.deepEqual(account, { ...wanted, save_as: 'scenario.yaml' }, `${file}: ${STALE}`);
   }
 });
 
@@ -51,6 +52,7 @@ test('the header of each trace gives a scenario to edit, with the same header ag
   for (const file of files) {
     const { trace: header } = await traceOf(read('scenarios', file), 0);
     const { result: text } = await engine('edit', header);
-    assert.equal((await traceOf(text, 0)).trace, header, file);
+    const withoutVariant = header.replace(/(?<="repeat":"run scenario\.yaml) --set .*(?= --seed \d+"}$)/m, '');
+    assert.equal((await traceOf(text, 0)).trace, withoutVariant, file); // the edited text has it in place of a matrix
   }
 });

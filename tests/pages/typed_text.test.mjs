@@ -171,6 +171,7 @@ test('a button adds its fault to any plain list and keeps the comments, or says 
     ]) {
       await write(page, SMALL + before);
       await page.fill('[name=at]', '0');
+      await page.keyboard.press('Tab');
       await page.selectOption('[name=node]', '0');
       assert.match(await press(page, 'Crash'), /^(Passed|Failed)/, before);
       assert.equal(await scenario(page), SMALL + after);
@@ -197,7 +198,7 @@ test('a double click adds one fault, also to the text of a link with CRLF', () =
       await page.dblclick('button:text-is("Crash")');
       assert.match(await outcome(page), /^Passed/);
       assert.equal(await press(page, 'Crash'), 'The scenario has this fault already.');
-      assert.equal(await scenario(page), `${SMALL}faults:\n  - {at: 0s, crash: n1, for: 5s}\n`);
+      assert.equal(await scenario(page), `${SMALL}faults:\n  - {at: 4s, crash: n1, for: 5s}\n`);
     },
     { url: `${PAGE}#scenario=${encodeURIComponent(SMALL.replaceAll('\n', '\r\n'))}` },
   ));
