@@ -34,11 +34,14 @@ test('the lamps go on, and the diagram, the logs and φ mark the gap', async (t)
     await page.getByLabel('Time of the map').fill(String(seconds));
     return page.innerHTML('.city .map');
   };
-  assert.notEqual(await mapAt(132), await mapAt(140));
-  assert.equal(await page.evaluate(() => window.__viewer.drawn.gaps), 1);
-  assert.match(await page.innerText('.figures'), /records\s+[\d,]+ of [\d,]+/);
-  await page.click('#tab-logs');
-  assert.match(await page.innerText('.logs'), /no logs after \d+\.\d+ s/i);
+  for (const viewport of [{ width: 1200, height: 768 }, { width: 390, height: 844 }]) {
+    await page.setViewportSize(viewport);
+    assert.notEqual(await mapAt(132), await mapAt(140));
+    assert.equal(await page.evaluate(() => window.__viewer.drawn.gaps), 1);
+    assert.match(await page.innerText('.figures'), /records\s+[\d,]+ of [\d,]+/);
+    await page.click('#tab-logs');
+    assert.match(await page.innerText('.logs'), /no logs after \d+\.\d+ s/i);
+  }
   const drawn = await page.evaluate(() => [20e9, 140e9].map((at) => window.__viewer.phiAt(0, 1, at)));
   assert.deepEqual(drawn.map((phi) => phi === null), [false, true]);
   assert.deepEqual(errors, []);
