@@ -74,7 +74,7 @@ void DetectorHistory::on(const core::Record& record) {
   } else if (record.kind == Kind::suspect) {
     node.detector->suspect(peer);
     const core::Duration measured = now - node.detector->last_heard(peer), silence = record.at - node.heard[peer];
-    // Without any tolerance, so that the plot has the phi of this record.
+    // Noted exactly, and at the clock's mean rate during this silence, so that the plot has the phi of this record.
     if (measured.ns > 0) node.note(peer, static_cast<double>(measured.ns) / static_cast<double>(silence.ns));
   }
 }
