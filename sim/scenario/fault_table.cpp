@@ -39,7 +39,7 @@ std::span<const FaultType> fault_types() {
        .check = "`suspect`", .drawn = true, .search = FaultKind::pause, .joins = true},
       {.key = "isolate", .blank = Isolate{}, .effects = kCloseLinks,
        .about = "Each of the nodes is cut off from all others.", .examples = "leader",
-       .begins = "{nodes} {is} isolated: {links}", .ends = "isolate ends: {links}",
+       .begins = "{nodes} {is} isolated: {links}", .ends = "the isolation of {nodes} ends: {links}",
        .check = "`lose`, `suspect`", .drawn = true, .search = FaultKind::partition, .joins = true},
       {.key = "partition", .blank = Partition{}, .effects = kCloseLinks,
        .about = "Which nodes are connected: groups of nodes (a node in no group is alone), also as `n1 n2 | n3`; or "

@@ -191,7 +191,7 @@ TEST_CASE("faults and violations") {
   one.more = &cut;
   CHECK(line_of(one) ==
         R"({"kind":"fault","at":5,"fault":3,"name":"cut","nodes":["n1","n2"],"closed":[["n1","n2"],["n2","n1"]],)"
-        R"("text":"cut: closed: n1 ↔ n2"})");
+        R"("text":"cut: n1 ↔ n2 is closed"})");
   const core::Details healed{"cut", "", {}, {}};
   one.kind = Kind::heal;
   one.more = &healed;

@@ -61,7 +61,7 @@ TEST_CASE("a line for each record") {
   CHECK(shown({}) ==
         "1.000  n1  sends ORDER to n2\n"
         "1.005  n2  receives ORDER from n1\n"
-        "           cut: closed: n1 → n2\n"
+        "           cut: n1 → n2 is closed\n"
         "1.200  n2  delivers n3~3:123456789012 as #12\n"
         "1 heartbeat not shown; --heartbeats shows them\n");
 }
@@ -74,7 +74,7 @@ TEST_CASE("a column for each node; long words are wrapped, and faults cross all 
         "1.005                receives\n"
         "                     ORDER from\n"
         "                     n1\n"
-        "       ══ cut: closed: n1 → n2 ════════════════\n"
+        "       ══ cut: n1 → n2 is closed ══════════════\n"
         "1.200                delivers\n"
         "                     n3~3:1234567\n"
         "                     89012 as #12\n"
@@ -86,9 +86,9 @@ TEST_CASE("what has no room is named, heartbeats and kinds are chosen") {
   CHECK(narrow.starts_with("       n1               n2\n"));
   CHECK(narrow.ends_with("no room for n3; choose with --nodes, or widen with --width\n"));
   CHECK(has(shown({.heartbeats = true}), "n3  receives HEARTBEAT from n1\n"));
-  CHECK(shown({.kinds = {Kind::fault}}) == "1.005      cut: closed: n1 → n2\n");
-  CHECK(has(shown({.columns = true, .width = 47, .style = {false, true}}), "== cut: closed"));
-  CHECK(has(shown({.style = {true, false}}), "\033[31mcut: closed: n1 → n2\033[0m\n"));
+  CHECK(shown({.kinds = {Kind::fault}}) == "1.005      cut: n1 → n2 is closed\n");
+  CHECK(has(shown({.columns = true, .width = 47, .style = {false, true}}), "== cut: n1"));
+  CHECK(has(shown({.style = {true, false}}), "\033[31mcut: n1 → n2 is closed\033[0m\n"));
 }
 
 TEST_CASE("text is wrapped at blanks if possible") {

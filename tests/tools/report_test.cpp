@@ -52,10 +52,10 @@ TEST_CASE("closed links as text") {
   CHECK(tools::links_text({}, group) == "all links are open");
   const std::vector<Link> halves{{0, 2}, {0, 3}, {1, 2}, {1, 3}, {2, 0}, {2, 1}, {3, 0}, {3, 1}};
   CHECK(tools::links_text(halves, group) == "n1 n2 | n3 n4");
-  CHECK(tools::links_text({{0, 2}}, group) == "closed: n1 → n3");
-  CHECK(tools::links_text({{0, 2}, {1, 3}, {2, 0}}, group) == "closed: n1 ↔ n3, n2 → n4");
+  CHECK(tools::links_text({{0, 2}}, group) == "n1 → n3 is closed");
+  CHECK(tools::links_text({{0, 2}, {1, 3}, {2, 0}}, group) == "n1 ↔ n3, n2 → n4 are closed");
   CHECK(tools::links_text({{0, 1}, {0, 2}, {0, 3}, {1, 2}, {1, 3}, {2, 3}}, group) ==
-        "closed: n1 → n2, n1 → n3, n1 → n4, n2 → n3 … 2 more");
+        "n1 → n2, n1 → n3, n1 → n4, n2 → n3 and 2 more are closed");
 }
 
 TEST_CASE("members as text") {
@@ -187,7 +187,7 @@ TEST_CASE("a story names faults and the links that they close") {
   CHECK(has(story_of({fault}), "5.000 s  n3 is isolated: n1 n2 | n3\n"));
   cut.closed.clear();
   fault.kind = Kind::heal;
-  CHECK(has(story_of({fault}), "5.000 s  isolate ends: all links are open\n"));
+  CHECK(has(story_of({fault}), "5.000 s  the isolation of n3 ends: all links are open\n"));
 }
 
 TEST_CASE("a summary has one line for each file and the first failures in full") {

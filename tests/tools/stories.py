@@ -66,7 +66,7 @@ class Stories(unittest.TestCase):
         for fault, begin, end in (
             ("crash: n1", "n1 crashes", "n1 restarts"),
             ("pause: n1", "n1 is paused", "n1 resumes"),
-            ("isolate: n1", "n1 is isolated", "isolate ends"),
+            ("isolate: n1", "n1 is isolated", "the isolation of n1 ends"),
             ("disk: {node: n1, fault: hang}", "the disk of n1 hangs", "the disk of n1 works again"),
         ):
             with self.subTest(fault):

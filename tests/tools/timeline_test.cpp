@@ -107,7 +107,7 @@ TEST_CASE("faults are bars with their names, side by side where they overlap") {
       drawn(tools_test::three_nodes(),
             {fault(Kind::fault, 0, cut, 10), fault(Kind::fault, 1, crash, 12), fault(Kind::fault, 2, pause, 40),
              fault(Kind::heal, 0, cut, 37), fault(Kind::heal, 2, pause, 42)});
-  CHECK(lines[0] == "  faults               ├─ cut: closed: n1 → n2 ──┤   ├┤ pause n1");
+  CHECK(lines[0] == "  faults               ├ cut: n1 → n2 is closed ─┤   ├┤ pause n1");
   CHECK(lines[1] == "                         ▼ crash n3");
 }
 
@@ -115,7 +115,7 @@ TEST_CASE("`heal: all` ends every fault") {
   const core::Details cut{"cut", "", {0, 1}, {{0, 1}}}, heal{"heal", "", {0, 1, 2}, {}};
   const std::vector<std::string> lines =
       drawn(tools_test::three_nodes(), {fault(Kind::fault, 0, cut, 10), fault(Kind::fault, 1, heal, 37)});
-  CHECK(lines[0].find("├─ cut: closed: n1 → n2 ──┤") != std::string::npos);
+  CHECK(lines[0].find("├ cut: n1 → n2 is closed ─┤") != std::string::npos);
 }
 
 TEST_CASE("a bar ends at the fault that ends its effect, and not at its later `heal`") {
@@ -138,7 +138,7 @@ TEST_CASE("a fault that nothing heals lasts to the end, and what finds no room i
   for (std::uint64_t i = 0; i < 6; ++i) records.push_back(fault(Kind::fault, i, cut, 60));
   const std::vector<std::string> lines = drawn(tools_test::three_nodes(), records);
   REQUIRE(lines.size() >= 6);
-  CHECK(lines[0] == "  faults     " + repeated(" ", 39) + "cut: closed: n1 → n2 ├──────");
+  CHECK(lines[0] == "  faults     " + repeated(" ", 37) + "cut: n1 → n2 is closed ├──────");
   CHECK(lines[3].ends_with("├──────"));
   CHECK(lines.back().ends_with("2 faults left out"));
 }

@@ -37,7 +37,7 @@ std::string side_text(const Members& side, const core::Config& group) {
 }
 
 std::string closed_links_text(const std::vector<Link>& closed, const core::Config& group) {
-  std::string out = "closed: ";
+  std::string out;
   std::size_t count = 0;
   for (const Link& link : closed) {
     const bool both = std::binary_search(closed.begin(), closed.end(), Link{link.to, link.from});
@@ -46,7 +46,8 @@ std::string closed_links_text(const std::vector<Link>& closed, const core::Confi
     out += (count > 1 ? ", " : "") + group.members.at(link.from).name + (both ? " ↔ " : " → ") +
            group.members.at(link.to).name;
   }
-  return count <= kMostLinks ? out : out + " … " + std::to_string(count - kMostLinks) + " more";
+  if (count > kMostLinks) out += " and " + std::to_string(count - kMostLinks) + " more";
+  return out + (count == 1 ? " is closed" : " are closed");
 }
 
 }  // namespace
