@@ -1,4 +1,5 @@
 // bellwether, the whole program.
+#include "sim/programs/output/check_patterns.hpp"
 #include "tools/cli/base/run_program.hpp"
 #include "tools/cli/later_commands.hpp"
 #include "tools/programs/grade/graded_run.hpp"
@@ -20,5 +21,6 @@ tools::Runner runner(bool twice) {
 
 int main(int argc, char** argv) {
   if (argc == 2 && argv[1] == tools::kGradedRunFlag) tools::serve_graded_run();
-  return tools::run_program(argc, argv, {tools::kLaterCommands, attach, runner, tools::advice_on_model});
+  return tools::run_program(argc, argv,
+                            {tools::kLaterCommands, attach, sim::check_patterns, runner, tools::advice_on_model});
 }

@@ -108,7 +108,13 @@ class Verdict(Lab):
     def test_wrong_patterns_are_refused(self):
         for observe, words in (({"leader": "a("}, "no regular expression"), ({"deliver": "x"}, "does not capture"),
                                ({"leader": "(?<epoc>.)"}, "did you mean 'epoch'")):
-            self.assertIn(words, self.call("run", self.write(observe=observe), code=2))
+            for command in ("run", "validate"):
+                self.assertIn(words, self.call(command, self.write(observe=observe), code=2))
+
+    def test_validate_checks_the_patterns_of_starts_and_faults(self):
+        for keys, words in (({"observe": {"ready": "a(", "never": "x"}}, "observe.ready: 'a('"),
+                            ({"observe": GREEN, "faults": [{"when": {"log": "[a"}, "crash": "it"}]}, "when.log: '[a'")):
+            self.assertIn(words + " is no regular expression", self.call("validate", self.write(**keys), code=2))
 
     def test_a_server_that_ends_fails(self):
         run = self.simulate("print('bye'); sys.exit()", code=1)

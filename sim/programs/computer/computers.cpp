@@ -7,6 +7,7 @@
 #include "sim/kernel/tracee/open_files.hpp"
 #include "sim/programs/computer/program_computers.hpp"
 #include "sim/programs/computer/server_actor.hpp"
+#include "sim/programs/output/check_patterns.hpp"
 #include "sim/run/record/recorder.hpp"
 #include "sim/scenario/command_words.hpp"
 
@@ -220,10 +221,8 @@ std::unique_ptr<Computers> make_computers(const ComputerRun& run) {
 }
 
 void check_servers(const sim::Scenario& scenario) {
-  const sim::Observer patterns{scenario};
+  sim::check_patterns(scenario);
   for (core::Member member = 0; member < scenario.group.size(); ++member) program::server_plan(scenario, member);
-  const sim::Readiness ready{scenario};
-  const sim::FaultPatterns of_faults{scenario};
   sim::Scenario copy = scenario;
   sim::Servers servers = *scenario.servers;
   each_command(copy, servers,

@@ -10,17 +10,28 @@
 #include "tools/base/terminal.hpp"
 #include "tools/cli/base/commands.hpp"
 #include "tools/cli/base/flags.hpp"
+#include "tools/cli/base/parts.hpp"
 
 namespace tools {
 namespace {
 
+void check_patterns_of(const sim::Scenario& scenario, const Parts& parts) {
+  try {
+    parts.check_patterns(scenario);
+  } catch (const BadInput& wrong) {
+    throw BadInput(with_variant(scenario.file, scenario) + ": " + wrong.what());
+  }
+}
+
 // A line for each variant. Throws BadInput.
-std::string validate_file(const std::string& file) {
+std::string validate_file(const std::string& file, const Parts& parts) {
   std::string warnings;
   const std::vector<sim::Scenario> variants = load_scenarios({file}, {}, &warnings);
-  for (const sim::Scenario& scenario : variants)
+  for (const sim::Scenario& scenario : variants) {
+    check_patterns_of(scenario, parts);
     if (const std::string problem = memory_problem(scenario); !problem.empty())
       warnings += with_variant(scenario.file, scenario) + ": warning: " + problem + '\n';
+  }
   print_text(std::cerr, warnings);
   std::string lines;
   for (const sim::Scenario& scenario : variants) {
@@ -33,12 +44,12 @@ std::string validate_file(const std::string& file) {
   return lines;
 }
 
-ExitCode validate(const std::vector<std::string>& files) {
+ExitCode validate(const std::vector<std::string>& files, const Parts& parts) {
   std::string valid;
   ExitCode code = ExitCode::held;
   for (const std::string& file : files) {
     try {
-      valid += validate_file(file);
+      valid += validate_file(file, parts);
     } catch (const BadInput& wrong) {
       print_text(std::cerr, std::string{wrong.what()} + '\n');
       code = ExitCode::bad_input;
@@ -58,7 +69,7 @@ void add_validate(CLI::App& command, Invocation& invocation) {
       "  bellwether validate scenarios/*.yaml\n"
       "Prints every error with its line and column, and warns of what can have no effect, such as an event at a\n"
       "node that is down then. Exit codes: 0 all files are valid, with warnings or without, 2 one is not.");
-  command.callback([files, &invocation] { invocation.exit_code = validate(*files); });
+  command.callback([files, &invocation] { invocation.exit_code = validate(*files, invocation.parts); });
 }
 
 }  // namespace tools

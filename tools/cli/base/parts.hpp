@@ -18,10 +18,11 @@ struct LaterCommand {
   AddCommand* add;
 };
 
-// The functions are explained in tools/programs/launch.
+// The functions are explained in tools/programs/launch and sim/programs/output.
 struct Parts {
   std::span<const LaterCommand> commands;
   void (*attach_programs)(std::vector<sim::Scenario>& scenarios, const RunOptions& options);
+  void (*check_patterns)(const sim::Scenario& scenario);
   Runner (*runner)(bool twice);
   std::optional<std::string> (*advice_on_model)(const sim::Scenario& scenario, std::uint64_t seed);
 };

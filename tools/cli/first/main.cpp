@@ -14,6 +14,10 @@ void refuse_programs(std::vector<sim::Scenario>& scenarios, const tools::RunOpti
     throw tools::NotBuilt("what tests programs");
 }
 
+void refuse_patterns(const sim::Scenario& scenario) {
+  if (sim::node_traits(scenario).are_processes) throw tools::NotBuilt("what tests programs");
+}
+
 tools::Runner runner(bool twice) {
   if (twice) throw tools::NotBuilt("--twice");
   return tools::run_job;
@@ -26,5 +30,5 @@ std::optional<std::string> no_advice(const sim::Scenario&, std::uint64_t) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  return tools::run_program(argc, argv, {{}, refuse_programs, runner, no_advice});
+  return tools::run_program(argc, argv, {{}, refuse_programs, refuse_patterns, runner, no_advice});
 }

@@ -7,7 +7,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "core/base/text_input.hpp"
-#include "sim/programs/output/observer.hpp"
+#include "sim/programs/output/check_patterns.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/program_leaders.hpp"
@@ -82,7 +82,7 @@ std::vector<std::string> inspect_programs(sim::Scenario& scenario) {
         "`observe: {leader: PATTERN}`, or call lead() in a node from <bellwether/node.hpp>");
   if (scenario.disk_latency && !scenario.test->in_process && !simulates_files(scenario))
     warnings.emplace_back("disk: this has no effect on programs, unless a fault concerns their files; leave it out");
-  const sim::Observer checks_patterns{scenario};
+  sim::check_patterns(scenario);
   return warnings;
 }
 
