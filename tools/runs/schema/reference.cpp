@@ -73,6 +73,11 @@ std::string value_in_words(const Json& schema) {
   return schema["type"] == "number" ? "number up to " + schema["maximum"].dump() : types.at(schema["type"]);
 }
 
+// A map that also takes other names, as `expect.at_least` does, only suggests its keys. It gets no table.
+bool has_fixed_keys(const Json& schema) {
+  return schema.contains("properties") && !schema.value("additionalProperties", Json()).is_object();
+}
+
 class Reference {
  public:
   // The map at `path`, then the maps in it.
@@ -102,7 +107,7 @@ class Reference {
     return keys;
   }
   void add_maps_in(const std::string& path, const Json& schema) {
-    if (schema.contains("properties")) add(path, schema);
+    if (has_fixed_keys(schema)) add(path, schema);
     if (schema.contains("items")) add_maps_in(path, schema["items"]);
     if (schema.contains("anyOf"))
       for (const Json& form : schema["anyOf"]) add_maps_in(path, form);
