@@ -11,6 +11,8 @@ WAYS = {
     "halts-after-removal": ("recovering-member-counted", "regress/remove-during-recovery.yaml",
                             "liveness|membership"),
 }
+# The loads of a search have clients. If one is told too early that its event is ordered, the run fails before any loss.
+RULES_IN_SEARCHES = {"loses-last-write": "durability|integrity"}
 
 
 class BuiltInCell(Cell):
@@ -18,6 +20,8 @@ class BuiltInCell(Cell):
         self.way, self.command, self.mutants = way, command, mutants
         self.name = f"built-in {way} {command}"
         self.mutant, self.scenario, self.wanted = WAYS[way]
+        if command != "run":
+            self.wanted = RULES_IN_SEARCHES.get(way, self.wanted)
 
     def program(self, bellwether):
         return self.mutants
