@@ -30,54 +30,21 @@ enum class Exemption : std::uint8_t {
 constexpr std::size_t kExemptions = 10;
 
 struct ExemptionRule {
-  std::string_view name, invariants, when, bound;
+  std::string_view name, when;
 };
 
-// By Exemption. The reference of the scenario format prints this table.
+// By Exemption. The reference of the scenario format prints this table, and sim/judge/README.md has the bounds.
 constexpr std::array<ExemptionRule, kExemptions> kExemptionRules{{
-    {"no_quorum", "all three",
-     "No quorum is well (`progress`) or connected (the others), or the group has halted because a quorum lost its "
-     "memory. With `quorum: none`, no quorum is ever well. For `progress` also: events wait at a node outside "
-     "the well quorum, or the load takes over a quarter of the bandwidth.",
-     "Until the faults end, or a quorum has its memory again; for the load, the whole run."},
-    {"bad_link", "all three",
-     "Messages that a `link` fault delayed are still in transit; for `progress`, only from or to the member or its "
-     "leader, if it has one. For `liveness` and `bully` also: a `link` fault is in force and a majority is "
-     "[troubled](verdicts.md#a-troubled-minority), or a connected group is not fully connected.",
-     "Until the fault ends and messages on that link arrive in order; after a quorum becomes quicker, eight times the "
-     "difference. Closed links delay the deadline for deliveries by three election timeouts."},
-    {"settling", "`liveness`, `bully`",
-     "The run starts, a fault begins or ends, or the voters change. For `bully` also: the highest member loses the "
-     "lead.",
-     "`expect.settle`. If the whole group has started again without a voter, also two election timeouts."},
-    {"election", "all three",
-     "A fault takes the leader or a candidate, a quorum forms, or `messages:` drops or delays one while a member has "
-     "no leader. For `liveness` and `bully`: nobody leads, for whatever reason.",
-     "The election time, and only until four round trips after the member has a leader in the well quorum. With "
-     "`takeover: eager`, also the transfer time of what a candidate lacks. For `liveness` and `bully`: "
-     "[one election](verdicts.md#liveness). If the whole group has started again without a voter, also two election "
-     "timeouts."},
-    {"slow_node", "all three",
-     "The leader runs, but its disk or links are slow. For `bully`: a lower member leads while not all links and disks "
-     "are [good](verdicts.md#bully).",
-     "The election time, 20 heartbeat intervals and the time for 256 KiB on its thinnest link, counted from two "
-     "election timeouts into its term. It gets one more term; with links too thin for the load, one whenever another "
-     "node has led for `election_timeout`. For `bully`: until they are good."},
-    {"catching_up", "`progress`, `bully`", "A member lacks entries when it returns, or when another one fails.",
-     "Until it has them; at most the election time, two repeats and the transfer time of what it lacks."},
-    {"lost_message", "`progress`",
-     "Links lose messages, `messages:` drops or delays one, or a member or its link to the leader was away.",
-     "Lossy links: the repeats after which the chance of failure is below 1 in 10,000,000; under a leader that "
-     "loses over 10%, at most those for 10%, the election time and 20 heartbeat intervals. Otherwise at most two "
-     "repeats, or the detection time for a link that stays closed."},
-    {"lost_cause", "`progress`", "A member's oldest event waits for a cause that is not decided.",
-     "`hold_timeout` for each such event and leader."},
-    {"transfer", "`progress`", "The event, and those ahead of it, occupy links and disks.",
-     "Eight round trips and syncs, and their transfer time."},
-    {"only_standbys", "all three",
-     "All well members are standbys, which relieve nobody, and they reach a slow voter that leads or is no standby. "
-     "For `liveness` and `bully`: that voter is troubled, and nobody leads. `stability` skips the terms of that time.",
-     "While that voter is within their reach."},
+    {"no_quorum", "No majority is running, connected and fast enough for the load."},
+    {"bad_link", "Links delay or lose too much, or some nodes are connected only through others."},
+    {"settling", "The run has just started, a fault has just begun or ended, or the voters have changed."},
+    {"election", "A leader is being elected."},
+    {"slow_node", "The leader runs, but its disk or links are slow."},
+    {"catching_up", "A member fetches entries that it lacks."},
+    {"lost_message", "A message may have to be repeated."},
+    {"lost_cause", "An event waits for a cause that is not decided."},
+    {"transfer", "The event, and those ahead of it, occupy links and disks."},
+    {"only_standbys", "All healthy members are standbys, which relieve no slow leader."},
 }};
 
 constexpr std::string_view name_of(Exemption exemption) {

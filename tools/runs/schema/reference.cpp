@@ -3,6 +3,7 @@
 #include <map>
 
 #include "sim/base/text/json.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/judge/invariants/exemptions.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/invariants.hpp"
@@ -28,9 +29,9 @@ std::string one_of(const Json& words) {
 std::string form_named(const std::string& pattern) {
   namespace format = sim::format;
   const std::map<std::string, std::string> names{
-      {format::kDuration.pattern, "duration"},  {format::kJump.pattern, "duration, also negative"},
-      {format::kRate.pattern, "rate"},          {format::kDrift.pattern, "share, also negative"},
-      {format::kShare.pattern, "share"},        {format::kBandwidth.pattern, "bandwidth"},
+      {format::kDuration.pattern, "duration"},   {format::kJump.pattern, "duration, also negative"},
+      {format::kRate.pattern, "rate"},           {format::kDrift.pattern, "share, also negative"},
+      {format::kShare.pattern, "share"},         {format::kBandwidth.pattern, "bandwidth"},
       {format::kOperation.pattern, "operation"}, {format::Bytes::kPattern, "size"}};
   const auto name = names.find(pattern);
   return name == names.end() ? "text" : name->second;
@@ -65,12 +66,17 @@ std::string value_in_words(const Json& schema) {
            : each["type"] == "integer" ? "names, each with a number"
                                        : "names, each with a text";
   if (schema["type"] == "object" && !schema.contains("properties"))
-    return schema.contains("patternProperties") ? "durations, each with a name" : "keys as in JSON";
+    return schema.contains("patternProperties") ? "times, each with a value" : "keys as in JSON";
   const std::map<std::string, std::string> types{
       {"object", "keys"}, {"boolean", "`true`, `false`"}, {"string", "text"}};
   if (schema["type"] == "array") return "list of " + in_plural(value_in_words(schema["items"]));
   if (schema["type"] == "integer") return whole_number(schema);
   return schema["type"] == "number" ? "number up to " + schema["maximum"].dump() : types.at(schema["type"]);
+}
+
+// In a table of Markdown, a bar ends the cell even inside code.
+std::string meaning_in_cell(const Json& schema) {
+  return sim::replaced(schema["description"].get<std::string>(), "|", "\\|");
 }
 
 // A map that also takes other names, as `expect.at_least` does, only suggests its keys. It gets no table.
@@ -91,8 +97,7 @@ class Reference {
     }
     text_ += "\n| key | value | meaning |\n| --- | --- | --- |\n";
     for (const auto& [key, schema] : map["properties"].items())
-      text_ +=
-          "| `" + key + "` | " + value_in_words(schema) + " | " + schema["description"].get<std::string>() + " |\n";
+      text_ += "| `" + key + "` | " + value_in_words(schema) + " | " + meaning_in_cell(schema) + " |\n";
     for (const bool in_lists : {false, true})
       for (const auto& [key, schema] : map["properties"].items())
         if (schema.contains("properties") != in_lists) add_maps_in(path.empty() ? key : path + "." + key, schema);
@@ -120,23 +125,11 @@ class Reference {
 constexpr const char* kAboutExemptions = R"(
 ### Exemptions
 
-`progress`, `liveness` and `bully` have deadlines. An exemption stops the clock of a deadline for a bounded time. It
-never sets that clock back. The verdict gives the share of the run that each of the three has judged, and the time of
-each exemption; `--json` has them under `judged`.
+`progress`, `liveness` and `bully` have deadlines. An exemption stops the clock of a deadline for a bounded time.
+[The judge's README](../../sim/judge/README.md#exemptions) has the exact conditions and bounds.
 
-- A quorum is *well* if its members run, have their memory and right clocks, and are fully connected. Their links lose
-  at most 10% and carry four times the load; a round trip and a sync take at most `election_timeout`. The quickest such
-  quorum counts. Events of other nodes are judged only by `liveness`, which allows them `election_timeout`,
-  `hold_timeout` and their time on links and disks.
-- The *detection time* is `fixed_timeout`, or a quarter more than the silence at which phi reaches its threshold.
-- The *election time* is the detection time, `heartbeat_interval` and twice `answer_timeout`. Here and for a
-  hand-over, `answer_timeout` counts as at least `heartbeat_interval`.
-- A *repeat* comes after `retransmit`, and then after waits that double up to 2 s.
-- The *transfer time* is four times what the thinnest link needs, two round trips for each 32 KiB, and a sync for each
-  snapshot.
-
-| exemption | from | when | bound |
-| --- | --- | --- | --- |
+| exemption | when |
+| --- | --- |
 )";
 
 constexpr const char* kFaultExamples = R"(### Faults by example
@@ -191,8 +184,7 @@ std::string scenario_reference() {
     text += "| `" + invariant.name + "` | " + invariant.rule + " |\n";
   text += kAboutExemptions;
   for (const sim::ExemptionRule& rule : sim::kExemptionRules)
-    text += "| `" + std::string{rule.name} + "` | " + std::string{rule.invariants} + " | " + std::string{rule.when} +
-            " | " + std::string{rule.bound} + " |\n";
+    text += "| `" + std::string{rule.name} + "` | " + std::string{rule.when} + " |\n";
   text +=
       "\n### Rules of tests\n\n`violations` and `tolerated` can name them, too.\n\n| rule | what holds |\n| --- | --- "
       "|\n";
