@@ -37,9 +37,13 @@ class SignalFile final : public HostFile {
   void set_mask(std::uint64_t mask) { mask_ = mask; }
 
  private:
+  // As on Linux, a thread that is already in its call finds a signal before the handler of that signal runs.
   [[nodiscard]] std::uint64_t pending(const Call& call) const {
-    const std::uint64_t wanted = pending_signals(call.thread.id) & mask_;
-    return wanted != 0 ? wanted & blocked_signals(call.thread.id) : 0;
+    const pid_t thread = call.thread.id;
+    const std::uint64_t wanted = pending_signals(thread) & mask_;
+    if (wanted == 0) return 0;
+    const std::uint64_t blocked = wanted & blocked_signals(thread);
+    return blocked == wanted ? wanted : blocked | (wanted & caught_signals(thread));
   }
 
   std::string take(const Call& call, std::size_t room) override {

@@ -61,6 +61,10 @@ bool has_deliverable_signal(pid_t thread, std::optional<std::uint64_t> blocked) 
   return pending != 0 && (pending & ~read_signals(thread).ignored) != 0;
 }
 
+std::uint64_t caught_signals(pid_t thread) {
+  return read_signals(thread).caught;
+}
+
 Disposition disposition_of(pid_t thread, int signal) {
   const auto [ignored, caught] = read_signals(thread);
   if ((caught & signal_bit(signal)) != 0) return Disposition::catches;

@@ -12,6 +12,7 @@ namespace tools::program {
 // Sets of signals have bit n - 1 for signal n. REQUIRES: the thread is stopped.
 std::uint64_t pending_signals(pid_t thread);  // for it or its process
 std::uint64_t blocked_signals(pid_t thread);
+std::uint64_t caught_signals(pid_t thread);
 void block_signals(pid_t thread, std::uint64_t blocked);
 // One would interrupt a call; by default, one with the thread's own mask. A traced thread also gets the signals that it
 // ignores, but they do not count.
