@@ -11,7 +11,7 @@ namespace bench {
 // talks to a follower. Throws std::runtime_error unless every line is acknowledged.
 double submit_seconds(core::Storage storage, std::size_t lines, std::size_t bytes);
 
-// Durable nodes get a store of values of 1,000 bytes, and then small puts, one at a time, past two snapshots.
+// Durable nodes get a store of values of 1,000 bytes, and then small puts, one at a time.
 struct StateCost {
   double median_s = 0, longest_s = 0;  // of a put
   std::size_t peak_bytes = 0;          // of a node's memory
