@@ -185,10 +185,11 @@ def case_long_catch_up_with_loss(lab):
 def case_long_large_state(lab):
     lab.found()
     epoch = lab.status(3)["epoch"]
-    fill(lab, 3, 20_000, 9_999)
+    fill(lab, 3, 20_000, 9_998)
     with Load(lab, 1, rate=1_000):
-        values = fill(lab, 3, 20_000, 10_000)  # small events alone cause no snapshot of so large a state
-        until(lambda: all(lab.status(i)["log"]["first"] > 35_000 for i in ALL), 120)
+        fill(lab, 3, 20_000, 9_999)  # small events alone cause no snapshot of so large a state
+        values = fill(lab, 3, 20_000, 10_000)
+        until(lambda: all(lab.status(i)["log"]["first"] > 50_000 for i in ALL), 120)
         lab.start(4)
         lab.voters_are(1, 2, 3, 4)
         assert lab.call(f"backup --to {lab.at(1)} -o backup").returncode == 0
