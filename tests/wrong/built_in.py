@@ -11,8 +11,6 @@ WAYS = {
     "halts-after-removal": ("recovering-member-counted", "regress/remove-during-recovery.yaml",
                             "liveness|membership"),
 }
-# The loads of a search have clients. If one is told too early that its event is ordered, the run fails before any loss.
-RULES_IN_SEARCHES = {"loses-last-write": "durability|integrity"}
 
 
 class BuiltInCell(Cell):
@@ -20,8 +18,6 @@ class BuiltInCell(Cell):
         self.way, self.command, self.mutants = way, command, mutants
         self.name = f"built-in {way} {command}"
         self.mutant, self.scenario, self.wanted = WAYS[way]
-        if command != "run":
-            self.wanted = RULES_IN_SEARCHES.get(way, self.wanted)
 
     def program(self, bellwether):
         return self.mutants
@@ -30,7 +26,8 @@ class BuiltInCell(Cell):
         return os.environ if way == "right" else os.environ | {"MUTANT": self.mutant}
 
     def search(self):
-        return ["fuzz", "--runs", 3000, "--first", "-j", 1, "--json"]
+        # A mutant may break several rules, so the first failure need not be of the wanted one.
+        return ["fuzz", "--runs", 3000, "--first", "--keep", 3, "-j", 1, "--json"]
 
     def prepare(self, bellwether, directory):
         if self.command == "saved":
