@@ -44,6 +44,15 @@ class Times(unittest.TestCase):
         self.assertEqual(sorted(re.search(r"-R '\^\((.*)\)", lines[-1])[1].split("|")), ["build", "hangs", "later"])
         self.assertEqual((rows["later"][2], rows["fine"][2], rows["hangs"][1]), ("not run", "passed", "-"))
 
+    def test_the_first_failure_of_a_job_is_quoted(self):
+        _, _, lines = self.table("graph\t8\t1\t1\t1\n", fine="echo all is well",
+                                 named="sh -c [[echo ok; echo FAILED a guide; echo its cause; seq 99; false]]",
+                                 unnamed="sh -c [[seq 200 299; echo last words; false]]")
+        start = lines.index("== from the output of named")
+        self.assertEqual(lines[start + 1:start + 3], ["FAILED a guide", "its cause"])
+        self.assertIn("last words", lines)
+        self.assertFalse({"ok", "99", "200", "all is well"} & set(lines))
+
     def test_a_step_that_fails_without_a_failed_job_is_named(self):
         code, _, lines = self.table("tools/run\t0\t1\t1\t1\ngraph\t124\t1\t1\t1\n", fine="true")
         self.assertEqual((code, lines[-1]), (1, "== FAILED: graph"))
