@@ -59,12 +59,20 @@ struct Roll {
   }
 };
 
+// Either of the two may say so: a node that has just started has not heard all others yet.
+bool have_other_settings(const StatusAnswers& answers, const std::string& one, const std::string& other) {
+  const std::set<std::string> both{one, other};
+  for (const Json& status : answers)
+    for (const Json& peer : status["peers"])
+      if (peer.contains("other_settings") && both == std::set{name_in(status), text_or_empty(peer, "name")})
+        return true;
+  return false;
+}
+
 // Too few voters have its settings for a quorum.
-bool is_outsider(const Json& status, const Roll& roll) {
-  auto alike = static_cast<int>(roll.voters.size());
-  for (const Json& peer : status["peers"])
-    if (peer.contains("other_settings") && std::ranges::count(roll.voters, text_or_empty(peer, "name")) > 0) --alike;
-  return alike < roll.quorum;
+bool is_outsider(const StatusAnswers& answers, const std::string& name, const Roll& roll) {
+  const auto is_alike = [&](const std::string& voter) { return !have_other_settings(answers, name, voter); };
+  return std::ranges::count_if(roll.voters, is_alike) < roll.quorum;
 }
 
 Roll roll_of(const StatusAnswers& answers) {
@@ -79,7 +87,7 @@ Roll roll_of(const StatusAnswers& answers) {
     const std::string name = name_in(status);
     running.insert(name);
     if (status["role"] == "recovering") roll.forgetful.insert(name);
-    if (!is_member(status) || roll.forgetful.contains(name) || is_stuck(status) || is_outsider(status, roll))
+    if (!is_member(status) || roll.forgetful.contains(name) || is_stuck(status) || is_outsider(answers, name, roll))
       unable.insert(name);
     for (const Json& peer : status["peers"])
       if (!peer.value("suspected", true) && peer.value("connected", false)) running.insert(peer.value("name", ""));

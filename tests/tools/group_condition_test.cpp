@@ -51,6 +51,17 @@ TEST_CASE("group condition: a stalled voter is no spare one", "[status]") {
   CHECK(group.advice == Names{"the group stops if one more voter fails"});
 }
 
+TEST_CASE("group condition: a voter with other settings is no spare one before it has heard all", "[status]") {
+  const auto ignoring = [](const std::string& peer) {
+    return Json{{"peers", Json::array({{{"name", peer}, {"other_settings", "a setting differs"}}})}};
+  };
+  for (const Json& n1 : {answer("n1"), answer("n1", ignoring("n3"))}) {
+    const tools::GroupCondition group = condition({n1, answer("n2", ignoring("n1")), answer("n3", ignoring("n1"))});
+    CHECK(group.verdict == "the group can serve: n3 leads");
+    CHECK(group.advice == Names{"the group stops if one more voter fails"});
+  }
+}
+
 TEST_CASE("group condition: a follower speaks for a leader that only the members can reach", "[status]") {
   const Json leader{{"name", "n3"}, {"suspected", false}, {"connected", true}};
   CHECK(condition({answer("n1", {{"peers", Json::array({leader})}})}).can_serve);
