@@ -19,3 +19,5 @@ faults:
 
 expect:
   leader_at: {15s: n2, 45s: n1}
+  leader_changes: 1
+  acked_within: 8s
