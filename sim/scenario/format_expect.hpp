@@ -59,7 +59,8 @@ inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
   key("final_leader", expect.final_leader, Leader{},
       {"The leader that every live connected node names in the end: a node, highest, any or none.", "highest, n3"});
   key("leader_at", expect.leader_at, LeaderTimes{},
-      {"The leader at these times: for each time, what `final_leader` takes.", "{20s: n4, 30s: highest}"});
+      {"The leader that every live connected node names at each of these times: a node, highest, any or none.",
+       "{20s: n4, 30s: highest}"});
 };
 
 inline constexpr auto trace_keys = [](auto&& expect, auto&& key) {

@@ -138,7 +138,7 @@ TEST_CASE("final_leader: a name") {
     const auto judgement = log.end_s(10);
     CHECK_FALSE(judgement.passed);
     CHECK(find(judgement, "final_leader").detail ==
-          "n1 follows n5, n2 follows n4, n3 follows n5, n4 follows n5, n5 follows n5");
+          "n1 follows n5, n2 follows n4, n3 follows n5, n4 follows n5, n5 follows n5, but all should follow n5");
   }
   SECTION("one has not said since its restart") {
     all_follow(log, {n1, n2, n3, n4, n5}, n5).crash(n2).restart(n2);

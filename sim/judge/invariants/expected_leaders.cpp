@@ -34,6 +34,14 @@ std::string wrong_leader(const Expect::FinalLeader& wanted, Member followed, con
   return group.outranks(followed, wanted.member) ? "a higher node leads" : "a lower node leads";
 }
 
+std::string expected(const Expect::FinalLeader& wanted, Member highest, const Names& names) {
+  using Who = Expect::FinalLeader::Who;
+  if (wanted.who == Who::none) return "none should follow a leader";
+  if (wanted.who == Who::any) return "all should follow the same leader";
+  if (wanted.who == Who::highest && highest == kNobody) return "all should follow the highest node";
+  return "all should follow " + names.of(wanted.who == Who::highest ? highest : wanted.member);
+}
+
 // Servers say that they lead, not whom they follow.
 LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const core::Config& group,
                              const Connectivity& connectivity, const Leadership& leadership) {
@@ -59,7 +67,7 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& s
   bool held = true;
   Member shared = kNobody;  // when it held
   std::size_t asked = 0;
-  std::string each, reason;
+  std::string each, reason, instead;
   for (const Component& component : connectivity.components()) {
     if (majority && !component.majority) continue;
     Member first = kNobody;
@@ -68,6 +76,7 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& s
       if (first == kNobody) first = shared = followed;
       if (!names_right(wanted, followed, first, component.highest)) {
         held = false;
+        instead = ", but " + expected(wanted, component.highest, names);
         if (reason.empty() || followed != kNobody) reason = wrong_leader(wanted, followed, group);
       }
       each += (each.empty() ? "" : ", ") + names.of(static_cast<Member>(node)) + " follows " + names.of(followed);
@@ -79,7 +88,7 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& s
     return {held, "none of the " + std::to_string(asked) + " nodes asked follows a leader"};
   if (held && asked > 1)
     return {held, names.of(shared) + " is followed by all " + std::to_string(asked) + " nodes asked"};
-  return {held, each, reason};
+  return {held, each + instead, reason};
 }
 
 void LeaderTimes::ask() {
