@@ -67,8 +67,9 @@ void add_validate(CLI::App& command, Invocation& invocation) {
   command.footer(
       "Examples:\n"
       "  bellwether validate scenarios/*.yaml\n"
-      "Prints every error with its line and column, and warns of what can have no effect, such as an event at a\n"
-      "node that is down then. Exit codes: 0 all files are valid, with warnings or without, 2 one is not.");
+      "Prints every error with its line and column, or the key of a wrong pattern. Warns of what can have no effect,\n"
+      "such as an event at a node that is down then.\n"
+      "Exit codes: 0 all files are valid, with warnings or without, 2 one is not.");
   command.callback([files, &invocation] { invocation.exit_code = validate(*files, invocation.parts); });
 }
 

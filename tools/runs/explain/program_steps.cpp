@@ -136,9 +136,11 @@ class RequestSteps {
 
 std::optional<ExplanationThread> thread_of_requests(const CausalGraph& graph, RecordIndex violation,
                                                     const sim::Scenario& scenario) {
-  std::vector<ExplanationStep> steps = RequestSteps{graph, scenario, graph.at(violation).more->requests}.steps();
+  const auto& requests = graph.at(violation).more->requests;
+  std::vector<ExplanationStep> steps = RequestSteps{graph, scenario, requests}.steps();
   if (steps.empty()) return std::nullopt;
-  return ExplanationThread{"The requests that contradict each other, and what led there", std::move(steps)};
+  const std::string subject = requests.size() == 1 ? "The request" : "The requests that contradict each other";
+  return ExplanationThread{subject + ", and what led there", std::move(steps)};
 }
 
 }  // namespace tools

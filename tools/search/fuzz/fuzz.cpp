@@ -113,7 +113,7 @@ Shard checked_shard(const ShardChoice& choice, const FuzzOptions& options) {
 
 std::string progress_text(const CampaignStats& stats, double seconds) {
   char text[200];
-  std::snprintf(text, sizeof text, "%s, %.0f/s, %.0f s of virtual time, %zu features, %llu failed",
+  std::snprintf(text, sizeof text, "%s, %.0f/s, %.0f s of virtual time, %zu distinct situations, %llu failed",
                 sim::counted(stats.runs, "run").c_str(), static_cast<double>(stats.runs) / seconds,
                 static_cast<double>(stats.simulated.ns) / 1e9, stats.features.count(),
                 static_cast<unsigned long long>(stats.failed()));

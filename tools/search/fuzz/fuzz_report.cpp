@@ -63,8 +63,8 @@ std::string liveness(const CampaignStats& stats) {
 
 std::string figures(const CampaignStats& stats, const Plan& plan) {
   return sim::counted(stats.runs, "run") + ": " + sim::in_seconds(stats.simulated) + " of virtual time, " +
-         sim::counted(stats.events, "event") + ", " + sim::counted(stats.features.count(), "distinct feature") + "; " +
-         sim::counted(stats.repeated, "run") + " repeated to compare the digests\n" +
+         sim::counted(stats.events, "event") + ", " + sim::counted(stats.features.count(), "distinct situation") +
+         "; " + sim::counted(stats.repeated, "run") + " repeated to compare the digests\n" +
          (plan.test ? "" : liveness(stats)) + "faults: " + listed(stats.faults) + "\n" +
          "records: " + listed(stats.records) + "\n" +
          (stats.tested.empty() ? "" : "runs that tested each rule: " + listed(stats.tested) + "\n");

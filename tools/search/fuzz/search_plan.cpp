@@ -101,8 +101,8 @@ void calibrate_all(std::vector<sim::ProgramSearch>& searches, const FuzzOptions&
   if (!options.faults.empty()) need_kind_with_effect(searches);
   for (const sim::ProgramSearch* search : calibrated) {
     const std::string variant = searches.size() > 1 ? ", as measured with " + sim::variant_of(search->given) : "";
-    print_text(std::cerr, "faults are scaled to a timeout of " + sim::show(search->probe.timeout) +
-                              inert_text(variant) + "\nstyles: " + styles_of(*search) + '\n');
+    print_text(std::cerr, "faults are scaled to nodes that act after a timeout of " + sim::show(search->probe.timeout) +
+                              inert_text(variant) + "\nstyles of faults: " + styles_of(*search) + '\n');
   }
 }
 
