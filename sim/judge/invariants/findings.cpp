@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"

@@ -1,5 +1,6 @@
 #include "tools/programs/maelstrom/run_maelstrom.hpp"
 
+#include <algorithm>
 #include <future>
 #include <iostream>
 #include <optional>
