@@ -1,5 +1,6 @@
 #include "tools/live/emulator/live_job.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <iostream>
