@@ -279,8 +279,9 @@ TEST_CASE("what a group of nodes has recorded runs again, and all that they did 
   group.until([&] { return group.leader(0, 3) == "n3"; });
   for (const auto& node : group.nodes) CHECK(node->end(SIGTERM) == 0);
 
-  CHECK(group.folder.call("replay --json recordings") == 0);
-  INFO(group.folder.read("err"));
+  const int code = group.folder.call("replay --json recordings");
+  INFO(group.folder.read("err") << group.folder.read("out"));
+  CHECK(code == 0);
   const json said = json::parse(group.folder.read("out"));
   REQUIRE(said["lives"].size() == 4);  // n3 has two
   for (const json& life : said["lives"]) {
