@@ -59,7 +59,7 @@ struct Roll {
   }
 };
 
-// Either of the two may say so: a node that has just started has not heard all others yet.
+// Whether the settings of two nodes differ. The word of either counts: one that has just started may not know yet.
 bool have_other_settings(const StatusAnswers& answers, const std::string& one, const std::string& other) {
   const std::set<std::string> both{one, other};
   for (const Json& status : answers)
