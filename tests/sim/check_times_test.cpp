@@ -86,8 +86,8 @@ TEST_CASE("acked_within waits for what a link fault has held up, and no longer")
   log.at_s(5).put(Kind::heal, core::kNobody, {.more = &ends});
   log.put(Kind::send, n3, {.peer = n1, .number = 1}).submit(a1);
   log.at_s(20).put(Kind::recv, n1, {.peer = n3, .number = 1});
-  const auto [second, verdict] = GENERATE(table<int, std::string>(
-      {{21, "held: the longest wait was 1.000 s"}, {23, "failed: the longest wait was 3.000 s"}}));
+  const auto [second, verdict] = GENERATE(table<int, std::string>({{21, "held: the longest wait was 1.000 s"},
+                                                                   {23, "failed: the longest wait was 3.000 s"}}));
   log.at_s(second).ack(a1, 1);
   CHECK_THAT(answer(log.end_s(30), "acked_within"), Catch::StartsWith(verdict));
 }
