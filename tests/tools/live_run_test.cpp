@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <catch2/catch.hpp>
+#include <csignal>
 #include <functional>
 #include <set>
 
@@ -163,4 +164,19 @@ TEST_CASE("a message for a process that does not read it keeps nobody waiting, a
   bool received = false;
   for (int i = 0; i < 1'000 && !received; ++i, received = process.wait_for_byte(Duration::ms(10))) process.flush();
   CHECK(received);
+}
+
+TEST_CASE("a process is suspended even if a SIGCONT from outside discards the SIGSTOP") {
+  tools::ChildProcess process;
+  process.start("continued", [](int connection) {
+    if (vfork() == 0) {  // its parent handles no SIGSTOP until it has ended
+      static_cast<void>(write(connection, "x", 1) == 1);
+      usleep(300'000);
+      kill(getppid(), SIGCONT);
+      _exit(0);
+    }
+    sleep(30);
+  });
+  REQUIRE(process.wait_for_byte(Duration::ms(30'000)));
+  CHECK_FALSE(process.suspend());
 }

@@ -7,19 +7,21 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <system_error>
+#include <thread>
 #include <utility>
 
 namespace tools {
 namespace {
 
+constexpr std::chrono::microseconds kBetweenStops{100};
+
 // waitpid() that goes on after signals.
-int wait_for(pid_t process, int options) {
-  int status = 0;
-  while (waitpid(process, &status, options) < 0 && errno == EINTR) {
+void wait_for(pid_t process) {
+  while (waitpid(process, nullptr, 0) < 0 && errno == EINTR) {
   }
-  return status;
 }
 
 // Closes all but the three standard streams and this one. A forked process inherits every open file: the ports of this
@@ -77,9 +79,13 @@ bool ChildProcess::wait_for_byte(core::Duration at_most) const {
   return poll(&ready, 1, static_cast<int>(at_most.ns / 1'000'000)) == 1 && recv(connection_, &byte, 1, 0) == 1;
 }
 
+// The SIGSTOP is repeated, since a SIGCONT discards it: `timeout` and a shell's `fg` send that to the process group.
 std::optional<int> ChildProcess::suspend() {
-  ::kill(id_, SIGSTOP);
-  const int status = wait_for(id_, WUNTRACED);
+  int status = 0;
+  do {
+    ::kill(id_, SIGSTOP);
+    std::this_thread::sleep_for(kBetweenStops);
+  } while (waitpid(id_, &status, WUNTRACED | WNOHANG) == 0);
   if (WIFSTOPPED(status)) return std::nullopt;
   forget();
   return status;
@@ -92,7 +98,7 @@ void ChildProcess::resume() const {
 void ChildProcess::kill() {
   if (id_ == 0) return;
   ::kill(id_, SIGKILL);
-  wait_for(id_, 0);
+  wait_for(id_);
   forget();
 }
 
