@@ -41,11 +41,16 @@ struct GuardedCall {
   sigjmp_buf escape;
   int ticks, signal;
   std::array<void*, 32> stack;  // at the signal
-  int depth;
+  std::ptrdiff_t first, depth;
 
-  // Without the handler and the kernel's return from it.
+  // Leaves out the frames up to `caller`, which for a handler is the kernel's return from it. Their number is not
+  // fixed: AddressSanitizer's backtrace() has one of its own.
+  [[gnu::always_inline]] void note_stack(const void* caller) {
+    depth = backtrace(stack.data(), static_cast<int>(stack.size()));
+    first = std::find(stack.begin(), stack.begin() + depth, caller) + 1 - stack.begin();
+  }
   [[nodiscard]] std::span<void* const> frames() const {
-    return {stack.begin() + std::min(2, depth), stack.begin() + depth};
+    return {stack.begin() + std::min(first, depth), stack.begin() + depth};
   }
 };
 
@@ -121,7 +126,7 @@ void on_crash_signal(int signal) {
   const bool was_in_call = is_in_call != 0;
   is_in_call = 0;
   guarded.signal = signal;
-  if (was_in_call) guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
+  if (was_in_call) guarded.note_stack(__builtin_return_address(0));
   if (was_in_call && signal == SIGABRT && std::ranges::any_of(guarded.frames(), is_of_sanitizer))
     end_process("has caused the sanitizer's report above");
   if (!was_in_call || std::ranges::any_of(guarded.frames(), is_of_allocator))
@@ -140,14 +145,14 @@ void on_tick(int signal) {
   if (guarded.ticks > kMostTicks) end_process("does not return from a handler");
   if (guarded.ticks < ticks_allowed) return;
   guarded.signal = signal;
-  guarded.depth = backtrace(guarded.stack.data(), 3);
-  if (std::ranges::any_of(guarded.frames(), is_of_node)) siglongjmp(guarded.escape, 1);
+  guarded.note_stack(__builtin_return_address(0));
+  if (!guarded.frames().empty() && is_of_node(guarded.frames().front())) siglongjmp(guarded.escape, 1);
 }
 
 void escape_from_exit() {
   if (is_in_call == 0 || getpid() != guarded_process) return;
   guarded.signal = kExited;
-  guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
+  guarded.note_stack(__builtin_return_address(0));
   siglongjmp(guarded.escape, 1);
 }
 
@@ -248,7 +253,7 @@ std::optional<CrashGuard::Crash> CrashGuard::call(const void* object, void (*wor
 }
 
 [[gnu::noinline]] void note_throw() {
-  guarded.depth = backtrace(guarded.stack.data(), guarded.stack.size());
+  guarded.note_stack(__builtin_return_address(0));
 }
 
 std::string place_of_last_throw() {
