@@ -185,3 +185,34 @@ TEST_CASE("what a link fault has delayed disturbs the group until it has arrived
     CHECK(log.at_s(7).crash(n1).at_s(30).broken() == kBoth);
   }
 }
+
+TEST_CASE("over TCP, what a link fault has delayed may wait on the connection while heartbeats arrive") {
+  using core::MessageType;
+  HandMadeRun log{3};
+  log.scenario.transport = sim::TransportModel::tcp;
+  const auto message = [&](Kind kind, std::uint64_t number, MessageType type) {
+    const bool sends = kind == Kind::send;
+    log.put(kind, sends ? n3 : n1, {.type = type, .peer = sends ? n1 : n3, .number = number});
+  };
+  const auto heartbeats = [&] {
+    for (std::uint64_t number = 10; number < 20; ++number)
+      for (const Kind kind : {Kind::send, Kind::recv}) message(kind, number, MessageType::heartbeat);
+  };
+  log.start_all().at_s(5).fault("link", 0, {}, {n1, n3}).at_s(6).heal("link", 0, {}, {n1, n3});
+  SECTION("it disturbs the group until it arrives or is dropped, and no longer") {
+    message(Kind::send, 1, MessageType::heartbeat);
+    message(Kind::send, 2, MessageType::nack);
+    message(Kind::recv, 1, MessageType::heartbeat);
+    heartbeats();
+    log.at_s(30);
+    message(GENERATE(Kind::recv, Kind::drop), 2, MessageType::nack);
+    const auto [end, broken] = GENERATE(table<int, Names>({{44, kNone}, {46, kBoth}}));
+    CHECK(log.at_s(end).broken() == broken);
+  }
+  SECTION("a connection that was idle after the fault excuses nothing later") {
+    heartbeats();
+    log.at_s(10);
+    message(Kind::send, 20, MessageType::nack);
+    CHECK(log.at_s(22).broken() == kBoth);
+  }
+}

@@ -100,6 +100,18 @@ TEST_CASE("stability: a third term within 16 election timeouts needs a reason") 
   CHECK(run.follow(n5, 3).lead(n5, 4).broken() == expected);
 }
 
+TEST_CASE("stability: terms count only after what a link fault has delayed has arrived") {
+  const bool has_arrived = GENERATE(false, true);
+  HandMadeRun run{3};
+  run.scenario.faults.push_back({sim::At{}, sim::LinkFault{}, {}});
+  run.start_all().lead(n3, 1).at_s(1).fault("link", 0, {}, {n1, n3}).at_s(2).heal("link", 0, {}, {n1, n3});
+  run.put(Kind::send, n3, {.peer = n1, .number = 1});
+  if (has_arrived) run.put(Kind::recv, n1, {.peer = n3, .number = 1});
+  for (core::Epoch epoch = 2; epoch <= 4; ++epoch)
+    run.at_s(10 * static_cast<std::int64_t>(epoch)).follow(n3, epoch - 1).lead(n3, epoch);
+  CHECK(run.broken().contains("stability") == has_arrived);
+}
+
 TEST_CASE("a rule that has judged less than a tenth is barely tested") {
   const std::string rule = GENERATE("liveness", "stability");
   const auto status_after = [&](int seconds) {

@@ -46,7 +46,7 @@ struct Judge::Parts {
         known_losses{given.group.size()},
         electorate{given.group},
         connectivity{given.group, electorate, conditions},
-        held_up{given.group, connectivity},
+        held_up{given, connectivity},
         leadership{given},
         history{given.group.size(), orders_may_differ(given)},
         fitness{{given, electorate, connectivity, conditions}, history},
@@ -57,7 +57,7 @@ struct Judge::Parts {
         key_value{given.group, findings},
         liveness{{given, electorate, connectivity, leadership, history, fitness, held_up, conditions}, findings},
         progress{{given, electorate, connectivity, leadership, history, conditions}, findings},
-        stability{progress.quorum(), findings},
+        stability{progress.quorum(), held_up, findings},
         lights{{given, electorate, connectivity, liveness, fitness}, findings},
         recovery{given, connectivity, conditions},
         conduct{

@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "sim/judge/invariants/findings.hpp"
+#include "sim/judge/invariants/held_up_links.hpp"
 #include "sim/judge/invariants/quorum_watch.hpp"
 
 namespace sim {
@@ -15,7 +16,8 @@ class StabilityChecker {
   static constexpr std::int64_t kWindow = 16;  // election timeouts
 
   // REQUIRES: everything given outlives it, and knows each record first.
-  StabilityChecker(const QuorumWatch& quorum, Findings& findings) : quorum_{quorum}, findings_{findings} {}
+  StabilityChecker(const QuorumWatch& quorum, const HeldUpLinks& held_up, Findings& findings)
+      : quorum_{quorum}, held_up_{held_up}, findings_{findings} {}
 
   void on_role(const core::Record& record);
   void on_disturbance(const core::Record& record);
@@ -38,6 +40,7 @@ class StabilityChecker {
   [[nodiscard]] core::Instant judged_from(core::Instant at) const;
 
   const QuorumWatch& quorum_;
+  const HeldUpLinks& held_up_;
   Findings& findings_;
   BitSet well_;  // after the last disturbance
   core::Instant disturbed_, last_judged_from_;
