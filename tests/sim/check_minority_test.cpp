@@ -100,6 +100,16 @@ TEST_CASE("stability: a third term within 16 election timeouts needs a reason") 
   CHECK(run.follow(n5, 3).lead(n5, 4).broken() == expected);
 }
 
+TEST_CASE("stability: if each term's leader is higher than the last, the violation names that limit") {
+  const Member last = GENERATE(n3, n4, n5);
+  HandMadeRun run{5};
+  run.start_all().lead(n5, 1).at_s(20).follow(n5, 1).lead(n3, 2).at_s(21).follow(n3, 2).lead(n4, 3);
+  const std::vector<sim::Violation> violations = run.at_s(22).follow(n4, 3).lead(last, 4).end_s(22).violations;
+  const auto found = std::ranges::find(violations, "stability", &sim::Violation::invariant);
+  REQUIRE(found != violations.end());
+  CHECK(found->detail.ends_with("a lower node may lead first") == (last == n5));
+}
+
 TEST_CASE("stability: terms count only after what a link fault has delayed has arrived") {
   const bool has_arrived = GENERATE(false, true);
   HandMadeRun run{3};

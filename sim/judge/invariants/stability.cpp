@@ -25,7 +25,7 @@ void StabilityChecker::on_role(const core::Record& record) {
   if (held_up_.any()) return findings_.skipped(Invariant::stability, Exemption::bad_link);
   if (quorum_.has_only_standbys()) return findings_.skipped(Invariant::stability, Exemption::only_standbys);
   const core::Instant from = std::max(judged_from(record.at), record.at - quorum_.timing().election_timeout * kWindow);
-  terms_.push_back({record.at, is_trial});
+  terms_.push_back({record.at, record.node, is_trial});
   std::erase_if(terms_, [&](const Term& term) { return term.at <= from; });
   if (terms_.size() <= kMostTerms) return;
   findings_.violated(Invariant::stability, record.at, [&] {
@@ -54,6 +54,11 @@ bool StabilityChecker::has_thin_link(Member node) const {
 std::string StabilityChecker::stated_limit() const {
   if (std::ranges::any_of(terms_, &Term::is_trial))
     return beyond_limit("each node with bad links or a slow disk may lead once, and one with thin links again");
+  const auto is_no_takeover = [&](Member earlier, Member later) {
+    return !is_preferred(quorum_.sources().scenario.group, later, earlier);
+  };
+  if (std::ranges::adjacent_find(terms_, is_no_takeover, &Term::leader) == terms_.end())
+    return beyond_limit("a lower node may lead first");
   return limit_of_pace(quorum_.speed(), quorum_.sources().conditions);
 }
 

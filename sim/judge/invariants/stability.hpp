@@ -30,7 +30,8 @@ class StabilityChecker {
 
  private:
   struct Term {
-    core::Instant at;       // when it began
+    core::Instant at;  // when it began
+    Member leader = core::kNobody;
     bool is_trial = false;  // the first of a node with bad links or a slow disk, or any of one with thin links
   };
 
