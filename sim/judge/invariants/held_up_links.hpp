@@ -1,7 +1,8 @@
 // Which links may still be held up by a `link` fault that has ended: messages arrive in order, so what the fault
 // delayed keeps back all that is sent later. A link is free when messages that were sent after the fault arrive in
 // order. A connection that the fault has broken cannot be made anew before that queue is empty, so it is held up, too.
-// With `transport: tcp`, datagrams pass what waits for a retransmission, so a connection is timed apart from its link.
+// With `transport: tcp`, heartbeats are datagrams, and arrive even while the connection waits for a retransmission. So
+// the link also stays held up until the connection's first message after the fault has arrived or is dropped.
 #pragma once
 
 #include <vector>

@@ -54,10 +54,10 @@ bool StabilityChecker::has_thin_link(Member node) const {
 std::string StabilityChecker::stated_limit() const {
   if (std::ranges::any_of(terms_, &Term::is_trial))
     return beyond_limit("each node with bad links or a slow disk may lead once, and one with thin links again");
-  const auto is_no_takeover = [&](Member earlier, Member later) {
+  const auto is_not_higher = [&](Member earlier, Member later) {
     return !is_preferred(quorum_.sources().scenario.group, later, earlier);
   };
-  if (std::ranges::adjacent_find(terms_, is_no_takeover, &Term::leader) == terms_.end())
+  if (std::ranges::adjacent_find(terms_, is_not_higher, &Term::leader) == terms_.end())
     return beyond_limit("a lower node may lead first");
   return limit_of_pace(quorum_.speed(), quorum_.sources().conditions);
 }
