@@ -76,6 +76,14 @@ class Output(DeskWithPrograms):
         self.assertEqual([i for i in (1, 2500, 4999) if f"\n{i} x" in log], [1, 4999])
         self.assertIn("left out", log)
 
+    def test_seconds_of_logging_take_no_virtual_time(self):
+        self.save("loud.py", "import os\nfor i in range(3_000_000): os.write(2, b'%99d\\n' % i)\n" + ECHO)
+        report = self.call("run", "echo.yaml", "--program", "python3 loud.py", "--store", "store")
+        self.assertNotIn("computes", report + self.stderr)
+        log = self.read("store/latest/node-logs/n1.log")
+        self.assertEqual([i for i in (1, 1_500_000, 2_999_999) if f" {i}\n" in log], [1, 2_999_999])
+        self.assertNotIn("\0", log)
+
     def test_a_servers_short_lines_are_a_flood(self):
         self.save("loud.py", "import os, time\nos.write(1, b'ok\\n' * 20_000_000)\ntime.sleep(9)\n")
         into_file = "sh -c 'yes ok | head -c 60000000 > new; mv new log; sleep 9'"

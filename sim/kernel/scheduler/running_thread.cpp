@@ -278,6 +278,10 @@ bool Scheduler::on_watchdog(Thread& thread) {
   const Watchdog::Reason reason = watchdog_.take_reason();
   if (reason == Watchdog::Reason::none) return true;
   const Call call{machine_, thread};
+  // The host does not see writes to stderr, so a thread that logs much looks like one that computes.
+  const bool is_first = thread.patience_ms == Thread::kFirstPatienceMs;
+  if (reason == Watchdog::Reason::computes && is_first && call.program().streams.is_busy_logging()) return true;
+  watchdog_.hurry();
   if (reason == Watchdog::Reason::computes) {
     if (static_cast<long>(read_registers(thread.id).orig_rax) < 0) step_to_loop_head(thread.id);
     const std::string place = thread.name() + ", thread " + name_of_thread(thread.id) + ", at " + code_place(thread.id);

@@ -99,6 +99,16 @@ void Streams::bound_log() {
   if (fstat(log_.get(), &file) == 0 && file.st_size > 2 * kLogPart) log_cut_ = ftruncate(log_.get(), kLogPart) == 0;
 }
 
+bool Streams::is_busy_logging() {
+  constexpr off_t kEndless = 1 << 30;
+  struct stat file {};
+  if (fstat(log_.get(), &file) != 0) return false;
+  const off_t added = file.st_size - std::exchange(log_size_seen_, file.st_size);
+  if (added <= 2 * kLogPart) return false;
+  fallocate(log_.get(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, kLogPart, file.st_size - 2 * kLogPart);
+  return file.st_size < kEndless;
+}
+
 void Streams::read_log(core::Instant now, bool all) {
   const auto add = [this](off_t from, off_t to) {
     std::string text(static_cast<std::size_t>(to - from), '\0');
@@ -114,6 +124,7 @@ void Streams::read_log(core::Instant now, bool all) {
       add(std::clamp(file.st_size - kLogPart, std::min(kLogPart, file.st_size), file.st_size), file.st_size);
     }
     if (ftruncate(log_.get(), 0) != 0) return;
+    log_size_seen_ = 0;
   }
   for (std::string& line : all || logged_.too_long() ? logged_.take_rest() : logged_.take())
     log_lines_.push_back({now, std::move(line)});

@@ -77,6 +77,9 @@ class Streams {
   }
   // To be called before a write to stderr. Of more than 2 MB in one moment, only the begin and the end are kept.
   void bound_log();
+  // True if over 2 MB have come to stderr since the last call, and less than 1 GB in this moment. Frees the memory of
+  // the middle, which is not kept.
+  bool is_busy_logging();
   // Stamps what has come to stderr since the last call.
   void read_log(core::Instant now, bool all);
   std::vector<LogLine> take_log() { return std::exchange(log_lines_, {}); }
@@ -88,6 +91,7 @@ class Streams {
   struct stat input_status_ {};
   struct stat output_status_ {};
   struct stat log_status_ {};
+  off_t log_size_seen_ = 0;  // by is_busy_logging()
   std::deque<std::string> lines_;
   LineSplitter printed_, logged_;
   std::vector<LogLine> log_lines_;

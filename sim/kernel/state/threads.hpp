@@ -67,6 +67,8 @@ struct Process : Inherited {
 };
 
 struct Thread {
+  static constexpr int kFirstPatienceMs = 1'000;
+
   pid_t id = 0;
   pid_t shown_id = 0;  // what the program sees; the same in each run
   Process* process = nullptr;
@@ -87,7 +89,7 @@ struct Thread {
   int naps = 0;                // very short sleeps in a row
   int timeless_calls = 0;      // in a row
   int interruptions = 0;       // by the watchdog, since its last system call
-  int patience_ms = 1'000;     // of the watchdog
+  int patience_ms = kFirstPatienceMs;  // of the watchdog
   core::Instant began;         // its present call
   core::Duration used;         // processor time
   core::Instant charged;       // until when its running is counted in that

@@ -65,7 +65,6 @@ void Watchdog::loop(const std::stop_token& stop) {
     if (reason == Reason::none) continue;
     reason_ = reason;
     stopped_run_ = last.run;
-    stopped_before_ = true;
     last = {};
     syscall(SYS_tgkill, process, thread, SIGSTOP);
   }

@@ -27,6 +27,8 @@ class Watchdog {
   void rest() { thread_.store(0, std::memory_order_relaxed); }
   // Why it has stopped the thread by SIGSTOP, if it has.
   Reason take_reason() { return stopped_run_ == run_ ? reason_.exchange(Reason::none) : Reason::none; }
+  // A stop has made the run unrepeatable, so the next ones may come sooner.
+  void hurry() { stopped_before_ = true; }
   [[nodiscard]] bool has_killed(pid_t process) const { return killed_ == process; }
 
  private:
