@@ -77,11 +77,11 @@ class Output(DeskWithPrograms):
         self.assertIn("left out", log)
 
     def test_seconds_of_logging_take_no_virtual_time(self):
-        self.save("loud.py", "import os\nfor i in range(3_000_000): os.write(2, b'%99d\\n' % i)\n" + ECHO)
+        self.save("loud.py", "import os\nfor i in range(1_500_000): os.write(2, b'%699d\\n' % i)\n" + ECHO)
         report = self.call("run", "echo.yaml", "--program", "python3 loud.py", "--store", "store")
         self.assertNotIn("computes", report + self.stderr)
         log = self.read("store/latest/node-logs/n1.log")
-        self.assertEqual([i for i in (1, 1_500_000, 2_999_999) if f" {i}\n" in log], [1, 2_999_999])
+        self.assertEqual([i for i in (1, 750_000, 1_499_999) if f" {i}\n" in log], [1, 1_499_999])
         self.assertNotIn("\0", log)
 
     def test_a_servers_short_lines_are_a_flood(self):

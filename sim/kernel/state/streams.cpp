@@ -100,11 +100,11 @@ void Streams::bound_log() {
 }
 
 bool Streams::is_busy_logging() {
-  constexpr off_t kEndless = 1 << 30;
+  constexpr off_t kMuch = 64 << 20, kEndless = 1 << 30;
   struct stat file {};
   if (fstat(log_.get(), &file) != 0) return false;
   const off_t added = file.st_size - std::exchange(log_size_seen_, file.st_size);
-  if (added <= 2 * kLogPart) return false;
+  if (added <= kMuch) return false;
   fallocate(log_.get(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, kLogPart, file.st_size - 2 * kLogPart);
   return file.st_size < kEndless;
 }

@@ -77,8 +77,8 @@ class Streams {
   }
   // To be called before a write to stderr. Of more than 2 MB in one moment, only the begin and the end are kept.
   void bound_log();
-  // True if over 2 MB have come to stderr since the last call, and less than 1 GB in this moment. Frees the memory of
-  // the middle, which is not kept.
+  // True if over 64 MiB have come to stderr since the last call, and less than 1 GiB in this moment: so at most 16
+  // times in a row. Frees the memory of the middle, which is not kept.
   bool is_busy_logging();
   // Stamps what has come to stderr since the last call.
   void read_log(core::Instant now, bool all);
