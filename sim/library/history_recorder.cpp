@@ -3,7 +3,7 @@
 #include <stdexcept>
 
 #include "core/group/names.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/library/replica_check.hpp"
 
 const bellwether::RecordedEvent& bellwether::RunHistory::at(const std::string& id) const {

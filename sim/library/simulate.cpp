@@ -7,7 +7,7 @@
 
 #include "core/base/text_input.hpp"
 #include "core/library/user_application.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/library/application_run.hpp"
 #include "sim/library/history_recorder.hpp"
 #include "sim/scenario/decode.hpp"

@@ -1,5 +1,5 @@
 // The invariants that every run is checked for, and the rules of tests of programs, each described once. Checkers:
-// sim/judge/invariants and sim/judge/histories.
+// sim/judge.
 #pragma once
 
 #include <string>

@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 #include <map>
 
-#include "sim/judge/invariants/load_requests.hpp"
+#include "sim/judge/facts/load_requests.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "tests/sim/decode_support.hpp"

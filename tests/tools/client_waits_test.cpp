@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tests/sim/decode_support.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/runs/figures/client_waits.hpp"

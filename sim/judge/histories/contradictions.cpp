@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 
 namespace tools {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/judge/histories/check.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "sim/hardware/machine/disk.hpp"
-#include "sim/judge/invariants/findings.hpp"
 #include "sim/judge/steps/leader_logs.hpp"
 #include "sim/judge/steps/received_votes.hpp"
+#include "sim/judge/verdict/findings.hpp"
 
 namespace sim {
 

@@ -4,7 +4,7 @@
 
 #include "sim/hardware/machine/disk.hpp"
 #include "sim/judge/histories/wire.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools::program {
 namespace {

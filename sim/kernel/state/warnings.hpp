@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools::program {
 

@@ -1,7 +1,7 @@
 #include "sim/programs/clients/agreed_values.hpp"
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

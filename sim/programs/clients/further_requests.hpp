@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "sim/judge/invariants/undecided.hpp"
+#include "sim/judge/verdict/undecided.hpp"
 #include "sim/programs/clients/request_generator.hpp"
 
 namespace tools {

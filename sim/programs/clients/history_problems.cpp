@@ -4,10 +4,10 @@
 #include <map>
 
 #include "sim/base/text/group_text.hpp"
+#include "sim/judge/facts/outages.hpp"
 #include "sim/judge/histories/wire.hpp"
-#include "sim/judge/invariants/names.hpp"
-#include "sim/judge/invariants/outages.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace tools {

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "core/base/check.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/programs/clients/answers.hpp"
 #include "sim/programs/clients/history_problems.hpp"
 #include "sim/scenario/workloads.hpp"

@@ -3,7 +3,7 @@
 // every event that it delivers, in its order. `seq` counts its deliveries from 1.
 //
 // Here this becomes the records that the nodes of this project write themselves: submit, ack, reject and deliver. So
-// the same invariants are checked (sim/judge/invariants).
+// the same invariants are checked (sim/judge/safety).
 //
 // After a restart, a node delivers everything again from 1, or goes on. It may repeat the last events that it had
 // delivered, but it leaves out none.

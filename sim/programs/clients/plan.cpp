@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/programs/clients/planned_requests.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/program_names.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/kernel/scheduler/waits.hpp"
 #include "sim/kernel/state/signal_sending.hpp"
 #include "sim/kernel/tracee/memory_map.hpp"

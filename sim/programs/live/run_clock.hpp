@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools::live {
 

@@ -5,7 +5,7 @@
 
 #include "core/step/effects.hpp"
 #include "sim/base/text/exception_reader.hpp"
-#include "sim/judge/invariants/rule_account.hpp"
+#include "sim/judge/verdict/rule_account.hpp"
 #include "sim/programs/output/pattern.hpp"
 #include "sim/scenario/scenario.hpp"
 

@@ -6,8 +6,8 @@
 #include "core/base/bad_input.hpp"
 #include "sim/base/text/excerpt.hpp"
 #include "sim/base/text/words.hpp"
-#include "sim/judge/invariants/names.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 
 namespace sim {

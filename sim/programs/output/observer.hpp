@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sim/hardware/network/network.hpp"
-#include "sim/judge/invariants/rule_account.hpp"
-#include "sim/judge/invariants/running_leaders.hpp"
+#include "sim/judge/facts/running_leaders.hpp"
+#include "sim/judge/verdict/rule_account.hpp"
 #include "sim/programs/output/deliveries.hpp"
 #include "sim/programs/output/line_rules.hpp"
 #include "sim/programs/output/node_numbers.hpp"

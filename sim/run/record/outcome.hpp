@@ -5,7 +5,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/trace/record.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/run/record/program_report.hpp"
 #include "sim/run/record/sent_totals.hpp"
 

@@ -10,7 +10,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "sim/judge/invariants/rule_account.hpp"
+#include "sim/judge/verdict/rule_account.hpp"
 
 namespace sim {
 

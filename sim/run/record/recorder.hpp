@@ -10,7 +10,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/trace/stored_entries.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/run/record/outcome.hpp"
 #include "sim/run/record/record_digest.hpp"
 #include "sim/run/record/struck_items.hpp"

@@ -1,7 +1,7 @@
 #include "sim/run/record/struck_items.hpp"
 
-#include "sim/judge/invariants/names.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/message_items.hpp"
 
 namespace sim {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 
 namespace sim {
 

@@ -8,7 +8,7 @@
 
 #include "core/client/client.hpp"
 #include "sim/hardware/network/network.hpp"
-#include "sim/judge/invariants/load_requests.hpp"
+#include "sim/judge/facts/load_requests.hpp"
 #include "sim/run/record/timeline.hpp"
 #include "sim/run/world/machines.hpp"
 #include "sim/run/world/slots.hpp"

@@ -11,7 +11,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/trace/record.hpp"
-#include "sim/judge/invariants/undecided.hpp"
+#include "sim/judge/verdict/undecided.hpp"
 
 namespace sim {
 

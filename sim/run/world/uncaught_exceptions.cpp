@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/monitor_rules.hpp"
 
 namespace sim {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/group/settings.hpp"
-#include "sim/judge/invariants/outages.hpp"
+#include "sim/judge/facts/outages.hpp"
 #include "sim/run/record/packet_size.hpp"
 #include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/invariants.hpp"

@@ -2,7 +2,7 @@
 #include <iostream>
 #include <memory>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/base/memory_need.hpp"
 #include "tools/base/scenario_files.hpp"

@@ -8,7 +8,7 @@
 #include <map>
 
 #include "net/port/clock.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/live/city/city_processes.hpp"

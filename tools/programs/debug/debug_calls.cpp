@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/judge/histories/wire.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/kernel/tcp_ip/packet_text.hpp"
 #include "sim/programs/clients/agreed_values.hpp"
 #include "sim/programs/computer/terminal_text.hpp"

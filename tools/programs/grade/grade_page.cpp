@@ -1,6 +1,6 @@
 #include "tools/programs/grade/grade_page.hpp"
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/runs/page/static_page.hpp"
 #include "tools/runs/report/markup_text.hpp"
 

@@ -6,8 +6,8 @@
 
 #include "sim/base/text/group_text.hpp"
 #include "sim/judge/histories/values.hpp"
-#include "sim/judge/invariants/names.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/programs/clients/stats.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/workloads.hpp"

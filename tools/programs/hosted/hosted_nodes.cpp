@@ -3,7 +3,7 @@
 #include <set>
 
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/kernel/disk/file_pattern.hpp"
 #include "sim/programs/computer/program_computers.hpp"
 #include "sim/run/record/recorder.hpp"

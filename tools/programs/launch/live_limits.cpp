@@ -5,7 +5,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/servers.hpp"
 

@@ -5,7 +5,7 @@
 #include <mutex>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/search/shrinking/failure.hpp"
 #include "tools/base/interrupt.hpp"

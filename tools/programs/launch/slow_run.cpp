@@ -6,7 +6,7 @@
 #include <atomic>
 #include <iostream>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"
 

@@ -7,7 +7,7 @@
 #include <mutex>
 
 #include "sim/judge/histories/wire.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/programs/computer/copied_files.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/free_name.hpp"

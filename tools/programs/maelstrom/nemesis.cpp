@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/search/random/random.hpp"
 
 namespace tools {

@@ -5,7 +5,7 @@
 #include <iostream>
 #include <optional>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/output_file.hpp"
 #include "tools/base/output_place.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/programs/launch/second_run.hpp"
 #include "tools/runs/report/program_stats.hpp"
 #include "tools/runs/report/rule_accounts.hpp"

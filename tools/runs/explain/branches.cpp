@@ -4,7 +4,7 @@
 #include <map>
 #include <sstream>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/message_items.hpp"
 #include "sim/scenario/node_traits.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/json/json.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

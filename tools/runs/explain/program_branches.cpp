@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/monitor_rules.hpp"

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/runs/explain/step_text.hpp"
 
 namespace tools {

@@ -1,6 +1,6 @@
 #include "tools/runs/explain/seed_results.hpp"
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/explain/rules.hpp"
 #include "tools/runs/jobs/repeat_command.hpp"

@@ -4,7 +4,7 @@
 
 #include "core/json/json.hpp"
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/runs/explain/causes.hpp"
 

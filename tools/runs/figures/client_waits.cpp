@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "sim/hardware/network/latency_table.hpp"
-#include "sim/judge/invariants/load_requests.hpp"
-#include "sim/judge/invariants/outages.hpp"
+#include "sim/judge/facts/load_requests.hpp"
+#include "sim/judge/facts/outages.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/workloads.hpp"
 

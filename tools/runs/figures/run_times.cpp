@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "sim/judge/invariants/bit_set.hpp"
+#include "sim/judge/verdict/bit_set.hpp"
 
 namespace tools {
 namespace {

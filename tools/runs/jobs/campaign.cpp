@@ -5,7 +5,7 @@
 #include <chrono>
 
 #include "core/base/check.hpp"
-#include "sim/judge/invariants/tested_rules.hpp"
+#include "sim/judge/verdict/tested_rules.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/interrupt.hpp"
 

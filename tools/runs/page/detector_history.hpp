@@ -10,7 +10,7 @@
 #include "core/detect/phi.hpp"
 #include "core/json/json.hpp"
 #include "sim/hardware/machine/clock.hpp"
-#include "sim/judge/invariants/conditions.hpp"
+#include "sim/judge/facts/conditions.hpp"
 
 namespace tools {
 

@@ -5,7 +5,7 @@
 
 #include "core/json/json.hpp"
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

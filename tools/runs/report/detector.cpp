@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

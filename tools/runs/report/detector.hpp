@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 
 namespace tools {
 

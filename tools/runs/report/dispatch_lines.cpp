@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/apps/city/lights.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 
 namespace tools {

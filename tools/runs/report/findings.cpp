@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 
 namespace tools {

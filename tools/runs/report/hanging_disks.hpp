@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/judge/invariants/conditions.hpp"
+#include "sim/judge/facts/conditions.hpp"
 
 namespace tools {
 

@@ -1,6 +1,6 @@
 #include "tools/runs/report/judged_time.hpp"
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/exemptions.hpp"
+#include "sim/judge/verdict/exemptions.hpp"
 
 namespace tools {
 

@@ -2,7 +2,7 @@
 
 #include "core/apps/city/facts.hpp"
 #include "core/apps/city/names.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "tools/runs/report/story_line.hpp"
 
 namespace tools {

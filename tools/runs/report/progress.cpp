@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/units.hpp"
 
 namespace tools {

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <set>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "tools/runs/report/judged_time.hpp"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "tools/base/style.hpp"
 
 namespace tools {

@@ -1,8 +1,8 @@
 #include "tools/runs/report/sometimes.hpp"
 
-#include "sim/judge/invariants/names.hpp"
-#include "sim/judge/invariants/rule_account.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/rule_account.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "tools/base/inert_text.hpp"
 
 namespace tools {

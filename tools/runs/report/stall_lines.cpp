@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 

@@ -7,7 +7,7 @@
 #include "core/group/voters.hpp"
 #include "sim/base/text/excerpt.hpp"
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/invariants/leader_overlaps.hpp"
+#include "sim/judge/facts/leader_overlaps.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"

@@ -4,8 +4,8 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/judge/invariants/leader_overlaps.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/facts/leader_overlaps.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/terminal.hpp"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/judge/invariants/bit_set.hpp"
+#include "sim/judge/verdict/bit_set.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/runs/report/story_line.hpp"
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/runs/report/load_spans.hpp"

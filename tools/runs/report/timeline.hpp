@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/runs/figures/stalls.hpp"
 #include "tools/runs/report/fault_lanes.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "sim/judge/invariants/load_requests.hpp"
+#include "sim/judge/facts/load_requests.hpp"
 #include "tools/runs/figures/client_waits.hpp"
 
 namespace tools {

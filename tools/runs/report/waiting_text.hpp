@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/runs/report/waiting_clients.hpp"
 
 namespace tools {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace tools {
 namespace {

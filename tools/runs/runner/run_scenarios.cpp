@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/heap/heap.hpp"

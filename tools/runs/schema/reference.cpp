@@ -4,7 +4,7 @@
 
 #include "sim/base/text/json.hpp"
 #include "sim/base/text/words.hpp"
-#include "sim/judge/invariants/exemptions.hpp"
+#include "sim/judge/verdict/exemptions.hpp"
 #include "sim/scenario/format_workload.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "tools/runs/schema/fault_reference.hpp"

@@ -14,7 +14,7 @@
 
 #include "core/json/json.hpp"
 #include "core/trace/record.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/runs/trace/record_words.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "sim/base/text/group_text.hpp"
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/runs/trace/field_writer.hpp"
 
 namespace tools {

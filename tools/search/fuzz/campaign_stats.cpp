@@ -1,7 +1,7 @@
 #include "tools/search/fuzz/campaign_stats.hpp"
 
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/tested_rules.hpp"
+#include "sim/judge/verdict/tested_rules.hpp"
 
 #include <iterator>
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/pattern_rules.hpp"

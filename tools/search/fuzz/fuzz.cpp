@@ -8,7 +8,7 @@
 #include <iostream>
 
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/programs/computer/copied_files.hpp"
 #include "sim/scenario/format_test.hpp"
 #include "sim/scenario/node_traits.hpp"

@@ -5,7 +5,7 @@
 #include "sim/base/text/group_text.hpp"
 #include "sim/base/text/json.hpp"
 #include "sim/base/text/words.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/runs/explain/rules.hpp"
 #include "tools/runs/explain/seed_results.hpp"

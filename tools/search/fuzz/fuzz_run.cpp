@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "core/base/rng.hpp"
-#include "sim/judge/invariants/met_faults.hpp"
-#include "sim/judge/invariants/tested_rules.hpp"
+#include "sim/judge/expectations/met_faults.hpp"
+#include "sim/judge/verdict/tested_rules.hpp"
 #include "sim/run/record/struck_items.hpp"
 #include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/faults.hpp"

@@ -1,6 +1,6 @@
 #include "tools/search/fuzz/reach.hpp"
 
-#include "sim/judge/invariants/outages.hpp"
+#include "sim/judge/facts/outages.hpp"
 
 namespace tools {
 namespace {

@@ -6,7 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/json/json.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/node_traits.hpp"

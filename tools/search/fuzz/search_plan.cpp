@@ -4,7 +4,7 @@
 
 #include "core/base/bad_input.hpp"
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/invariants/verdict.hpp"
+#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/decode.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/suggest.hpp"

@@ -6,7 +6,7 @@
 
 #include "core/json/json.hpp"
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/tested_rules.hpp"
+#include "sim/judge/verdict/tested_rules.hpp"
 #include "sim/scenario/units.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/inert_text.hpp"

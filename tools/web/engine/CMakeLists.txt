@@ -30,7 +30,8 @@ endfunction()
 foreach(folder core/base core/json core/group core/detect core/order core/message core/store core/app
     core/step core/replicate core/elect core/placement core/node core/client core/apps/city
     core/apps/key_value sim/base/text sim/scenario sim/scenario/json sim/scenario/write sim/hardware/network
-    sim/hardware/machine sim/base/tcp sim/base/queue sim/judge/invariants sim/judge/steps sim/run/record sim/run/stepped
+    sim/hardware/machine sim/base/tcp sim/base/queue sim/judge/verdict sim/judge/facts sim/judge/safety
+    sim/judge/deadlines sim/judge/ending sim/judge/expectations sim/judge sim/judge/steps sim/run/record sim/run/stepped
     sim/run/world sim/search/random sim/search/shrinking
     tools/runs/figures tools/runs/report tools/runs/explain)
   string(REPLACE / _ name ${folder})

@@ -8,7 +8,7 @@
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/base/text/json.hpp"
-#include "sim/judge/invariants/names.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/style.hpp"

@@ -1,0 +1,31 @@
+// Why an invariant of the built-in protocol had little or nothing to judge in a run, and what in the file would change
+// that.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/judge/deadlines/liveness.hpp"
+#include "sim/judge/deadlines/progress.hpp"
+#include "sim/judge/deadlines/stability.hpp"
+#include "sim/judge/verdict/rule_account.hpp"
+
+namespace sim {
+
+// The judge's facts at the end of a run.
+struct EndOfRun {
+  const LivenessChecker& liveness;
+  const ProgressChecker& progress;
+  const StabilityChecker& stability;
+  const HeldUpLinks& held_up;
+  core::Instant faults_end;  // when the last `for` of a fault that has struck runs out, even if that is after the end
+  std::uint64_t submitted = 0;  // events
+};
+
+// Why the run does not end in a settled period, and what to change; "": it does, or the cause is not known.
+std::string why_unsettled(const EndOfRun& run);
+
+// Sets `why` and `applies` of the rules that are not tested, or barely.
+void explain_untested(const EndOfRun& run, std::vector<RuleAccount>& rules);
+
+}  // namespace sim

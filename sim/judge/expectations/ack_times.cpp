@@ -1,0 +1,158 @@
+#include "sim/judge/expectations/ack_times.hpp"
+
+#include <algorithm>
+
+#include "sim/judge/facts/load_requests.hpp"
+#include "sim/judge/verdict/names.hpp"
+
+namespace sim {
+
+AckTimes::AckTimes(const Scenario& scenario, const Connectivity& connectivity, const HeldUpLinks& held_up,
+                   const ProgressChecker& progress, const History& history)
+    : scenario_{scenario},
+      connectivity_{connectivity},
+      held_up_{held_up},
+      progress_{progress},
+      history_{history},
+      on_{scenario.expect.acked_within.has_value()},
+      nodes_(on_ ? scenario.group.size() : 0) {}
+
+void AckTimes::on_submit(const core::Record& record, EventIndex event) {
+  if (!on_) return;
+  if (history_.facts(event).is_copy) {
+    const auto request = requests_.find({record.event->client, record.event->client_number});
+    if (request == requests_.end()) return;
+    request->second.copies.push_back(event);
+  }
+  nodes_[record.node].open.emplace(event, nodes_[record.node].clock(record.at));
+}
+
+void AckTimes::on_decided(const core::Record& record, EventIndex event) {
+  if (on_) end_wait(record.node, event, record.at);
+}
+
+void AckTimes::end_wait(core::Member member, EventIndex event, core::Instant at) {
+  Node& node = nodes_[member];
+  const auto found = node.open.find(event);
+  if (found == node.open.end()) return;
+  measure_in_all(event, at);
+  if (node.well)
+    measure({event, node.clock(at) - found->second, true, at});
+  else
+    skipped_.add(Exemption::no_quorum);
+  node.open.erase(found);
+}
+
+void AckTimes::on_request(const core::Record& record) {
+  if (!on_) return;
+  const auto [request, is_new] =
+      requests_.try_emplace({load_client_name(record.id.client()), record.id.number}, Request{record.id, record.at});
+  if (is_new) return;
+  for (const EventIndex copy : request->second.copies) end_wait(history_.facts(copy).by, copy, record.at);
+  longest_request_ = std::max(longest_request_, {record.at - request->second.since, record.id});
+  requests_.erase(request);
+}
+
+// Nothing acknowledges the events that a received state contains: with it, their wait ends. If the node belonged to the
+// well quorum meanwhile, that wait counts like any other.
+void AckTimes::on_snapshot(const core::Record& record) {
+  if (!on_) return;
+  Node& node = nodes_[record.node];
+  std::erase_if(node.open, [&](const auto& entry) {
+    if (!history_.decided(record.node, entry.first)) return false;
+    if (node.well) measure({entry.first, node.clock(record.at) - entry.second, true, record.at});
+    return true;
+  });
+}
+
+// Those that have caught up; nobody if they make no quorum.
+BitSet AckTimes::well_members() {
+  const QuorumWatch& quorum = progress_.quorum();
+  BitSet well;
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    std::optional<core::Seq>& must_have = nodes_[i].must_have;
+    if (!quorum.members_under_any_load().has(i) || held_up_.ends().has(i)) {
+      must_have.reset();
+      continue;
+    }
+    must_have = must_have.value_or(history_.backlog().last());
+    if (history_.next(static_cast<Member>(i)) > *must_have) well.insert(i);
+  }
+  return quorum.sources().electorate.is_quorum(well) ? well : BitSet{};
+}
+
+void AckTimes::update(core::Instant at) {
+  if (!on_) return;
+  const bool majority = scenario_.group.quorum == core::Quorum::majority;
+  const BitSet well = majority ? well_members() : connectivity_.live_nodes();
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    Node& node = nodes_[i];
+    if (well.has(i) == node.well) continue;
+    if (node.well) leave(node, at);
+    node.before = node.clock(at);
+    node.well = !node.well;
+    node.since = at;
+  }
+}
+
+void AckTimes::end(core::Instant at) {
+  for (Node& node : nodes_) {
+    if (node.well) leave(node, at);
+    if (!node.open.empty()) measure_in_all(node.open.begin()->first, at);
+  }
+  for (const auto& [key, request] : requests_)
+    longest_request_ = std::max(longest_request_, {at - request.since, request.id});
+}
+
+// The oldest open event has waited longest. Events that were lost with their node's memory wait no more.
+void AckTimes::leave(Node& node, core::Instant at) {
+  std::erase_if(node.open, [&](const auto& entry) { return history_.facts(entry.first).forgotten; });
+  if (!node.open.empty()) measure({node.open.begin()->first, node.clock(at) - node.open.begin()->second, false, at});
+}
+
+void AckTimes::measure(const Wait& wait) {
+  ++measured_;
+  if (longest_.event == 0 || wait.length > longest_.length) longest_ = wait;
+}
+
+void AckTimes::measure_in_all(EventIndex event, core::Instant until) {
+  const Duration length = until - history_.facts(event).submitted;
+  if (length > longest_in_all_.length) longest_in_all_ = {event, length};
+}
+
+void AckTimes::add_notes(std::vector<std::string>& notes) const {
+  const Duration length = std::max(longest_in_all_.length, longest_request_.first);
+  if (!on_ || length <= std::max(longest_.length, *scenario_.expect.acked_within)) return;
+  const core::EventId id =
+      length == longest_request_.first ? longest_request_.second : history_.facts(longest_in_all_.event).id;
+  notes.push_back("acked_within counts no time in which a node is stopped, cut off or on bad links; with that time, " +
+                  Names{scenario_.group}.of(id) + " waited " + in_seconds(length));
+}
+
+Expectation AckTimes::answer(const LivenessChecker& liveness) const {
+  if (longest_.event == 0)
+    return {"acked_within", false, "no event was accepted at a member of a well quorum", "no event"};
+  const Duration limit = *scenario_.expect.acked_within;
+  const EventFacts& facts = history_.facts(longest_.event);
+  const Names names{scenario_.group};
+  const std::string event = names.of(facts.id) + ", accepted at " + in_seconds(facts.submitted) + ", ";
+  const bool clock_stood = longest_.until - facts.submitted > longest_.length;
+  const std::string excused =
+      clock_stood ? " (at " + in_seconds(longest_.until) + "; faults excuse the rest of that time)" : "";
+  // Events that are submitted before the group has its first leader wait for it.
+  const std::vector<Span>& leaderless = liveness.leaderless();
+  const bool early =
+      !leaderless.empty() && leaderless.front().from == core::Instant{} && facts.submitted < leaderless.front().to;
+  return {"acked_within",
+          longest_.length <= limit,
+          "the longest wait was " + in_seconds(longest_.length) + ": " + event +
+              (longest_.answered ? "was answered then" : "was not answered in that time") + excused +
+              "; the limit is " + in_seconds(limit),
+          early ? "late at the start" : "late",
+          0,
+          measured_,
+          skipped_,
+          {.at = longest_.until, .events = {facts.id}}};
+}
+
+}  // namespace sim

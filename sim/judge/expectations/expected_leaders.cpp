@@ -1,0 +1,121 @@
+#include "sim/judge/expectations/expected_leaders.hpp"
+
+#include <algorithm>
+
+#include "sim/judge/verdict/names.hpp"
+#include "sim/scenario/node_traits.hpp"
+
+namespace sim {
+
+using core::kNobody;
+using core::Member;
+
+namespace {
+
+// What each node of a component should name.
+bool names_right(const Expect::FinalLeader& wanted, Member followed, Member first_followed, Member highest) {
+  using Who = Expect::FinalLeader::Who;
+  switch (wanted.who) {
+    case Who::member:
+      return followed == wanted.member;
+    case Who::highest:
+      return followed == highest && highest != kNobody;
+    case Who::any:
+      return followed != kNobody && followed == first_followed;
+    case Who::none:
+      return followed == kNobody;
+  }
+  return false;
+}
+
+std::string wrong_leader(const Expect::FinalLeader& wanted, Member followed, const core::Config& group) {
+  if (followed == kNobody) return "nobody leads";
+  if (wanted.who != Expect::FinalLeader::Who::member) return "another node leads";
+  return group.outranks(followed, wanted.member) ? "a higher node leads" : "a lower node leads";
+}
+
+std::string expected(const Expect::FinalLeader& wanted, Member highest, const Names& names) {
+  using Who = Expect::FinalLeader::Who;
+  if (wanted.who == Who::none) return "none should follow a leader";
+  if (wanted.who == Who::any) return "all should follow the same leader";
+  if (wanted.who == Who::highest && highest == kNobody) return "all should follow the highest node";
+  return "all should follow " + names.of(wanted.who == Who::highest ? highest : wanted.member);
+}
+
+// Servers say that they lead, not whom they follow.
+LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const core::Config& group,
+                             const Connectivity& connectivity, const Leadership& leadership) {
+  Member leader = leadership.of_all(connectivity), highest = kNobody;
+  for (const Component& component : connectivity.components()) {
+    if (component.majority) leader = leadership.of(component, connectivity);
+    if (component.members.has(leader)) highest = component.highest;
+  }
+  const bool held = names_right(wanted, leader, leader, highest);
+  const Member meant = wanted.who == Expect::FinalLeader::Who::highest ? highest : wanted.member;
+  const std::string instead = held || meant == kNobody || leader == kNobody ? "" : ", not " + Names{group}.of(meant);
+  return {held, Names{group}.of(leader) + " leads" + instead, held ? "" : wrong_leader(wanted, leader, group)};
+}
+
+}  // namespace
+
+LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& scenario,
+                            const Connectivity& connectivity, const Leadership& leadership) {
+  const core::Config& group = scenario.group;
+  if (node_traits(scenario).are_observed) return observed_leader(wanted, group, connectivity, leadership);
+  const Names names{group};
+  const bool majority = connectivity.any_majority();
+  bool held = true;
+  Member shared = kNobody;  // when it held
+  std::size_t asked = 0;
+  std::string each, reason, instead;
+  for (const Component& component : connectivity.components()) {
+    if (majority && !component.majority) continue;
+    Member first = kNobody;
+    component.members.each([&](std::size_t node) {
+      const Member followed = leadership.followed_by(static_cast<Member>(node));
+      if (first == kNobody) first = shared = followed;
+      if (!names_right(wanted, followed, first, component.highest)) {
+        held = false;
+        instead = ", but " + expected(wanted, component.highest, names);
+        if (reason.empty() || followed != kNobody) reason = wrong_leader(wanted, followed, group);
+      }
+      each += (each.empty() ? "" : ", ") + names.of(static_cast<Member>(node)) + " follows " + names.of(followed);
+      ++asked;
+    });
+  }
+  if (asked == 0) return {false, "no node is live", "no node is live"};
+  if (held && asked > 1 && shared == kNobody)
+    return {held, "none of the " + std::to_string(asked) + " nodes asked follows a leader"};
+  if (held && asked > 1)
+    return {held, names.of(shared) + " is followed by all " + std::to_string(asked) + " nodes asked"};
+  return {held, each + instead, reason};
+}
+
+void LeaderTimes::ask() {
+  const Expect::LeaderAt& wanted = scenario_.expect.leader_at[answers_.size()];
+  answers_.push_back(ask_for_leader(wanted.leader, scenario_, connectivity_, leadership_));
+  set_next();
+}
+
+void LeaderTimes::set_next() {
+  const std::vector<Expect::LeaderAt>& times = scenario_.expect.leader_at;
+  next_ = answers_.size() < times.size() ? core::Instant{} + times[answers_.size()].at : core::Instant::never();
+}
+
+Expectation LeaderTimes::answer() const {
+  std::string detail, reason;
+  for (const LeaderAnswer& answer : answers_)
+    if (reason.empty()) reason = answer.reason;
+  for (std::size_t i = 0; i < scenario_.expect.leader_at.size(); ++i)
+    detail += (i == 0 ? "" : "; ") + ("at " + in_seconds(scenario_.expect.leader_at[i].at) + " ") +
+              (i < answers_.size() ? answers_[i].detail : "the run was over");
+  const bool held =
+      answers_.size() == scenario_.expect.leader_at.size() &&
+      std::all_of(answers_.begin(), answers_.end(), [](const LeaderAnswer& answer) { return answer.held; });
+  Expectation all{"leader_at", held, detail, reason};
+  for (std::size_t i = answers_.size(); i-- > 0;)
+    if (!answers_[i].held) all.evidence.at = core::Instant{} + scenario_.expect.leader_at[i].at;
+  return all;
+}
+
+}  // namespace sim

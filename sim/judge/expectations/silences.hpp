@@ -1,0 +1,47 @@
+// For `expect.suspected_within`: how long a node has heard nothing from a peer without suspecting it. It does not
+// matter why the peer is silent. The time counts only while the node itself is live.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "sim/judge/facts/connectivity.hpp"
+#include "sim/judge/verdict/verdict.hpp"
+
+namespace sim {
+
+class Silences {
+ public:
+  // REQUIRES: both outlive it, and the connectivity processes each record first.
+  Silences(const Scenario& scenario, const Connectivity& connectivity);
+
+  void on_message(const core::Record& record);
+  void on_detector(const core::Record& record);  // suspect, trust
+  void on_disturbance(const core::Record& record);
+  void end(core::Instant at);
+
+  [[nodiscard]] Expectation answer(Duration limit) const;
+
+ private:
+  struct Node {
+    bool live = false;
+    std::map<Member, core::Instant> heard;  // when last, of the peers that it trusts
+  };
+  struct Silence {
+    core::Link link;
+    core::Instant from;
+    Duration length;
+    bool suspected = false;  // at its end
+  };
+
+  void measure(core::Link link, core::Instant until, bool suspected);
+  void measure_all(Member node, core::Instant until);
+
+  const Scenario& scenario_;
+  const Connectivity& connectivity_;
+  std::vector<Node> nodes_;  // empty: the scenario does not ask for it
+  Silence longest_;
+  std::uint64_t suspicions_ = 0;
+};
+
+}  // namespace sim

@@ -1,0 +1,50 @@
+#include "sim/judge/safety/exactly_once.hpp"
+
+#include <algorithm>
+
+#include "sim/judge/facts/load_requests.hpp"
+
+namespace sim {
+
+// Nearly always at the end, or just before it.
+ExactlyOnce::Numbers::iterator ExactlyOnce::place_of(Numbers& numbers, std::uint64_t number) {
+  if (numbers.empty() || numbers.back().number < number) return numbers.end();
+  if (numbers.back().number == number) return numbers.end() - 1;
+  return std::ranges::lower_bound(numbers, number, {}, &Decided::number);
+}
+
+void ExactlyOnce::on_first_delivery(const core::Record& record) {
+  const core::Event& event = *record.event;
+  if (event.client.empty()) return;
+  const Decided decided{event.client_number, record.id.internal() ? core::EventId{} : record.id};
+  Numbers& numbers = clients_[event.client];
+  const auto first = place_of(numbers, decided.number);
+  if (first == numbers.end() || first->number != decided.number) {
+    numbers.insert(first, decided);
+  } else if (first->event.number == 0) {
+    *first = decided;
+  } else if (decided.event.number != 0) {
+    findings_.violated(Invariant::integrity, record.at, [&] {
+      return names_.of(record.node) + " delivers " + names_.of(record.id) + ", which its client " + event.client +
+             " had submitted before as " + names_.of(first->event);
+    });
+  }
+}
+
+void ExactlyOnce::on_answer(const core::Record& record) {
+  const Told told = told_by(record);
+  if (told != Told::ordered && told != Told::repeated) return;
+  const std::uint32_t client = record.id.client();
+  if (client >= of_loads_.size()) of_loads_.resize(client + std::size_t{1});
+  if (of_loads_[client] == nullptr) of_loads_[client] = &clients_[load_client_name(client)];
+  Numbers& numbers = *of_loads_[client];
+  const auto found = place_of(numbers, record.id.number);
+  const bool is_decided = found != numbers.end() && found->number == record.id.number;
+  if (is_decided && (told == Told::repeated || found->event.number != 0)) return;
+  findings_.violated(Invariant::integrity, record.at, [&] {
+    return names_.of(record.node) + " tells the client of " + names_.of(record.id) + " that it is " +
+           (told == Told::ordered ? "ordered" : "a repetition") + ", but no copy of it is in the order";
+  });
+}
+
+}  // namespace sim

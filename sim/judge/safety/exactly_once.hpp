@@ -1,0 +1,37 @@
+// Checks, for `integrity`, that an event which its client has numbered is in the order at most once; and that it is
+// there if a client of a load is told that it is ordered, or a repetition.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/judge/verdict/findings.hpp"
+#include "sim/judge/verdict/names.hpp"
+
+namespace sim {
+
+// REQUIRES: all that is given outlives it.
+class ExactlyOnce {
+ public:
+  ExactlyOnce(const core::Config& group, Findings& findings) : findings_{findings}, names_{group} {}
+
+  void on_first_delivery(const core::Record& record);  // of an event, or of a rejection
+  void on_answer(const core::Record& record);
+
+ private:
+  struct Decided {
+    std::uint64_t number = 0;
+    core::EventId event;  // null: it is rejected for good
+  };
+  using Numbers = std::vector<Decided>;  // ascending
+
+  static Numbers::iterator place_of(Numbers& numbers, std::uint64_t number);
+
+  Findings& findings_;
+  Names names_;
+  std::map<std::string, Numbers> clients_;
+  std::vector<Numbers*> of_loads_;  // by the number of the client; null: not looked up yet
+};
+
+}  // namespace sim
