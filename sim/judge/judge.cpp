@@ -1,3 +1,5 @@
+#include "sim/judge/judge.hpp"
+
 #include <algorithm>
 
 #include "core/group/voters.hpp"
@@ -13,7 +15,7 @@
 #include "sim/judge/expectations/detector.hpp"
 #include "sim/judge/expectations/expectations.hpp"
 #include "sim/judge/expectations/met_faults.hpp"
-#include "sim/judge/facts/later_gaps.hpp"
+#include "sim/judge/facts/failovers.hpp"
 #include "sim/judge/facts/load_requests.hpp"
 #include "sim/judge/safety/dispatch.hpp"
 #include "sim/judge/safety/durability.hpp"
@@ -23,7 +25,6 @@
 #include "sim/judge/safety/key_value.hpp"
 #include "sim/judge/safety/membership.hpp"
 #include "sim/judge/safety/total_order.hpp"
-#include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/invariants.hpp"
 #include "sim/scenario/message_items.hpp"
@@ -39,39 +40,7 @@ using core::Record;
 
 // First the parts that collect facts, then the checkers that use them.
 struct Judge::Parts {
-  explicit Parts(const Scenario& given)
-      : scenario{given},
-        findings{given},
-        conditions{given},
-        known_losses{given.group.size()},
-        electorate{given.group},
-        connectivity{given.group, electorate, conditions},
-        held_up{given, connectivity},
-        leadership{given},
-        history{given.group.size(), orders_may_differ(given)},
-        fitness{{given, electorate, connectivity, conditions}, history},
-        order{given, history, findings},
-        epochs{given.group, findings},
-        durability{given.group, history, findings},
-        dispatch{given.group, findings},
-        key_value{given.group, findings},
-        liveness{{given, electorate, connectivity, leadership, history, fitness, held_up, conditions}, findings},
-        progress{{given, electorate, connectivity, leadership, history, conditions}, findings},
-        stability{progress.quorum(), held_up, findings},
-        lights{{given, electorate, connectivity, liveness, fitness}, findings},
-        recovery{given, connectivity, conditions},
-        conduct{
-            {given.group, findings},
-            {given, history, findings},
-            {{given, electorate, connectivity, leadership, history, fitness, held_up, conditions}, findings},
-            {{given, electorate, connectivity, leadership, history, fitness, held_up, conditions}, liveness, findings}},
-        measured{{given.group.size(), connectivity, conditions},
-                 {given, connectivity, leadership},
-                 {given, connectivity, held_up, progress, history},
-                 {given, electorate, connectivity, conditions},
-                 MetFaults{given},
-                 {given, connectivity},
-                 Strikes{given}} {}
+  explicit Parts(const Scenario& given) : scenario{given} {}
 
   void on(const Record& record);
   void on_overtime(const Record& record);
@@ -80,7 +49,6 @@ struct Judge::Parts {
   void on_message(const Record& record);
   void on_node(const Record& record);
   void on_role(const Record& record);
-  void replace_hung_leader(const Record& record);
   void on_disturbance(const Record& record);
   void on_start(const Record& record);
   void on_snapshot(const Record& record);
@@ -99,76 +67,52 @@ struct Judge::Parts {
   void end_period(Instant at);
   void begin_period(const Record& record);
   void take_new(std::vector<Violation>& fresh) {
-    if (findings.any_new()) counts[static_cast<std::size_t>(Kind::violation)] += findings.take_new(fresh);
+    if (findings.any_new()) count(Kind::violation) += findings.take_new(fresh);
   }
   [[nodiscard]] std::vector<std::string> notes(const Judgement& judgement) const;
-  [[nodiscard]] EndOfRun end_of_run() const {
-    return {liveness,
-            progress,
-            stability,
-            held_up,
-            measured.faults.last_end(),
-            counts[static_cast<std::size_t>(Kind::submit)]};
-  }
+  [[nodiscard]] EndOfRun end_of_run() const { return {liveness, progress, stability, count(Kind::submit)}; }
+  std::uint64_t& count(Kind kind) { return measured.counts[static_cast<std::size_t>(kind)]; }
+  [[nodiscard]] std::uint64_t count(Kind kind) const { return measured.counts[static_cast<std::size_t>(kind)]; }
 
   const Scenario& scenario;
   const bool voters_may_change = !scenario.membership.empty() || any_fault(scenario, effect::kRemove);
   const bool counts_types = counts_types_of_message(scenario.expect);
   const bool loads_have_clients = has_load_clients(scenario);
-  Findings findings;
-  Conditions conditions;
-  KnownLosses known_losses;
-  Electorate electorate;
-  Connectivity connectivity;
-  HeldUpLinks held_up;
-  Leadership leadership;
-  History history;
-  Fitness fitness;
-  OrderChecker order;
-  EpochChecker epochs;
-  DurabilityChecker durability;
-  DispatchChecker dispatch;
-  KeyValueChecker key_value;
-  LivenessChecker liveness;
-  ProgressChecker progress;
-  StabilityChecker stability;
-  LightsChecker lights;
-  RecoveryChecker recovery;
+  Findings findings{scenario};
+  GroupFacts facts{scenario};
+  Failovers failovers{facts};
+
+  OrderChecker order{scenario, facts.history, findings};
+  EpochChecker epochs{scenario.group, findings};
+  DurabilityChecker durability{scenario.group, facts.history, findings};
   ExactlyOnce exactly_once{scenario.group, findings};
-  OwnEnds own_ends{scenario, conditions};
-  struct Conduct {  // of single members
-    HonestyChecker honesty;
-    MembershipChecker membership;
-    LostVotes votes;
-    VoterChanges changes;
-  } conduct;
-  // For expectations and statistics.
-  struct Measured {
-    DetectorMeter detector;
-    LeaderTimes leaders;
-    AckTimes acks;
-    Availability availability;
-    MetFaults faults;
-    Silences silences;
-    Strikes strikes;
-    LeaderOverlaps overlaps{};
-    SentCounts sent{};
-    Instant ended{};
-    std::vector<Span> hung{};  // from when the disk of a leader hung until another node led
-  } measured;
-  // Those of `submit`, `ack` and `reject` are of the requests of clients, and of the events that are no copy of one.
-  KindCounts counts{};
-  std::uint64_t& count(Kind kind) { return counts[static_cast<std::size_t>(kind)]; }
+  DispatchChecker dispatch{scenario.group, findings};
+  KeyValueChecker key_value{scenario.group, findings};
+  HonestyChecker honesty{scenario.group, findings};
+  MembershipChecker membership{scenario, facts.history, findings};
+
+  Fitness fitness{facts};
+  LivenessChecker liveness{facts, fitness, findings};
+  ProgressChecker progress{facts, findings};
+  StabilityChecker stability{progress.quorum(), findings};
+  LightsChecker lights{facts, fitness, liveness, findings};
+  LostVotes votes{facts, fitness, findings};
+  VoterChanges changes{facts, fitness, liveness, findings};
+
+  RecoveryChecker recovery{facts};
+  OwnEnds own_ends{scenario, facts.conditions};
+
+  Measured measured{facts, progress};
+  MetFaults met_faults{facts};
   bool in_overtime = false;
 };
 
 void Judge::Parts::on(const Record& record) {
-  measured.leaders.advance(record.at);
+  measured.leader_times.advance(record.at);
   progress.advance(record.at);
-  if (record.at >= conditions.troubled_until()) end_troubles(record.at);
+  if (record.at >= facts.conditions.troubled_until()) end_troubles(record.at);
   if (record.kind == Kind::violation) return on_violation(record);
-  measured.faults.on(record);
-  ++counts[static_cast<std::size_t>(record.kind)];
+  ++count(record.kind);
   switch (record.kind) {
     case Kind::send:
     case Kind::recv:
@@ -176,11 +120,14 @@ void Judge::Parts::on(const Record& record) {
       return on_message(record);
     case Kind::fault:
     case Kind::heal:
-      if (record.number < scenario.faults.size() && is_use(scenario.faults[record.number].action)) return;
-      conduct.honesty.on_fault(record);
+      if (type_of(record, scenario).has(effect::kUse)) return facts.on(record);
+      honesty.on_fault(record);
       return on_disturbance(record);
     case Kind::fate:
       return on_fate(record);
+    case Kind::request:
+    case Kind::answer:
+      return on_request(record);
     case Kind::hold:
     case Kind::release:
       return;
@@ -209,18 +156,22 @@ void Judge::Parts::on_overtime(const Record& record) {
       if (of_node || record.kind == Kind::heal) on_disturbance(record);
       return;
     default:
-      return;
+      return facts.on(record);
   }
 }
 
 void Judge::Parts::on_request(const Record& record) {
-  if (is_served(record) && electorate.recover(record)) connectivity.compute_components();
+  facts.on(record);
+  if (record.kind == Kind::request) met_faults.on_request(record);
+  if (record.node >= scenario.group.size()) return;
+  if (loads_have_clients) return on_load_request(record);
+  if (is_served(record) && facts.electorate.recover(record)) facts.connectivity.compute_components();
   recovery.on(record);
   measured.availability.on(record);
 }
 
 void Judge::Parts::on_load_request(const Record& record) {
-  measured.acks.on_request(record);
+  measured.ack_times.on_request(record);
   if (record.kind == Kind::request) {
     ++count(Kind::submit);
     return;
@@ -237,13 +188,13 @@ void Judge::Parts::on_message(const Record& record) {
   if (record.kind == Kind::send && record.node < scenario.group.size() && counts_types)
     ++measured.sent[std::string{type_of_message(record)}];
   measured.silences.on_message(record);
-  known_losses.on_message(record);
-  const bool arrived_late = held_up.on(record);
-  if (!held_up.update() && !arrived_late) return;
+  facts.known_losses.on_message(record);
+  const bool arrived_late = facts.held_up.on(record);
+  if (!facts.held_up.update() && !arrived_late) return;
   arrived_late ? liveness.begin_period(record.at) : liveness.book_time(record.at);
-  progress.on_held_up(held_up.ends(), arrived_late, record.at);
+  progress.on_held_up(facts.held_up.ends(), arrived_late, record.at);
   if (arrived_late) stability.restart(record.at);
-  measured.acks.update(record.at);
+  measured.ack_times.update(record.at);
 }
 
 void Judge::Parts::on_node(const Record& record) {
@@ -258,25 +209,25 @@ void Judge::Parts::on_node(const Record& record) {
       dispatch.on_ack(record);
       key_value.on_ack(record);
       on_decided(record);
-      durability.on_ack(record, history.index_of(record.id));
+      durability.on_ack(record, facts.history.index_of(record.id));
       return;
     case Kind::snapshot:
       return on_snapshot(record);
     case Kind::reject:  // null id: the event was refused before it was accepted
       if (record.id.number == 0) return;
-      order.on_reject(record, history.index_of(record.id));
+      order.on_reject(record, facts.history.index_of(record.id));
       return on_decided(record);
     case Kind::suspect:
     case Kind::trust:
       measured.silences.on_detector(record);
-      known_losses.on_detector(record);
+      facts.known_losses.on_detector(record);
       return measured.detector.on(record);
     case Kind::order:
-      conduct.votes.on_order(record);
-      if (electorate.propose_voters(record, known_losses)) return on_proposed_voters(record);
+      votes.on_order(record);
+      if (facts.electorate.propose_voters(record, facts.known_losses)) return on_proposed_voters(record);
       return epochs.on(record);
     case Kind::commit:
-      if (electorate.drop_replaced(record)) return on_proposed_voters(record);
+      if (facts.electorate.drop_replaced(record)) return on_proposed_voters(record);
       return epochs.on(record);
     case Kind::role:
       return on_role(record);
@@ -290,10 +241,7 @@ void Judge::Parts::on_node(const Record& record) {
         on_disturbance(record);
       return;
     case Kind::lie:
-      return conduct.honesty.on_lie(record);
-    case Kind::request:
-    case Kind::answer:
-      return loads_have_clients ? on_load_request(record) : on_request(record);
+      return honesty.on_lie(record);
     case Kind::log:
     case Kind::call:
       return;
@@ -302,10 +250,10 @@ void Judge::Parts::on_node(const Record& record) {
       return;
     case Kind::leader:
       epochs.on(record);
-      electorate.on_leader(record);
+      facts.electorate.on_leader(record);
       order.on_leader(record);
-      leadership.on(record);
-      if (connectivity.any_hangs()) liveness.leadership_changed(record.at);
+      facts.on(record);
+      if (facts.nodes.any_hangs()) liveness.leadership_changed(record.at);
       return progress.on_leader(record);
     default:
       return on_disturbance(record);
@@ -313,14 +261,13 @@ void Judge::Parts::on_node(const Record& record) {
 }
 
 void Judge::Parts::on_role(const Record& record) {
-  measured.strikes.on(record);
-  measured.overlaps.on(record);
+  failovers.on(record);
   epochs.on(record);
-  if (record.role == core::Role::leader && connectivity.any_hangs()) replace_hung_leader(record);
-  bool changed = leadership.on(record);
-  if (electorate.on(record)) {
+  facts.on(record);
+  bool changed = facts.terms.just_begun() != nullptr || facts.terms.just_ended() != nullptr;
+  if (facts.electorate.on(record)) {
     liveness.leadership_changed(record.at);
-    connectivity.compute_components();
+    facts.connectivity.compute_components();
     lights.components_changed(record.at);
     progress.on_disturbance(record);
     stability.on_disturbance(record);
@@ -329,15 +276,8 @@ void Judge::Parts::on_role(const Record& record) {
   if (changed) liveness.leadership_changed(record.at);
   progress.on_role(record);
   stability.on_role(record);
-  conduct.membership.on(record);
-  measured.acks.update(record.at);
-}
-
-void Judge::Parts::replace_hung_leader(const Record& record) {
-  const Member old = leadership.of_all(connectivity);
-  if (old == core::kNobody || old == record.node || connectivity.live(old)) return;
-  if (leadership.epoch_of(old) == leadership.highest_epoch())
-    measured.hung.push_back({connectivity.stopped_at(old), record.at});
+  membership.on(record);
+  measured.ack_times.update(record.at);
 }
 
 // An item for single messages excuses nothing here: what is lost is sent again.
@@ -346,39 +286,37 @@ void Judge::Parts::on_fate(const Record& record) {
   const MessageFate& item = scenario.messages[record.number];
   if (!troubles_link(item, record.at)) return;
   end_period(record.at);
-  conditions.trouble(item.link, *acts_until(item, record.at));
+  facts.conditions.trouble(item.link, *acts_until(item, record.at));
   recovery.on_disturbance(record);
   begin_period({.at = record.at, .kind = Kind::fate});
 }
 
 void Judge::Parts::end_troubles(Instant at) {
   end_period(at);
-  conditions.end_troubles(at);
+  facts.conditions.end_troubles(at);
   recovery.on_disturbance({.at = at, .kind = Kind::fate});
   begin_period({.at = at, .kind = Kind::fate});
 }
 
 void Judge::Parts::on_disturbance(const Record& record) {
-  measured.strikes.on(record);
-  measured.overlaps.on(record);
-  conduct.membership.on(record);
-  conduct.votes.on_disturbance(record);
+  failovers.on(record);
+  membership.on(record);
+  votes.on_disturbance(record);
   end_period(record.at);
   if (record.node < scenario.group.size()) {
     epochs.on(record);
     measured.detector.on(record);
-    leadership.on(record);
-    electorate.on(record);
+    facts.electorate.on(record);
     const bool loses_memory = record.kind == Kind::crash && scenario.group.storage == core::Storage::memory;
-    if (electorate.halted() && (loses_memory || electorate.forgets(record))) durability.on_lost_quorum();
-    if (loses_memory) history.forget(record.node);
-    if (loses_memory || electorate.forgets(record)) known_losses.on_loss(record.node);
+    if (facts.electorate.halted() && (loses_memory || facts.electorate.forgets(record))) durability.on_lost_quorum();
+    if (loses_memory) facts.history.forget(record.node);
+    if (loses_memory || facts.electorate.forgets(record)) facts.known_losses.on_loss(record.node);
     if (record.kind == Kind::start || record.kind == Kind::restart) on_start(record);
   }
-  if (record.kind == Kind::fault || record.kind == Kind::heal) conditions.on(record, leadership.of_all(connectivity));
-  connectivity.on(record);
-  if (node_traits(scenario).have_roles) measured.overlaps.on_disks(connectivity, scenario.group.size(), record.at);
-  if (record.kind == Kind::fault || record.kind == Kind::heal) held_up.on_fault(record);
+  facts.on(record);
+  facts.connectivity.on(record);
+  if (record.kind == Kind::fault || record.kind == Kind::heal) facts.held_up.on_ended_faults();
+  if (record.kind == Kind::fault) met_faults.on_fault();
   measured.silences.on_disturbance(record);
   if (!own_ends.on(record)) {
     measured.availability.on_disturbance(record);
@@ -388,63 +326,64 @@ void Judge::Parts::on_disturbance(const Record& record) {
 }
 
 void Judge::Parts::begin_period(const Record& record) {
-  if (held_up.update()) progress.on_held_up(held_up.ends(), false, record.at);
+  if (facts.held_up.update()) progress.on_held_up(facts.held_up.ends(), false, record.at);
   liveness.begin_period(record.at);
-  conduct.changes.begin_period(record);
+  changes.begin_period(record);
   progress.on_disturbance(record);
   stability.on_disturbance(record);
-  measured.acks.update(record.at);
+  measured.ack_times.update(record.at);
 }
 
 void Judge::Parts::end_period(Instant at) {
   liveness.end_period(at);
   lights.end_period(at);
-  conduct.changes.end_period(at);
+  changes.end_period(at);
 }
 
 void Judge::Parts::on_start(const Record& record) {
-  known_losses.on_start(record.node);
+  facts.known_losses.on_start(record.node);
   if (record.kind == Kind::restart) order.on_restart(record);
-  if (electorate.forgets(record)) {
+  if (facts.electorate.forgets(record)) {
     epochs.forget(record.node);
-    history.forget(record.node);
+    facts.history.forget(record.node);
   }
   dispatch.reset(record.node, record.seq);
-  const auto unknown = history.restore(record.node, record.seq);
+  const auto unknown = facts.history.restore(record.node, record.seq);
   if (unknown) order.on_unknown_state(record, *unknown);
 }
 
 void Judge::Parts::on_snapshot(const Record& record) {
-  if (record.seq < history.next(record.node)) return;  // the node had delivered all of it already
+  if (record.seq < facts.history.next(record.node)) return;  // the node had delivered all of it already
   liveness.before_decision(record.node, Instant{}, record.at);
   dispatch.reset(record.node, record.seq);
-  const auto unknown = history.restore(record.node, record.seq);
+  const auto unknown = facts.history.restore(record.node, record.seq);
   if (unknown) order.on_unknown_state(record, *unknown);
-  measured.acks.on_snapshot(record);
+  measured.ack_times.on_snapshot(record);
   on_state(record);
 }
 
 void Judge::Parts::on_state(const Record& record) {
   fitness.on_state(record);
   progress.on_state(record);
-  measured.acks.update(record.at);
+  measured.ack_times.update(record.at);
 }
 
 void Judge::Parts::on_decided(const Record& record) {
-  const EventIndex event = history.index_of(record.id);
-  if (history.facts(event).is_copy) --count(record.kind);
+  const EventIndex event = facts.history.index_of(record.id);
+  if (facts.history.facts(event).is_copy) --count(record.kind);
   progress.on_decided(record, event);
-  measured.acks.on_decided(record, event);
+  measured.ack_times.on_decided(record, event);
 }
 
 void Judge::Parts::on_submit(const Record& record) {
-  const EventIndex event = history.index_of(record.id);
-  history.facts(event).is_copy = loads_have_clients && record.event != nullptr && is_copy_of_request(*record.event);
-  if (history.facts(event).is_copy) --count(Kind::submit);
+  met_faults.on_request(record);
+  const EventIndex event = facts.history.index_of(record.id);
+  facts.history.facts(event).is_copy = loads_have_clients && record.event != nullptr && is_copy_of_request(*record.event);
+  if (facts.history.facts(event).is_copy) --count(Kind::submit);
   order.on_submit(record, event);
-  if (!history.facts(event).was_submitted()) {
-    history.submit(record, event);
-    measured.acks.on_submit(record, event);
+  if (!facts.history.facts(event).was_submitted()) {
+    facts.history.submit(record, event);
+    measured.ack_times.on_submit(record, event);
   }
   dispatch.on_submit(record);
   key_value.on_submit(record);
@@ -452,42 +391,42 @@ void Judge::Parts::on_submit(const Record& record) {
 }
 
 void Judge::Parts::on_deliver(const Record& record) {
-  const EventIndex event = history.index_of(record.id);
-  liveness.before_decision(record.node, history.facts(event).submitted, record.at);
+  const EventIndex event = facts.history.index_of(record.id);
+  liveness.before_decision(record.node, facts.history.facts(event).submitted, record.at);
   order.on_deliver(record, event);
-  if (history.facts(event).seq == 0 && record.event != nullptr) exactly_once.on_first_delivery(record);
+  if (facts.history.facts(event).seq == 0 && record.event != nullptr) exactly_once.on_first_delivery(record);
   durability.on_deliver(record, event);
   if (record.id.internal() && record.event != nullptr) {
     if (record.event->type == "rejected") on_rejection(record, event);
-    if (core::changes_voters(*record.event) && history.facts(event).seq == 0) on_new_voters(record);
+    if (core::changes_voters(*record.event) && facts.history.facts(event).seq == 0) on_new_voters(record);
   }
-  history.deliver(record, event);
+  facts.history.deliver(record, event);
   on_state(record);
   dispatch.on_deliver(record);
   key_value.on_deliver(record);
 }
 
 void Judge::Parts::on_rejection(const Record& record, EventIndex event) {
-  const EventIndex rejected = history.index_of(record.event->rejects);
-  liveness.before_decision(record.node, history.facts(rejected).submitted, record.at);
+  const EventIndex rejected = facts.history.index_of(record.event->rejects);
+  liveness.before_decision(record.node, facts.history.facts(rejected).submitted, record.at);
   order.on_rejection(record, event, rejected);
   durability.on_rejection(record, event, rejected);
-  if (history.facts(rejected).rejected_by == 0) history.facts(rejected).rejected_by = event;
+  if (facts.history.facts(rejected).rejected_by == 0) facts.history.facts(rejected).rejected_by = event;
 }
 
 void Judge::Parts::on_proposed_voters(const Record& record) {
   end_period(record.at);
-  connectivity.compute_components();
+  facts.connectivity.compute_components();
   epochs.on(record);
   begin_period(record);
 }
 
 void Judge::Parts::on_new_voters(const Record& record) {
   end_period(record.at);
-  conduct.votes.on_voters(record);
-  electorate.change_voters(record);
-  conduct.membership.on_voters(record);
-  connectivity.compute_components();
+  votes.on_voters(record);
+  facts.electorate.change_voters(record);
+  membership.on_voters(record);
+  facts.connectivity.compute_components();
   begin_period(record);
 }
 
@@ -495,14 +434,14 @@ void Judge::Parts::on_new_voters(const Record& record) {
 // if a trace is judged again, they are in it already.
 void Judge::Parts::on_violation(const Record& record) {
   if (record.node == core::kNobody || record.more == nullptr) return;
-  ++counts[static_cast<std::size_t>(Kind::violation)];
+  ++count(Kind::violation);
   findings.on_reported(record.more->text, happened_at(record), record.more->detail, record.more->fact);
 }
 
 std::vector<std::string> Judge::Parts::notes(const Judgement& judgement) const {
   std::vector<std::string> notes;
-  measured.faults.add_notes(notes);
-  measured.acks.add_notes(notes);
+  met_faults.add_notes(notes);
+  measured.ack_times.add_notes(notes);
   for (const Expectation& one : judgement.expectations) {
     if (!one.held || one.judged > 0) continue;
     const std::string cause = one.name == "completed" ? why_unsettled(end_of_run()) : "";
@@ -510,13 +449,13 @@ std::vector<std::string> Judge::Parts::notes(const Judgement& judgement) const {
   }
   const std::vector<Span>& leaderless = liveness.leaderless();
   if (observes_leaders(scenario) && !scenario.expect.leader_within && !scenario.expect.final_leader &&
-      !leaderless.empty() && leaderless.back().to == measured.ended &&
-      measured.ended - leaderless.back().from > scenario.expect.settle)
+      !leaderless.empty() && leaderless.back().to == measured.end &&
+      measured.end - leaderless.back().from > scenario.expect.settle)
     notes.push_back(untested("whether a leader is elected; nobody led for the last " +
-                             in_seconds(measured.ended - leaderless.back().from) + ". Set `expect.leader_within`"));
+                             in_seconds(measured.end - leaderless.back().from) + ". Set `expect.leader_within`"));
   const Instant disturbed = liveness.settled_from() - scenario.expect.settle;
-  if (observes_deliveries(scenario) && counts[static_cast<std::size_t>(Kind::fault)] > 0 && liveness.ended_settled() &&
-      history.reached_by(disturbed) == history.reached_by(measured.ended))
+  if (observes_deliveries(scenario) && count(Kind::fault) > 0 && liveness.ended_settled() &&
+      facts.history.reached_by(disturbed) == facts.history.reached_by(measured.end))
     notes.push_back(untested("whether deliveries go on after the faults; nothing new was delivered after " +
                              in_seconds(disturbed)));
   if (!node_traits(scenario).have_roles) return notes;
@@ -533,8 +472,8 @@ std::vector<std::string> Judge::Parts::notes(const Judgement& judgement) const {
     notes.push_back(
         "no deadline held for " + in_seconds(standing_by) +
         ": all healthy nodes were standbys, which relieve nobody; leave at least two members without `standby`");
-  if (electorate.halted())
-    notes.push_back("halted by design at " + in_seconds(*electorate.halted()) +
+  if (facts.electorate.halted())
+    notes.push_back("halted by design at " + in_seconds(*facts.electorate.halted()) +
                     ": fewer than a quorum still have their memory");
   return notes;
 }
@@ -551,35 +490,37 @@ void Judge::on(const Record& record, std::vector<Violation>& fresh) {
 
 bool Judge::needs_messages() const {
   const Expect& expect = parts_->scenario.expect;
-  return !parts_->held_up.empty() || parts_->progress.needs_messages() || expect.suspected_within ||
-         parts_->counts_types || parts_->conditions.troubled_until() != Instant::never() ||
-         (parts_->voters_may_change && parts_->electorate.forgetful().count() > 0);
+  return !parts_->facts.held_up.empty() || parts_->progress.needs_messages() || expect.suspected_within ||
+         parts_->counts_types || parts_->facts.conditions.troubled_until() != Instant::never() ||
+         (parts_->voters_may_change && parts_->facts.electorate.forgetful().count() > 0);
 }
 
 void Judge::add_count(Kind kind, std::uint64_t records) {
-  parts_->counts[static_cast<std::size_t>(kind)] += records;
+  parts_->count(kind) += records;
 }
 
 bool Judge::at_rest() const {
   const Parts& parts = *parts_;
-  if (parts.electorate.halted() || !parts.connectivity.clean() || !parts.connectivity.any_majority()) return true;
-  const auto count = [&](Kind kind) { return parts.counts[static_cast<std::size_t>(kind)]; };
-  return parts.liveness.at_rest() && count(Kind::request) == count(Kind::answer) &&
-         !parts.conduct.changes.any_open() && parts.dispatch.account(Instant::never()).open.empty();
+  if (parts.facts.electorate.halted() || !parts.facts.connectivity.clean() || !parts.facts.connectivity.any_majority()) return true;
+  return parts.liveness.at_rest() && parts.facts.requests.all().empty() &&
+         !parts.changes.any_open() && parts.dispatch.account(Instant::never()).open.empty();
+}
+
+const RunFacts& Judge::facts() const {
+  return parts_->facts;
 }
 
 core::Seq Judge::delivered() const {
-  return parts_->history.backlog().last();
+  return parts_->facts.history.backlog().last();
 }
 
 void Judge::end(Instant at, std::vector<Violation>& fresh) {
-  parts_->measured.ended = at;
-  parts_->measured.leaders.end(at);
-  parts_->measured.overlaps.end(at);
-  parts_->measured.acks.end(at);
+  parts_->measured.end = at;
+  parts_->measured.leader_times.end(at);
+  parts_->measured.ack_times.end(at);
   parts_->measured.silences.end(at);
   parts_->lights.end_period(at);
-  parts_->conduct.changes.end_period(at);
+  parts_->changes.end_period(at);
   parts_->liveness.end(at);
   parts_->progress.end(at);
   parts_->stability.restart(at);
@@ -648,25 +589,21 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
   Judgement result;
   result.violations = parts.findings.kept();
   result.violation_count = parts.findings.total();
-  result.expectations =
-      evaluate({parts.scenario, parts.findings, parts.electorate, parts.connectivity, parts.leadership, parts.history,
-                parts.liveness, parts.dispatch, parts.measured.leaders, parts.measured.acks,
-                parts.measured.availability, parts.measured.detector, parts.measured.silences, parts.measured.sent,
-                parts.counts, parts.order.names(), planned, parts.measured.ended, parts.measured.overlaps},
-               fault_problems);
+  result.expectations = evaluate(
+      {parts.facts, parts.measured, parts.findings, parts.liveness, parts.dispatch, parts.order.names(), planned},
+      fault_problems);
   result.rules = parts.findings.accounts(parts.scenario);
   for (const Expectation& one : result.expectations) result.rules.push_back(one.account());
   result.notes = parts.notes(result);
-  const auto count = [&](Kind kind) { return parts.counts[static_cast<std::size_t>(kind)]; };
-  result.events = {count(Kind::submit), count(Kind::ack), count(Kind::reject)};
-  result.connected_at_end = parts.connectivity.any_majority() && parts.connectivity.all_open();
+  result.events = {parts.count(Kind::submit), parts.count(Kind::ack), parts.count(Kind::reject)};
+  result.connected_at_end = parts.facts.connectivity.any_majority() && parts.facts.connectivity.all_open();
   result.passed = parts.findings.only_allowed(parts.scenario.expect) &&
                   std::all_of(result.expectations.begin(), result.expectations.end(),
                               [](const Expectation& expectation) { return expectation.held; });
   if (!knows_leaders(parts.scenario)) return result;  // what follows is about leaders
-  result.leader = parts.leadership.of_all(parts.connectivity);
+  result.leader = parts.facts.leader();
   result.epoch =
-      result.leader == core::kNobody ? parts.leadership.highest_epoch() : parts.leadership.epoch_of(result.leader);
+      result.leader == core::kNobody ? parts.facts.terms.highest_epoch() : parts.facts.terms.epoch_of(result.leader);
   for (const Invariant timed : {Invariant::progress, Invariant::liveness, Invariant::bully})
     if (parts.findings.judges(timed))
       result.judged.push_back(timed == Invariant::progress ? parts.progress.times() : parts.liveness.times(timed));
@@ -675,18 +612,18 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
     for (const JudgedTime& time : result.judged)
       if (time.invariant == rule.name) rule.barely = time.is_barely_judged();
   }
-  result.leader_changes = std::max<std::size_t>(parts.leadership.terms().size(), 1) - 1;
-  if (knows_ends_of_terms(parts.scenario)) result.two_leaders = parts.measured.overlaps.all();
+  result.leader_changes = std::max<std::size_t>(parts.facts.terms.all().size(), 1) - 1;
+  if (knows_ends_of_terms(parts.scenario)) result.two_leaders = parts.facts.running_leaders.overlaps(parts.measured.end);
   result.leaderless = parts.liveness.leaderless();
   result.longest_leaderless = parts.liveness.longest_leaderless();
   result.without_quorum = parts.liveness.without_quorum();
-  add_later_gaps(result, parts.leadership.terms(), parts.measured.strikes, parts.measured.hung, parts.measured.ended);
+  parts.failovers.add_to(result, parts.measured.end);
   if (!node_traits(parts.scenario).have_roles) return result;
   explain_untested(parts.end_of_run(), result.rules);
   result.detector = parts.measured.detector.report();
   result.excuses = parts.progress.excuses();
   result.settled_at_end = parts.liveness.ended_settled();
-  result.halted = parts.electorate.halted().has_value();
+  result.halted = parts.facts.electorate.halted().has_value();
   return result;
 }
 

@@ -3,6 +3,7 @@
 
 #include <iostream>
 
+#include "sim/judge/judge.hpp"
 #include "sim/scenario/decode.hpp"
 #include "tests/sim/hidden_outage.hpp"
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/judge/judge.hpp"
 #include "sim/run/world/replay.hpp"
 #include "sim/search/random/swarm.hpp"
 

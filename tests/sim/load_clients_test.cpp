@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/judge/facts/load_requests.hpp"
+#include "sim/judge/judge.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "tests/sim/decode_support.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/group/voters.hpp"
-#include "sim/judge/verdict/verdict.hpp"
+#include "sim/judge/judge.hpp"
 
 namespace records {
 

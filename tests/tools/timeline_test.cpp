@@ -44,8 +44,9 @@ std::vector<std::string> lines_of(const std::string& text) {
 
 std::vector<std::string> drawn(const sim::Scenario& scenario, const std::vector<Record>& records,
                                const std::vector<sim::Span>& leaderless = {}, const Style& style = {}) {
-  tools::Timeline timeline(scenario);
-  for (const Record& record : records) timeline.on(record);
+  sim::RunFacts facts{scenario};
+  tools::Timeline timeline(facts);
+  for (const Record& record : records) facts.on(record), timeline.on(record);
   return lines_of(timeline.draw(kEnd, leaderless, style));
 }
 
@@ -167,8 +168,9 @@ TEST_CASE("in ASCII, and in colour only on demand") {
 TEST_CASE("no picture of a shipped run is wider than 80 columns, and a run without time has none") {
   for (const char* name : {"thirty-churn", "clock-drift", "split-brain", "rolling-amnesia"}) {
     const sim::Scenario scenario = tools::load_scenarios({SOURCE_DIR "/scenarios/" + std::string(name) + ".yaml"})[0];
-    tools::Timeline timeline(scenario);
-    std::vector<core::RecordSink*> sinks{&timeline};
+    sim::RunFacts facts{scenario};
+    tools::Timeline timeline(facts);
+    std::vector<core::RecordSink*> sinks{&facts, &timeline};
     const sim::Outcome outcome = sim::replay(scenario, 1, sinks);
     CHECK(timeline.draw({}, {}, {}).empty());
     for (const bool ascii : {false, true})

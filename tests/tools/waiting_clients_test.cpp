@@ -18,8 +18,9 @@ using Texts = std::vector<std::string>;
 Texts waits_in(const std::string& keys) {
   const sim::Scenario scenario =
       decode_support::good("version: 1\nnodes: 3\nduration: 50s\nnetwork: {latency: 1ms, loss: 0%}\n" + keys);
-  tools::WaitingClients clients{scenario};
-  const std::array<core::RecordSink*, 1> sinks{&clients};
+  sim::RunFacts facts{scenario};
+  tools::WaitingClients clients{facts};
+  const std::array<core::RecordSink*, 2> sinks{&facts, &clients};
   REQUIRE(tools::run_job({&scenario, 1}, sinks));
   Texts texts;
   for (const tools::Waiting& waiting : clients.end())

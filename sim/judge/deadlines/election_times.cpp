@@ -30,7 +30,7 @@ void ElectionTimes::on_change(const QuorumChange& change, Instant at) {
   // A leader that fails just as it steps down has told nobody, so its followers still have to notice.
   change.left.minus(quorum_.candidates()).each([&](std::size_t i) {
     const auto follows = [&](std::size_t member) {
-      return quorum_.sources().leadership.followed_by(static_cast<Member>(member)) == i;
+      return quorum_.sources().terms.followed_by(static_cast<Member>(member)) == i;
     };
     if (quorum_.members().any(follows) && !fails_often(static_cast<Member>(i), at)) allow_election(at);
   });
@@ -44,7 +44,7 @@ void ElectionTimes::on_role(const core::Record& record) {
   const bool leads = record.role == core::Role::leader;
   if (leads) node.leads_since = newest_term_ = record.at;
   // `takeover: eager` lets a node claim whatever it lacks, and all wait while it fetches that.
-  const QuorumWatch::Sources& sources = quorum_.sources();
+  const GroupFacts& sources = quorum_.sources();
   if (record.role == core::Role::claiming && sources.scenario.group.takeover == core::Takeover::eager) {
     const Volume lacking = sources.history.backlog().from(sources.history.next(record.node));
     election_until_ = std::max(election_until_, record.at + quorum_.limits().of_transfer(quorum_.speed(), lacking));

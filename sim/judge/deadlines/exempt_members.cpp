@@ -74,14 +74,14 @@ void ExemptMembers::grant(std::size_t member, Exemption exemption, Instant until
 
 void ExemptMembers::refresh(Instant at) {
   valid_until_ = Instant::never();
-  const Leadership& leadership = quorum_.sources().leadership;
+  const Terms& terms = quorum_.sources().terms;
   const Member leader = quorum_.leader();
-  const bool leads = quorum_.has(leader) && leadership.epoch_of(leader) == leadership.highest_epoch();
+  const bool leads = quorum_.has(leader) && terms.epoch_of(leader) == terms.highest_epoch();
   BitSet judged;
   std::optional<Exemption> first;
   quorum_.members().each([&](std::size_t i) {
     const auto member = static_cast<Member>(i);
-    const bool led = leads && (member == leader || leadership.followed_by(member) == leader);
+    const bool led = leads && (member == leader || terms.followed_by(member) == leader);
     const std::optional<Exemption> own = nodes_[member].exempt = own_exemption(member, led, at);
     if (!own) judged.insert(member);
     if (own && (!first || *own < *first)) first = own;

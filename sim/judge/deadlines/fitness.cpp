@@ -15,9 +15,8 @@ std::uint64_t largest_event(const Scenario& scenario) {
 
 }  // namespace
 
-Fitness::Fitness(const WellQuorumFinder::Sources& sources, const History& history)
+Fitness::Fitness(const GroupFacts& sources)
     : sources_{sources},
-      history_{history},
       finder_{sources},
       limits_{sources.scenario, sources.conditions},
       largest_event_{largest_event(sources.scenario)},
@@ -41,11 +40,11 @@ void Fitness::begin_period() {
   // Long tails of all latencies must not hide a member whose links are much worse.
   if (!troubled) troubled = finder_.troubled(sources_.scenario.group.timing.election_timeout);
   troubled_ = troubled.value_or(BitSet{});
-  for (std::size_t i = 0; i < next_at_first_.size(); ++i) next_at_first_[i] = history_.next(static_cast<Member>(i));
+  for (std::size_t i = 0; i < next_at_first_.size(); ++i) next_at_first_[i] = sources_.history.next(static_cast<Member>(i));
 }
 
 bool Fitness::all_good(const BitSet& members) const {
-  if (majority_is_troubled_ || troubled_.count() > 0 || sources_.connectivity.any_hangs()) return false;
+  if (majority_is_troubled_ || troubled_.count() > 0 || sources_.nodes.any_hangs()) return false;
   constexpr std::uint64_t kBits = 16'000;
   const WellQuorum worst = finder_.measured(members);
   const Duration sending = Duration::us(static_cast<std::int64_t>(kBits * 1'000'000 / worst.bits_per_second));
@@ -54,9 +53,9 @@ bool Fitness::all_good(const BitSet& members) const {
 }
 
 Duration Fitness::transfer_time(const BitSet& members) const {
-  core::Seq next = history_.backlog().last() + 1;
-  members.each([&](std::size_t member) { next = std::min(next, history_.next(static_cast<Member>(member))); });
-  return limits_.of_transfer(worst_of(members), history_.backlog().from(next) + Volume{1, largest_event_});
+  core::Seq next = sources_.history.backlog().last() + 1;
+  members.each([&](std::size_t member) { next = std::min(next, sources_.history.next(static_cast<Member>(member))); });
+  return limits_.of_transfer(worst_of(members), sources_.history.backlog().from(next) + Volume{1, largest_event_});
 }
 
 // A member with a full disk stops at its next write, so nobody waits for it.
@@ -69,9 +68,9 @@ WellQuorum Fitness::worst_of(const BitSet& members) const {
 }
 
 core::Instant Fitness::lagged_at(Member member, core::Instant settled, core::Instant now) const {
-  const core::Instant last = history_.next(member) <= before_tick_ ? now : lagged_[member];
+  const core::Instant last = sources_.history.next(member) <= before_tick_ ? now : lagged_[member];
   if (last <= settled || sources_.conditions.sync(member) >= Duration::forever()) return last;
-  const Volume lacked = history_.backlog().from(next_at_first_[member]);
+  const Volume lacked = sources_.history.backlog().from(next_at_first_[member]);
   const WellQuorum worst = worst_of(sources_.connectivity.live_nodes());
   return std::min(last, settled + limits_.of_catching_up(worst, lacked));
 }

@@ -13,7 +13,7 @@ namespace sim {
 class Fitness {
  public:
   // REQUIRES: everything given outlives it.
-  Fitness(const WellQuorumFinder::Sources& sources, const History& history);
+  explicit Fitness(const GroupFacts& sources);
 
   void on_state(const core::Record& record);  // deliver, snapshot; after the history knows it
 
@@ -39,8 +39,7 @@ class Fitness {
   [[nodiscard]] WellQuorum worst_of(const BitSet& members) const;
 
  private:
-  WellQuorumFinder::Sources sources_;
-  const History& history_;
+  const GroupFacts& sources_;
   WellQuorumFinder finder_;
   TimeLimits limits_;
   std::uint64_t largest_event_;  // bytes

@@ -10,13 +10,13 @@ using core::Colour;
 using core::Instant;
 using core::LampName;
 
-LightsChecker::LightsChecker(const Sources& sources, Findings& findings)
+LightsChecker::LightsChecker(const GroupFacts& sources, const Fitness& fitness, const LivenessChecker& liveness, Findings& findings)
     : scenario_{&sources.scenario},
       plan_{&sources.scenario.group.apps.of<core::CityPlan>().lights},
       electorate_{&sources.electorate},
       connectivity_{&sources.connectivity},
-      liveness_{&sources.liveness},
-      fitness_{&sources.fitness},
+      liveness_{&liveness},
+      fitness_{&fitness},
       findings_{&findings},
       shown_(std::size_t{plan_->intersections} * plan_->approaches) {}
 

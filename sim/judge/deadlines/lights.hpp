@@ -14,14 +14,7 @@ namespace sim {
 // REQUIRES: everything given outlives it.
 class LightsChecker {
  public:
-  struct Sources {
-    const Scenario& scenario;
-    const Electorate& electorate;
-    const Connectivity& connectivity;
-    const LivenessChecker& liveness;
-    const Fitness& fitness;
-  };
-  LightsChecker(const Sources& sources, Findings& findings);
+  LightsChecker(const GroupFacts& sources, const Fitness& fitness, const LivenessChecker& liveness, Findings& findings);
 
   void on(const core::Record& record);  // a `light`
   // A disturbance comes, or the run ends: checks whether a lamp has waited too long for green.

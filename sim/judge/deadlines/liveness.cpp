@@ -23,17 +23,18 @@ bool may_stay(const core::Config& group, Member leader, const Component& compone
 }
 
 // Live nodes start one after the other.
-bool is_starting(const Connectivity& connectivity, const Scenario& scenario, bool had_majority) {
-  if (had_majority || !connectivity.all_open()) return false;
-  for (Member member = 0; member < scenario.group.size(); ++member)
-    if (connectivity.stopped(member)) return false;
+bool is_starting(const GroupFacts& run, bool had_majority) {
+  if (had_majority || !run.connectivity.all_open()) return false;
+  for (Member member = 0; member < run.scenario.group.size(); ++member)
+    if (run.nodes.stopped(member)) return false;
   return true;
 }
 
 }  // namespace
 
-LivenessChecker::LivenessChecker(const Sources& sources, Findings& findings)
+LivenessChecker::LivenessChecker(const GroupFacts& sources, Fitness& fitness, Findings& findings)
     : sources_{sources},
+      fitness_{fitness},
       findings_{&findings},
       names_{sources.scenario.group},
       overloads_tcp_{overloads_tcp(sources.scenario)} {}
@@ -70,7 +71,7 @@ Duration LivenessChecker::time_to_relay() const {
 }
 
 void LivenessChecker::before_decision(Member node, Instant submitted, Instant at) {
-  if (submitted >= at - sources_.scenario.group.timing.election_timeout || sources_.fitness.troubled().has(node))
+  if (submitted >= at - sources_.scenario.group.timing.election_timeout || fitness_.troubled().has(node))
     return;
   const bool is_judged = (settled(at) || must_relay(at)) && !sources_.electorate.halted();
   const std::vector<Component>& components = sources_.connectivity.components();
@@ -86,11 +87,11 @@ void LivenessChecker::before_decision(Member node, Instant submitted, Instant at
 bool LivenessChecker::has_bad_link() const {
   const Connectivity& links = sources_.connectivity;
   return !links.all_direct() || sources_.held_up.any() ||
-         ((links.any_link_fault() || overloads_tcp_) && sources_.fitness.majority_is_troubled());
+         ((links.any_link_fault() || overloads_tcp_) && fitness_.majority_is_troubled());
 }
 
 void LivenessChecker::begin_period(Instant at) {
-  sources_.fitness.begin_period();
+  fitness_.begin_period();
   book_time(at);
   disturbed_ = at;
   restart_wait_ = {};
@@ -123,7 +124,7 @@ void LivenessChecker::leadership_changed(Instant at) {
       continue;
     }
     any_majority_ = true;
-    const Member leader = sources_.leadership.of(components[i], sources_.connectivity, sources_.fitness.troubled());
+    const Member leader = sources_.leader_of(components[i], fitness_.troubled());
     leaderless = leaderless || leader == kNobody;
     Tenure& tenure = tenures_[i];
     if (leader == tenure.leader) continue;
@@ -137,8 +138,7 @@ void LivenessChecker::leadership_changed(Instant at) {
   if (leaderless && node_traits(sources_.scenario).are_observed && !sources_.connectivity.clean())
     leaderless = links_are_usable(sources_.connectivity, sources_.conditions);
   set_leaderless(leaderless, at);
-  set_quorum(
-      sources_.connectivity.any_majority() || is_starting(sources_.connectivity, sources_.scenario, any_majority_), at);
+  set_quorum(sources_.connectivity.any_majority() || is_starting(sources_, any_majority_), at);
 }
 
 void LivenessChecker::end(Instant at) {
@@ -207,8 +207,8 @@ bool LivenessChecker::has_only_standbys(const Component& component, const BitSet
 
 void LivenessChecker::check_gap(const Component& component, const Tenure& gap, Span judged) {
   Duration allowed = TimeLimits{sources_.scenario, sources_.conditions}.of_election();
-  if (!sources_.fitness.all_good(component.members)) allowed = std::max(allowed, sources_.scenario.expect.settle);
-  const BitSet healthy = component.members.minus(sources_.fitness.troubled());
+  if (!fitness_.all_good(component.members)) allowed = std::max(allowed, sources_.scenario.expect.settle);
+  const BitSet healthy = component.members.minus(fitness_.troubled());
   const bool in_time = judged.to - gap.since <= allowed;
   if (in_time || has_only_standbys(component, healthy)) {
     for (JudgedTime* times : {&liveness_times_, &bully_times_})
@@ -219,18 +219,18 @@ void LivenessChecker::check_gap(const Component& component, const Tenure& gap, S
     findings_->violated(rule, judged.to, [&] {
       return names_.of(component.members) + " had no leader from " + in_seconds(gap.since) + " to " +
              in_seconds(judged.to) + since_disturbance() + "; the limit is " + in_seconds(allowed) +
-             limit_of_pace(sources_.fitness.worst_of(healthy), sources_.conditions);
+             limit_of_pace(fitness_.worst_of(healthy), sources_.conditions);
     });
   }
 }
 
 void LivenessChecker::check_bully(const Component& component, const Tenure& tenure, Span judged) {
   if (may_stay(sources_.scenario.group, tenure.leader, component)) return;
-  if (!sources_.fitness.all_good(component.members)) {
+  if (!fitness_.all_good(component.members)) {
     bully_times_.book(Exemption::slow_node, judged.to - judged.from);
     return;
   }
-  const Instant lagged = sources_.fitness.lagged_at(component.highest, settled_from(), judged.to);
+  const Instant lagged = fitness_.lagged_at(component.highest, settled_from(), judged.to);
   const Instant able = std::max(lagged, tenure.highest_led);
   const Instant due = std::clamp(able + sources_.scenario.expect.settle, judged.from, judged.to);
   bully_times_.book(able == lagged ? Exemption::catching_up : Exemption::settling, due - judged.from);
@@ -241,7 +241,7 @@ void LivenessChecker::check_bully(const Component& component, const Tenure& tenu
            " to " + in_seconds(judged.to) + since_disturbance() + "; the highest of them is " +
            names_.of(component.highest) +
            (leads_first ? beyond_limit("a lower node may lead first")
-                        : limit_of_loss(sources_.fitness.worst_of(component.members)));
+                        : limit_of_loss(fitness_.worst_of(component.members)));
   });
 }
 
@@ -251,7 +251,7 @@ void LivenessChecker::check_deliveries(const Component& component, const Tenure&
   const core::Timing& timing = sources_.scenario.group.timing;
   const Duration usual = timing.election_timeout + timing.hold_timeout;
   if (until - usual < tenure.moved || !findings_->judges(Invariant::liveness)) return;
-  const Fitness& fitness = sources_.fitness;
+  const Fitness& fitness = fitness_;
   const BitSet healthy = component.members.minus(fitness.troubled());
   BitSet carriers = healthy;
   if (component.members.has(tenure.leader)) carriers.insert(tenure.leader);

@@ -16,10 +16,6 @@
 #include <vector>
 
 #include "sim/judge/deadlines/fitness.hpp"
-#include "sim/judge/facts/connectivity.hpp"
-#include "sim/judge/facts/held_up_links.hpp"
-#include "sim/judge/facts/history.hpp"
-#include "sim/judge/facts/leadership.hpp"
 #include "sim/judge/verdict/findings.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/judge/verdict/verdict.hpp"
@@ -29,17 +25,7 @@ namespace sim {
 // REQUIRES: everything given outlives it.
 class LivenessChecker {
  public:
-  struct Sources {
-    const Scenario& scenario;
-    const Electorate& electorate;
-    const Connectivity& connectivity;
-    const Leadership& leadership;
-    const History& history;
-    Fitness& fitness;
-    const HeldUpLinks& held_up;
-    Conditions& conditions;
-  };
-  LivenessChecker(const Sources& sources, Findings& findings);
+  LivenessChecker(const GroupFacts& sources, Fitness& fitness, Findings& findings);
 
   // A disturbance comes. To be called before the sources know it: judges the period that it ends.
   void end_period(core::Instant at);
@@ -88,7 +74,7 @@ class LivenessChecker {
   };
 
   [[nodiscard]] bool is_at_rest(const Component& component, const Tenure& tenure) const;
-  [[nodiscard]] bool any_troubled() const { return sources_.fitness.troubled().count() > 0; }
+  [[nodiscard]] bool any_troubled() const { return fitness_.troubled().count() > 0; }
   [[nodiscard]] bool must_relay(core::Instant at) const;
   [[nodiscard]] Duration time_to_relay() const;
   void end_tenure(const Component& component, const Tenure& tenure, core::Instant until);
@@ -101,7 +87,8 @@ class LivenessChecker {
   void set_quorum(bool exists, core::Instant at);
   [[nodiscard]] std::string since_disturbance() const;
 
-  Sources sources_;
+  const GroupFacts& sources_;
+  Fitness& fitness_;
   Findings* findings_;
   Names names_;
   bool overloads_tcp_;

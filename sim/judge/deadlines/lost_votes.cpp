@@ -5,16 +5,16 @@
 
 namespace sim {
 
-LostVotes::LostVotes(const LivenessChecker::Sources& sources, Findings& findings)
-    : sources_{sources}, findings_{findings} {}
+LostVotes::LostVotes(const GroupFacts& sources, const Fitness& fitness, Findings& findings)
+    : sources_{sources}, fitness_{fitness}, findings_{findings} {}
 
 // A request can wait in a bad link, at a paused node, or for a disk. A wrong clock lets it live longer.
 bool LostVotes::may_delay_requests() const {
-  if (sources_.connectivity.any_link_fault() || sources_.held_up.any() || sources_.fitness.majority_is_troubled() ||
-      sources_.fitness.troubled().count() > 0)
+  if (sources_.connectivity.any_link_fault() || sources_.held_up.any() || fitness_.majority_is_troubled() ||
+      fitness_.troubled().count() > 0)
     return true;
   for (Member node = 0; node < sources_.scenario.group.size(); ++node)
-    if (sources_.connectivity.paused(node) || sources_.conditions.has_disk_fault(node) ||
+    if (sources_.nodes.state(node) == NodeState::paused || sources_.conditions.has_disk_fault(node) ||
         !sources_.conditions.clock_is_right(node))
       return true;
   return false;

@@ -15,7 +15,7 @@ class LostVotes {
   // For how long nodes repeat a request, in election timeouts.
   static constexpr std::int64_t kRequestLasts = 3;
 
-  LostVotes(const LivenessChecker::Sources& sources, Findings& findings);
+  LostVotes(const GroupFacts& sources, const Fitness& fitness, Findings& findings);
 
   // These three come before the sources know the record.
   void on_disturbance(const core::Record& record);
@@ -25,7 +25,8 @@ class LostVotes {
  private:
   [[nodiscard]] bool may_delay_requests() const;
 
-  LivenessChecker::Sources sources_;
+  const GroupFacts& sources_;
+  const Fitness& fitness_;
   Findings& findings_;
   std::map<Member, core::Instant> requests_;   // the last for each member, until it has lost its vote
   BitSet leavers_;                             // have begun to leave, and have not got a vote anew

@@ -41,7 +41,7 @@ std::string_view cause_of(Exemption exemption) {
 
 }  // namespace
 
-ProgressChecker::ProgressChecker(const QuorumWatch::Sources& sources, Findings& findings)
+ProgressChecker::ProgressChecker(const GroupFacts& sources, Findings& findings)
     : findings_{&findings},
       on_{(findings.judges(Invariant::progress) || findings.judges(Invariant::stability) ||
            sources.scenario.expect.acked_within) &&
@@ -173,7 +173,7 @@ std::vector<Excuse> ProgressChecker::excuses() const {
 }
 
 std::string_view ProgressChecker::why_outside(Member member) const {
-  const QuorumWatch::Sources& sources = quorum_.sources();
+  const GroupFacts& sources = quorum_.sources();
   if (!quorum_.exists() && quorum_.members_under_any_load().count() > 0)
     return "the load takes over a quarter of the bandwidth";
   if (!quorum_.exists()) return cause_of(Exemption::no_quorum);

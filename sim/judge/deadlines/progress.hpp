@@ -17,7 +17,7 @@ namespace sim {
 class ProgressChecker {
  public:
   // REQUIRES: everything given outlives it.
-  ProgressChecker(const QuorumWatch::Sources& sources, Findings& findings);
+  ProgressChecker(const GroupFacts& sources, Findings& findings);
 
   // Comes before the sources know a record of this time.
   void advance(core::Instant at) {

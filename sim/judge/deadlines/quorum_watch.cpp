@@ -5,9 +5,9 @@
 
 namespace sim {
 
-QuorumWatch::QuorumWatch(const Sources& sources)
+QuorumWatch::QuorumWatch(const GroupFacts& sources)
     : sources_{sources},
-      finder_{{sources.scenario, sources.electorate, sources.connectivity, sources.conditions}},
+      finder_{sources},
       limits_{sources.scenario, sources.conditions} {}
 
 bool QuorumWatch::on_role(const core::Record& record) {
@@ -30,7 +30,7 @@ QuorumChange QuorumWatch::update() {
   const BitSet was_reached = std::exchange(reached_, members()), was_cut_off = std::exchange(cut_off_, {});
   for (std::size_t i = 0; i < sources_.scenario.group.size(); ++i) {
     const auto node = static_cast<Member>(i);
-    if (has(node) || !sources_.connectivity.runs(node)) continue;
+    if (has(node) || !sources_.nodes.runs(node)) continue;
     if (members().any([&](std::size_t member) { return linked(node, member); })) reached_.insert(node);
     if (is_distant(node)) add_links_of(node);
   }

@@ -3,8 +3,6 @@
 
 #include "sim/judge/deadlines/time_limits.hpp"
 #include "sim/judge/deadlines/well_quorum.hpp"
-#include "sim/judge/facts/history.hpp"
-#include "sim/judge/facts/leadership.hpp"
 
 namespace sim {
 
@@ -19,16 +17,8 @@ struct QuorumChange {
 
 class QuorumWatch {
  public:
-  struct Sources {
-    const Scenario& scenario;
-    const Electorate& electorate;
-    const Connectivity& connectivity;
-    const Leadership& leadership;
-    const History& history;
-    Conditions& conditions;
-  };
   // REQUIRES: everything given outlives it, and knows each record first.
-  explicit QuorumWatch(const Sources& sources);
+  explicit QuorumWatch(const GroupFacts& sources);
 
   // Returns true if update() is due.
   bool on_role(const core::Record& record);
@@ -42,7 +32,7 @@ class QuorumWatch {
   [[nodiscard]] const BitSet& members_under_any_load() const { return under_any_load_; }
   // A leader outside the quorum may stay if its links are slow or lossy, but carry the load: then they count here, too.
   [[nodiscard]] const WellQuorum& speed() const { return quorum_; }
-  [[nodiscard]] Member leader() const { return sources_.leadership.of_all(sources_.connectivity); }
+  [[nodiscard]] Member leader() const { return sources_.leader(); }
   // The nodes whose last role was to lead or to stand for election.
   [[nodiscard]] const BitSet& candidates() const { return candidates_; }
   // Its process runs and has a link to a member.
@@ -56,7 +46,7 @@ class QuorumWatch {
   [[nodiscard]] bool has_only_standbys() const;
   [[nodiscard]] bool carries_load(Member a, Member b) const;
 
-  [[nodiscard]] const Sources& sources() const { return sources_; }
+  [[nodiscard]] const GroupFacts& sources() const { return sources_; }
   [[nodiscard]] const core::Timing& timing() const { return sources_.scenario.group.timing; }
   [[nodiscard]] const TimeLimits& limits() const { return limits_; }
 
@@ -65,7 +55,7 @@ class QuorumWatch {
   void add_links_of(Member leader);
   void find_members_under_any_load();
 
-  Sources sources_;
+  const GroupFacts& sources_;
   WellQuorumFinder finder_;
   TimeLimits limits_;
   WellQuorum quorum_;  // without members if there is none

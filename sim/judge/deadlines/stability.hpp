@@ -4,7 +4,6 @@
 #include <deque>
 
 #include "sim/judge/deadlines/quorum_watch.hpp"
-#include "sim/judge/facts/held_up_links.hpp"
 #include "sim/judge/verdict/findings.hpp"
 
 namespace sim {
@@ -16,8 +15,8 @@ class StabilityChecker {
   static constexpr std::int64_t kWindow = 16;  // election timeouts
 
   // REQUIRES: everything given outlives it, and knows each record first.
-  StabilityChecker(const QuorumWatch& quorum, const HeldUpLinks& held_up, Findings& findings)
-      : quorum_{quorum}, held_up_{held_up}, findings_{findings} {}
+  StabilityChecker(const QuorumWatch& quorum, Findings& findings)
+      : quorum_{quorum}, findings_{findings} {}
 
   void on_role(const core::Record& record);
   void on_disturbance(const core::Record& record);
@@ -41,7 +40,6 @@ class StabilityChecker {
   [[nodiscard]] core::Instant judged_from(core::Instant at) const;
 
   const QuorumWatch& quorum_;
-  const HeldUpLinks& held_up_;
   Findings& findings_;
   BitSet well_;  // after the last disturbance
   core::Instant disturbed_, last_judged_from_;

@@ -10,7 +10,7 @@ namespace sim {
 class TimeLimits {
  public:
   // REQUIRES: everything given outlives it.
-  TimeLimits(const Scenario& scenario, Conditions& conditions) : scenario_{scenario}, conditions_{conditions} {}
+  TimeLimits(const Scenario& scenario, const Conditions& conditions) : scenario_{scenario}, conditions_{conditions} {}
 
   static constexpr Duration kBound = Duration::s(1);          // of `progress`
   static constexpr Volume kWindow{0, 256 << 10};              // that a node may send ahead on one link
@@ -38,7 +38,7 @@ class TimeLimits {
   [[nodiscard]] Duration queueing_time(Member leader) const;
 
   const Scenario& scenario_;
-  Conditions& conditions_;
+  const Conditions& conditions_;
 };
 
 }  // namespace sim

@@ -57,7 +57,7 @@ class Advice {
     if (is_among(rule.name, {no_starvation})) return first_of({unsettled(), more_time(two_cycles())});
     if (is_among(rule.name, {progress}) && !run_.progress.quorum().exists()) return no_well_quorum();
     if (rule.judged > 0) return "";
-    if (facts_.leadership.terms().empty()) return first_of({no_majority(), no_leader()});
+    if (facts_.terms.all().empty()) return first_of({no_majority(), no_leader()});
     return is_among(rule.name, {fifo, causal, durability, progress}) ? no_event(rule.name) : "";
   }
 
@@ -79,12 +79,12 @@ class Advice {
     return (plan.green + plan.yellow + plan.all_red) * plan.approaches * 2;
   }
 
-  [[nodiscard]] bool fault_outlasts_run() const { return run_.faults_end >= core::Instant{} + scenario_.duration; }
+  [[nodiscard]] bool fault_outlasts_run() const { return facts_.faults.last_end() >= core::Instant{} + scenario_.duration; }
 
   // As it would be in a longer run.
   [[nodiscard]] Duration settled_from() const {
     const Duration from = std::max(run_.liveness.settled_from(), run_.stability.last_judged_from()) - core::Instant{};
-    return std::max(from, run_.faults_end - core::Instant{} + scenario_.expect.settle);
+    return std::max(from, facts_.faults.last_end() - core::Instant{} + scenario_.expect.settle);
   }
 
   // It leaves enough after `from` that the rule is more than barely tested.
@@ -145,7 +145,7 @@ class Advice {
     if (!run_.liveness.has_bad_link()) return "";
     if (overloads_tcp(scenario_)) return "the load is more than TCP carries on these links; needs a lower rate";
     if (std::string cause = troubled_link(); !cause.empty()) return cause;
-    return after_faults(run_.held_up.any() ? "delayed messages are still in transit" : "a majority has bad links");
+    return after_faults(facts_.held_up.any() ? "delayed messages are still in transit" : "a majority has bad links");
   }
 
   // Settled periods in which another node than the highest could lead.
@@ -187,7 +187,7 @@ class Advice {
   }
 
   const EndOfRun& run_;
-  const QuorumWatch::Sources& facts_;
+  const GroupFacts& facts_;
   const Scenario& scenario_;
 };
 

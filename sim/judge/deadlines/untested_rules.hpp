@@ -17,8 +17,6 @@ struct EndOfRun {
   const LivenessChecker& liveness;
   const ProgressChecker& progress;
   const StabilityChecker& stability;
-  const HeldUpLinks& held_up;
-  core::Instant faults_end;  // when the last `for` of a fault that has struck runs out, even if that is after the end
   std::uint64_t submitted = 0;  // events
 };
 

@@ -43,17 +43,17 @@ std::optional<Exemption> VoterChanges::exemption(Member member, const Component&
   if (settled >= latest) return Exemption::settling;
   Duration writing;
   component.members.each([&](std::size_t i) {
-    writing = std::max(writing, std::min(sources_.fitness.writing_time(static_cast<Member>(i)), at - core::Instant{}));
+    writing = std::max(writing, std::min(fitness_.writing_time(static_cast<Member>(i)), at - core::Instant{}));
   });
   if (settled >= latest - writing * kWrites) return Exemption::slow_node;
-  if (component.members.has(member) && sources_.fitness.lagged_at(member, settled, at) >= latest - writing * kWrites)
+  if (component.members.has(member) && fitness_.lagged_at(member, settled, at) >= latest - writing * kWrites)
     return Exemption::catching_up;
   // A removal waits for the members that the new quorum needs, and its request does not wait for long.
   const core::Instant needed_by =
       removed_.has(member) ? removed_at_ + group.timing.election_timeout * (LostVotes::kRequestLasts - 1) : latest;
   BitSet current;
   others.each([&](std::size_t i) {
-    if (component.members.has(i) && sources_.fitness.lagged_at(static_cast<Member>(i), settled, at) < needed_by)
+    if (component.members.has(i) && fitness_.lagged_at(static_cast<Member>(i), settled, at) < needed_by)
       current.insert(i);
   });
   if (current.count() < group.quorum_of(others.count())) return Exemption::catching_up;

@@ -10,8 +10,8 @@ namespace sim {
 // REQUIRES: everything given outlives it.
 class VoterChanges {
  public:
-  VoterChanges(const LivenessChecker::Sources& sources, const LivenessChecker& liveness, Findings& findings)
-      : sources_{sources}, liveness_{liveness}, findings_{findings} {}
+  VoterChanges(const GroupFacts& sources, const Fitness& fitness, const LivenessChecker& liveness, Findings& findings)
+      : sources_{sources}, fitness_{fitness}, liveness_{liveness}, findings_{findings} {}
 
   void begin_period(const core::Record& disturbance);
   void end_period(core::Instant at);
@@ -22,7 +22,8 @@ class VoterChanges {
   [[nodiscard]] const char* open_change(Member member, const Component& component) const;
   [[nodiscard]] std::optional<Exemption> exemption(Member member, const Component& component, core::Instant at) const;
 
-  LivenessChecker::Sources sources_;
+  const GroupFacts& sources_;
+  const Fitness& fitness_;
   const LivenessChecker& liveness_;
   Findings& findings_;
   BitSet removed_;  // by the last disturbance: a request for that expires, so further faults may outlast it

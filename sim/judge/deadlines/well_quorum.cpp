@@ -17,7 +17,7 @@ std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load) {
   return std::max(kHeartbeatBits, static_cast<std::uint64_t>(heartbeats) * kHeartbeatBits / 2) + load * kSpareBandwidth;
 }
 
-WellQuorumFinder::WellQuorumFinder(const Sources& sources)
+WellQuorumFinder::WellQuorumFinder(const GroupFacts& sources)
     : sources_{sources}, load_{peak_bits_per_second(sources.scenario.workload)} {}
 
 bool WellQuorumFinder::is_well(Member member) const {

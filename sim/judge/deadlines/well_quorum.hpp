@@ -9,8 +9,7 @@
 #include <optional>
 
 #include "sim/judge/facts/backlog.hpp"
-#include "sim/judge/facts/conditions.hpp"
-#include "sim/judge/facts/connectivity.hpp"
+#include "sim/judge/facts/group_facts.hpp"
 #include "sim/judge/verdict/bit_set.hpp"
 
 namespace sim {
@@ -36,14 +35,8 @@ std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load);
 
 class WellQuorumFinder {
  public:
-  struct Sources {
-    const Scenario& scenario;
-    const Electorate& electorate;
-    const Connectivity& connectivity;
-    Conditions& conditions;
-  };
   // REQUIRES: all sources outlive it.
-  explicit WellQuorumFinder(const Sources& sources);
+  explicit WellQuorumFinder(const GroupFacts& sources);
 
   // Which links need bandwidth to spare beyond the load.
   enum class Spare : bool { all_links, thinned_links };
@@ -74,7 +67,7 @@ class WellQuorumFinder {
   [[nodiscard]] bool well_connected(Member a, Member b, const Need& need);
   [[nodiscard]] bool fast_enough(Member a, Member b, const Need& need) const;
 
-  Sources sources_;
+  const GroupFacts& sources_;
   std::uint64_t load_ = 0;
 };
 

@@ -46,7 +46,7 @@ std::string quoted(const std::string& type) {
 }  // namespace
 
 void RecoveryChecker::on(const core::Record& record) {
-  if (!scenario_.test || sets_up(record) || record.more == nullptr) return;
+  if (!scenario_.test || sets_up(record.id) || record.more == nullptr) return;
   if (record.kind == core::Kind::answer) {
     outages_.on_answer(record);
     in_majority_.on_answer(record);

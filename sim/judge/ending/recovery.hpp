@@ -3,6 +3,7 @@
 // the end of the run counts. If the load leaves that open, the checker has questions for the overtime.
 #pragma once
 
+#include "sim/judge/facts/group_facts.hpp"
 #include "sim/judge/facts/outages.hpp"
 #include "sim/judge/verdict/findings.hpp"
 #include "sim/judge/verdict/undecided.hpp"
@@ -12,8 +13,8 @@ namespace sim {
 // REQUIRES: everything given outlives it, and processes each record first.
 class RecoveryChecker {
  public:
-  RecoveryChecker(const Scenario& scenario, const Connectivity& connectivity, Conditions& conditions)
-      : scenario_{scenario}, connectivity_{connectivity}, conditions_{conditions} {}
+  explicit RecoveryChecker(const GroupFacts& run)
+      : scenario_{run.scenario}, connectivity_{run.connectivity}, conditions_{run.conditions} {}
 
   void on(const core::Record& record);  // `request` or `answer`
   void on_disturbance(const core::Record& record);
@@ -50,7 +51,7 @@ class RecoveryChecker {
 
   const Scenario& scenario_;
   const Connectivity& connectivity_;
-  Conditions& conditions_;
+  const Conditions& conditions_;
   Outages outages_;
   Outages in_majority_;               // under any faults that leave the node a quorum; only for a note
   std::optional<Exemption> trouble_;  // the faults in force

@@ -7,15 +7,14 @@
 
 namespace sim {
 
-AckTimes::AckTimes(const Scenario& scenario, const Connectivity& connectivity, const HeldUpLinks& held_up,
-                   const ProgressChecker& progress, const History& history)
-    : scenario_{scenario},
-      connectivity_{connectivity},
-      held_up_{held_up},
+AckTimes::AckTimes(const GroupFacts& run, const ProgressChecker& progress)
+    : scenario_{run.scenario},
+      connectivity_{run.connectivity},
+      held_up_{run.held_up},
       progress_{progress},
-      history_{history},
-      on_{scenario.expect.acked_within.has_value()},
-      nodes_(on_ ? scenario.group.size() : 0) {}
+      history_{run.history},
+      on_{scenario_.expect.acked_within.has_value()},
+      nodes_(on_ ? scenario_.group.size() : 0) {}
 
 void AckTimes::on_submit(const core::Record& record, EventIndex event) {
   if (!on_) return;

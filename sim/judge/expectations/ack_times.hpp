@@ -10,9 +10,6 @@
 
 #include "sim/judge/deadlines/liveness.hpp"
 #include "sim/judge/deadlines/progress.hpp"
-#include "sim/judge/facts/connectivity.hpp"
-#include "sim/judge/facts/held_up_links.hpp"
-#include "sim/judge/facts/history.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 
 namespace sim {
@@ -20,8 +17,7 @@ namespace sim {
 // REQUIRES: everything given outlives it.
 class AckTimes {
  public:
-  AckTimes(const Scenario& scenario, const Connectivity& connectivity, const HeldUpLinks& held_up,
-           const ProgressChecker& progress, const History& history);
+  AckTimes(const GroupFacts& run, const ProgressChecker& progress);
 
   void on_submit(const core::Record& record, EventIndex event);   // for the first time
   void on_decided(const core::Record& record, EventIndex event);  // `ack` or `reject`

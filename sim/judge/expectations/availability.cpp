@@ -14,7 +14,7 @@ const Outages::Group& demanded(const Outages::OfType& type, const Outages::AtNod
 }  // namespace
 
 void Availability::on(const core::Record& record) {
-  if (!scenario_.expect.available_within || sets_up(record)) return;
+  if (!scenario_.expect.available_within || sets_up(record.id)) return;
   if (record.kind == core::Kind::answer) {
     outages_.on_answer(record);
     return;

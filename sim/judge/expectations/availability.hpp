@@ -2,6 +2,7 @@
 // all of one type.
 #pragma once
 
+#include "sim/judge/facts/group_facts.hpp"
 #include "sim/judge/facts/outages.hpp"
 #include "sim/judge/verdict/undecided.hpp"
 #include "sim/judge/verdict/verdict.hpp"
@@ -11,9 +12,11 @@ namespace sim {
 // REQUIRES: everything given outlives it, and processes each record first.
 class Availability {
  public:
-  Availability(const Scenario& scenario, const Electorate& electorate, const Connectivity& connectivity,
-               Conditions& conditions)
-      : scenario_{scenario}, electorate_{electorate}, connectivity_{connectivity}, conditions_{conditions} {}
+  explicit Availability(const GroupFacts& run)
+      : scenario_{run.scenario},
+        electorate_{run.electorate},
+        connectivity_{run.connectivity},
+        conditions_{run.conditions} {}
 
   void on(const core::Record& record);  // `request` or `answer`
   void on_disturbance(const core::Record& record);
@@ -28,7 +31,7 @@ class Availability {
   const Scenario& scenario_;
   const Electorate& electorate_;
   const Connectivity& connectivity_;
-  Conditions& conditions_;
+  const Conditions& conditions_;
   Outages outages_;
   BitSet excused_;  // by bad links
 };

@@ -28,7 +28,7 @@ void DetectorMeter::on(const core::Record& record) {
       break;
     case Kind::crash:
     case Kind::pause:
-      if (connectivity_->live(record.node)) peers_[record.node] = {.left = record.left};
+      if (run_.nodes.live(record.node)) peers_[record.node] = {.left = record.left};
       break;
     case Kind::start:
     case Kind::restart:
@@ -43,7 +43,7 @@ void DetectorMeter::on(const core::Record& record) {
 }
 
 void DetectorMeter::on_suspect(const core::Record& record) {
-  if (record.peer >= peers_.size() || !connectivity_->live(record.node)) return;
+  if (record.peer >= peers_.size() || !run_.nodes.live(record.node)) return;
   Peer& peer = peers_[record.peer];
   if (peer.left) return;
   const core::Link link{record.peer, record.node};
@@ -52,16 +52,16 @@ void DetectorMeter::on_suspect(const core::Record& record) {
     peer.detected.resize(peers_.size(), core::Instant::never());
     const bool is_first = std::exchange(peer.detected[record.node], since) != since;
     if (is_first && peers_[record.node].runs_since <= since) delays_.push_back(record.at - since);
-  } else if (connectivity_->open(link) && connectivity_->live(record.peer)) {
+  } else if (run_.connectivity.open(link) && run_.nodes.live(record.peer)) {
     peer.accusers.insert(record.node);
     false_suspicions_.push_back(record);
   }
 }
 
 core::Instant DetectorMeter::silent_since(core::Link link) const {
-  const bool is_stopped = connectivity_->stopped(link.from);
-  return std::min({is_stopped ? connectivity_->stopped_at(link.from) : core::Instant::never(),
-                   connectivity_->closed_since(link), conditions_->loses_all_since(link)});
+  const bool is_stopped = run_.nodes.stopped(link.from);
+  return std::min({is_stopped ? run_.nodes.stopped_at(link.from) : core::Instant::never(),
+                   run_.connectivity.closed_since(link), run_.conditions.loses_all_since(link)});
 }
 
 DetectorReport DetectorMeter::report() const {

@@ -11,17 +11,16 @@
 
 #include <vector>
 
-#include "sim/judge/facts/connectivity.hpp"
+#include "sim/judge/facts/group_facts.hpp"
 #include "sim/judge/verdict/bit_set.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 
 namespace sim {
 
-// REQUIRES: connectivity and conditions outlive it, and have processed all records before the present one.
+// REQUIRES: the facts outlive it, and have processed all records before the present one.
 class DetectorMeter {
  public:
-  DetectorMeter(std::size_t members, const Connectivity& connectivity, Conditions& conditions)
-      : connectivity_{&connectivity}, conditions_{&conditions}, peers_(members) {}
+  explicit DetectorMeter(const GroupFacts& run) : run_{run}, peers_(run.scenario.group.size()) {}
 
   // Uses suspect, trust, start, restart, resume, crash and pause records of the group's nodes.
   void on(const core::Record& record);
@@ -40,8 +39,7 @@ class DetectorMeter {
   void on_suspect(const core::Record& record);
   [[nodiscard]] core::Instant silent_since(core::Link link) const;  // never(): the sender is heard
 
-  const Connectivity* connectivity_;
-  Conditions* conditions_;
+  const GroupFacts& run_;
   std::vector<Peer> peers_;
   std::vector<Duration> delays_;  // from the silence to the suspicion
   std::vector<core::Record> false_suspicions_;

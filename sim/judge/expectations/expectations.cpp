@@ -19,22 +19,22 @@ std::string joined(const std::vector<std::string>& parts, const char* separator)
   return text;
 }
 
-Expectation named_invariant(const std::string& name, const RunFacts& run) {
+Expectation named_invariant(const std::string& name, const EndedRun& run) {
   const Findings& findings = run.findings;
   const std::uint64_t times = findings.times_exercised(name);
   const bool needs_calm = name == "liveness" || name == "bully" || name == "stability";
-  if (times == 0 && needs_calm && std::ranges::count(run.scenario.messages, MessageFate::kAll, &MessageFate::nth) > 0)
+  if (times == 0 && needs_calm && std::ranges::count(run.facts.scenario.messages, MessageFate::kAll, &MessageFate::nth) > 0)
     return not_required(name, Exemption::bad_link, "an item of `messages` with `nth: all` left it no time");
   if (times == 0) return {name, false, "not exercised: nothing in the run concerns it"};
   return {name, true, "judged " + counted(times, "time") + ", violated " + counted(findings.count(name), "time")};
 }
 
-Expectation final_leader(const Expect::FinalLeader& wanted, const RunFacts& run) {
-  const LeaderAnswer answer = ask_for_leader(wanted, run.scenario, run.connectivity, run.leadership);
+Expectation final_leader(const Expect::FinalLeader& wanted, const EndedRun& run) {
+  const LeaderAnswer answer = ask_for_leader(wanted, run.facts);
   return {"final_leader", answer.held, answer.detail, answer.reason};
 }
 
-Expectation leader_within(Duration limit, const RunFacts& run) {
+Expectation leader_within(Duration limit, const EndedRun& run) {
   const LivenessChecker& liveness = run.liveness;
   if (!liveness.any_majority()) return {"leader_within", false, "there never was a connected majority", "no majority"};
   if (run.findings.times_exercised("epoch_leader") == 0)
@@ -48,20 +48,35 @@ Expectation leader_within(Duration limit, const RunFacts& run) {
   return answer;
 }
 
-Expectation leader_changes(std::uint64_t allowed, const RunFacts& run) {
-  const std::vector<core::Instant>& terms = run.leadership.terms();
+Expectation leader_changes(std::uint64_t allowed, const EndedRun& run) {
+  const std::vector<Term>& terms = run.facts.terms.all();
   if (terms.empty()) return {"leader_changes", false, "no node ever led", "no leader"};
   const std::uint64_t changes = terms.size() - 1;
   Expectation answer{"leader_changes", changes <= allowed,
                      "after the first leader, a node began to lead " + counted(changes, "time") + "; the limit is " +
                          std::to_string(allowed),
                      "too many"};
-  if (!answer.held) answer.evidence.at = terms[allowed + 1];
+  if (!answer.held) answer.evidence.at = terms[allowed + 1].from;
   return answer;
 }
 
-Expectation false_suspicions(std::uint64_t allowed, const RunFacts& run) {
-  const std::vector<core::Record>& all = run.detector.false_suspicions();
+Expectation two_leaders_at_most(Duration limit, const EndedRun& run) {
+  Expectation answer{.name = "two_leaders_at_most", .held = true, .detail = "no two running nodes led at once"};
+  if (run.facts.terms.all().empty()) {
+    answer.detail = "no node ever led";
+    answer.judged = 0;
+  }
+  const std::optional<TwoLeaders> longest = longest_of(run.facts.running_leaders.overlaps(run.measured.end));
+  if (!longest) return answer;
+  answer.held = longest->length() <= limit;
+  answer.detail = text_of(*longest, run.facts.scenario.group) + "; the limit is " + in_seconds(limit);
+  answer.reason = "too long";
+  answer.evidence.at = longest->from;
+  return answer;
+}
+
+Expectation false_suspicions(std::uint64_t allowed, const EndedRun& run) {
+  const std::vector<core::Record>& all = run.measured.detector.false_suspicions();
   Expectation answer{"false_suspicions", all.size() <= allowed,
                      "a running node was suspected " + counted(all.size(), "time"), "too many"};
   if (!answer.held) {
@@ -74,34 +89,34 @@ Expectation false_suspicions(std::uint64_t allowed, const RunFacts& run) {
 }
 
 // How far each live node has got in the observed order, beginning with those that are furthest behind.
-void add_observed_progress(Expectation& answer, const RunFacts& run, core::Seq due) {
+void add_observed_progress(Expectation& answer, const EndedRun& run, core::Seq due) {
   std::map<core::Seq, BitSet> nodes_at;
-  run.connectivity.live_nodes().each(
-      [&](std::size_t node) { nodes_at[std::min(due, run.history.reached(static_cast<Member>(node)))].insert(node); });
+  run.facts.connectivity.live_nodes().each(
+      [&](std::size_t node) { nodes_at[std::min(due, run.facts.history.reached(static_cast<Member>(node)))].insert(node); });
   for (const auto& [reached, nodes] : nodes_at) {
     const bool is_one = nodes.count() == 1;
     answer.detail += "; " + run.names.of(nodes) + (is_one ? " has " : " have ");
     answer.detail += std::to_string(reached) + " of " + counted(due, "event");
     if (reached == due) continue;
-    const core::EventId missing = run.history.facts(run.history.first_after(reached)).id;
+    const core::EventId missing = run.facts.history.facts(run.facts.history.first_after(reached)).id;
     answer.detail += (is_one ? ", and lacks " : ", and lack ") + run.names.of(missing) + " first";
     if (answer.evidence.events.empty()) answer.evidence.events = {missing};
   }
 }
 
 // Nobody submits the events of servers. Nor need a server that restarts print again what it has delivered.
-Expectation observed_at_all(const RunFacts& run, core::Instant latest) {
-  const core::Seq due = run.history.reached_by(latest);
+Expectation observed_at_all(const EndedRun& run, core::Instant latest) {
+  const core::Seq due = run.facts.history.reached_by(latest);
   if (due == 0)
     return {"delivered", false,
-            "no node delivered an event early enough: those of the last " + in_seconds(run.end - latest) +
+            "no node delivered an event early enough: those of the last " + in_seconds(run.measured.end - latest) +
                 " do not count, so the run may need a longer `duration`",
             "no event"};
-  const BitSet live = run.connectivity.live_nodes();
+  const BitSet live = run.facts.connectivity.live_nodes();
   if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
   BitSet behind;
   live.each([&](std::size_t node) {
-    if (run.history.reached(static_cast<Member>(node)) < due) behind.insert(node);
+    if (run.facts.history.reached(static_cast<Member>(node)) < due) behind.insert(node);
   });
   const std::string events = "the " + counted(due, "event") + " that any node had delivered by " + in_seconds(latest);
   if (behind.count() == 0) return {"delivered", true, counted(live.count(), "live node") + " delivered " + events};
@@ -111,39 +126,39 @@ Expectation observed_at_all(const RunFacts& run, core::Instant latest) {
 }
 
 // The events accepted by then, except those that died with their node: it is stopped, and nobody has decided them.
-BitSet deliverable(const RunFacts& run, core::Instant latest) {
+BitSet deliverable(const EndedRun& run, core::Instant latest) {
   BitSet all;
-  for (std::size_t node = 0; node < run.scenario.group.size(); ++node) all.insert(node);
+  for (std::size_t node = 0; node < run.facts.scenario.group.size(); ++node) all.insert(node);
   BitSet due;
-  run.history.accepted(latest, all).each([&](std::size_t index) {
-    const EventFacts& event = run.history.facts(static_cast<EventIndex>(index));
-    if (run.connectivity.live(event.by) || event.seq != 0 || event.acked != 0 || event.rejected_by != 0)
+  run.facts.history.accepted(latest, all).each([&](std::size_t index) {
+    const EventFacts& event = run.facts.history.facts(static_cast<EventIndex>(index));
+    if (run.facts.connectivity.live(event.by) || event.seq != 0 || event.acked != 0 || event.rejected_by != 0)
       due.insert(index);
   });
   return due;
 }
 
-Expectation delivered_all(const RunFacts& run) {
-  const core::Timing& timing = run.scenario.group.timing;
-  const core::Instant latest = run.end - (timing.election_timeout + timing.hold_timeout);
+Expectation delivered_all(const EndedRun& run) {
+  const core::Timing& timing = run.facts.scenario.group.timing;
+  const core::Instant latest = run.measured.end - (timing.election_timeout + timing.hold_timeout);
   const BitSet due = deliverable(run, latest);
-  if (const auto halted = run.electorate.halted())
+  if (const auto halted = run.facts.electorate.halted())
     return not_required("delivered", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
-  if (node_traits(run.scenario).are_observed && !judges_order(*run.scenario.test)) return observed_at_all(run, latest);
+  if (node_traits(run.facts.scenario).are_observed && !judges_order(*run.facts.scenario.test)) return observed_at_all(run, latest);
   if (due.count() == 0)
     return {"delivered", false,
-            "no event was accepted early enough: those of the last " + in_seconds(run.end - latest) +
+            "no event was accepted early enough: those of the last " + in_seconds(run.measured.end - latest) +
                 " (election_timeout + hold_timeout) do not count, nor those that died with their node",
             "no event"};
   std::vector<std::string> parts;
   Evidence evidence;
-  const BitSet live = run.connectivity.live_nodes();
+  const BitSet live = run.facts.connectivity.live_nodes();
   live.each([&](std::size_t node) {
-    const std::vector<EventIndex> open = run.history.undecided(static_cast<Member>(node), due);
+    const std::vector<EventIndex> open = run.facts.history.undecided(static_cast<Member>(node), due);
     if (open.empty()) return;
-    if (parts.empty()) evidence.events = {run.history.facts(open.front()).id};
+    if (parts.empty()) evidence.events = {run.facts.history.facts(open.front()).id};
     parts.push_back(run.names.of(static_cast<Member>(node)) + " lacks " + counted(open.size(), "event") +
-                    ", the first " + run.names.of(run.history.facts(open.front()).id));
+                    ", the first " + run.names.of(run.facts.history.facts(open.front()).id));
   });
   if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
   if (!parts.empty())
@@ -154,16 +169,16 @@ Expectation delivered_all(const RunFacts& run) {
 }
 
 // Of an event of the scenario; 0: it was not accepted.
-EventIndex index_of(std::uint32_t event, const RunFacts& run) {
+EventIndex index_of(std::uint32_t event, const EndedRun& run) {
   const bool accepted = event < run.planned.size() && run.planned[event].number != 0;
-  return accepted ? run.history.find(run.planned[event]) : EventIndex{0};
+  return accepted ? run.facts.history.find(run.planned[event]) : EventIndex{0};
 }
 
-Expectation delivered_events(const RunFacts& run) {
-  const BitSet live = run.connectivity.live_nodes();
+Expectation delivered_events(const EndedRun& run) {
+  const BitSet live = run.facts.connectivity.live_nodes();
   if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
-  for (const std::uint32_t event : run.scenario.expect.delivered) {
-    const PlannedEvent& planned = run.scenario.events[event];
+  for (const std::uint32_t event : run.facts.scenario.expect.delivered) {
+    const PlannedEvent& planned = run.facts.scenario.events[event];
     const EventIndex index = index_of(event, run);
     if (index == 0)
       return {"delivered", false,
@@ -172,10 +187,10 @@ Expectation delivered_events(const RunFacts& run) {
               "not accepted"};
     BitSet lacking;
     live.each([&](std::size_t node) {
-      if (run.history.place(static_cast<Member>(node), index) == 0) lacking.insert(node);
+      if (run.facts.history.place(static_cast<Member>(node), index) == 0) lacking.insert(node);
     });
     if (lacking.count() == 0) continue;
-    const EventFacts& facts = run.history.facts(index);
+    const EventFacts& facts = run.facts.history.facts(index);
     const bool rejected = facts.rejected_by != 0;
     return {.name = "delivered",
             .detail = planned.name + " (" + run.names.of(facts.id) + ") was " +
@@ -185,15 +200,15 @@ Expectation delivered_events(const RunFacts& run) {
   }
   return {
       "delivered", true,
-      counted(run.scenario.expect.delivered.size(), "event") + " delivered at " + counted(live.count(), "live node")};
+      counted(run.facts.scenario.expect.delivered.size(), "event") + " delivered at " + counted(live.count(), "live node")};
 }
 
-Expectation completed_all(const RunFacts& run) {
-  const core::Instant latest = run.end - run.scenario.expect.settle;
-  if (const auto halted = run.electorate.halted())
+Expectation completed_all(const EndedRun& run) {
+  const core::Instant latest = run.measured.end - run.facts.scenario.expect.settle;
+  if (const auto halted = run.facts.electorate.halted())
     return not_required("completed", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
-  if (!run.liveness.ended_settled() || !run.connectivity.any_majority())
-    return not_required("completed", run.connectivity.any_majority() ? Exemption::settling : Exemption::no_quorum,
+  if (!run.liveness.ended_settled() || !run.facts.connectivity.any_majority())
+    return not_required("completed", run.facts.connectivity.any_majority() ? Exemption::settling : Exemption::no_quorum,
                         "the run does not end in a settled period with a connected majority");
   const DispatchChecker::Account account = run.dispatch.account(latest);
   if (account.acknowledged == 0)
@@ -206,14 +221,14 @@ Expectation completed_all(const RunFacts& run) {
           "not completed"};
 }
 
-std::uint64_t count_of(const Expect::Count& wanted, const RunFacts& run) {
-  if (wanted.type.empty()) return run.counts[static_cast<std::size_t>(wanted.kind)];
-  return run.sent.contains(wanted.type) ? run.sent.at(wanted.type) : 0;
+std::uint64_t count_of(const Expect::Count& wanted, const EndedRun& run) {
+  if (wanted.type.empty()) return run.measured.counts[static_cast<std::size_t>(wanted.kind)];
+  return run.measured.sent.contains(wanted.type) ? run.measured.sent.at(wanted.type) : 0;
 }
 
-Expectation at_least(const RunFacts& run) {
+Expectation at_least(const EndedRun& run) {
   Expectation answer{"at_least", true, ""};
-  for (const Expect::Count& wanted : run.scenario.expect.at_least) {
+  for (const Expect::Count& wanted : run.facts.scenario.expect.at_least) {
     const std::uint64_t count = count_of(wanted, run);
     answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + wanted.name() + ", wanted " +
                      std::to_string(wanted.count);
@@ -225,9 +240,9 @@ Expectation at_least(const RunFacts& run) {
   return answer;
 }
 
-Expectation at_most(const RunFacts& run) {
+Expectation at_most(const EndedRun& run) {
   Expectation answer{"at_most", true, ""};
-  for (const Expect::Count& allowed : run.scenario.expect.at_most) {
+  for (const Expect::Count& allowed : run.facts.scenario.expect.at_most) {
     const std::uint64_t count = count_of(allowed, run);
     answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + allowed.name() + ", allowed " +
                      std::to_string(allowed.count);
@@ -241,10 +256,10 @@ Expectation at_most(const RunFacts& run) {
   return answer;
 }
 
-Expectation sent_at_most(const RunFacts& run) {
+Expectation sent_at_most(const EndedRun& run) {
   Expectation answer{"sent_at_most", true, ""};
-  for (const auto& [type, allowed] : run.scenario.expect.sent_at_most) {
-    const std::uint64_t count = run.sent.contains(type) ? run.sent.at(type) : 0;
+  for (const auto& [type, allowed] : run.facts.scenario.expect.sent_at_most) {
+    const std::uint64_t count = run.measured.sent.contains(type) ? run.measured.sent.at(type) : 0;
     answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + type + " sent, allowed " +
                      std::to_string(allowed);
     if (count <= allowed || !answer.held) continue;
@@ -257,27 +272,27 @@ Expectation sent_at_most(const RunFacts& run) {
 
 // For each two neighbours in `order`: the nodes that have delivered both, and those of them that did so the other way
 // round.
-Expectation order(const RunFacts& run) {
+Expectation order(const EndedRun& run) {
   std::vector<std::string> parts;
   bool held = true;
   std::string reason;
   Evidence evidence;
-  const std::vector<std::uint32_t>& wanted = run.scenario.expect.order;
+  const std::vector<std::uint32_t>& wanted = run.facts.scenario.expect.order;
   for (std::size_t i = 0; i + 1 < wanted.size(); ++i) {
     const EventIndex first = index_of(wanted[i], run), second = index_of(wanted[i + 1], run);
     BitSet both, wrong;
-    for (std::size_t node = 0; node < run.scenario.group.size() && first != 0 && second != 0; ++node) {
-      const core::Seq a = run.history.place(static_cast<Member>(node), first);
-      const core::Seq b = run.history.place(static_cast<Member>(node), second);
+    for (std::size_t node = 0; node < run.facts.scenario.group.size() && first != 0 && second != 0; ++node) {
+      const core::Seq a = run.facts.history.place(static_cast<Member>(node), first);
+      const core::Seq b = run.facts.history.place(static_cast<Member>(node), second);
       if (a == 0 || b == 0) continue;
       both.insert(node);
       if (a > b) wrong.insert(node);
     }
     held = held && both.count() > 0 && wrong.count() == 0;
     for (const EventIndex event : {first, second})
-      if (!held && reason.empty() && event != 0) evidence.events.push_back(run.history.facts(event).id);
+      if (!held && reason.empty() && event != 0) evidence.events.push_back(run.facts.history.facts(event).id);
     if (!held && reason.empty()) reason = both.count() == 0 ? "not delivered" : "wrong order";
-    const std::string pair = run.scenario.events[wanted[i]].name + " before " + run.scenario.events[wanted[i + 1]].name;
+    const std::string pair = run.facts.scenario.events[wanted[i]].name + " before " + run.facts.scenario.events[wanted[i + 1]].name;
     parts.push_back(both.count() == 0    ? "no node has delivered both, " + pair
                     : wrong.count() == 0 ? pair + " at " + counted(both.count(), "node")
                                          : "not " + pair + " at " + run.names.of(wrong));
@@ -328,22 +343,22 @@ Expectation expected_violations(const std::vector<std::string>& names, const Fin
   return {"violations", held, joined(parts, "; "), joined(missing, " ")};
 }
 
-std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::string>& fault_problems) {
-  const Expect& expect = run.scenario.expect;
+std::vector<Expectation> evaluate(const EndedRun& run, const std::vector<std::string>& fault_problems) {
+  const Expect& expect = run.facts.scenario.expect;
   std::vector<Expectation> answers;
   if (!expect.all_invariants) {
     for (const std::string& name : expect.invariants) answers.push_back(named_invariant(name, run));
   }
   if (!expect.violations.empty()) answers.push_back(expected_violations(expect.violations, run.findings));
   if (expect.final_leader) answers.push_back(final_leader(*expect.final_leader, run));
-  if (!expect.leader_at.empty()) answers.push_back(run.leader_times.answer());
+  if (!expect.leader_at.empty()) answers.push_back(run.measured.leader_times.answer());
   if (expect.leader_within) answers.push_back(leader_within(*expect.leader_within, run));
   if (expect.leader_changes) answers.push_back(leader_changes(*expect.leader_changes, run));
-  if (expect.two_leaders_at_most) answers.push_back(run.overlaps.answer(run.scenario));
-  if (expect.suspected_within) answers.push_back(run.silences.answer(*expect.suspected_within));
+  if (expect.two_leaders_at_most) answers.push_back(two_leaders_at_most(*expect.two_leaders_at_most, run));
+  if (expect.suspected_within) answers.push_back(run.measured.silences.answer(*expect.suspected_within));
   if (expect.false_suspicions) answers.push_back(false_suspicions(*expect.false_suspicions, run));
-  if (expect.acked_within) answers.push_back(run.ack_times.answer(run.liveness));
-  if (expect.available_within) answers.push_back(run.availability.answer());
+  if (expect.acked_within) answers.push_back(run.measured.ack_times.answer(run.liveness));
+  if (expect.available_within) answers.push_back(run.measured.availability.answer());
   if (expect.delivered_all) answers.push_back(delivered_all(run));
   if (!expect.delivered.empty()) answers.push_back(delivered_events(run));
   if (expect.completed_all) answers.push_back(completed_all(run));
@@ -352,7 +367,7 @@ std::vector<Expectation> evaluate(const RunFacts& run, const std::vector<std::st
   if (!expect.sent_at_most.empty()) answers.push_back(sent_at_most(run));
   if (!expect.order.empty()) answers.push_back(order(run));
   const bool held = fault_problems.empty();
-  if (!run.scenario.faults.empty() && (held || std::ranges::count(expect.tolerated, kMissedFault) == 0)) {
+  if (!run.facts.scenario.faults.empty() && (held || std::ranges::count(expect.tolerated, kMissedFault) == 0)) {
     answers.push_back({"faults", held, held ? "every fault found its target" : joined(fault_problems, "; ")});
   }
   return answers;

@@ -43,11 +43,11 @@ std::string expected(const Expect::FinalLeader& wanted, Member highest, const Na
 }
 
 // Servers say that they lead, not whom they follow.
-LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const core::Config& group,
-                             const Connectivity& connectivity, const Leadership& leadership) {
-  Member leader = leadership.of_all(connectivity), highest = kNobody;
-  for (const Component& component : connectivity.components()) {
-    if (component.majority) leader = leadership.of(component, connectivity);
+LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const GroupFacts& run) {
+  const core::Config& group = run.scenario.group;
+  Member leader = run.leader(), highest = kNobody;
+  for (const Component& component : run.connectivity.components()) {
+    if (component.majority) leader = run.leader_of(component);
     if (component.members.has(leader)) highest = component.highest;
   }
   const bool held = names_right(wanted, leader, leader, highest);
@@ -58,21 +58,20 @@ LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const core::Conf
 
 }  // namespace
 
-LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& scenario,
-                            const Connectivity& connectivity, const Leadership& leadership) {
-  const core::Config& group = scenario.group;
-  if (node_traits(scenario).are_observed) return observed_leader(wanted, group, connectivity, leadership);
+LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const GroupFacts& run) {
+  const core::Config& group = run.scenario.group;
+  if (node_traits(run.scenario).are_observed) return observed_leader(wanted, run);
   const Names names{group};
-  const bool majority = connectivity.any_majority();
+  const bool majority = run.connectivity.any_majority();
   bool held = true;
   Member shared = kNobody;  // when it held
   std::size_t asked = 0;
   std::string each, reason, instead;
-  for (const Component& component : connectivity.components()) {
+  for (const Component& component : run.connectivity.components()) {
     if (majority && !component.majority) continue;
     Member first = kNobody;
     component.members.each([&](std::size_t node) {
-      const Member followed = leadership.followed_by(static_cast<Member>(node));
+      const Member followed = run.terms.followed_by(static_cast<Member>(node));
       if (first == kNobody) first = shared = followed;
       if (!names_right(wanted, followed, first, component.highest)) {
         held = false;
@@ -92,13 +91,13 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& s
 }
 
 void LeaderTimes::ask() {
-  const Expect::LeaderAt& wanted = scenario_.expect.leader_at[answers_.size()];
-  answers_.push_back(ask_for_leader(wanted.leader, scenario_, connectivity_, leadership_));
+  const Expect::LeaderAt& wanted = run_.scenario.expect.leader_at[answers_.size()];
+  answers_.push_back(ask_for_leader(wanted.leader, run_));
   set_next();
 }
 
 void LeaderTimes::set_next() {
-  const std::vector<Expect::LeaderAt>& times = scenario_.expect.leader_at;
+  const std::vector<Expect::LeaderAt>& times = run_.scenario.expect.leader_at;
   next_ = answers_.size() < times.size() ? core::Instant{} + times[answers_.size()].at : core::Instant::never();
 }
 
@@ -106,15 +105,15 @@ Expectation LeaderTimes::answer() const {
   std::string detail, reason;
   for (const LeaderAnswer& answer : answers_)
     if (reason.empty()) reason = answer.reason;
-  for (std::size_t i = 0; i < scenario_.expect.leader_at.size(); ++i)
-    detail += (i == 0 ? "" : "; ") + ("at " + in_seconds(scenario_.expect.leader_at[i].at) + " ") +
+  for (std::size_t i = 0; i < run_.scenario.expect.leader_at.size(); ++i)
+    detail += (i == 0 ? "" : "; ") + ("at " + in_seconds(run_.scenario.expect.leader_at[i].at) + " ") +
               (i < answers_.size() ? answers_[i].detail : "the run was over");
   const bool held =
-      answers_.size() == scenario_.expect.leader_at.size() &&
+      answers_.size() == run_.scenario.expect.leader_at.size() &&
       std::all_of(answers_.begin(), answers_.end(), [](const LeaderAnswer& answer) { return answer.held; });
   Expectation all{"leader_at", held, detail, reason};
   for (std::size_t i = answers_.size(); i-- > 0;)
-    if (!answers_[i].held) all.evidence.at = core::Instant{} + scenario_.expect.leader_at[i].at;
+    if (!answers_[i].held) all.evidence.at = core::Instant{} + run_.scenario.expect.leader_at[i].at;
   return all;
 }
 

@@ -4,8 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/judge/facts/connectivity.hpp"
-#include "sim/judge/facts/leadership.hpp"
+#include "sim/judge/facts/group_facts.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 
 namespace sim {
@@ -17,16 +16,12 @@ struct LeaderAnswer {
 };
 
 // Whom the nodes follow now. The nodes of connected majorities are asked; if there is none, all live nodes.
-LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const Scenario& scenario,
-                            const Connectivity& connectivity, const Leadership& leadership);
+LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const GroupFacts& run);
 
-// Asks at the times of `leader_at`, after everything that happens at that instant. REQUIRES: all given outlive it.
+// Asks at the times of `leader_at`, after everything that happens at that instant. REQUIRES: the facts outlive it.
 class LeaderTimes {
  public:
-  LeaderTimes(const Scenario& scenario, const Connectivity& connectivity, const Leadership& leadership)
-      : scenario_{scenario}, connectivity_{connectivity}, leadership_{leadership} {
-    set_next();
-  }
+  explicit LeaderTimes(const GroupFacts& run) : run_{run} { set_next(); }
 
   // The next record has this time, and is not in the facts yet.
   void advance(core::Instant to) {
@@ -40,9 +35,7 @@ class LeaderTimes {
   void ask();
   void set_next();
 
-  const Scenario& scenario_;
-  const Connectivity& connectivity_;
-  const Leadership& leadership_;
+  const GroupFacts& run_;
   core::Instant next_;  // the first time that was not asked for yet; never(): there is none
   std::vector<LeaderAnswer> answers_;
 };

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
@@ -14,25 +15,25 @@ constexpr std::string_view kFaultAfterLoad = "a fault came after the last reques
 
 class MetFaults {
  public:
-  // REQUIRES: the scenario outlives it.
-  explicit MetFaults(const Scenario& scenario) : scenario_{&scenario} {}
+  // REQUIRES: the facts outlive it, and know each record first.
+  explicit MetFaults(const RunFacts& run) : run_{run}, scenario_{run.scenario} {}
 
-  void on(const core::Record& record);  // uses fault, submit, request and answer records
+  void on_request(const core::Record& record);  // or `submit`
+  void on_fault();
   void add_notes(std::vector<std::string>& notes) const;
-  // When the last `for` of the faults that have struck runs out; for a fault without one, when it struck.
-  [[nodiscard]] core::Instant last_end() const { return last_end_; }
 
  private:
-  void on_fault(const core::Record& record);
+  [[nodiscard]] bool is_of_load(core::EventId request, core::Instant at) const;
   [[nodiscard]] Duration end_of_load() const;
   [[nodiscard]] bool struck_after_load() const;
   [[nodiscard]] std::string advice() const;
 
-  const Scenario* scenario_;
-  std::int64_t open_ = 0;  // requests without an answer
-  core::Instant faulty_until_, last_strike_, last_end_;
-  bool asked_ = false, struck_ = false, met_ = false;
-  bool late_ = false;  // a fault has come after the last request
+  const RunFacts& run_;
+  const Scenario& scenario_;
+  std::optional<core::Instant> last_strike_;
+  bool asked_ = false, met_ = false;
+  bool stopped_ = false;  // a node, after the first request: what that takes from it is missing for all later ones
+  bool late_ = false;     // a fault has come after the last request
 };
 
 }  // namespace sim

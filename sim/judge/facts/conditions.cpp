@@ -13,27 +13,9 @@ namespace {
 constexpr std::uint64_t kLongest = UINT64_MAX;   // the random word that gives the longest latency
 constexpr std::uint32_t kTotalLoss = 1'000'000;  // ppm
 
-// The members that a target of a link fault has meant. Traces of earlier releases have not `recorded` them. Where a
-// word then says less than the record, all that the record names: so more links count as changed than were.
-Members meant_by(const Target& target, const Members& recorded, const Members& struck, Member leader) {
-  if (!recorded.empty()) return recorded;
-  Members members;
-  for (const Atom& atom : target) {
-    if (atom.who != Atom::Who::member && atom.who != Atom::Who::leader) return struck;
-    members.push_back(atom.who == Atom::Who::leader ? leader : atom.member);
-  }
-  std::sort(members.begin(), members.end());
-  return members;
-}
-
-Links links_of(const Action& action, const core::Details& struck, Member leader) {
-  const auto between_ends = [&](const auto& fault) {
-    if constexpr (requires { fault.both; })
-      return links_between(meant_by(fault.from, struck.senders, struck.nodes, leader),
-                           meant_by(fault.to, struck.receivers, struck.nodes, leader), fault.both);
-    return Links{};
-  };
-  return std::visit(between_ends, action);
+// Null unless it degrades links.
+const LinkPatch* patch_of(const FaultSpan& span) {
+  return span.fault == nullptr ? nullptr : patch_of(span.fault->action);
 }
 
 }  // namespace
@@ -42,42 +24,22 @@ bool is_failed_sync(const core::Record& record) {
   return record.kind == core::Kind::loss && record.more != nullptr && record.more->text.starts_with(kFailsToSync);
 }
 
-Conditions::Conditions(const Scenario& scenario) : scenario_{scenario}, network_{scenario, 0}, devices_{scenario} {
+Conditions::Conditions(const Scenario& scenario, const FaultSpans& faults)
+    : scenario_{scenario}, faults_{faults}, network_{scenario, 0}, devices_{scenario} {
   const core::Timing& timing = scenario.group.timing;
   suspicion_timeout_ = longest_suspicion_timeout_ = detection_time(timing);
   if (timing.detector == core::DetectorKind::phi) longest_suspicion_timeout_ = suspicion_timeout_ / 4 * 5;
   if (scenario.disk_latency) usual_sync_.emplace(*scenario.disk_latency);
 }
 
-void Conditions::on(const core::Record& record, Member leader) {
-  if (record.more == nullptr || record.number >= scenario_.faults.size()) return;
-  record.kind == core::Kind::fault ? begin(record, leader) : end(record);
-}
-
-void Conditions::begin(const core::Record& record, Member leader) {
-  const Members& members = record.more->nodes;
-  const Action& action = scenario_.faults[record.number].action;
-  const auto fault = static_cast<std::uint32_t>(record.number);
-  if (has_effect(action, effect::kHeal)) {
-    network_.lift_all(), devices_.end_all(), active_.clear();
-  } else if (has_effect(action, effect::kCalm)) {
-    network_.lift_among(members), devices_.end_at(members);
-  } else if (const LinkPatch* patch = patch_of(action)) {
-    const Links links = links_of(action, *record.more, leader);
-    const Links silenced = patch->loss_ppm == kTotalLoss && patch->types.empty() ? links : Links{};
-    active_.push_back({fault, members, network_.patch(links, *patch), true, silenced, record.at});
-  } else if (has_effect(action, effect::kOnMachine)) {
-    active_.push_back({fault, members, devices_.begin(fault, members), false});
+void Conditions::update() {
+  network_.lift_all();
+  devices_.end_all();
+  for (const FaultSpan* span : faults_.in_force()) {
+    if (const LinkPatch* patch = patch_of(*span)) network_.patch(span->links, *patch);
+    if (span->fault != nullptr && span->type->has(effect::kOnMachine))
+      devices_.begin(static_cast<std::uint32_t>(span->item), span->nodes_in_force());
   }
-}
-
-void Conditions::end(const core::Record& record) {
-  const auto found = std::find_if(active_.begin(), active_.end(), [&](const Active& active) {
-    return active.number == record.number && active.members == record.more->nodes;
-  });
-  if (found == active_.end()) return;
-  found->link ? network_.lift(found->handle) : devices_.end(found->handle);
-  active_.erase(found);
 }
 
 void Conditions::trouble(core::Link link, core::Instant until) {
@@ -92,14 +54,19 @@ void Conditions::end_troubles(core::Instant now) {
   for (const auto& [link, until] : troubled_) troubled_until_ = std::min(troubled_until_, until);
 }
 
-core::Instant Conditions::loses_all_since(core::Link link) {
-  const auto silences = [&](const Active& active) { return std::ranges::count(active.silenced, link) > 0; };
-  const auto oldest = std::ranges::find_if(active_, silences);
-  const bool is_silent = oldest != active_.end() && network_.model(link.from, link.to).model.loss_ppm == kTotalLoss;
-  return is_silent ? oldest->since : core::Instant::never();
+core::Instant Conditions::loses_all_since(core::Link link) const {
+  const auto silences = [&](const FaultSpan* span) {
+    const LinkPatch* patch = patch_of(*span);
+    return patch != nullptr && patch->loss_ppm == kTotalLoss && patch->types.empty() &&
+           std::ranges::binary_search(span->links, link);
+  };
+  const auto oldest = std::ranges::find_if(faults_.in_force(), silences);
+  const bool is_silent =
+      oldest != faults_.in_force().end() && network_.model(link.from, link.to).model.loss_ppm == kTotalLoss;
+  return is_silent ? (*oldest)->from : core::Instant::never();
 }
 
-Conditions::LinkQuality Conditions::between(Member a, Member b) {
+Conditions::LinkQuality Conditions::between(Member a, Member b) const {
   const LinkModels::Ready there = network_.model(a, b), back = network_.model(b, a);
   LinkQuality link{.round_trip = there.latency->at(kLongest) + back.latency->at(kLongest),
                    .loss_ppm = std::max(there.model.loss_ppm, back.model.loss_ppm),
@@ -112,10 +79,10 @@ Conditions::LinkQuality Conditions::between(Member a, Member b) {
 }
 
 bool Conditions::is_thinned(Member a, Member b) const {
-  return std::ranges::any_of(active_, [&](const Active& active) {
-    const LinkPatch* patch = patch_of(scenario_.faults[active.number].action);
+  return std::ranges::any_of(faults_.in_force(), [&](const FaultSpan* span) {
+    const LinkPatch* patch = patch_of(*span);
     const bool thins = patch != nullptr && (patch->bits_per_second || scenario_.transport == TransportModel::tcp);
-    return thins && std::ranges::count(active.members, a) > 0 && std::ranges::count(active.members, b) > 0;
+    return thins && span->ends_of_links.has(a) && span->ends_of_links.has(b);
   });
 }
 

@@ -1,5 +1,4 @@
-// How fast disks and links are: as the scenario says, and as its faults in force change them. Learns of faults from the
-// records.
+// How fast disks and links are: as the scenario says, and as its faults in force change them.
 #pragma once
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include "core/trace/record.hpp"
 #include "sim/hardware/machine/active_faults.hpp"
 #include "sim/hardware/network/network.hpp"
+#include "sim/judge/facts/fault_spans.hpp"
 
 namespace sim {
 
@@ -19,11 +19,11 @@ bool is_failed_sync(const core::Record& record);
 
 class Conditions {
  public:
-  // REQUIRES: the scenario outlives it.
-  explicit Conditions(const Scenario& scenario);
+  // REQUIRES: both outlive it.
+  Conditions(const Scenario& scenario, const FaultSpans& faults);
 
-  // Uses fault and heal records. `leader`: whom the word means in the targets of a fault.
-  void on(const core::Record& record, Member leader);
+  // To be called when a fault of links or machines has begun or ended.
+  void update();
 
   // An item of `messages` troubles the link until then. That does not change its LinkQuality.
   void trouble(core::Link link, core::Instant until);
@@ -35,7 +35,7 @@ class Conditions {
     return troubled_.contains({a, b}) || troubled_.contains({b, a});
   }
   // Since when a fault has let the link lose all messages; never() if it does not.
-  [[nodiscard]] core::Instant loses_all_since(core::Link link);
+  [[nodiscard]] core::Instant loses_all_since(core::Link link) const;
 
   // Both directions of a link together: the longest time that a message and its answer travel, the greater loss and the
   // lesser bandwidth. With `transport: tcp`, loss also costs throughput and time.
@@ -49,7 +49,7 @@ class Conditions {
       return round_trip <= other.round_trip && loss_ppm <= other.loss_ppm && bits_per_second >= other.bits_per_second;
     }
   };
-  [[nodiscard]] LinkQuality between(Member a, Member b);
+  [[nodiscard]] LinkQuality between(Member a, Member b) const;
   // A fault in force, of which both are ends, sets a bandwidth; with `transport: tcp`, any link fault may lower it.
   [[nodiscard]] bool is_thinned(Member a, Member b) const;
   // All links are as the scenario says for all.
@@ -75,24 +75,13 @@ class Conditions {
   }
 
  private:
-  struct Active {
-    std::uint64_t number = 0;  // index of the fault in the scenario
-    Members members;
-    std::uint32_t handle = 0;  // of network_ or devices_
-    bool link = false;
-    Links silenced{};  // the links on which it loses all messages
-    core::Instant since{};
-  };
-
   // The shortest and the longest time that a sync takes.
   [[nodiscard]] std::pair<Duration, Duration> sync_range(Member member) const;
-  void begin(const core::Record& record, Member leader);
-  void end(const core::Record& record);
 
   const Scenario& scenario_;
-  Network network_;
+  const FaultSpans& faults_;
+  mutable Network network_;  // it keeps the models that it has worked out
   ActiveFaults devices_;
-  std::vector<Active> active_;                    // oldest first
   std::map<core::Link, core::Instant> troubled_;  // until when
   core::Instant troubled_until_ = core::Instant::never();
   std::optional<LatencyTable> usual_sync_;

@@ -1,8 +1,6 @@
 // Which nodes are live and which can talk to each other, according to the records. If a node refuses another one
 // because their settings differ, the two do not talk until one of them restarts. So a node with different settings is a
 // component by itself, and the others go on without it.
-//
-// A node whose disk hangs is not live, as if it was paused: it stops at its next write.
 #pragma once
 
 #include <set>
@@ -10,8 +8,8 @@
 
 #include "core/group/config.hpp"
 #include "core/trace/record.hpp"
-#include "sim/judge/facts/conditions.hpp"
 #include "sim/judge/facts/electorate.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/verdict/bit_set.hpp"
 
 namespace sim {
@@ -29,21 +27,14 @@ bool is_preferred(const core::Config& group, core::Member a, core::Member b);
 // REQUIRES: everything given outlives it, and processes each record first.
 class Connectivity {
  public:
-  Connectivity(const core::Config& group, const Electorate& electorate, const Conditions& conditions);
+  Connectivity(const RunFacts& run, const Electorate& electorate);
 
   // Uses records that change nodes or links, and refusals. Nodes and links outside the group are ignored.
   void on(const core::Record& record);
   // To be called when the electorate has changed without such a record.
   void compute_components();
 
-  [[nodiscard]] bool live(core::Member node) const { return runs(node) && !nodes_[node].hangs; }
-  // Its process runs, whatever its disk does.
-  [[nodiscard]] bool runs(core::Member node) const { return nodes_[node].state == State::live; }
-  [[nodiscard]] bool paused(core::Member node) const { return nodes_[node].state == State::paused; }
-  [[nodiscard]] bool any_hangs() const { return any_hangs_; }
-  // Crashed, paused, or its disk hangs; and since when. A node that never started is not `stopped`.
-  [[nodiscard]] bool stopped(core::Member node) const { return !live(node) && nodes_[node].started; }
-  [[nodiscard]] core::Instant stopped_at(core::Member node) const { return nodes_[node].stopped_at; }
+  [[nodiscard]] bool live(core::Member node) const { return run_->nodes.live(node); }
   [[nodiscard]] BitSet live_nodes() const;
   // Neither a fault nor a refusal closes the link.
   [[nodiscard]] bool open(core::Link link) const;
@@ -58,29 +49,11 @@ class Connectivity {
   // No link fault is in force, and within each component every node reaches every other one directly.
   [[nodiscard]] bool clean() const { return !any_link_fault() && clean_; }
   [[nodiscard]] bool all_direct() const { return clean_; }  // the second of these
-  [[nodiscard]] bool any_link_fault() const { return !link_faults_.empty() || conditions_->any_troubled(); }
+  [[nodiscard]] bool any_link_fault() const {
+    return run_->faults.any_in_force(effect::kDegradeLinks) || run_->conditions.any_troubled();
+  }
 
  private:
-  enum class State : std::uint8_t { down, live, paused };
-  struct Node {
-    State state = State::down;
-    bool started = false;
-    bool hangs = false;  // its disk does
-    core::Instant stopped_at;
-  };
-
-  struct LinkFault {
-    std::uint64_t number = 0;         // index of the fault in the scenario
-    std::vector<core::Member> nodes;  // the ends of the links that it changes
-
-    friend bool operator==(const LinkFault&, const LinkFault&) = default;
-  };
-
-  void set_state(core::Member node, State state, core::Instant at);
-  void on_fault(const core::Record& record);
-  void update_disks(core::Instant at);
-  void on_link_fault(const core::Record& record);
-  void calm_links(std::vector<core::Member> members);
   void refuse(core::Member a, core::Member b);
   void clear_refusals(core::Member node);
   void set_faulted(std::vector<core::Link> links, core::Instant at);
@@ -88,18 +61,15 @@ class Connectivity {
   std::vector<BitSet> reachable();
   void add_component(core::Member first, const std::vector<BitSet>& reach, BitSet& placed);
 
-  const core::Config* group_;
+  const RunFacts* run_;
   const Electorate* electorate_;
-  const Conditions* conditions_;
-  std::vector<Node> nodes_;
+  std::size_t size_;
   std::vector<core::Link> faulted_;           // closed by faults, ascending
   std::vector<core::Instant> faulted_since_;  // of each of these
   std::set<core::Link> refused_;              // closed by refusals, in both directions
   std::vector<core::Link> closed_;            // all of these, ascending
-  std::vector<LinkFault> link_faults_;        // in force
   std::vector<Component> components_;
   BitSet reach_quorum_;  // nodes that reach a quorum; some may have stopped since
-  bool any_hangs_ = false;
   bool clean_ = true;  // no link is open in one direction only, and every component is a clique
 };
 

@@ -17,19 +17,9 @@ bool may_be_datagram(core::MessageType type) {
 
 }  // namespace
 
-void HeldUpLinks::on_fault(const core::Record& record) {
-  if (record.more == nullptr) return;
-  const core::Details& more = *record.more;
-  const FaultType& type = type_of(record);
-  if (type.has(effect::kDegradeLinks) && record.kind == Kind::fault) return faults_.push_back(more.nodes);
-  if (type.has(effect::kDegradeLinks)) {
-    on_end(more.nodes);
-    if (const auto fault = std::find(faults_.begin(), faults_.end(), more.nodes); fault != faults_.end())
-      faults_.erase(fault);
-  } else if (type.has(effect::kEndOthers)) {
-    for (const std::vector<core::Member>& nodes : faults_) on_end(nodes);
-    faults_.clear();
-  }
+void HeldUpLinks::on_ended_faults() {
+  for (const FaultSpan* span : run_->faults.just_ended())
+    if (span->type->has(effect::kDegradeLinks)) on_end(span->nodes);
 }
 
 void HeldUpLinks::on_end(const std::vector<core::Member>& nodes) {
@@ -65,7 +55,7 @@ bool HeldUpLinks::on_connection(const core::Record& record, core::Link link) {
     return false;
   }
   if (held->message == 0 || record.number < held->message) return false;
-  const bool late = record.at > held->sent + group_->timing.heartbeat_interval;
+  const bool late = record.at > held->sent + run_->scenario.group.timing.heartbeat_interval;
   connections_.erase(held);
   return late;
 }
@@ -75,15 +65,15 @@ bool HeldUpLinks::on_link(const core::Record& record, core::Link link) {
   const bool sends = record.kind == Kind::send;
   const auto held = std::find_if(links_.begin(), links_.end(), [&](const HeldUp& other) { return other.link == link; });
   if (held == links_.end()) return false;
-  const Duration interval = group_->timing.heartbeat_interval;
+  const Duration interval = run_->scenario.group.timing.heartbeat_interval;
   if (sends) {
     if (held->message == 0) held->message = record.number, held->sent = record.at;
     held->overdue = record.at > held->sent + interval;
     return false;
   }
   if (held->message == 0)
-    return record.kind == Kind::recv && connectivity_->stopped(link.from) &&
-           record.at > connectivity_->stopped_at(link.from) + interval;
+    return record.kind == Kind::recv && run_->nodes.stopped(link.from) &&
+           record.at > run_->nodes.stopped_at(link.from) + interval;
   if (record.number < held->message) return false;
   if (record.kind == Kind::drop) {  // the next one will show it; a loss of a later message says nothing
     if (record.number != held->message) return false;

@@ -15,10 +15,10 @@ namespace sim {
 class HeldUpLinks {
  public:
   // REQUIRES: everything given outlives it.
-  HeldUpLinks(const Scenario& scenario, const Connectivity& connectivity)
-      : group_{&scenario.group}, connectivity_{&connectivity}, has_tcp_{scenario.transport == TransportModel::tcp} {}
+  HeldUpLinks(const RunFacts& run, const Connectivity& connectivity)
+      : run_{&run}, connectivity_{&connectivity}, has_tcp_{run.scenario.transport == TransportModel::tcp} {}
 
-  void on_fault(const core::Record& record);  // fault, heal
+  void on_ended_faults();  // after each fault or heal record
   // Uses send, recv and drop records. True: a link that was held up for longer than a heartbeat interval is free again;
   // or a message came so late from a node that has stopped, which the others must take for alive.
   bool on(const core::Record& record);
@@ -52,10 +52,9 @@ class HeldUpLinks {
     core::Instant sent;
   };
 
-  const core::Config* group_;
+  const RunFacts* run_;
   const Connectivity* connectivity_;
   bool has_tcp_;
-  std::vector<std::vector<core::Member>> faults_;  // the nodes of each link fault in force
   std::vector<HeldUp> links_;
   std::vector<Connection> connections_;
   BitSet ends_, ends_before_;

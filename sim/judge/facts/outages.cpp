@@ -34,13 +34,13 @@ std::optional<int> error_code(const core::Record& answer) {
   return code;
 }
 
-bool sets_up(const core::Record& record) {
-  return record.id.origin == core::EventId::asked_by(0, 0).origin;
+bool sets_up(core::EventId request) {
+  return request.origin == core::EventId::asked_by(0, 0).origin;
 }
 
 bool is_served(const core::Record& record) {
   constexpr std::array kAboutData{20, 21, 22, 30};  // no such key, it exists, another value, a conflict
-  if (record.kind != core::Kind::answer || record.more == nullptr || sets_up(record)) return false;
+  if (record.kind != core::Kind::answer || record.more == nullptr || sets_up(record.id)) return false;
   const std::optional<int> code = error_code(record);
   return code ? std::ranges::find(kAboutData, *code) != kAboutData.end() : !record.more->fact.empty();
 }
@@ -67,7 +67,7 @@ Duration time_excused_by(const core::Record& disturbance, const Scenario& scenar
   return std::min(lasts, Duration::forever() / kTimesItsLength) * kTimesItsLength;
 }
 
-bool links_are_usable(const Connectivity& connectivity, Conditions& conditions) {
+bool links_are_usable(const Connectivity& connectivity, const Conditions& conditions) {
   bool usable = connectivity.all_direct() && !conditions.any_troubled();
   for (const Component& component : connectivity.components()) {
     component.members.each([&](std::size_t a) {

@@ -13,7 +13,7 @@
 namespace sim {
 
 // It is a request that sets a node up, such as `init`, or the answer to one.
-bool sets_up(const core::Record& record);
+bool sets_up(core::EventId request);
 std::optional<int> error_code(const core::Record& answer);  // no value: it is no error
 // It is an `answer` to a client of the test, and has a result or a refusal that tells the state of the data.
 bool is_served(const core::Record& record);
@@ -30,7 +30,7 @@ Duration time_excused_by(const core::Record& disturbance, const Scenario& scenar
 // Any protocol can work with such a link.
 constexpr Conditions::LinkQuality kUsableLink{Duration::ms(200), 20'000, 10'000'000};
 // All links between connected nodes are as good.
-bool links_are_usable(const Connectivity& connectivity, Conditions& conditions);
+bool links_are_usable(const Connectivity& connectivity, const Conditions& conditions);
 
 class Outages {
  public:

@@ -1,31 +1,40 @@
 #include "sim/judge/facts/running_leaders.hpp"
 
+#include <algorithm>
+
+#include "sim/judge/verdict/names.hpp"
+
 namespace sim {
 
-void RunningLeaders::on_lead(core::Member node, core::Instant at) {
-  if (leading_.insert(node).second && !paused_.contains(node)) running_.emplace(at, node);
+void RunningLeaders::set(core::Member node, bool leads_and_runs, core::Instant at) {
+  const auto own = std::ranges::find(running_, node, &Leader::second);
+  if (leads_and_runs == (own != running_.end())) return;
+  if (leads_and_runs) {
+    running_.emplace(at, node);
+    return;
+  }
+  if (running_.size() > 1) {
+    const auto& [since, second] = own == running_.begin() ? *std::next(own) : *own;
+    if (since < at) overlaps_.push_back({{since, at}, running_.begin()->second, second});
+  }
+  running_.erase(own);
 }
 
-void RunningLeaders::on_step_down(core::Member node) {
-  if (leading_.erase(node) > 0) remove(node);
+std::vector<TwoLeaders> RunningLeaders::overlaps(core::Instant end) const {
+  RunningLeaders ended = *this;
+  while (ended.running_.size() > 1) ended.set(ended.running_.rbegin()->second, false, end);
+  return std::move(ended.overlaps_);
 }
 
-void RunningLeaders::on_crash(core::Member node) {
-  on_step_down(node);
-  paused_.erase(node);
+std::optional<TwoLeaders> longest_of(const std::vector<TwoLeaders>& overlaps) {
+  if (overlaps.empty()) return std::nullopt;
+  return std::ranges::max(overlaps, {}, &Span::length);
 }
 
-void RunningLeaders::on_pause(core::Member node) {
-  paused_.insert(node);
-  remove(node);
-}
-
-void RunningLeaders::on_resume(core::Member node, core::Instant at) {
-  if (paused_.erase(node) > 0 && leading_.contains(node)) running_.emplace(at, node);
-}
-
-void RunningLeaders::remove(core::Member node) {
-  std::erase_if(running_, [node](const Leader& leader) { return leader.second == node; });
+std::string text_of(const TwoLeaders& overlap, const core::Config& group) {
+  const Names names{group};
+  return names.of(overlap.first) + " and " + names.of(overlap.second) + " both led for " +
+         in_seconds(overlap.length()) + ", from " + in_seconds(overlap.from);
 }
 
 }  // namespace sim

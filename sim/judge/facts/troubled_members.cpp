@@ -3,7 +3,7 @@
 namespace sim {
 
 std::optional<BitSet> troubled_members(const Electorate& electorate, const Connectivity& connectivity,
-                                       Conditions& conditions, const Conditions::LinkQuality& worst,
+                                       const Conditions& conditions, const Conditions::LinkQuality& worst,
                                        const core::Config* ranks) {
   const auto bad_peers = [&](std::size_t member, const BitSet& among) {
     BitSet peers;

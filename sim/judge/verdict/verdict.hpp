@@ -1,16 +1,14 @@
-// The verdict on one run: violated invariants, expectations, leaderless times. It is computed from the records alone,
-// so a trace can be judged as well as a run.
+// The verdict on one run: violated invariants, expectations, leaderless times.
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/trace/record.hpp"
 #include "sim/judge/verdict/rule_account.hpp"
-#include "sim/judge/verdict/undecided.hpp"
+#include "sim/judge/verdict/span.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
@@ -50,17 +48,6 @@ struct DetectorReport {
   std::optional<Duration> p50, p99, max;  // from the beginning of a silence to the suspicion by each live node
   std::uint64_t false_suspicions = 0;     // suspicions of nodes that were live and connected
   std::uint64_t flaps = 0;                // false suspicions that were taken back
-};
-
-struct Span {
-  core::Instant from, to;
-
-  [[nodiscard]] Duration length() const { return to - from; }
-};
-
-// A time in which two running nodes both lead. The second has begun to lead, or has resumed, at its start.
-struct TwoLeaders : Span {
-  Member first = core::kNobody, second = core::kNobody;
 };
 
 // Notes that begin so say what a run was meant to test and did not. Every report shows them.
@@ -122,46 +109,5 @@ struct Judgement {
 // The second adds the answer to `expect.judged`. REQUIRES: the judgement has the accounts of the programs' rules, too.
 std::vector<std::string> rules_without_case(const Expect& expect, const Judgement& judgement);
 void demand_judged(const Expect& expect, Judgement& judgement);
-
-// Judges a run from its records. REQUIRES: the scenario outlives the judge; records come in order.
-class Judge {
- public:
-  explicit Judge(const Scenario& scenario);
-  ~Judge();
-  Judge(const Judge&) = delete;
-  Judge& operator=(const Judge&) = delete;
-
-  // Appends the violations that this record reveals to `fresh`, so that they can be written to the trace.
-  void on(const core::Record& record, std::vector<Violation>& fresh);
-  // The group owes nothing now: each connected majority has the leader that it should have, its members have decided
-  // all that they accepted, no change of members is open, and all car crashes are completed. Nor does a link hold up
-  // messages. Or nothing of this can be demanded: see LivenessChecker.
-  [[nodiscard]] bool at_rest() const;
-  // The highest sequence number that any node has delivered.
-  [[nodiscard]] core::Seq delivered() const;
-  // False: until the next other record, it only counts those about messages. Then add_count() can replace on().
-  [[nodiscard]] bool needs_messages() const;
-  void add_count(core::Kind kind, std::uint64_t records);
-  // The run has ended. Appends the violations that can be known only now.
-  void end(core::Instant at, std::vector<Violation>& fresh);
-  // `fault_problems`: one sentence for each fault that had no effect. `planned`: the ids of Scenario::events, null for
-  // those that were not accepted. REQUIRES: end() was called.
-  [[nodiscard]] Judgement judgement(const std::vector<std::string>& fault_problems,
-                                    const std::vector<core::EventId>& planned = {}) const;
-
-  // A test with clients may go on after end(), in overtime. That can add violations, and decides the rules about
-  // outages; all else stays as end() has judged it.
-  [[nodiscard]] Questions open_outages() const;  // for `available_within`; these are worth asking before the end, too
-  [[nodiscard]] Undecided undecided(core::Instant now) const;
-  [[nodiscard]] Duration recovery_limit() const;
-  void begin_overtime(core::Instant at);
-  void end_overtime(core::Instant at, std::vector<Violation>& fresh);
-  // Completes the judgement of a test with clients, with or without overtime.
-  void conclude(Judgement& judgement) const;
-
- private:
-  struct Parts;
-  std::unique_ptr<Parts> parts_;
-};
 
 }  // namespace sim

@@ -57,7 +57,6 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
       services_{make_services(seed)},
       setup_{plan_},
       planned_{plan_.requests},
-      roles_{plan_.node_names.size()},
       next_operation_{core::Instant{} + NodeSetup::kTimeout},
       has_printed_(plan_.node_names.size()),
       agreement_{plan_.node_names} {
@@ -133,7 +132,7 @@ void MaelstromClients::ask_due(core::Instant now, Output& out) {
 void MaelstromClients::resolve_roles(core::Instant now) {
   for (PlannedRequest& request : planned_) {
     if (request.at > now) return;
-    const core::Member node = request.role ? roles_.find(*request.role) : core::kNobody;
+    const core::Member node = request.role && facts_ != nullptr ? facts_->node_in(*request.role) : core::kNobody;
     if (node != core::kNobody) request.node = node;
     request.role.reset();
   }

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/base/rng.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/histories/operation.hpp"
 #include "sim/judge/histories/packed_elements.hpp"
 #include "sim/judge/histories/wire.hpp"
@@ -28,7 +29,6 @@
 #include "sim/programs/clients/request_generator.hpp"
 #include "sim/programs/clients/service.hpp"
 #include "sim/programs/clients/stats.hpp"
-#include "sim/run/record/role_tracker.hpp"
 #include "sim/run/world/outside.hpp"
 
 namespace tools {
@@ -57,8 +57,8 @@ class MaelstromClients final : public sim::Outside {
   void allow_for(std::function<core::Instant(core::Member)> stalled_until) {
     stalled_until_ = std::move(stalled_until);
   }
-  // Must get the records of the run, if some request is for a role.
-  core::RecordSink& roles() { return roles_; }
+  // For requests to a role. REQUIRES: the facts outlive this.
+  void find_roles_in(const sim::RunFacts& facts) { facts_ = &facts; }
   // The process of this node has ended.
   void on_end(core::Member node) { setup_.on_end(node); }
 
@@ -127,7 +127,7 @@ class MaelstromClients final : public sim::Outside {
   NodeSetup setup_;
   OpenRequests requests_;                // their tags: of c0, NodeSetup::starts(); of others, an index in history_
   std::vector<PlannedRequest> planned_;  // of the plan, those that are not made yet
-  sim::RoleTracker roles_;
+  const sim::RunFacts* facts_ = nullptr;
   core::Instant next_attempt_ = core::Instant::never();  // for TestPlan::until_answered
   std::size_t attempts_ = 0;
   std::vector<Client> clients_;

@@ -33,7 +33,7 @@ struct Site {
   std::uint64_t checked_outputs = 0;    // by `prints`
   bool missed_output = false;
   std::map<core::Member, std::vector<std::string>> first_input{};  // given at 0 s, and so at each start
-  CrashLoops crash_loops{run.scenario};
+  CrashLoops crash_loops{run.parts.recorder.facts()};
 
   [[nodiscard]] core::Instant now() const { return run.parts.timeline.now(); }
   // For a node that starts now. Null: it runs its setup itself, if it needs one.

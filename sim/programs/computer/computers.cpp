@@ -115,7 +115,6 @@ class ServerComputers final : public Computers {
               sim::Readiness{run.scenario},
               patterns_} {
     run.parts.recorder.match_lines_by(patterns_);
-    if (run.scenario.servers->restart_after) run.parts.recorder.add_sink(site_.crash_loops);
     allow_many_files();
   }
 

@@ -16,21 +16,14 @@ bool judges_crash_loops(const sim::Expect& expect) {
   return std::ranges::count(expect.tolerated, "server-ended") == 0;
 }
 
-}  // namespace
-
-void CrashLoops::on(const core::Record& record) {
+// Nothing undoes damage or a removal.
+bool may_keep_from_running(const sim::FaultSpan& span) {
   using namespace sim::effect;
-  if (record.kind != core::Kind::fault) return;
-  const sim::Fault& fault = scenario_.faults.at(record.number);
-  const sim::FaultType& type = type_of(fault.action);
-  std::erase_if(faults_until_, [&](const auto& one) { return type.has(one.first); });
-  const bool delays_writes = type.has(kDisk) && !type.has(kLoseWrites);
-  if (!delays_writes &&
-      !type.has(kStop | kStopInTurn | kPause | kCloseLinks | kDegradeLinks | kClock | kDamage | kRemove))
-    return;
-  core::Instant& until = faults_until_[type.ended_by()];
-  until = std::max(until, fault.lasts ? record.at + *fault.lasts : core::Instant::never());
+  const bool acts_only_in_crash = span.type->has(kDisk) && span.type->has(kLoseWrites);
+  return span.type->has(kDamage | kRemove) || (span.is_in_force() && !acts_only_in_crash);
 }
+
+}  // namespace
 
 void CrashLoops::on_server_end(core::Member node, std::size_t server, End last) {
   constexpr core::Duration kStableUptime = core::Duration::s(10);
@@ -39,7 +32,7 @@ void CrashLoops::on_server_end(core::Member node, std::size_t server, End last) 
     loop = {};
     return;
   }
-  if (std::ranges::all_of(faults_until_, [&](const auto& one) { return one.second <= last.at; })) ++loop.ends;
+  if (std::ranges::none_of(run_.faults.all(), may_keep_from_running)) ++loop.ends;
   loop.longest_uptime = std::max(loop.longest_uptime, last.uptime);
   loop.last = std::move(last);
 }

@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "core/step/effects.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/scenario/faults.hpp"
 
 namespace tools::program {
 
-class CrashLoops final : public core::RecordSink {
+class CrashLoops {
  public:
   struct End {
     core::Instant at;
@@ -18,10 +19,8 @@ class CrashLoops final : public core::RecordSink {
     std::string report, signature;  // see EndReport
   };
 
-  explicit CrashLoops(const sim::Scenario& scenario) : scenario_{scenario} {}  // which outlives this
+  explicit CrashLoops(const sim::RunFacts& run) : run_{run}, scenario_{run.scenario} {}  // which outlives this
 
-  void on(const core::Record& record) override;
-  [[nodiscard]] bool needs_messages() const override { return false; }
   void on_server_end(core::Member node, std::size_t server, End last);
   void end(core::Instant now, core::Effects& out) const;  // of the run
 
@@ -32,8 +31,8 @@ class CrashLoops final : public core::RecordSink {
     End last;
   };
 
+  const sim::RunFacts& run_;
   const sim::Scenario& scenario_;
-  std::map<sim::FaultEffects, core::Instant> faults_until_;  // that may keep a server from running, by what ends them
   std::map<std::pair<core::Member, std::size_t>, Loop> loops_;
 };
 

@@ -14,7 +14,7 @@ void Observation::on_uncounted_time(Duration time) {
 }
 
 void Observation::on_crash(Member node) {
-  observer_.on_crash(node);
+  observer_.on_crash(timeline_.now(), node);
   schedule();
 }
 

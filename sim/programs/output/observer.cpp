@@ -70,7 +70,7 @@ bool Observer::on_line(core::Instant now, Member node, const std::string& line, 
   if (of_leader && names_itself(node))
     on_leader(now, node, line, out);
   else if (of_role)
-    on_follower(node, out);
+    on_follower(now, node, out);
   const bool delivers = deliver_.matches(line, node);
   if (delivers) {
     const std::optional<std::string> event = deliver_.group("event");
@@ -119,7 +119,7 @@ void Observer::on_leader(core::Instant now, Member node, const std::string& line
   }
   leaderships_ = epoch ? std::max(leaderships_, *epoch) : leaderships_ + 1;
   leaders_[node] = {epoch.value_or(leaderships_), line};
-  running_.on_lead(node, now);
+  running_.set(node, !paused_.contains(node), now);
   claimed_.insert(node);
   oust_leaders_for(node);
   out.fact({.kind = core::Kind::role, .role = core::Role::leader, .node = node, .epoch = leaders_[node].epoch});
@@ -139,11 +139,11 @@ void Observer::oust_leaders_for(Member successor) {
     if (!reaches_majority(node)) leader.ousted = true;
 }
 
-void Observer::on_follower(Member node, core::Effects& out) {
+void Observer::on_follower(core::Instant now, Member node, core::Effects& out) {
   if (!leaders_.contains(node)) return;
   out.fact({.kind = core::Kind::role, .role = core::Role::follower, .node = node, .epoch = leaders_[node].epoch});
   leaders_.erase(node);
-  running_.on_step_down(node);
+  running_.set(node, false, now);
 }
 
 bool Observer::on_state(core::Instant now, Member node, State& state, const std::string& line, core::Effects& out) {
@@ -210,16 +210,19 @@ std::string Observer::advice_on_rivals(Member first, Member second) const {
          " in `observe.leader`";
 }
 
-void Observer::on_crash(Member node) {
+void Observer::on_crash(core::Instant now, Member node) {
   leaders_.erase(node);
-  running_.on_crash(node);
+  paused_.erase(node);
+  running_.set(node, false, now);
   for (State& state : states_) state.holders.erase(node);
   deliveries_.on_crash(node);
 }
 
 // A paused node stays in its exclusive states, as the holder of a lock does.
 void Observer::on_pause(core::Instant now, Member node, bool paused) {
-  paused ? running_.on_pause(node) : running_.on_resume(node, now);
+  paused_.erase(node);
+  if (paused) paused_.insert(node);
+  running_.set(node, !paused && leaders_.contains(node), now);
   if (leaders_.contains(node)) leaders_[node].uncounted = {};
 }
 

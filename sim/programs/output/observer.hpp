@@ -30,7 +30,7 @@ class Observer {
   void on_timer(core::Instant now, core::Effects& out);
   // So much real time has passed that the time of a live run leaves out, because the nodes were not ready yet.
   void on_uncounted_time(Duration time);
-  void on_crash(Member node);
+  void on_crash(core::Instant now, Member node);
   void on_pause(core::Instant now, Member node, bool paused);
   void end(core::Effects& out) const;
   [[nodiscard]] std::vector<std::string> notes() const;
@@ -69,7 +69,7 @@ class Observer {
   void on_leader(core::Instant now, Member node, const std::string& line, core::Effects& out);
   [[nodiscard]] bool reaches_majority(Member node) const;  // by its links, now
   void oust_leaders_for(Member successor);
-  void on_follower(Member node, core::Effects& out);
+  void on_follower(core::Instant now, Member node, core::Effects& out);
   bool on_state(core::Instant now, Member node, State& state, const std::string& line, core::Effects& out);
   // The oldest running leader, and the next one that was not reported yet.
   [[nodiscard]] std::optional<Rivals> rivals() const;
@@ -87,6 +87,7 @@ class Observer {
   NodeNumbers numbers_;
   bool knows_followers_;
   std::map<Member, Leader> leaders_;
+  std::set<Member> paused_;
   RunningLeaders running_;
   core::Epoch leaderships_ = 0;
   std::string unknown_leader_;        // the first that a line has named

@@ -10,7 +10,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/trace/stored_entries.hpp"
-#include "sim/judge/verdict/verdict.hpp"
+#include "sim/judge/judge.hpp"
 #include "sim/run/record/outcome.hpp"
 #include "sim/run/record/record_digest.hpp"
 #include "sim/run/record/struck_items.hpp"
@@ -100,6 +100,7 @@ class Recorder final : public core::RecordSink {
   [[nodiscard]] bool has_triggered() const { return !triggered_.empty(); }
   TriggeredFault take_triggered();
 
+  [[nodiscard]] const RunFacts& facts() const { return judge_.facts(); }
   [[nodiscard]] bool at_rest() const { return judge_.at_rest(); }
   [[nodiscard]] core::Seq delivered() const { return judge_.delivered(); }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 
+#include "sim/judge/verdict/undecided.hpp"
 #include "sim/run/record/outcome.hpp"
 #include "sim/run/world/actor.hpp"
 #include "sim/run/world/devices.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/run/record/role_tracker.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/search/shrinking/failure.hpp"
@@ -14,17 +14,17 @@ namespace {
 
 class RolesInRun final : public core::RecordSink {
  public:
-  explicit RolesInRun(const Scenario& scenario) : scenario_{scenario}, tracker_{scenario.group.size()} {}
+  explicit RolesInRun(const Scenario& scenario) : scenario_{scenario}, facts_{scenario} {}
 
   void on(const core::Record& record) override {
-    const Member leader = tracker_.find(AskedRole::leader);
+    const Member leader = facts_.leader();
     if (record.kind == core::Kind::fault && leader != core::kNobody) leader_at_fault.try_emplace(record.number, leader);
     for (std::size_t i = 0; i < scenario_.events.size(); ++i) {
       const PlannedEvent& request = scenario_.events[i];
       const bool is_due = request.at.ns < record.at.ns || (request.at.ns == record.at.ns && is_request(record));
       if (is_due) of_request.try_emplace(i, role_of(request.from));
     }
-    tracker_.on(record);
+    facts_.on(record);
   }
   [[nodiscard]] bool needs_messages() const override { return false; }
 
@@ -35,15 +35,15 @@ class RolesInRun final : public core::RecordSink {
   static bool is_request(const core::Record& record) { return record.kind == core::Kind::request; }
 
   [[nodiscard]] std::optional<AskedRole> role_of(Member node) const {
-    const Member struck = tracker_.find(AskedRole::struck);
-    const Member leader = tracker_.find(AskedRole::leader);
+    const Member struck = facts_.node_in(AskedRole::struck);
+    const Member leader = facts_.leader();
     if (struck == core::kNobody && leader == core::kNobody) return std::nullopt;
     if (node == struck) return AskedRole::struck;
     return node == leader ? AskedRole::leader : AskedRole::follower;
   }
 
   const Scenario& scenario_;
-  RoleTracker tracker_;
+  RunFacts facts_;
 };
 
 std::vector<Atom*> names_in(Fault& fault) {

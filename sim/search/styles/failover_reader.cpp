@@ -6,46 +6,40 @@
 
 namespace sim {
 
-FailoverReader::FailoverReader(const std::vector<core::Duration>& isolations) {
-  for (const core::Duration from : isolations) trials_.push_back({from});
+namespace {
+
+// Null: nobody led just before.
+const Term* newest_term_at(core::Instant at, const std::vector<Term>& terms) {
+  const auto newest = std::find_if(terms.rbegin(), terms.rend(), [&](const Term& one) { return one.from < at && one.to >= at; });
+  return newest == terms.rend() ? nullptr : &*newest;
 }
 
-void FailoverReader::on(const core::Record& record) {
-  constexpr core::Duration kBriefClaim = core::Duration::ms(500);
-  if (record.kind != core::Kind::role && record.kind != core::Kind::crash) return;
-  const bool leads = record.kind == core::Kind::role && record.role == core::Role::leader;
-  for (Trial& trial : trials_) {
-    const core::Duration since = record.at - (core::Instant{} + trial.from);
-    if (since < core::Duration{}) {
-      std::erase(trial.leaders, record.node);
-      if (leads) trial.leaders.push_back(record.node);
-    } else if (trial.successor) {
-      if (!leads && record.node == trial.successor && since < trial.failover + kBriefClaim) trial.successor.reset();
-    } else if (leads && since < kLongest && !trial.leaders.empty() && record.node != trial.leaders.back()) {
-      trial.successor = record.node;
-      trial.failover = since;
-    }
-  }
+bool is_brief_claim(const Term& term) {
+  return term.ended_by != Term::End::next_term && term.length() < core::Duration::ms(500);
 }
 
-core::Duration FailoverReader::timeout() const {
+}  // namespace
+
+FailoverTimes failovers_after(const std::vector<core::Duration>& isolations, const std::vector<Term>& terms) {
   std::vector<core::Duration> times;
-  for (const Trial& trial : trials_)
-    if (trial.successor) times.push_back(trial.failover);
-  if (times.empty()) return {};
+  for (const core::Duration isolation : isolations) {
+    const core::Instant at = core::Instant{} + isolation;
+    const Term* const old = newest_term_at(at, terms);
+    if (old == nullptr) continue;
+    const auto next = std::ranges::find_if(
+        terms, [&](const Term& one) { return one.from >= at && one.leader != old->leader && !is_brief_claim(one); });
+    if (next != terms.end() && next->from - at < kLongestFailover) times.push_back(next->from - at);
+  }
   std::ranges::sort(times);
-  return core::Duration::s(times[times.size() / 2].ns / core::Duration::s(1).ns);
-}
-
-std::string FailoverReader::warning() const {
-  if (trials_.empty() || std::ranges::any_of(trials_, [](const Trial& one) { return one.successor.has_value(); }))
-    return {};
-  const std::string begin = "faults may be too short for a failover: ";
-  if (trials_.front().leaders.empty())
-    return begin + "the calibration run saw no leader within " + show(trials_.front().from) +
-           "; if the servers start slowly, add `observe.ready`";
-  return begin + "no other node led within " + show(kLongest) +
-         " of the leader's isolation; if one should, look for a bug in the election, or shorten its timers";
+  if (!times.empty()) return {core::Duration::s(times[times.size() / 2].ns / core::Duration::s(1).ns), ""};
+  if (isolations.empty()) return {};
+  const std::string why = newest_term_at(core::Instant{} + isolations.front(), terms) == nullptr
+                              ? "the calibration run saw no leader within " + show(isolations.front()) +
+                                    "; if the servers start slowly, add `observe.ready`"
+                              : "no other node led within " + show(kLongestFailover) +
+                                    " of the leader's isolation; if one should, look for a bug in the election, or "
+                                    "shorten its timers";
+  return {{}, "faults may be too short for a failover: " + why};
 }
 
 }  // namespace sim

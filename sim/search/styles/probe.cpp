@@ -4,6 +4,7 @@
 
 #include "core/group/settings.hpp"
 #include "sim/judge/facts/outages.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/run/record/packet_size.hpp"
 #include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/invariants.hpp"
@@ -151,7 +152,7 @@ struct ProbePlan {
 };
 
 ProbePlan probe_plan(const Scenario& given, const FaultKinds& kinds) {
-  constexpr Duration kFailover = FailoverReader::kLongest, kRest = Duration::s(8);
+  constexpr Duration kFailover = kLongestFailover, kRest = Duration::s(8);
   ProbePlan plan{with_general_expectations(without_trouble(given))};
   Scenario& run = plan.run;
   run.seed = 1;
@@ -262,10 +263,10 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
     run.faults.push_back(
         {.trigger = When{.kind = Kind::call, .nth = UINT64_MAX, .plus = {}}, .action = HealAll{}, .lasts = {}});
   ProbeReader reader{run, plan.isolation, plan.restart};
-  FailoverReader failover{plan.failovers};
+  RunFacts facts{run};
   Outcome outcome;
   const std::optional<Failure> found =
-      try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &failover});
+      try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &facts});
   Probe probe = reader.result(end_of_setups(given, outcome.programs), outcome.programs.ready_at - core::Instant{});
   if (found && found->signature != kRunaway && !failure_is(found->signature, failure::kOmission))
     probe.finding = {*found, fair_run(plan, *found, given, kinds)};
@@ -273,9 +274,10 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
     probe.ready_by = Duration::ms(outcome.programs.ready_at.ns / 1'000'000 * 5 / 4);
   probe.serves_by = std::max(Duration::ms(probe.serves_by.ns / 1'000'000), probe.ready_by);
   if (given.servers) probe.timeout = std::clamp(probe.timeout, Duration::s(1), Duration::s(4));
-  probe.timeout =
-      std::max(probe.timeout, std::min(failover.timeout(), kLongestTimeout));  // heartbeats can hide a longer timer
-  probe.warning = failover.warning();
+  const FailoverTimes failover = failovers_after(plan.failovers, facts.terms.all());
+  // Heartbeats can hide a longer timer.
+  probe.timeout = std::max(probe.timeout, std::min(failover.timeout, kLongestTimeout));
+  probe.warning = failover.warning;
   return probe;
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "sim/base/text/excerpt.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/histories/wire.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 #include "sim/run/record/recorder.hpp"
@@ -36,7 +37,6 @@ std::string rule_called(const std::string& given, bool at_end) {
 // Nodes may have different programs. Each object that has a monitor supplies one, with its first node's arguments.
 RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
     : run_{run},
-      troubled_{run.scenario, troubles_of(run.scenario)},
       up_since_(run.scenario.group.size(), core::Instant::never()) {
   if (!run.scenario.test->has_monitor) return;
   std::set<std::string> objects;
@@ -52,7 +52,6 @@ RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
     for (const core::MemberInfo& member : run.scenario.group.members)
       step(monitor, {HostedObject::Kind::node, member.name});
   }
-  run.parts.recorder.add_sink(troubled_);
 }
 
 RunMonitor::~RunMonitor() {
@@ -150,7 +149,8 @@ std::string RunMonitor::occasion_of(const HostedObject::Item& input) const {
 
 core::Duration RunMonitor::calm() const {
   core::Instant since = std::ranges::max(up_since_);
-  for (const sim::TroubledNodes::Period& period : troubled_.periods()) since = std::max(since, period.until);
+  for (core::Member node = 0; node < up_since_.size(); ++node)
+    since = std::max(since, run_.parts.recorder.facts().faults.last_trouble(node, troubles_of(run_.scenario)).to);
   const core::Instant now = run_.parts.timeline.now();
   return now - std::min(since, now);
 }

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "sim/programs/computer/computers.hpp"
-#include "sim/run/record/troubled_nodes.hpp"
 #include "tools/programs/hosted/hosted_object.hpp"
 
 namespace tools {
@@ -50,7 +49,6 @@ class RunMonitor {
 
   const ComputerRun& run_;
   std::list<Monitor> monitors_;
-  sim::TroubledNodes troubled_;
   std::vector<core::Instant> up_since_;  // by node; never(): it is down
   std::set<std::string> broken_;         // rules; each is reported once
   std::vector<sim::RuleAccount> accounts_;

@@ -10,6 +10,7 @@
 #include <utility>
 #include <variant>
 
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/histories/check.hpp"
 #include "sim/judge/histories/wire.hpp"
 #include "sim/programs/actor/virtual_process.hpp"
@@ -20,7 +21,6 @@
 #include "sim/programs/live/live_computers.hpp"
 #include "sim/run/record/recorder.hpp"
 #include "sim/run/record/timeline.hpp"
-#include "sim/run/record/troubled_nodes.hpp"
 #include "sim/run/world/programs.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/faults.hpp"
@@ -135,9 +135,7 @@ class TestPrograms final : public sim::Programs {
         has_workload_{has_clients(scenario)},
         expects_deliveries_{scenario.test->judges_agreement},
         ends_with_reads_{options.ends_with_reads},
-        check_{checker_for(scenario, plan.node_names, options.availability, &checker_notes_)},
-        stalled_{scenario,
-                 sim::effect::kPause | sim::effect::kDelaySyncs | (scenario.servers ? sim::effect::kCloseLinks : 0)} {
+        check_{checker_for(scenario, plan.node_names, options.availability, &checker_notes_)} {
     output_.on_step = [] {
       if (interrupted()) throw CutShort{};
     };
@@ -165,9 +163,13 @@ class TestPrograms final : public sim::Programs {
       return contradictions_;
     });
     clients_->wait_for([this] { return computers_->ready_at() != core::Instant::never(); });
-    parts.recorder.add_sink(stalled_);
-    if (!plan.requests.empty()) parts.recorder.add_sink(clients_->roles());
-    clients_->allow_for([this](core::Member node) { return stalled_.periods()[node].until; });
+    clients_->find_roles_in(parts.recorder.facts());
+    // An adapter may wait for a server that waits for its peers.
+    const sim::FaultEffects stalls =
+        sim::effect::kPause | sim::effect::kDelaySyncs | (scenario.servers ? sim::effect::kCloseLinks : 0);
+    clients_->allow_for([&faults = parts.recorder.facts().faults, stalls](core::Member node) {
+      return faults.last_trouble(node, stalls).to;
+    });
     output_.on_end = [this](core::Member node) { clients_->on_end(node); };
   }
 
@@ -245,7 +247,6 @@ class TestPrograms final : public sim::Programs {
   bool ends_with_reads_;
   std::set<std::string> checker_notes_;
   HistoryChecker check_;
-  sim::TroubledNodes stalled_;                 // an adapter may wait for a server that waits for its peers
   std::vector<Contradiction> contradictions_;  // that it has found
   std::optional<MaelstromClients> clients_;
   NoClients no_clients_;

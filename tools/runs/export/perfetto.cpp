@@ -33,7 +33,7 @@ std::string decimal(std::uint32_t milli) {
 }  // namespace
 
 PerfettoExport::PerfettoExport(const sim::Scenario& scenario, const Selection& selection, Output out)
-    : scenario_(scenario), record_text_(scenario), events_(std::move(out)) {
+    : scenario_(scenario), run_(scenario), record_text_(scenario), events_(std::move(out)) {
   events_.process(0, "network & faults");
   events_.thread(kFaults, "faults");
   events_.thread(kLost, "lost messages");
@@ -47,6 +47,7 @@ PerfettoExport::PerfettoExport(const sim::Scenario& scenario, const Selection& s
 void PerfettoExport::on(const Record& record) {
   if (record.at != now_) flush();
   now_ = record.at;
+  run_.on(record);
   switch (record.kind) {
     case Kind::fault:
     case Kind::heal:
@@ -141,28 +142,14 @@ void PerfettoExport::on_light(const Record& record) {
   set_state(track, std::string(core::name_of(light.colour)), record.at);
 }
 
-// Writes the faults that this one ends.
-void PerfettoExport::end_faults(const Record& record) {
+// A fault that has lasted is written when it has ended.
+void PerfettoExport::on_fault(const Record& record) {
   std::erase_if(faults_, [&](const OpenFault& fault) {
-    if (!ends_fault_at(record, *fault.type, fault.nodes)) return false;
-    events_.span(0, fault.since, record.at, fault.text);
+    if (fault.span->is_in_force() || fault.span->ended_by == sim::FaultSpan::End::at_once) return false;
+    events_.span(0, fault.span->from, fault.span->to, fault.text);
     return true;
   });
-}
-
-void PerfettoExport::on_fault(const Record& record) {
-  const core::Details& more = *record.more;
-  if (record.kind == Kind::fault) {
-    end_faults(record);
-    faults_.push_back(
-        {&sim::type_of(record, scenario_), record_text_.predicate(record), record.number, more.nodes, record.at});
-    return;
-  }
-  const auto same = [&](const OpenFault& fault) { return fault.number == record.number && fault.nodes == more.nodes; };
-  const auto found = std::find_if(faults_.begin(), faults_.end(), same);
-  if (found == faults_.end()) return;
-  events_.span(0, found->since, record.at, found->text);
-  faults_.erase(found);
+  if (record.kind == Kind::fault) faults_.push_back({&run_.faults.all().back(), record_text_.predicate(record)});
 }
 
 // Slices first: Perfetto drops an arrow that has no slice at both ends.
@@ -179,10 +166,11 @@ void PerfettoExport::end(core::Instant at) {
   for (const auto& [track, state] : states_) set_state({track.first, track.second}, "", at);
   for (const auto& [node, outage] : outages_) set_outage(node, "", at);
   for (const OpenFault& fault : faults_) {
-    if (!fault.type->has(sim::effect::kLasting))
-      events_.instant(kFaults, fault.since, fault.text);
+    const sim::FaultSpan& span = *fault.span;
+    if (span.ended_by == sim::FaultSpan::End::node || span.type->has(sim::effect::kLasting))
+      events_.span(0, span.from, std::min(span.to, at), fault.text);
     else
-      events_.span(0, fault.since, at, fault.text);
+      events_.instant(kFaults, span.from, fault.text);
   }
   events_.end();
 }

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/faults.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "tools/runs/export/chrome_events.hpp"
 #include "tools/runs/trace/read/selection.hpp"
 #include "tools/runs/trace/record_text.hpp"
@@ -38,11 +38,8 @@ class PerfettoExport : public Export {
     core::Instant since;
   };
   struct OpenFault {
-    const sim::FaultType* type = nullptr;
+    const sim::FaultSpan* span = nullptr;
     std::string text;
-    std::uint64_t number = 0;
-    std::vector<core::Member> nodes;
-    core::Instant since;
   };
 
   void flush();  // writes the records of the current instant
@@ -51,11 +48,11 @@ class PerfettoExport : public Export {
   void on_state(const core::Record& record);
   void on_light(const core::Record& record);
   void on_fault(const core::Record& record);
-  void end_faults(const core::Record& record);
   void set_state(Track track, const std::string& name, core::Instant at);
   void set_outage(core::Member node, const std::string& name, core::Instant at);
 
   const sim::Scenario& scenario_;
+  sim::RunFacts run_;
   RecordText record_text_;
   ChromeEvents events_;
   core::Instant now_;

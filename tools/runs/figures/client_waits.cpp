@@ -45,7 +45,7 @@ void WaitMeter::on(const Record& record) {
       if (has_events_) on_event(record);
       return;
     case Kind::request:
-      if (!sim::sets_up(record)) on_request(record);
+      if (!sim::sets_up(record.id)) on_request(record);
       return;
     case Kind::answer:
       return on_answer(record);

@@ -7,7 +7,7 @@
 #include <numeric>
 #include <tuple>
 
-#include "sim/judge/facts/leader_overlaps.hpp"
+#include "sim/judge/facts/running_leaders.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/runs/figures/client_waits.hpp"

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/judge/facts/node_spans.hpp"
 #include "sim/judge/verdict/bit_set.hpp"
 
 namespace tools {
@@ -92,39 +93,36 @@ class DeliveryTimes {
   bool had_leader_ = false;
 };
 
-// Sums up the uptime of the nodes, and counts the suspicions that are taken back.
-class NodeWatch {
+// Counts the suspicions that are taken back.
+class SuspicionWatch {
  public:
-  explicit NodeWatch(RunTimes& times) : times_{times} {}
+  explicit SuspicionWatch(RunTimes& times) : times_{times} {}
 
   void on(const Record& record) {
     if (record.kind == Kind::suspect) suspected_.insert({record.peer, record.node});
     if (record.kind == Kind::trust) times_.taken_back += suspected_.erase({record.peer, record.node});
-    if (record.kind == Kind::crash) stop(record.node, record.at);
     if (record.kind != Kind::start && record.kind != Kind::restart) return;
-    up_since_[record.node] = record.at;
     std::erase_if(suspected_, [&](core::Link link) { return link.from == record.node || link.to == record.node; });
   }
 
-  void end(core::Instant at) {
-    while (!up_since_.empty()) stop(up_since_.begin()->first, at);
-  }
-
  private:
-  void stop(core::Member node, core::Instant at) {
-    if (const auto since = up_since_.extract(node)) times_.uptime = times_.uptime + (at - since.mapped());
-  }
-
   RunTimes& times_;
-  std::map<core::Member, core::Instant> up_since_;
   std::set<core::Link> suspected_;
 };
+
+core::Duration uptime_of(const sim::NodeSpans& nodes, core::Instant end) {
+  core::Duration sum;
+  for (const sim::NodeSpan& span : nodes.all())
+    if (span.state == sim::NodeState::running || span.state == sim::NodeState::paused)
+      sum = sum + (std::min(span.to, end) - span.from);
+  return sum;
+}
 
 // It leaves out the overtime of a test.
 class TimesSink : public core::RecordSink {
  public:
   explicit TimesSink(const sim::Scenario& scenario)
-      : until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()} {}
+      : until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()}, nodes_{scenario.group.size()} {}
 
   [[nodiscard]] bool needs_messages() const override { return false; }
 
@@ -132,11 +130,12 @@ class TimesSink : public core::RecordSink {
     if (record.at >= until_) return;
     deliveries_.on(record);
     nodes_.on(record);
+    suspicions_.on(record);
     if (record.kind == Kind::release) times_.held.add(core::Duration{static_cast<std::int64_t>(record.number)});
   }
 
   RunTimes end(core::Instant at) {
-    nodes_.end(std::min(at, until_));
+    times_.uptime = uptime_of(nodes_, std::min(at, until_));
     times_.undelivered = deliveries_.open();
     return std::move(times_);
   }
@@ -144,7 +143,8 @@ class TimesSink : public core::RecordSink {
  private:
   core::Instant until_;
   RunTimes times_;
-  NodeWatch nodes_{times_};
+  sim::NodeSpans nodes_;
+  SuspicionWatch suspicions_{times_};
   DeliveryTimes deliveries_{times_.delivery};
 };
 

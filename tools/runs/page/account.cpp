@@ -21,6 +21,10 @@ Json waiting_json(const Waiting& waiting, const sim::Names& names) {
           {"text", waiting_text(waiting, names)}};
 }
 
+Json end_json(const sim::Span& span) {
+  return span.to == core::Instant::never() ? Json() : Json(span.to.ns);
+}
+
 // What `diff` leaves aside.
 Json comparison_rules() {
   Json derived = Json::array(), for_display = Json::array();
@@ -32,8 +36,8 @@ Json comparison_rules() {
 
 }  // namespace
 
-Account::Account(const Job& job) : job_{job}, story_{*job.scenario}, disks_{*job.scenario}, clients_{*job.scenario} {
-  if (sim::node_traits(*job.scenario).have_roles) detectors_.emplace(*job.scenario);
+Account::Account(const Job& job) : job_{job}, story_{*job.scenario}, clients_{story_.facts()} {
+  if (sim::node_traits(*job.scenario).have_roles) detectors_.emplace(story_.facts());
 }
 
 void Account::stop_at_gap() {
@@ -42,7 +46,6 @@ void Account::stop_at_gap() {
 
 void Account::listen(std::vector<core::RecordSink*>& sinks, bool explained) {
   sinks.push_back(&story_);
-  sinks.push_back(&disks_);
   sinks.push_back(&clients_);
   if (detectors_) sinks.push_back(&*detectors_);
   if (explained) sinks.push_back(&graph_);
@@ -66,10 +69,12 @@ Json Account::end(const Result* result, const std::string& program) {
     account["story"].push_back({{"at", line.at.ns}, {"kind", name_of(line.kind)}, {"node", node}, {"text", line.text}});
     if (folds[i] != Fold::shown) account["story"].back()["folded"] = true;
   }
-  for (const HangingDisks::Hang& hang : disks_.all())
+  for (const sim::FaultSpan& fault : story_.facts().faults.all())
+    account["faults"].push_back({{"from", fault.from.ns}, {"to", end_json(fault)}});
+  for (const sim::Hang& hang : story_.facts().nodes.hangs())
     account["hangs"].push_back({{"node", scenario.group.members[hang.node].name},
                                 {"from", hang.from.ns},
-                                {"to", hang.to == core::Instant::never() ? Json() : Json(hang.to.ns)}});
+                                {"to", end_json(hang)}});
   const sim::Names names{scenario.group};
   for (const Waiting& waiting : clients_.end()) account["waits"].push_back(waiting_json(waiting, names));
   if (measured.waits)

@@ -10,7 +10,6 @@
 #include "tools/runs/explain/causal_graph.hpp"
 #include "tools/runs/jobs/campaign.hpp"
 #include "tools/runs/page/detector_history.hpp"
-#include "tools/runs/report/hanging_disks.hpp"
 #include "tools/runs/report/story_lines.hpp"
 #include "tools/runs/report/waiting_clients.hpp"
 
@@ -35,7 +34,6 @@ class Account {
  private:
   const Job& job_;
   StoryLines story_;
-  HangingDisks disks_;
   WaitingClients clients_;
   std::optional<DetectorHistory> detectors_;  // empty: the nodes are programs
   CausalGraph graph_;

@@ -24,11 +24,6 @@ Json phi_table() {
   return {{"from", kTableBegin}, {"step", kTableStep}, {"values", std::move(values)}};
 }
 
-bool changes_clocks(const sim::Scenario& scenario) {
-  return std::ranges::any_of(
-      scenario.faults, [](const sim::Fault& fault) { return std::holds_alternative<sim::ClockFault>(fault.action); });
-}
-
 double rate_of(const sim::Clock& clock) {
   return 1 + clock.drift_ppm() / 1e6;
 }
@@ -39,7 +34,8 @@ core::Duration in_true_time(core::Duration span, double rate) {
 
 }  // namespace
 
-DetectorHistory::DetectorHistory(const sim::Scenario& scenario) {
+DetectorHistory::DetectorHistory(const sim::RunFacts& run) : run_{run} {
+  const sim::Scenario& scenario = run.scenario;
   for (core::Member member = 0; member < scenario.group.size(); ++member) {
     const auto own = scenario.own_settings.find(member);
     nodes_.emplace_back(own == scenario.own_settings.end() ? scenario.group : own->second);
@@ -50,7 +46,6 @@ DetectorHistory::DetectorHistory(const sim::Scenario& scenario) {
       nodes_[member].refused.insert(peer);
       nodes_[peer].refused.insert(member);
     }
-  if (changes_clocks(scenario)) conditions_.emplace(scenario);
 }
 
 void DetectorHistory::on(const core::Record& record) {
@@ -80,11 +75,10 @@ void DetectorHistory::on(const core::Record& record) {
 }
 
 void DetectorHistory::on_fault(const core::Record& record) {
-  if (!conditions_) return;
-  conditions_->on(record, core::kNobody);
   for (core::Member member = 0; member < nodes_.size(); ++member) {
     sim::Clock& clock = nodes_[member].clock;
-    if (conditions_->drift_ppm(member) != clock.drift_ppm()) clock.set_drift(record.at, conditions_->drift_ppm(member));
+    const std::int32_t drift = run_.conditions.drift_ppm(member);
+    if (drift != clock.drift_ppm()) clock.set_drift(record.at, drift);
   }
 }
 

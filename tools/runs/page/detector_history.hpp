@@ -10,14 +10,14 @@
 #include "core/detect/phi.hpp"
 #include "core/json/json.hpp"
 #include "sim/hardware/machine/clock.hpp"
-#include "sim/judge/facts/conditions.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 
 namespace tools {
 
 class DetectorHistory : public core::RecordSink {
  public:
-  // REQUIRES: the scenario outlives it, and has built-in nodes.
-  explicit DetectorHistory(const sim::Scenario& scenario);
+  // REQUIRES: the facts outlive it, know each record first, and are of built-in nodes.
+  explicit DetectorHistory(const sim::RunFacts& run);
 
   void on(const core::Record& record) override;
   void stop() { is_stopped_ = true; }  // later records do not count
@@ -56,7 +56,7 @@ class DetectorHistory : public core::RecordSink {
 
   void on_fault(const core::Record& record);
 
-  std::optional<sim::Conditions> conditions_;  // empty: no fault changes a clock
+  const sim::RunFacts& run_;
   std::vector<Observer> nodes_;
   bool is_stopped_ = false;
 };

@@ -20,21 +20,17 @@ std::string state_under(const sim::FaultType& type) {
 
 }  // namespace
 
-std::string DeviceFaults::on(const core::Record& record) {
+std::string fault_sentence(const core::Record& record, const sim::RunFacts& run) {
   const std::vector<core::Member>& nodes = record.more->nodes;
-  const sim::FaultType& type = sim::type_of(record, scenario_);
-  std::erase_if(faults_, [&](const InForce& fault) { return ends_fault_at(record, *fault.type, fault.nodes); });
-  if (type.has(kOfDevice) && record.kind == core::Kind::fault) faults_.push_back({record.number, nodes, &type});
-  if (!type.has(kOfDevice) || record.kind == core::Kind::fault) return fault_text(record, scenario_);
-
-  const auto is_it = [&](const InForce& fault) { return fault.number == record.number && fault.nodes == nodes; };
-  if (const auto ended = std::ranges::find_if(faults_, is_it); ended != faults_.end()) faults_.erase(ended);
-  const auto other = std::ranges::find_if(faults_, [&](const InForce& fault) {
-    return fault.type->key == type.key && std::ranges::find_first_of(fault.nodes, nodes) != fault.nodes.end();
+  const sim::FaultType& type = sim::type_of(record, run.scenario);
+  if (!type.has(kOfDevice) || record.kind == core::Kind::fault) return fault_text(record, run.scenario);
+  const auto found = std::ranges::find_if(run.faults.in_force(), [&](const sim::FaultSpan* fault) {
+    return fault->type->key == type.key && std::ranges::find_first_of(fault->nodes, nodes) != fault->nodes.end();
   });
-  if (other == faults_.end()) return fault_text(record, scenario_);
+  if (found == run.faults.in_force().end()) return fault_text(record, run.scenario);
+  const sim::FaultSpan* const other = *found;
   const auto device = [&](const std::vector<core::Member>& of) {
-    return "the " + std::string{type.key} + " of " + members_text(of, scenario_.group);
+    return "the " + std::string{type.key} + " of " + members_text(of, run.scenario.group);
   };
   const std::string was = state_under(type), is = state_under(*other->type);
   const std::string ends = was == is ? "a fault of " + device(nodes) + " ends" : device(nodes) + " is no longer " + was;

@@ -1,5 +1,6 @@
 #include "tools/runs/report/failover_causes.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/base/text/group_text.hpp"
@@ -7,42 +8,43 @@
 
 namespace tools {
 
-void FailoverCauses::on(const core::Record& record) {
-  using core::Kind;
-  if (record.kind == Kind::role && record.role == core::Role::leader) leader_ = record.node;
-  if (record.kind == Kind::fault) on_fault(record);
-  if (record.kind == Kind::crash) on_node(record, record.left ? "left" : "crashed");
-  if (record.kind == Kind::pause) on_node(record, "was paused");
-  if (record.kind == Kind::restart) on_node(record, "restarted");
-}
+namespace {
 
-void FailoverCauses::on_fault(const core::Record& record) {
-  const sim::FaultType& type = sim::type_of(record, scenario_);
-  const std::string nodes = members_text(record.more->nodes, scenario_.group);
-  std::string text = "the fault `" + std::string{type.key} + "`";
-  const std::string_view key = type.key;
-  if (key == "isolate") text = nodes + (record.more->nodes.size() == 1 ? " was" : " were") + " isolated";
-  if (key == "partition") text = "the partition began";
-  if (type.has(sim::effect::kEndOthers)) text = "the faults ended";
+std::string cause_by(const sim::FaultSpan& fault, const core::Config& group) {
+  const sim::FaultType& type = *fault.type;
+  const std::string key = type.key;
+  const std::string nodes = members_text(fault.nodes, group);
+  if (key == "isolate") return nodes + (fault.nodes.size() == 1 ? " was" : " were") + " isolated";
+  if (key == "partition") return "the partition began";
+  if (type.has(sim::effect::kEndOthers)) return "the faults ended";
   if (type.has(sim::effect::kDelaySyncs))
-    text = "the disk of " + nodes + (type.variant == "hang" ? " began to hang" : " became slow");
-  add(record.at, {Weight::fault, std::move(text)});
+    return "the disk of " + nodes + (type.variant == "hang" ? " began to hang" : " became slow");
+  return "the fault `" + key + "`";
 }
 
-void FailoverCauses::on_node(const core::Record& record, const char* what) {
-  const bool stops_leader = record.node == leader_ && record.kind != core::Kind::restart;
-  add(record.at,
-      {stops_leader ? Weight::leader : Weight::node, scenario_.group.members.at(record.node).name + " " + what});
+// Empty if such a change causes no failover.
+std::string cause_by(const sim::NodeSpan& change, const core::Config& group) {
+  const std::string& name = group.members.at(change.node).name;
+  if (change.begun_by == core::Kind::crash) return name + (change.has_left ? " left" : " crashed");
+  if (change.begun_by == core::Kind::pause) return name + " was paused";
+  return change.begun_by == core::Kind::restart ? name + " restarted" : "";
 }
 
-void FailoverCauses::add(core::Instant at, Cause cause) {
-  const auto known = causes_.find(at);
-  if (known == causes_.end() || known->second.weight < cause.weight) causes_[at] = std::move(cause);
-}
+}  // namespace
 
-std::string FailoverCauses::at(core::Instant instant) const {
-  const auto cause = causes_.find(instant);
-  return cause == causes_.end() ? "the leader was lost" : cause->second.text;
+std::string cause_of_failover(core::Instant at, const sim::RunFacts& run) {
+  const std::vector<sim::Term>& terms = run.terms.all();
+  const auto next_term = std::ranges::upper_bound(terms, at, {}, &sim::Term::from);
+  const core::Member leader = next_term == terms.begin() ? core::kNobody : std::prev(next_term)->leader;
+  std::string cause;
+  for (const sim::NodeSpan& change : std::ranges::equal_range(run.nodes.all(), at, {}, &sim::NodeSpan::from)) {
+    std::string own = cause_by(change, run.scenario.group);
+    if (!own.empty() && change.node == leader && change.begun_by != core::Kind::restart) return own;
+    if (cause.empty()) cause = std::move(own);
+  }
+  if (!cause.empty()) return cause;
+  const auto faults = std::ranges::equal_range(run.faults.all(), at, {}, &sim::FaultSpan::from);
+  return faults.empty() ? "the leader was lost" : cause_by(faults.front(), run.scenario.group);
 }
 
 }  // namespace tools

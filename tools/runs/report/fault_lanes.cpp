@@ -74,49 +74,29 @@ void FaultLanes::on_fate(const core::Record& record) {
                            : item.what == sim::MessageFate::What::copy ? "copy "
                                                                        : "delay ";
   const std::string sentence = inert_text(sim::fate_text(item, record.at, scenario_.group), Keep::nothing);
-  bars_.push_back({.from = record.at,
-                   .to = until == core::Instant::never() ? std::nullopt : until,
-                   .nodes = {},
-                   .labels = {sentence, verb + type},
-                   .lasts = until.has_value()});
+  bars_.push_back({.labels = {sentence, verb + type}, .fate = {record.at, until.value_or(record.at)}});
 }
 
 void FaultLanes::on(const core::Record& record) {
   if (record.kind == core::Kind::fate) return on_fate(record);
   const core::Details& more = *record.more;
-  if (record.kind == core::Kind::heal) {
-    const auto same = [&](std::size_t i) { return bars_[i].number == record.number && bars_[i].nodes == more.nodes; };
-    const auto found = std::ranges::find_if(open_, same);
-    if (found == open_.end()) return;
-    bars_[*found].to = record.at;
-    open_.erase(found);
-    return;
-  }
-  for (const std::size_t i : open_)
-    if (ends_fault_at(record, *bars_[i].type, bars_[i].nodes)) bars_[i].to = record.at;
-  std::erase_if(open_, [&](std::size_t i) { return bars_[i].to.has_value(); });
   std::string label = fault_text(record, scenario_);
-  const std::string name = more.text + (more.nodes.empty() ? "" : " " + members_text(more.nodes, scenario_.group));
-  if (label.empty()) label = name;
-  const sim::FaultType& type = sim::type_of(record, scenario_);
-  const bool is_temporary = record.number < scenario_.faults.size() && scenario_.faults[record.number].lasts;
-  if (is_temporary || type.ended_by() != 0) open_.push_back(bars_.size());
-  bars_.push_back({record.at,
-                   {},
-                   record.number,
-                   more.nodes,
-                   {label, label.substr(0, label.find(':')), more.text},
-                   &type,
-                   type.has(sim::effect::kLasting)});
+  if (label.empty()) label = more.text + (more.nodes.empty() ? "" : " " + members_text(more.nodes, scenario_.group));
+  bars_.push_back({{label, label.substr(0, label.find(':')), more.text}, &run_.faults.all().back()});
+}
+
+sim::Span FaultLanes::Bar::span() const {
+  if (fault == nullptr) return fate;
+  return {fault->from, fault->is_in_force() && !fault->type->has(sim::effect::kLasting) ? fault->from : fault->to};
 }
 
 // Ways to draw a bar, the best first: the label inside it, after it, before it, or no label.
 std::vector<PlacedText> FaultLanes::placements(const Bar& bar, const TimeScale& scale, const Style& style) const {
   const Shapes& shapes = style.ascii ? kAscii : kUtf8;
-  const bool instant = !bar.lasts;
-  const bool open_end = !bar.to && !instant;
-  const std::size_t first = scale.column(bar.from);
-  const std::size_t last = bar.to ? scale.last_column(bar.from, *bar.to) : instant ? first : scale.columns - 1;
+  const sim::Span span = bar.span();
+  const bool open_end = span.to == core::Instant::never();
+  const std::size_t first = scale.column(span.from);
+  const std::size_t last = open_end ? scale.columns - 1 : scale.last_column(span.from, span.to);
   const std::size_t columns = last - first + 1;
   const std::string plain = plain_bar(columns, open_end, shapes);
   std::vector<PlacedText> out;

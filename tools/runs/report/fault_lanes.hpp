@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/runs/report/strip.hpp"
@@ -33,10 +34,10 @@ struct PlacedText {
 
 class FaultLanes {
  public:
-  // REQUIRES: the scenario outlives it.
-  explicit FaultLanes(const sim::Scenario& scenario) : scenario_(scenario) {}
+  // REQUIRES: the facts outlive it, and know each record first.
+  explicit FaultLanes(const sim::RunFacts& run) : run_{run}, scenario_{run.scenario} {}
 
-  void on(const core::Record& record);  // REQUIRES: a fault, heal or fate
+  void on(const core::Record& record);  // REQUIRES: a fault or fate
 
   struct Drawing {
     std::vector<Strip> lanes;
@@ -46,21 +47,19 @@ class FaultLanes {
 
  private:
   struct Bar {
-    core::Instant from;
-    std::optional<core::Instant> to;  // none: never healed
-    std::uint64_t number = 0;         // of the fault
-    std::vector<core::Member> nodes;
-    std::vector<std::string> labels;       // the longest first
-    const sim::FaultType* type = nullptr;  // null: an item of `messages`
-    bool lasts = true;
+    std::vector<std::string> labels;        // the longest first
+    const sim::FaultSpan* fault = nullptr;  // null: an item of `messages`
+    sim::Span fate{};
+
+    [[nodiscard]] sim::Span span() const;  // a crash for good is only a moment, since its node has a row
   };
 
   void on_fate(const core::Record& record);
   [[nodiscard]] std::vector<PlacedText> placements(const Bar& bar, const TimeScale& scale, const Style& style) const;
 
+  const sim::RunFacts& run_;
   const sim::Scenario& scenario_;
   std::vector<Bar> bars_;
-  std::vector<std::size_t> open_;  // the bars of faults that may still end
 };
 
 }  // namespace tools

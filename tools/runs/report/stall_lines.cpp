@@ -39,7 +39,7 @@ void StallLines::on_delivery(const core::Record& record) {
   if (record.seq > old_ || record.node >= catching_up_.size()) return;
   std::size_t& own = catching_up_[record.node];
   if (own == 0 || record.at - reliefs_[own - 1].at > kLongestBreak) {
-    add(record.at, scenario_.group.members[record.node].name + " caught up");
+    reliefs_.push_back({record.at, record.at, scenario_.group.members[record.node].name + " caught up", true});
     own = reliefs_.size();
   }
   reliefs_[own - 1].at = record.at;
@@ -50,9 +50,8 @@ std::string StallLines::end_of(const Stall& stall) const {
   const Relief* last = nullptr;
   for (const Relief& relief : reliefs_) {
     const core::Instant at = std::min(relief.at, stall.to);
-    const bool is_catching_up = relief.text.ends_with(" caught up");
     if (at <= stall.from || relief.from > stall.to) continue;
-    if (is_catching_up && at - std::max(relief.from, stall.from) < kOldAfter) continue;
+    if (relief.is_catching_up && at - std::max(relief.from, stall.from) < kOldAfter) continue;
     if (last == nullptr || at >= std::min(last->at, stall.to)) last = &relief;
   }
   if (last == nullptr) return "";

@@ -24,6 +24,7 @@ class StallLines {
   struct Relief {
     core::Instant from, at;  // these differ only if a node has caught up
     std::string text;
+    bool is_catching_up = false;
   };
 
   void on_delivery(const core::Record& record);

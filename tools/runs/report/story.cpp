@@ -7,7 +7,7 @@
 #include "core/group/voters.hpp"
 #include "sim/base/text/excerpt.hpp"
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/facts/leader_overlaps.hpp"
+#include "sim/judge/facts/running_leaders.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"
@@ -110,11 +110,11 @@ void add_judged_times(const sim::Outcome& outcome, std::vector<Figure>& figures)
 }  // namespace
 
 Story::Story(const sim::Scenario& scenario, bool details)
-    : scenario_(scenario), details_(details), timeline_(scenario), lines_(scenario) {}
+    : scenario_(scenario), details_(details), lines_(scenario), timeline_(lines_.facts()) {}
 
 void Story::on(const core::Record& record) {
-  timeline_.on(record);
   lines_.on(record);
+  timeline_.on(record);
 }
 
 std::string Story::text(const Result& result, const Style& style, const std::string& program) {

@@ -39,8 +39,8 @@ class Story : public core::RecordSink {
 
   const sim::Scenario& scenario_;
   bool details_;
-  Timeline timeline_;
   StoryLines lines_;
+  Timeline timeline_;
 };
 
 }  // namespace tools

@@ -22,6 +22,7 @@ struct StoryLine {
   std::string text;
   bool minor = false;  // a long story leaves it out
   Stays stays = Stays::no;
+  bool begins_term = false;
 };
 
 }  // namespace tools

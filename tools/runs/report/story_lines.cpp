@@ -7,12 +7,15 @@
 #include "core/group/voters.hpp"
 #include "core/json/json.hpp"
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/facts/leader_overlaps.hpp"
 #include "sim/judge/facts/outages.hpp"
+#include "sim/judge/facts/running_leaders.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "tools/base/inert_text.hpp"
 #include "tools/runs/figures/client_waits.hpp"
+#include "tools/runs/report/device_faults.hpp"
+#include "tools/runs/report/failover_causes.hpp"
 #include "tools/runs/report/load_spans.hpp"
 #include "tools/runs/report/notable_overlaps.hpp"
 
@@ -26,14 +29,14 @@ using core::Record;
 
 StoryLines::StoryLines(const sim::Scenario& scenario)
     : scenario_(scenario),
+      run_(scenario),
       record_text_(scenario),
-      suspicions_(scenario),
-      leads_(scenario.group.size(), 0),
+      suspicions_(run_),
       voters_(core::founders_of(scenario.group)) {}
 
 void StoryLines::on(const Record& record) {
+  run_.on(record);
   suspicions_.on(record);
-  causes_.on(record);
   stalls_.on(record);
   keys_.on(record);
   switch (record.kind) {
@@ -94,36 +97,36 @@ void StoryLines::on_node(const Record& record) {
   group_.members.push_back(record.node);
   if (!cause_.empty()) group_.cause = std::exchange(cause_, "");
   group_.stays = std::max(group_.stays, keys_.on_node(record));
-  if (record.kind == Kind::crash || record.kind == Kind::pause)
-    on_leader_lost(record, leads_[record.node], record.kind == Kind::crash ? "crashed" : "was paused");
+  if (record.kind == Kind::crash && run_.terms.just_ended() != nullptr)
+    on_leader_lost(record, run_.terms.just_ended()->epoch, "crashed");
+  if (record.kind == Kind::pause) on_leader_lost(record, run_.terms.epoch_of(record.node), "was paused");
   const bool leader_is_back =
       record.kind == Kind::resume && loss_ && loss_->kind == Kind::pause && loss_->node == record.node;
   if (leader_is_back) loss_.reset();
-  if (record.kind != Kind::crash) return;
-  leads_[record.node] = 0;
-  recovering_.erase(record.node);
+  if (record.kind == Kind::crash) recovering_.erase(record.node);
 }
 
 void StoryLines::on_role(const Record& record) {
-  const core::Epoch led = std::exchange(leads_[record.node], record.role == core::Role::leader ? record.epoch : 0);
+  const core::Epoch led = run_.terms.just_ended() == nullptr ? 0 : run_.terms.just_ended()->epoch;
   if (record.role != core::Role::recovering) recovering_.erase(record.node);
   if (record.role == core::Role::recovering && recovering_.insert(record.node).second)
     add_line(record, record_text_.sentence(record));
-  if (record.role == core::Role::claiming && record.epoch > newest_) rivals_[record.epoch] = record.node;
+  if (record.role == core::Role::claiming && record.epoch > run_.terms.highest_epoch()) rivals_[record.epoch] = record.node;
   if (record.role == core::Role::leader) {
+    const bool is_newest = run_.terms.just_begun() != nullptr && run_.terms.just_begun()->is_newest;
     rivals_[record.epoch] = record.node;
     std::string text = record_text_.sentence(record);
-    if (loss_ && record.epoch > newest_)
+    if (loss_ && is_newest)
       text += ", " + sim::in_seconds(record.at - loss_->at) + " after " + loss_->text;
-    else if (record.reason == core::Reason::stalling_leader && record.epoch > newest_)
+    else if (record.reason == core::Reason::stalling_leader && is_newest)
       text.append(": ").append(core::clause_of(record.reason));
     const std::string lag =
         record.lag_ms == 0 ? "" : "; the old leader's lag was " + sim::in_seconds(core::Duration::ms(record.lag_ms));
     text += lag;
     terms_[{record.at, record.node}] = {record_text_.sentence(record), lag};
-    if (record.epoch > newest_) loss_.reset();
-    newest_ = std::max(newest_, record.epoch);
+    if (is_newest) loss_.reset();
     add_line(record, text, false, keys_.on_new_leader());
+    lines_.back().begins_term = true;
   } else if (led != 0) {
     RecordWords fields = record_text_.words(record);
     fields.number("led", led);
@@ -152,9 +155,9 @@ std::string StoryLines::why_it_steps_down(const Record& record) const {
       return hears_quorum(record.node) ? "no quorum hears it" : "it hears no quorum";
     case Reason::later_epoch:
       if (record.role == core::Role::claiming) return "a member has promised a later one, so it claims " + epoch;
-      if (const auto leader = std::ranges::find(leads_, record.epoch); leader != leads_.end())
-        return "it learns that " + record_text_.name(static_cast<core::Member>(leader - leads_.begin())) + " leads " +
-               epoch;
+      for (const core::Member leader : run_.terms.leaders())
+        if (run_.terms.epoch_of(leader) == record.epoch)
+          return "it learns that " + record_text_.name(leader) + " leads " + epoch;
       return "it learns of " + epoch;
     default:
       return std::string{core::clause_of(record.reason)};
@@ -169,14 +172,14 @@ bool StoryLines::hears_quorum(core::Member node) const {
 }
 
 void StoryLines::on_leader_lost(const Record& record, core::Epoch led, const std::string& how) {
-  if (led != 0 && led == newest_ && !loss_)
+  if (led != 0 && led == run_.terms.highest_epoch() && !loss_)
     loss_ = {record.at, record.kind, record.node, record_text_.name(record.node) + " " + how};
 }
 
 void StoryLines::on_fault(const Record& record) {
   if (record.kind == Kind::fault && type_of(record, scenario_).has(sim::effect::kSignal))
     told_to_stop_.insert(record.more->nodes.begin(), record.more->nodes.end());
-  const std::string text = faults_.on(record);
+  const std::string text = fault_sentence(record, run_);
   const Stays stays = keys_.on_fault(record, !text.empty());
   if (!text.empty())
     add_line(record, text + keys_.cause_of(record), false, stays);
@@ -207,9 +210,9 @@ void StoryLines::on_fate(const Record& record) {
 void StoryLines::on_deliver(const Record& record) {
   if (record.event == nullptr || !core::changes_voters(*record.event)) return;
   if (!voter_changes_.insert(record.id).second) return;
-  const core::MemberSet before = std::exchange(voters_, core::voters_in(record.event->payload, leads_.size()));
+  const core::MemberSet before = std::exchange(voters_, core::voters_in(record.event->payload, scenario_.group.size()));
   std::vector<core::Member> voters, added, removed;
-  for (core::Member member = 0; member < leads_.size(); ++member) {
+  for (core::Member member = 0; member < scenario_.group.size(); ++member) {
     if (voters_.has(member)) voters.push_back(member);
     if (voters_.has(member) && !before.has(member)) added.push_back(member);
     if (!voters_.has(member) && before.has(member)) removed.push_back(member);
@@ -228,10 +231,8 @@ void StoryLines::on_dispatch(const Record& record) {
 
 // A built-in node logs only whether it is reserved.
 void StoryLines::on_log(const Record& record) {
-  constexpr std::string_view kLogs = "logs: ";
   if (!node_traits(scenario_).have_roles) return;
-  const std::string text = record_text_.predicate(record);
-  add_line(record, record_text_.name(record.node) + " " + text.substr(text.starts_with(kLogs) ? kLogs.size() : 0));
+  add_line(record, record_text_.name(record.node) + " " + inert_text(record.more->text, Keep::nothing));
 }
 
 void StoryLines::on_violation(const Record& record) {
@@ -304,9 +305,9 @@ std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
   for (const sim::Span& failover : result.outcome.judgement.failovers) {
     for (Line& line : std::ranges::equal_range(lines, failover.to, {}, &Line::at)) {
       const auto term = terms_.find({line.at, line.node});
-      if (line.kind != Kind::role || term == terms_.end() || !line.text.starts_with(term->second.begin)) continue;
+      if (!line.begins_term || term == terms_.end()) continue;
       line.text = term->second.begin + ", " + sim::in_seconds(failover.length()) + " after " +
-                  causes_.at(failover.from) + term->second.end;
+                  cause_of_failover(failover.from, run_) + term->second.end;
     }
   }
   for (const Line& line : load_end_lines(scenario_, result.outcome.end))

@@ -9,11 +9,10 @@
 
 #include "core/base/member_set.hpp"
 #include "core/trace/record.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "tools/runs/jobs/campaign.hpp"
-#include "tools/runs/report/device_faults.hpp"
 #include "tools/runs/report/dispatch_lines.hpp"
 #include "tools/runs/report/event_lines.hpp"
-#include "tools/runs/report/failover_causes.hpp"
 #include "tools/runs/report/key_lines.hpp"
 #include "tools/runs/report/lamp_lines.hpp"
 #include "tools/runs/report/stall_lines.hpp"
@@ -35,6 +34,7 @@ class StoryLines : public core::RecordSink {
   const std::vector<Line>& end();
   // The same, with what only the ended run can tell: the lengths of failovers, of stalls, and of red lights.
   [[nodiscard]] std::vector<Line> in_hindsight(const Result& result);
+  [[nodiscard]] const sim::RunFacts& facts() const { return run_; }
   [[nodiscard]] bool is_violated(const std::string& invariant) const { return violated_.contains(invariant); }
 
  private:
@@ -71,11 +71,10 @@ class StoryLines : public core::RecordSink {
   void add_line(const core::Record& record, std::string text, bool minor = false, Stays stays = Stays::no);
 
   const sim::Scenario& scenario_;
+  sim::RunFacts run_;
   RecordText record_text_;
   Suspicions suspicions_;
   EventLines events_{scenario_, record_text_};
-  DeviceFaults faults_{scenario_};
-  FailoverCauses causes_{scenario_};
   StallLines stalls_{scenario_};
   KeyLines keys_{scenario_};
   DispatchLines dispatch_;
@@ -87,9 +86,7 @@ class StoryLines : public core::RecordSink {
   Group group_;
   std::string cause_;  // of the last fault, if the next line about nodes tells that
   std::set<core::Member> told_to_stop_;  // by SIGTERM; they have not ended yet
-  std::vector<core::Epoch> leads_;  // the epoch that each member leads; 0: none
   std::set<std::string> violated_;  // invariants
-  core::Epoch newest_ = 0;          // highest epoch that had a leader
   bool told_overtime_ = false;
   core::MemberSet voters_;
   std::set<core::EventId> voter_changes_;  // that have a line

@@ -4,7 +4,7 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/judge/facts/leader_overlaps.hpp"
+#include "sim/judge/facts/running_leaders.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/base/inert_text.hpp"

@@ -45,23 +45,14 @@ void Suspicions::on_node(const core::Record& record) {
   switch (record.kind) {
     case core::Kind::start:
     case core::Kind::restart:
-      node.present = node.powered = node.runs = true;
+      node.present = node.powered = true;
       node.suspects.clear();
       node.silent_to.clear();
       break;
     case core::Kind::crash:
       flush();
       node.present = !record.left;
-      node.runs = false;
       for (std::size_t peer = 0; peer < nodes_.size() && node.powered; ++peer) node.reset.insert(peer);
-      break;
-    case core::Kind::pause:
-    case core::Kind::resume:
-      node.runs = record.kind == core::Kind::resume;
-      break;
-    case core::Kind::role:
-      if (record.role == core::Role::leader)
-        for (Node& one : nodes_) one.leads = &one == &node;
       break;
     case core::Kind::suspect:
       on_suspect(record);
@@ -87,8 +78,8 @@ void Suspicions::on_suspect(const core::Record& record) {
       record);
   peer.reset.erase(record.node);
   peer.silent_to.insert(record.node);
-  if (peer.runs && !first_mistake_) first_mistake_ = record.at;
-  if (peer.leads) leaders_.insert(record.peer);
+  if (run_.nodes.runs(record.peer) && !first_mistake_) first_mistake_ = record.at;
+  if (!run_.terms.all().empty() && run_.terms.all().back().leader == record.peer) leaders_.insert(record.peer);
 }
 
 void Suspicions::add(Change change, const core::Record& record) {

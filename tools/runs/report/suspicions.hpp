@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/verdict/bit_set.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/runs/report/story_line.hpp"
@@ -13,8 +14,8 @@ namespace tools {
 
 class Suspicions {
  public:
-  // REQUIRES: the scenario outlives it.
-  explicit Suspicions(const sim::Scenario& scenario) : scenario_{scenario}, nodes_(scenario.group.size()) {}
+  // REQUIRES: the facts outlive it, and know each record first.
+  explicit Suspicions(const sim::RunFacts& run) : run_{run}, scenario_{run.scenario}, nodes_(scenario_.group.size()) {}
 
   void on(const core::Record& record);
   // The lines since the last call. Later records join none of them.
@@ -26,8 +27,6 @@ class Suspicions {
   struct Node {
     bool present = false;  // it has started, and has not left
     bool powered = true;
-    bool runs = false;
-    bool leads = false;
     sim::BitSet suspects;
     sim::BitSet silent_to;  // those that suspect its present process
     sim::BitSet reset;      // those that have not yet noticed its crash
@@ -43,6 +42,7 @@ class Suspicions {
   void flush();
   [[nodiscard]] StoryLine line_of(Change change, const std::vector<core::Record>& records) const;
 
+  const sim::RunFacts& run_;
   const sim::Scenario& scenario_;
   std::vector<Node> nodes_;
   std::vector<Pending> pending_;

@@ -104,11 +104,13 @@ const Timeline::Symbol& Timeline::symbol_of(State state) {
   return kSymbols[static_cast<std::size_t>(state)];
 }
 
-Timeline::Timeline(const sim::Scenario& scenario)
-    : scenario_(scenario), histories_(scenario.group.size()), faults_(scenario), disks_(scenario) {}
+Timeline::Timeline(const sim::RunFacts& run)
+    : run_{run}, scenario_{run.scenario}, struck_with_(run.scenario.group.size(), SIZE_MAX), faults_{run} {}
 
-Timeline::State Timeline::state_of(core::Role role) {
-  switch (role) {
+Timeline::State Timeline::state_of(const sim::NodeSpan& span) {
+  if (span.state == sim::NodeState::down) return State::down;
+  if (span.state == sim::NodeState::paused) return State::paused;
+  switch (span.role) {
     case core::Role::follower:
       return State::follower;
     case core::Role::electing:
@@ -130,23 +132,10 @@ void Timeline::show(const std::vector<Stall>& stalls) {
 }
 
 void Timeline::on(const Record& record) {
-  disks_.on(record);
   switch (record.kind) {
-    case Kind::start:
-    case Kind::restart:
-      return change(record.node, histories_[record.node].role = {record.at, State::follower, 0});
-    case Kind::role:
-      return change(record.node, histories_[record.node].role = {record.at, state_of(record.role), record.epoch});
-    case Kind::crash:
-      return change(record.node, {record.at, State::down, 0});
-    case Kind::pause:
-      return change(record.node, {record.at, State::paused, 0});
-    case Kind::resume:
-      return change(record.node, {record.at, histories_[record.node].role.state, histories_[record.node].role.epoch});
     case Kind::fault:
       on_fault(*record.more);
       [[fallthrough]];
-    case Kind::heal:
     case Kind::fate:
       return faults_.on(record);
     case Kind::violation:
@@ -160,33 +149,38 @@ void Timeline::on(const Record& record) {
 
 // A partition strikes its smaller sides, and a fault of all links of a node that node.
 void Timeline::on_fault(const core::Details& fault) {
-  std::vector<std::size_t> closed(histories_.size());
+  std::vector<std::size_t> closed(struck_with_.size());
   for (const core::Link link : fault.closed) ++closed.at(link.from);
   std::vector<Member> cut_off;
   for (Member member = 0; member < closed.size(); ++member)
     if (closed[member] * 2 >= closed.size()) cut_off.push_back(member);
   for (const std::vector<Member>& struck : {fault.nodes, fault.senders, fault.receivers, cut_off})
     for (const Member member : struck)
-      histories_.at(member).struck_with = std::min(histories_[member].struck_with, struck.size());
+      struck_with_.at(member) = std::min(struck_with_.at(member), struck.size());
 }
 
-void Timeline::change(Member node, const Change& change) {
-  std::vector<Change>& changes = histories_[node].changes;
-  const bool same = !changes.empty() && changes.back().state == change.state;
-  if (!same || change.state == State::leader) changes.push_back(change);
+std::vector<Timeline::NodeHistory> Timeline::histories() const {
+  std::vector<NodeHistory> all(scenario_.group.size());
+  for (const sim::NodeSpan& span : run_.nodes.all()) {
+    NodeHistory& changes = all[span.node];
+    const State state = state_of(span);
+    const bool same = !changes.empty() && changes.back().state == state;
+    if (!same || state == State::leader) changes.push_back({span.from, state, span.epoch});
+  }
+  return all;
 }
 
 // If there are too many nodes: those that led, those that faults singled out, then those with most changes; in the
 // order of the group.
-std::vector<Member> Timeline::rows_to_show() const {
-  std::vector<Member> members(histories_.size());
+std::vector<Member> Timeline::rows_to_show(const std::vector<NodeHistory>& histories) const {
+  std::vector<Member> members(histories.size());
   for (Member member = 0; member < members.size(); ++member) members[member] = member;
   if (members.size() <= kMaxRows) return members;
   const auto rank = [&](Member member) {
-    const std::vector<Change>& changes = histories_[member].changes;
+    const std::vector<Change>& changes = histories[member];
     const bool led =
         std::any_of(changes.begin(), changes.end(), [](const Change& c) { return c.state == State::leader; });
-    return std::tuple(led ? 0 : histories_[member].struck_with, SIZE_MAX - changes.size(), member);
+    return std::tuple(led ? 0 : struck_with_[member], SIZE_MAX - changes.size(), member);
   };
   std::sort(members.begin(), members.end(), [&](Member a, Member b) { return rank(a) < rank(b); });
   const auto is_of_note = [&](Member member) {
@@ -198,17 +192,16 @@ std::vector<Member> Timeline::rows_to_show() const {
   return members;
 }
 
-Timeline::Slices Timeline::slices_of(Member node, const TimeScale& scale) const {
-  const NodeHistory& history = histories_[node];
+Timeline::Slices Timeline::slices_of(Member node, const NodeHistory& history, const TimeScale& scale) const {
   Slices out(scale.columns, State::absent);
-  for (std::size_t i = 0; i < history.changes.size(); ++i) {
-    const Instant from = history.changes[i].at,
-                  to = i + 1 < history.changes.size() ? history.changes[i + 1].at : scale.end;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const Instant from = history[i].at,
+                  to = i + 1 < history.size() ? history[i + 1].at : scale.end;
     if (to <= from) continue;
     for (std::size_t column = scale.column(from); column <= scale.last_column(from, to); ++column)
-      out[column] = std::max(out[column], history.changes[i].state);
+      out[column] = std::max(out[column], history[i].state);
   }
-  for (const HangingDisks::Hang& hang : disks_.all()) {
+  for (const sim::Hang& hang : run_.nodes.hangs()) {
     const Instant to = std::min(hang.to, scale.end);
     if (hang.node != node || to <= hang.from) continue;
     for (std::size_t column = scale.column(hang.from); column <= scale.last_column(hang.from, to); ++column)
@@ -226,9 +219,9 @@ Strip Timeline::row(const NodeHistory& history, const Slices& slices, const Time
     const bool still_down = slices[i] == State::down && i > 0 && slices[i - 1] == State::down;
     if (!still_down) out.put(i, symbol_of(slices[i]).glyph(style), symbol_of(slices[i]).ink);
   }
-  for (std::size_t i = 0; i < history.changes.size(); ++i) {
-    const Change& change = history.changes[i];
-    const Instant to = i + 1 < history.changes.size() ? history.changes[i + 1].at : scale.end;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const Change& change = history[i];
+    const Instant to = i + 1 < history.size() ? history[i + 1].at : scale.end;
     if (change.state != State::leader || to <= change.at) continue;
     const std::size_t first = scale.column(change.at), last = scale.last_column(change.at, to);
     const std::string epoch = std::to_string(change.epoch);
@@ -268,7 +261,8 @@ std::vector<std::string> Timeline::legend(const std::vector<Slices>& shown, cons
 std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless, const Style& style,
                            const std::vector<sim::Span>& without_quorum) const {
   if (end.ns <= 0) return "";
-  const std::vector<Member> members = rows_to_show();
+  const std::vector<NodeHistory> all = histories();
+  const std::vector<Member> members = rows_to_show(all);
   std::size_t width = kNoLeader.size();
   for (const Member member : members) width = std::max(width, columns_of(short_name(member, scenario_)));
   const std::size_t columns = style.columns == 0 ? kColumns : std::clamp(style.columns, kColumns / 2, kColumns);
@@ -289,13 +283,13 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   if (!unserved.blank()) out += line(kUnserved, unserved);
   std::vector<Slices> shown;
   for (const Member member : members) {
-    shown.push_back(slices_of(member, scale));
-    out += line(short_name(member, scenario_), row(histories_[member], shown.back(), scale, style));
+    shown.push_back(slices_of(member, all[member], scale));
+    out += line(short_name(member, scenario_), row(all[member], shown.back(), scale, style));
   }
   std::vector<std::string> notes = legend(shown, style);
   if (!without_quorum.empty()) notes.push_back(no_quorum + " no quorum is connected");
-  if (members.size() < histories_.size())
-    notes.push_back(sim::counted(histories_.size() - members.size(), "node") + " left out");
+  if (members.size() < all.size())
+    notes.push_back(sim::counted(all.size() - members.size(), "node") + " left out");
   if (faults.left_out > 0) notes.push_back(sim::counted(faults.left_out, "fault") + " left out");
   return out + line("", axis(scale, style)) + side_by_side(notes, width, scale.columns, style);
 }

@@ -11,14 +11,13 @@
 #include "sim/scenario/scenario.hpp"
 #include "tools/runs/figures/stalls.hpp"
 #include "tools/runs/report/fault_lanes.hpp"
-#include "tools/runs/report/hanging_disks.hpp"
 
 namespace tools {
 
 class Timeline : public core::RecordSink {
  public:
-  // REQUIRES: the scenario outlives it.
-  explicit Timeline(const sim::Scenario& scenario);
+  // REQUIRES: the facts outlive it, and know each record first.
+  explicit Timeline(const sim::RunFacts& run);
 
   void on(const core::Record& record) override;
   [[nodiscard]] bool needs_messages() const override { return false; }
@@ -37,30 +36,26 @@ class Timeline : public core::RecordSink {
     State state = State::absent;
     core::Epoch epoch = 0;  // leader: the epoch
   };
-  struct NodeHistory {
-    std::vector<Change> changes;
-    Change role;                         // the current one; a paused node resumes it
-    std::size_t struck_with = SIZE_MAX;  // the fewest nodes among which a fault has struck it
-  };
+  using NodeHistory = std::vector<Change>;
   struct Symbol;
   using Slices = std::vector<State>;
 
   static const Symbol& symbol_of(State state);
-  static State state_of(core::Role role);
+  static State state_of(const sim::NodeSpan& span);
 
   void on_fault(const core::Details& fault);
-  void change(core::Member node, const Change& change);
-  [[nodiscard]] std::vector<core::Member> rows_to_show() const;
-  [[nodiscard]] Slices slices_of(core::Member node, const TimeScale& scale) const;
+  [[nodiscard]] std::vector<NodeHistory> histories() const;  // by member
+  [[nodiscard]] std::vector<core::Member> rows_to_show(const std::vector<NodeHistory>& histories) const;
+  [[nodiscard]] Slices slices_of(core::Member node, const NodeHistory& history, const TimeScale& scale) const;
   [[nodiscard]] Strip row(const NodeHistory& history, const Slices& slices, const TimeScale& scale,
                           const Style& style) const;
   [[nodiscard]] Strip violations(const TimeScale& scale, const Style& style) const;
   [[nodiscard]] std::vector<std::string> legend(const std::vector<Slices>& shown, const Style& style) const;
 
+  const sim::RunFacts& run_;
   const sim::Scenario& scenario_;
-  std::vector<NodeHistory> histories_;  // by member
+  std::vector<std::size_t> struck_with_;  // by member: the fewest nodes among which a fault has struck it
   FaultLanes faults_;
-  HangingDisks disks_;
   std::vector<sim::Span> stalls_;
   std::vector<core::Instant> violated_;
   std::string first_violated_;  // invariant

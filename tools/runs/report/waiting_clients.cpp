@@ -24,8 +24,8 @@ void Waiting::include(const Waiting& other) {
   }
 }
 
-WaitingClients::WaitingClients(const sim::Scenario& scenario)
-    : has_load_clients_{sim::has_load_clients(scenario)}, long_from_{least_long_wait(scenario)} {}
+WaitingClients::WaitingClients(const sim::RunFacts& run)
+    : run_{run}, has_load_clients_{sim::has_load_clients(run.scenario)}, long_from_{least_long_wait(run.scenario)} {}
 
 void WaitingClients::on(const core::Record& record) {
   if (!has_load_clients_) return;
@@ -33,27 +33,26 @@ void WaitingClients::on(const core::Record& record) {
   if (record.kind == core::Kind::request) on_request(record);
   if (record.kind == core::Kind::submit && record.event != nullptr) on_copy(record);
   if (record.kind == core::Kind::answer) on_answer(record);
-  if (record.kind == core::Kind::role && record.role == core::Role::leader && !first_leader_) first_leader_ = record.at;
 }
 
 void WaitingClients::on_request(const core::Record& record) {
   if (record.node == core::kNobody) return;
   Client& client = clients_[sim::load_client_name(record.id.client())];
-  if (client.open.empty()) {
+  if (run_.requests.oldest_of(record.id.client()) == record.id) {
     client.number = record.id.client();
     client.was_seen_there = client.node == core::kNobody || client.node == record.node;
     client.node = record.node;
     client.since = record.at;
   }
-  client.open.insert(record.id.number);
   client.newest = record.id.number;
 }
 
 void WaitingClients::on_copy(const core::Record& record) {
   const auto known = clients_.find(record.event->client);
   const std::uint64_t request = record.event->client_number;
-  if (known == clients_.end() || !known->second.open.contains(request) || record.node == core::kNobody) return;
+  if (known == clients_.end() || record.node == core::kNobody) return;
   Client& client = known->second;
+  if (!run_.requests.all().contains(core::EventId::asked_by(client.number, request))) return;
   const auto left = client.left.find(record.node);
   if (record.node == client.node)
     client.was_seen_there = true;
@@ -65,7 +64,7 @@ void WaitingClients::on_copy(const core::Record& record) {
 
 void WaitingClients::on_answer(const core::Record& record) {
   const auto known = clients_.find(sim::load_client_name(record.id.client()));
-  if (known == clients_.end() || known->second.open.erase(record.id.number) == 0) return;
+  if (known == clients_.end()) return;
   Client& client = known->second;
   const bool gives_up = record.more->fact.empty();
   if (!gives_up && record.node != client.node && record.node != core::kNobody) {
@@ -95,7 +94,7 @@ void WaitingClients::move(Client& client, core::Member to, core::Instant at) {
 
 // What clients usually do until the first leader serves them is not worth telling.
 bool WaitingClients::is_starting(core::Instant at) const {
-  return !first_leader_ || at - *first_leader_ <= long_from_;
+  return run_.terms.all().empty() || at - run_.terms.all().front().from <= long_from_;
 }
 
 bool WaitingClients::has_waited_long(const Client& client, core::Instant until) const {
@@ -119,7 +118,7 @@ Waiting& WaitingClients::add_wait(const Client& client, core::Instant until) {
 
 std::vector<Waiting> WaitingClients::end() {
   for (const auto& [name, client] : clients_)
-    if (!client.open.empty() && has_waited_long(client, now_))
+    if (run_.requests.oldest_of(client.number) && has_waited_long(client, now_))
       add_wait(client, now_).left_waiting.insert(client.number);
   std::vector<Waiting> all;
   for (auto& [node, waits] : waits_) std::ranges::move(waits, std::back_inserter(all));

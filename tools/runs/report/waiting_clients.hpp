@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace tools {
@@ -37,7 +38,8 @@ struct Waiting {
 
 class WaitingClients : public core::RecordSink {
  public:
-  explicit WaitingClients(const sim::Scenario& scenario);
+  // REQUIRES: the facts outlive it, and know each record first.
+  explicit WaitingClients(const sim::RunFacts& run);
 
   void on(const core::Record& record) override;
   [[nodiscard]] bool needs_messages() const override { return false; }
@@ -47,7 +49,6 @@ class WaitingClients : public core::RecordSink {
  private:
   struct Client {
     std::uint32_t number = 0;
-    std::set<std::uint64_t> open{};  // its requests
     std::uint64_t newest = 0;        // of all its requests
     core::Member node = core::kNobody;
     core::Instant since{};
@@ -67,10 +68,10 @@ class WaitingClients : public core::RecordSink {
   // Returns the entry that has this wait now.
   Waiting& add_wait(const Client& client, core::Instant until);
 
+  const sim::RunFacts& run_;
   bool has_load_clients_;
   core::Duration long_from_;
   core::Instant now_;
-  std::optional<core::Instant> first_leader_;
   std::map<std::string, Client> clients_;  // by the name that the group knows
   std::map<core::Member, std::vector<Waiting>> waits_;
 };

@@ -112,10 +112,4 @@ std::string fate_text(const core::Record& record, const sim::Scenario& scenario)
   return text + "; it carries " + (names.empty() ? "no named event" : list_text(names));
 }
 
-bool ends_fault_at(const Record& record, const sim::FaultType& type, const std::vector<core::Member>& nodes) {
-  const core::Details& more = *record.more;
-  if (record.kind != Kind::fault || !sim::type_of(record).has(type.ended_by())) return false;
-  return std::ranges::all_of(nodes, [&](core::Member node) { return std::ranges::count(more.nodes, node) > 0; });
-}
-
 }  // namespace tools

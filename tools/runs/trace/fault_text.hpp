@@ -15,7 +15,4 @@ std::string fault_text(const core::Record& record, const sim::Scenario& scenario
 // What an item of the scenario's `messages` does. REQUIRES: a `fate` record.
 std::string fate_text(const core::Record& record, const sim::Scenario& scenario);
 
-// The record is of a fault that ends an earlier one of this type at all its `nodes`.
-bool ends_fault_at(const core::Record& record, const sim::FaultType& type, const std::vector<core::Member>& nodes);
-
 }  // namespace tools

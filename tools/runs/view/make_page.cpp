@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <iostream>
 
+#include "sim/judge/judge.hpp"
 #include "sim/judge/verdict/names.hpp"
-#include "sim/judge/verdict/verdict.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/base/free_name.hpp"
 #include "tools/base/inert_text.hpp"

@@ -21,17 +21,15 @@ constexpr std::array kBacklogs{std::pair{200U, "a backlog of 200 requests"},
 }  // namespace
 
 Reach::Reach(const sim::Scenario& scenario)
-    : scenario_{scenario}, away_{scenario, kAbsences}, missed_(scenario.group.size()) {}
+    : scenario_{scenario}, facts_{scenario}, missed_(scenario.group.size()) {}
 
 void Reach::on(const core::Record& record) {
   using core::Kind;
   has_served_ |= sim::is_served(record);
   if (record.kind == Kind::restart) restarts_[record.node] = record.at;
-  if (record.kind == Kind::role || record.kind == Kind::crash) leaders_.erase(record.node);
-  if (record.kind == Kind::role && record.role == core::Role::leader) leaders_.insert(record.node);
   if (record.kind == Kind::fault || record.kind == Kind::heal || record.kind == Kind::answer) note_absences(record);
   if (record.kind == Kind::fault) on_fault(record);
-  away_.on(record);
+  facts_.on(record);
 }
 
 void Reach::on_fault(const core::Record& record) {
@@ -42,17 +40,17 @@ void Reach::on_fault(const core::Record& record) {
   if (!type.has(kAbsences | sim::effect::kFailWrites)) return;
   const Duration start = std::max(scenario_.test->ready_by, Duration::s(1));
   if (!has_served_ && record.at <= core::Instant{} + start) reached_[kInFirstStart] = 1;
-  for (const auto& [from, until] : away_.periods())
-    if (from < record.at && until > record.at) reached_[kOverlap] = 1;
+  for (const sim::FaultSpan* other : facts_.faults.in_force())
+    if (other->type->has(kAbsences) && other->from < record.at && other->due > record.at) reached_[kOverlap] = 1;
   for (const core::Member node : record.more->nodes) {
-    if (leaders_.contains(node)) reached_[kAtLeader] = 1;
+    if (facts_.terms.leads(node)) reached_[kAtLeader] = 1;
     if (restarts_.contains(node) && record.at - restarts_.at(node) <= Duration::s(1)) reached_[kInRestart] = 1;
   }
 }
 
 void Reach::note_absences(const core::Record& record) {
-  for (std::size_t node = 0; node < missed_.size(); ++node) {
-    const auto& [from, until] = away_.periods()[node];
+  for (core::Member node = 0; node < missed_.size(); ++node) {
+    const auto [from, until] = facts_.faults.last_trouble(node, kAbsences);
     if (sim::is_served(record)) ++missed_[node];
     if (until < record.at) missed_[node] = 0;
     for (const auto& [length, name] : kLengths)

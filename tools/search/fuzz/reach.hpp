@@ -1,7 +1,7 @@
 // Which kinds of fault and which situations the runs of a search in programs have reached, by their records.
 #pragma once
 
-#include "sim/run/record/troubled_nodes.hpp"
+#include "sim/judge/facts/run_facts.hpp"
 #include "tools/search/fuzz/fuzz_run.hpp"
 
 namespace tools {
@@ -19,10 +19,9 @@ class Reach final : public core::RecordSink {
   void note_absences(const core::Record& record);
 
   const sim::Scenario& scenario_;
-  sim::TroubledNodes away_;
+  sim::RunFacts facts_;
   std::vector<std::uint64_t> missed_;               // by node: requests that were served during its present absence
   std::map<core::Member, core::Instant> restarts_;  // the last of each node
-  std::set<core::Member> leaders_;
   bool has_served_ = false;
   Counts reached_;
 };

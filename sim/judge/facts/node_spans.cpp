@@ -1,0 +1,68 @@
+#include "sim/judge/facts/node_spans.hpp"
+
+namespace sim {
+
+using core::Instant;
+using core::Kind;
+
+namespace {
+
+// No value: the record is about something else.
+std::optional<NodeState> state_after(Kind kind, NodeState before) {
+  switch (kind) {
+    case Kind::start:
+    case Kind::restart:
+    case Kind::resume:
+      return NodeState::running;
+    case Kind::pause:
+      return NodeState::paused;
+    case Kind::crash:
+      return NodeState::down;
+    case Kind::role:
+      return before;
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+void NodeSpans::on(const core::Record& record) {
+  if (record.node >= nodes_.size()) return;
+  Node& node = nodes_[record.node];
+  const std::optional<NodeState> state = state_after(record.kind, node.state);
+  if (!state) return;
+  NodeSpan next{{record.at, Instant::never()}, record.node, *state};
+  next.begun_by = record.kind;
+  next.has_left = record.left;
+  if (record.kind == Kind::role) {
+    next.role = record.role;
+    next.epoch = record.epoch;
+  } else if (node.span && (record.kind == Kind::pause || record.kind == Kind::resume)) {
+    next.role = all_[*node.span].role;
+    next.epoch = all_[*node.span].epoch;
+  }
+  if (live(record.node) && state != NodeState::running) node.stopped_at = record.at;
+  if (record.kind == Kind::crash) node.crashed_at = record.at;
+  if (node.span) all_[*node.span].to = record.at;
+  node.state = *state;
+  node.span = all_.size();
+  all_.push_back(next);
+}
+
+void NodeSpans::set_hanging(core::Member node, bool hangs, Instant at) {
+  std::optional<std::size_t>& hang = nodes_[node].hang;
+  if (hangs == hang.has_value()) return;
+  if (hang) {
+    hangs_[*hang].to = at;
+    hang.reset();
+    --hanging_;
+    return;
+  }
+  if (live(node)) nodes_[node].stopped_at = at;
+  hang = hangs_.size();
+  hangs_.push_back({{at, Instant::never()}, node});
+  ++hanging_;
+}
+
+}  // namespace sim
