@@ -69,13 +69,13 @@ struct Judge::Parts {
   void take_new(std::vector<Violation>& fresh) {
     if (findings.any_new()) count(Kind::violation) += findings.take_new(fresh);
   }
-  [[nodiscard]] std::vector<std::string> notes(const Judgement& judgement) const;
+  [[nodiscard]] Notes notes(const Judgement& judgement) const;
   [[nodiscard]] EndOfRun end_of_run() const { return {liveness, progress, stability, count(Kind::submit)}; }
   std::uint64_t& count(Kind kind) { return measured.counts[static_cast<std::size_t>(kind)]; }
   [[nodiscard]] std::uint64_t count(Kind kind) const { return measured.counts[static_cast<std::size_t>(kind)]; }
 
   const Scenario& scenario;
-  const bool voters_may_change = !scenario.membership.empty() || any_fault(scenario, effect::kRemove);
+  const bool voters_may_change = may_change_voters(scenario);
   const bool counts_types = counts_types_of_message(scenario.expect);
   const bool loads_have_clients = has_load_clients(scenario);
   Findings findings{scenario};
@@ -378,7 +378,8 @@ void Judge::Parts::on_decided(const Record& record) {
 void Judge::Parts::on_submit(const Record& record) {
   met_faults.on_request(record);
   const EventIndex event = facts.history.index_of(record.id);
-  facts.history.facts(event).is_copy = loads_have_clients && record.event != nullptr && is_copy_of_request(*record.event);
+  facts.history.facts(event).is_copy =
+      loads_have_clients && record.event != nullptr && is_copy_of_request(*record.event);
   if (facts.history.facts(event).is_copy) --count(Kind::submit);
   order.on_submit(record, event);
   if (!facts.history.facts(event).was_submitted()) {
@@ -438,8 +439,8 @@ void Judge::Parts::on_violation(const Record& record) {
   findings.on_reported(record.more->text, happened_at(record), record.more->detail, record.more->fact);
 }
 
-std::vector<std::string> Judge::Parts::notes(const Judgement& judgement) const {
-  std::vector<std::string> notes;
+Notes Judge::Parts::notes(const Judgement& judgement) const {
+  Notes notes;
   met_faults.add_notes(notes);
   measured.ack_times.add_notes(notes);
   for (const Expectation& one : judgement.expectations) {
@@ -461,8 +462,8 @@ std::vector<std::string> Judge::Parts::notes(const Judgement& judgement) const {
   if (!node_traits(scenario).have_roles) return notes;
   for (const RuleAccount& rule : judgement.rules)
     if (scenario.expect.all_invariants && rule.status() == RuleAccount::Status::untested && !rule.is_expectation())
-      notes.push_back(std::string{kNotExercised} + rule.name);
-  if (!liveness.any_settled()) notes.emplace_back(kNeverSettled);
+      notes.push_back({"not exercised: " + rule.name, Note::Kind::unexercised});
+  if (!liveness.any_settled()) notes.push_back({"no settled period", Note::Kind::unexercised});
   const auto for_standbys = [](const JudgedTime& times) {
     return times.exempt[static_cast<std::size_t>(Exemption::only_standbys)];
   };
@@ -470,11 +471,11 @@ std::vector<std::string> Judge::Parts::notes(const Judgement& judgement) const {
       std::max(for_standbys(progress.times()), for_standbys(liveness.times(Invariant::liveness)));
   if (standing_by > Duration{})
     notes.push_back(
-        "no deadline held for " + in_seconds(standing_by) +
-        ": all healthy nodes were standbys, which relieve nobody; leave at least two members without `standby`");
+        {"no deadline held for " + in_seconds(standing_by) +
+         ": all healthy nodes were standbys, which relieve nobody; leave at least two members without `standby`"});
   if (facts.electorate.halted())
-    notes.push_back("halted by design at " + in_seconds(*facts.electorate.halted()) +
-                    ": fewer than a quorum still have their memory");
+    notes.push_back({"halted by design at " + in_seconds(*facts.electorate.halted()) +
+                     ": fewer than a quorum still have their memory"});
   return notes;
 }
 
@@ -501,9 +502,10 @@ void Judge::add_count(Kind kind, std::uint64_t records) {
 
 bool Judge::at_rest() const {
   const Parts& parts = *parts_;
-  if (parts.facts.electorate.halted() || !parts.facts.connectivity.clean() || !parts.facts.connectivity.any_majority()) return true;
-  return parts.liveness.at_rest() && parts.facts.requests.all().empty() &&
-         !parts.changes.any_open() && parts.dispatch.account(Instant::never()).open.empty();
+  if (parts.facts.electorate.halted() || !parts.facts.connectivity.clean() || !parts.facts.connectivity.any_majority())
+    return true;
+  return parts.liveness.at_rest() && parts.facts.requests.all().empty() && !parts.changes.any_open() &&
+         parts.dispatch.account(Instant::never()).open.empty();
 }
 
 const RunFacts& Judge::facts() const {
@@ -613,7 +615,8 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
       if (time.invariant == rule.name) rule.barely = time.is_barely_judged();
   }
   result.leader_changes = std::max<std::size_t>(parts.facts.terms.all().size(), 1) - 1;
-  if (knows_ends_of_terms(parts.scenario)) result.two_leaders = parts.facts.running_leaders.overlaps(parts.measured.end);
+  if (knows_ends_of_terms(parts.scenario))
+    result.two_leaders = parts.facts.running_leaders.overlaps(parts.measured.end);
   result.leaderless = parts.liveness.leaderless();
   result.longest_leaderless = parts.liveness.longest_leaderless();
   result.without_quorum = parts.liveness.without_quorum();

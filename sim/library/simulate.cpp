@@ -58,9 +58,9 @@ class Runs {
   }
 
   Verdict end() {
-    if (verdict_.passed() && !changed_) verdict_.notes.push_back(sim::untested(why_unchanged()));
+    if (verdict_.passed() && !changed_) verdict_.notes.push_back(sim::untested(why_unchanged()).text);
     if (verdict_.passed() && test_.history.property && verdict_.applied == 0)
-      verdict_.notes.push_back(sim::untested("the property saw no delivered event"));
+      verdict_.notes.push_back(sim::untested("the property saw no delivered event").text);
     return std::move(verdict_);
   }
 
@@ -90,8 +90,8 @@ class Runs {
   }
 
   void judge_expectations(const sim::Outcome& outcome) {
-    for (const std::string& note : outcome.judgement.notes)
-      if (note.starts_with(sim::kUntested)) verdict_.notes.push_back(note);
+    for (const sim::Note& note : outcome.judgement.notes)
+      if (note.kind == sim::Note::Kind::untested) verdict_.notes.push_back(note.text);
     for (const sim::Expectation& expectation : outcome.judgement.expectations)
       if (!expectation.held) return fail("expect " + expectation.name, expectation.detail);
   }

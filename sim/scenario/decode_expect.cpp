@@ -6,10 +6,10 @@
 #include "sim/scenario/format_faults.hpp"
 #include "sim/scenario/format_messages.hpp"
 #include "sim/scenario/format_nodes.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/key_reader.hpp"
 #include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/rules.hpp"
 
 namespace sim {
 namespace {
@@ -17,8 +17,8 @@ namespace {
 // The invariants, and the rules of a test where there is one.
 Words known_rules(const Context& context) {
   Words names = invariant_names();
-  for (const InvariantRule& rule : test_rules())
-    if (context.programs || rule.name == kMissedFault || rule.name == kCommandRule) names.push_back(rule.name);
+  for (const Rule& rule : test_rules())
+    if (context.programs || rule.name == kMissedFault || rule.name == kCommandRule) names.emplace_back(rule.name);
   return names;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/tcp/loss_cost.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
 namespace {
@@ -31,7 +32,7 @@ std::uint64_t peak_bits_per_second(const std::vector<SubmitLoad>& loads) {
 
 bool overloads_tcp(const Scenario& scenario) {
   return scenario.transport == TransportModel::tcp &&
-         peak_bits_per_second(scenario.workload) * kSpareBandwidth > tcp_bits_per_second(scenario.network);
+         peak_bits_per_second(scenario.workload) * kWellLink.times_load > tcp_bits_per_second(scenario.network);
 }
 
 std::uint64_t tcp_bits_per_second(const LinkModel& link) {

@@ -6,7 +6,6 @@
 namespace sim {
 
 constexpr std::uint64_t kEventOverhead = 200;  // bytes of an event on its way, beside its payload
-constexpr std::uint64_t kSpareBandwidth = 4;   // a link carries each event twice, and repeats some of it
 
 // A burst may take a while: it counts as if it were spread over this time.
 constexpr Duration kSpread = Duration::s(5);

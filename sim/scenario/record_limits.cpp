@@ -5,6 +5,7 @@
 #include "sim/scenario/downtime.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format.hpp"
+#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/program_leaders.hpp"
 #include "sim/scenario/servers.hpp"

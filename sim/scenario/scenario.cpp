@@ -28,7 +28,7 @@ bool can_end(const Action& action) {
 const std::vector<std::string>& invariant_names() {
   static const std::vector<std::string> names = [] {
     std::vector<std::string> out;
-    for (const InvariantRule& invariant : invariants()) out.push_back(invariant.name);
+    for (const Rule& invariant : kInvariantRules) out.emplace_back(invariant.name);
     return out;
   }();
   return names;
@@ -113,10 +113,6 @@ bool simulates_files(const Scenario& scenario) {
 
 bool has_load_clients(const Scenario& scenario) {
   return std::ranges::any_of(scenario.workload, [](const SubmitLoad& load) { return load.clients > 0; });
-}
-
-bool has_liar(const Scenario& scenario) {
-  return any_fault(scenario, effect::kLie);
 }
 
 }  // namespace sim

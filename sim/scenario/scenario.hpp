@@ -471,8 +471,6 @@ core::MemberInfo numbered_member(std::size_t index);
 // The node is there from the start: it does not join before it ever leaves.
 bool founds(const Scenario& scenario, Member member);
 
-bool has_liar(const Scenario& scenario);
-
 // The key-value store runs in groups that have operations for it.
 bool uses_key_value(const Scenario& scenario);
 

@@ -1,11 +1,12 @@
-#include "sim/scenario/invariants.hpp"
-#include "sim/scenario/monitor_rules.hpp"
+#include <vector>
+
+#include "sim/scenario/rules.hpp"
 
 namespace sim {
 
-const std::vector<InvariantRule>& test_rules() {
+std::span<const Rule> test_rules() {
   using namespace failure;
-  static const std::vector<InvariantRule> all{
+  static const std::vector<Rule> all{
       {"program-ended", "A program runs until it is stopped."},
       {"server-ended", "A server runs in the foreground until it is stopped."},
       {"output-flood",
@@ -111,24 +112,6 @@ const std::vector<InvariantRule>& test_rules() {
       {"G-nonadjacent-realtime", "As G-nonadjacent, and in agreement with the times of requests and answers."},
       {"G2-realtime", "The order of the transactions agrees with the times of requests and answers."}};
   return all;
-}
-
-bool failure_is(std::string_view signature, unsigned any_trait) {
-  unsigned traits = signature.starts_with("expect ") ? failure::kOmission : 0;
-  if (signature == "expect delivered" || signature == "expect final_leader")
-    traits |= failure::kNeedsLinksAtEnd | failure::kMayNeedTime;
-  if (signature.starts_with(kMonitorRuleAtEnd))
-    traits = failure::kOmission | failure::kNeedsWholeRun | failure::kNeedsLoad | failure::kOfNoNode;
-  if (signature == "expect available_within") traits |= failure::kNeedsLoad;
-  if (signature == "expect at_least") traits |= failure::kNeedsWholeRun | failure::kNeedsLoad;
-  for (const InvariantRule& rule : test_rules())
-    if (rule.name == signature) traits = rule.traits;
-  return (traits & any_trait) != 0;
-}
-
-bool counts_cases(std::string_view rule) {
-  return is_monitor_rule(rule) || failure_is(rule, failure::kHasCases) ||
-         std::ranges::count(invariants(), rule, &InvariantRule::name) > 0;
 }
 
 }  // namespace sim

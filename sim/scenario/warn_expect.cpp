@@ -97,19 +97,13 @@ void warn_of_counts(const Scenario& scenario, const yaml::Node& expect, Problems
 
 // Why nothing in the run can concern the invariant; "": something can.
 std::string not_judged(const Scenario& scenario, const std::string& name) {
-  const auto is_one_of = [&](auto... names) { return ((name == names) || ...); };
-  if (is_one_of("bully", "liveness", "stability") && scenario.duration <= scenario.expect.settle)
+  const Rule& rule = rule_named(name);
+  if (rule.is_judged(judged::kWhenSettled) && scenario.duration <= scenario.expect.settle)
     return "it is judged `settle` (" + show(scenario.expect.settle) +
            ") after the last disturbance, and the run lasts " + show(scenario.duration);
-  if (is_one_of("no_double_dispatch", "beds", "workflow_order") && !scenario.dispatch)
-    return "the workload has no dispatch";
-  if (is_one_of("no_conflicting_green", "yellow_time", "no_starvation") && !scenario.lights)
-    return "the workload has no lights";
-  if (is_one_of("honesty") && !has_liar(scenario) && !has_disk_fault(scenario, DiskFault::What::rollback))
-    return "no fault makes a node a liar";
-  if (is_one_of("linearizable") && !uses_key_value(scenario))
-    return "the workload has no operations of the key-value store";
-  return "";
+  // A node on an old copy of its disk contradicts itself.
+  if (name == name_of(Invariant::honesty) && has_disk_fault(scenario, DiskFault::What::rollback)) return "";
+  return rule.applies_to(scenario) ? "" : std::string{rule.need.lack};
 }
 
 void warn_of_invariants(const Scenario& scenario, const yaml::Node& expect, Problems& warnings) {

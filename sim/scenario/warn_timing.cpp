@@ -4,6 +4,7 @@
 #include <numeric>
 #include <span>
 
+#include "sim/scenario/link_kinds.hpp"
 #include "sim/scenario/load_rate.hpp"
 #include "sim/scenario/settle.hpp"
 #include "sim/scenario/warnings.hpp"
@@ -65,7 +66,7 @@ void warn_of_timers(const DecodedFile& file, Problems& warnings) {
 
 void warn_of_tcp_throughput(const Scenario& scenario, const yaml::Node& network, Problems& warnings) {
   const std::uint64_t carried = tcp_bits_per_second(scenario.network);
-  const std::uint64_t needed = peak_bits_per_second(scenario.workload) * kSpareBandwidth;
+  const std::uint64_t needed = peak_bits_per_second(scenario.workload) * kWellLink.times_load;
   warnings.add(value_in(network, "transport"),
                "transport: with this loss and latency, TCP carries about " + std::to_string(carried / 1'000) +
                    "kbit, and the workload with its repeats may need " + std::to_string(needed / 1'000) +
@@ -119,7 +120,6 @@ void warn_of_distance(const DecodedFile& file, Problems& warnings) {
 }  // namespace
 
 void warn_of_timing(const DecodedFile& file, Problems& warnings) {
-  constexpr std::uint32_t kMostLoss = 100'000;
   const Scenario& scenario = file.scenario;
   if (scenario.group.size() == 1) return;
   warn_of_timers(file, warnings);
@@ -135,7 +135,7 @@ void warn_of_timing(const DecodedFile& file, Problems& warnings) {
   else if (scenario.group.size() > 2)
     warn_of_distance(file, warnings);
   if (overloads_tcp(scenario)) warn_of_tcp_throughput(scenario, network, warnings);
-  if (scenario.network.loss_ppm > kMostLoss)
+  if (scenario.network.loss_ppm > kWellLink.loss_ppm)
     warnings.add(network,
                  "loss: above 10% on all links, leaders are lost by chance, so `bully` and `liveness` may fail; "
                  "list the rules that must hold under `expect.invariants`");

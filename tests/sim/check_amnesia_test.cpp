@@ -18,7 +18,7 @@ sim::Scenario forgetful_group(std::size_t nodes) {
 }
 
 bool noted(const sim::Judgement& judgement, const std::string& note) {
-  return std::find(judgement.notes.begin(), judgement.notes.end(), note) != judgement.notes.end();
+  return std::ranges::count(judgement.notes, note, &sim::Note::text) > 0;
 }
 
 }  // namespace
@@ -130,7 +130,7 @@ TEST_CASE("what does not halt a group") {
     log.start_all().lead(n3, 1).at_s(2).crash(n3).crash(n2).restart(n2).restart(n3);
     const auto judgement = log.end_s(60);
     CHECK(names_of(judgement.violations) == Names{"bully", "liveness"});
-    CHECK(judgement.notes.back().find("halted") == std::string::npos);
+    CHECK(judgement.notes.back().text.find("halted") == std::string::npos);
   }
   SECTION("one damaged disk of three") {
     HandMadeRun log{3};

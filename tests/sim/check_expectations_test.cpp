@@ -38,7 +38,7 @@ TEST_CASE("a quiet run passes and says what it did not exercise") {
   CHECK(judgement.expectations.empty());
   CHECK(judgement.leader == n3);
   CHECK(judgement.epoch == 1);
-  CHECK(judgement.notes ==
+  CHECK(texts_of(judgement.notes) ==
         std::vector<std::string>{"not exercised: prefix_agreement", "not exercised: no_gap", "not exercised: integrity",
                                  "not exercised: fifo", "not exercised: causal", "not exercised: durability",
                                  "not exercised: bully", "not exercised: liveness", "not exercised: progress",
@@ -56,7 +56,7 @@ TEST_CASE("an invariant that is named must see something") {
     CHECK_FALSE(judgement.passed);
     CHECK(find(judgement, "epoch_leader").held);
     CHECK_FALSE(find(judgement, "fifo").held);
-    CHECK(judgement.notes == std::vector<std::string>{"no settled period"});
+    CHECK(texts_of(judgement.notes) == std::vector<std::string>{"no settled period"});
   }
   SECTION("it did") {
     log.submit(a1).deliver(n1, 1, a1);

@@ -153,7 +153,7 @@ TEST_CASE("what is not there is not missed") {
   const auto notes = [](sim::Scenario scenario) {
     scenario.expect.all_invariants = true;
     HandMadeRun log{std::move(scenario)};
-    return log.start_all().end_s(5).notes;
+    return texts_of(log.start_all().end_s(5).notes);
   };
   const std::string missed = "not exercised: no_conflicting_green";
   const std::vector<std::string> without = notes(group_of(4)), with = notes(lights_of(4));

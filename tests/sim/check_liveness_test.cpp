@@ -13,7 +13,7 @@ constexpr EventId a1 = EventId::of(n1, 1), b1 = EventId::of(n2, 1), e1 = EventId
 constexpr EventId own1 = EventId::made_in(1, 1);
 
 bool noted(const sim::Judgement& judgement, const std::string& note) {
-  return std::find(judgement.notes.begin(), judgement.notes.end(), note) != judgement.notes.end();
+  return std::ranges::count(judgement.notes, note, &sim::Note::text) > 0;
 }
 
 }  // namespace

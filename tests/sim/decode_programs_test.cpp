@@ -1,6 +1,6 @@
 // Scenarios whose nodes are programs: what they say, what they cannot say, and what is likely to be a mistake.
 #include "sim/scenario/command_words.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "tests/sim/decode_support.hpp"
 
 using namespace decode_support;

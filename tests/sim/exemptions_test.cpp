@@ -108,7 +108,7 @@ TEST_CASE("a run says so if its load met no fault") {
   const auto [at, notes] = GENERATE(table<std::string, int>({{"30s", 0}, {"55s", 1}}));
   const sim::Scenario scenario = loaded_group("faults: [{at: " + at + ", isolate: n1, for: 5s}]");
   const auto says_so = [](const std::string& note) { return note.starts_with("not tested: no request met a fault"); };
-  CHECK(std::ranges::count_if(sim::replay(scenario, 1).judgement.notes, says_so) == notes);
+  CHECK(std::ranges::count_if(texts_of(sim::replay(scenario, 1).judgement.notes), says_so) == notes);
 }
 
 TEST_CASE("most hidden outages are noticed, and each of the others has an exemption", "[survey]") {

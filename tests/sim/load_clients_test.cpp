@@ -76,7 +76,7 @@ TEST_CASE("`acked_within` does not judge a copy that its client has left behind"
   const sim::Judgement judgement = run(scenario).outcome.judgement;
   CHECK(judgement.passed);
   REQUIRE_FALSE(judgement.notes.empty());
-  CHECK_THAT(judgement.notes[0], Catch::Contains("with that time, c1:") && Catch::Contains(" waited 5.0"));
+  CHECK_THAT(judgement.notes[0].text, Catch::Contains("with that time, c1:") && Catch::Contains(" waited 5.0"));
 }
 
 TEST_CASE("`acked_within` judges the copies of clients that leave a slow group, too") {

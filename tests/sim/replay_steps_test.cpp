@@ -80,7 +80,7 @@ TEST_CASE("a group takes its steps, a millisecond apart") {
 
 TEST_CASE("steps that are not possible are skipped and counted in a note") {
   const auto notes = [](const std::string& steps) {
-    const std::vector<std::string> all = replayed(three("steps:\n" + steps)).judgement.notes;
+    const std::vector<std::string> all = texts_of(replayed(three("steps:\n" + steps)).judgement.notes);
     std::string found;
     for (const std::string& note : all)
       if (note.find("steps") != std::string::npos) found += note;

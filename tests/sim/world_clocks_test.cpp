@@ -125,7 +125,7 @@ TEST_CASE("a change of a clock's drift is a disturbance, but a constant drift is
   scenario.expect.final_leader = sim::Expect::FinalLeader{.who = sim::Expect::FinalLeader::Who::highest};
   scenario.faults = {at(Duration::s(1), drift(named({0}), 200'000)), at(Duration::s(1), drift(named({1}), -200'000))};
   const auto unsettled = [](const Run& run) {
-    const std::vector<std::string>& notes = run.outcome.judgement.notes;
+    const std::vector<std::string> notes = texts_of(run.outcome.judgement.notes);
     return std::find(notes.begin(), notes.end(), "no settled period") != notes.end();
   };
   const Run calm = world_test::run(scenario);

@@ -70,7 +70,7 @@ class OrderTest {
     const sim::Judgement judgement = log_.end_s(20);
     Names names = records::names_of(judgement.violations);
     for (const sim::Expectation& expectation : judgement.expectations)
-      if (expectation.name == "delivered" && expectation.reason == "undelivered") names.insert("delivered");
+      if (expectation.name == "delivered" && expectation.reason == sim::Reason::undelivered) names.insert("delivered");
     return names;
   }
 

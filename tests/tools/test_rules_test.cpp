@@ -9,7 +9,7 @@
 #include "sim/judge/histories/check.hpp"
 #include "sim/programs/clients/service.hpp"
 #include "sim/scenario/format_test.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace {
@@ -47,7 +47,7 @@ TEST_CASE("every rule that a program can violate is described") {
   for (const auto& [service, ignored] : tools::make_services(1)) known.insert(service);
   known.insert({"node-logs", "key-does-not-exist", "precondition-failed"});  // a folder, and errors in histories
   known.merge(names_in(sim::format::kConsistencyModels));
-  for (const sim::InvariantRule& rule : sim::test_rules()) known.insert(rule.name);
+  for (const sim::Rule& rule : sim::test_rules()) known.emplace(rule.name);
   std::size_t rules = 0;
   for (const std::string& name : names_in_sources()) {
     INFO(name << " is no rule in sim/scenario/test_rules.cpp");

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/scenario/link_kinds.hpp"
+
 namespace sim {
 namespace {
 
@@ -40,14 +42,14 @@ void Fitness::begin_period() {
   // Long tails of all latencies must not hide a member whose links are much worse.
   if (!troubled) troubled = finder_.troubled(sources_.scenario.group.timing.election_timeout);
   troubled_ = troubled.value_or(BitSet{});
-  for (std::size_t i = 0; i < next_at_first_.size(); ++i) next_at_first_[i] = sources_.history.next(static_cast<Member>(i));
+  for (std::size_t i = 0; i < next_at_first_.size(); ++i)
+    next_at_first_[i] = sources_.history.next(static_cast<Member>(i));
 }
 
 bool Fitness::all_good(const BitSet& members) const {
   if (majority_is_troubled_ || troubled_.count() > 0 || sources_.nodes.any_hangs()) return false;
-  constexpr std::uint64_t kBits = 16'000;
   const WellQuorum worst = finder_.measured(members);
-  const Duration sending = Duration::us(static_cast<std::int64_t>(kBits * 1'000'000 / worst.bits_per_second));
+  const Duration sending = Duration::us(static_cast<std::int64_t>(kBitsOnGoodLink * 1'000'000 / worst.bits_per_second));
   const Duration left = sources_.scenario.group.timing.heartbeat_interval / 2 - worst.pace - sending;
   return !members.any([&](std::size_t member) { return sources_.conditions.sync(static_cast<Member>(member)) > left; });
 }

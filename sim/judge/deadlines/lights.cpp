@@ -10,7 +10,8 @@ using core::Colour;
 using core::Instant;
 using core::LampName;
 
-LightsChecker::LightsChecker(const GroupFacts& sources, const Fitness& fitness, const LivenessChecker& liveness, Findings& findings)
+LightsChecker::LightsChecker(const GroupFacts& sources, const Fitness& fitness, const LivenessChecker& liveness,
+                             Findings& findings)
     : scenario_{&sources.scenario},
       plan_{&sources.scenario.group.apps.of<core::CityPlan>().lights},
       electorate_{&sources.electorate},

@@ -71,8 +71,7 @@ Duration LivenessChecker::time_to_relay() const {
 }
 
 void LivenessChecker::before_decision(Member node, Instant submitted, Instant at) {
-  if (submitted >= at - sources_.scenario.group.timing.election_timeout || fitness_.troubled().has(node))
-    return;
+  if (submitted >= at - sources_.scenario.group.timing.election_timeout || fitness_.troubled().has(node)) return;
   const bool is_judged = (settled(at) || must_relay(at)) && !sources_.electorate.halted();
   const std::vector<Component>& components = sources_.connectivity.components();
   for (std::size_t i = 0; i < components.size(); ++i) {

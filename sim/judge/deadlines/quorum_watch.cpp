@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/scenario/link_kinds.hpp"
+
 namespace sim {
 
 QuorumWatch::QuorumWatch(const GroupFacts& sources)
-    : sources_{sources},
-      finder_{sources},
-      limits_{sources.scenario, sources.conditions} {}
+    : sources_{sources}, finder_{sources}, limits_{sources.scenario, sources.conditions} {}
 
 bool QuorumWatch::on_role(const core::Record& record) {
   using core::Role;
@@ -84,7 +84,7 @@ bool QuorumWatch::has_only_standbys() const {
 }
 
 bool QuorumWatch::carries_load(Member a, Member b) const {
-  return sources_.conditions.between(a, b).bits_per_second >= finder_.load_bits_per_second();
+  return sources_.conditions.between(a, b).bits_per_second >= finder_.load_bits_per_second() * kThickLink.times_load;
 }
 
 bool QuorumWatch::linked(std::size_t a, std::size_t b) const {

@@ -4,6 +4,7 @@
 
 #include "sim/judge/deadlines/stated_limits.hpp"
 #include "sim/judge/verdict/names.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
 namespace {
@@ -41,13 +42,12 @@ bool StabilityChecker::is_unfit(Member node) const {
   return !quorum_.has(node) || quorum_.sources().conditions.sync(node) > quorum_.timing().heartbeat_interval / 2;
 }
 
-// Below this, the probes themselves fill it.
 bool StabilityChecker::has_thin_link(Member node) const {
-  constexpr std::uint64_t kLeastBitsPerSecond = 100'000;
   return quorum_.members().any([&](std::size_t i) {
     const auto member = static_cast<Member>(i);
-    return member != node && (!quorum_.carries_load(node, member) ||
-                              quorum_.sources().conditions.between(node, member).bits_per_second < kLeastBitsPerSecond);
+    return member != node &&
+           (!quorum_.carries_load(node, member) ||
+            quorum_.sources().conditions.between(node, member).bits_per_second < kThickLink.bits_per_second);
   });
 }
 

@@ -15,8 +15,7 @@ class StabilityChecker {
   static constexpr std::int64_t kWindow = 16;  // election timeouts
 
   // REQUIRES: everything given outlives it, and knows each record first.
-  StabilityChecker(const QuorumWatch& quorum, Findings& findings)
-      : quorum_{quorum}, findings_{findings} {}
+  StabilityChecker(const QuorumWatch& quorum, Findings& findings) : quorum_{quorum}, findings_{findings} {}
 
   void on_role(const core::Record& record);
   void on_disturbance(const core::Record& record);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/judge/deadlines/well_quorum.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
 
@@ -22,7 +23,7 @@ inline std::string limit_of_pace(const WellQuorum& quorum, const Conditions& con
 }
 
 inline std::string limit_of_loss(const WellQuorum& quorum) {
-  return quorum.loss_ppm <= WellQuorum::kMostLoss / 2 ? "" : beyond_limit("a loss above 5% can delay a takeover");
+  return quorum.loss_ppm <= kPromptLink.loss_ppm ? "" : beyond_limit("a loss above 5% can delay a takeover");
 }
 
 }  // namespace sim

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/scenario/link_kinds.hpp"
+
 namespace sim {
 
 namespace {
@@ -32,14 +34,14 @@ Duration TimeLimits::of_event(const WellQuorum& quorum) {
   return kBound + quorum.pace * kPaces;
 }
 
-// Only the links of a leader outside the well quorum lose more than kMostLoss, and such a leader must be replaced.
+// Only the links of a leader outside the well quorum lose more than a well link, and such a leader must be replaced.
 Duration TimeLimits::of_repeats(const WellQuorum& quorum) const {
   const core::Timing& timing = scenario_.group.timing;
   const Duration first = std::max(timing.retransmit, quorum.held_by_loss);
   const Duration by_chance = repeats(quorum.loss_ppm, first);
-  if (quorum.loss_ppm <= WellQuorum::kMostLoss) return by_chance;
+  if (quorum.loss_ppm <= kWellLink.loss_ppm) return by_chance;
   const Duration replacement = of_election() + timing.heartbeat_interval * kNoticeSlow;
-  return std::min(by_chance, replacement + repeats(WellQuorum::kMostLoss, first));
+  return std::min(by_chance, replacement + repeats(kWellLink.loss_ppm, first));
 }
 
 // Two repeats: of the event to the leader, and of its entry from there.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/link_kinds.hpp"
 #include "sim/scenario/load_rate.hpp"
 #include "sim/scenario/units.hpp"
 
@@ -79,7 +80,9 @@ class Advice {
     return (plan.green + plan.yellow + plan.all_red) * plan.approaches * 2;
   }
 
-  [[nodiscard]] bool fault_outlasts_run() const { return facts_.faults.last_end() >= core::Instant{} + scenario_.duration; }
+  [[nodiscard]] bool fault_outlasts_run() const {
+    return facts_.faults.last_end() >= core::Instant{} + scenario_.duration;
+  }
 
   // As it would be in a longer run.
   [[nodiscard]] Duration settled_from() const {
@@ -166,8 +169,8 @@ class Advice {
       return "links must carry four times the load; needs `bandwidth: " + show_bandwidth((needed / step + 1) * step) +
              "`";
     }
-    if (scenario_.network.loss_ppm > WellQuorum::kMostLoss)
-      return "the links lose too much; needs `loss: " + show_share(WellQuorum::kMostLoss) + "` or less";
+    if (scenario_.network.loss_ppm > kWellLink.loss_ppm)
+      return "the links lose too much; needs `loss: " + show_share(kWellLink.loss_ppm) + "` or less";
     return after_faults("no majority has right clocks, and links and disks that are fast enough for the timers");
   }
 

@@ -4,17 +4,13 @@
 
 #include "sim/judge/deadlines/time_limits.hpp"
 #include "sim/judge/facts/troubled_members.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
-namespace {
-
-constexpr std::uint64_t kHeartbeatBits = 16'000;  // a second: two heartbeats, and probes
-
-}  // namespace
-
 std::uint64_t needed_bandwidth(const Scenario& scenario, std::uint64_t load) {
   const std::int64_t heartbeats = Duration::s(1).ns / scenario.group.timing.heartbeat_interval.ns;
-  return std::max(kHeartbeatBits, static_cast<std::uint64_t>(heartbeats) * kHeartbeatBits / 2) + load * kSpareBandwidth;
+  return std::max(kWellLink.bits_per_second, static_cast<std::uint64_t>(heartbeats) * kWellLink.bits_per_second / 2) +
+         load * kWellLink.times_load;
 }
 
 WellQuorumFinder::WellQuorumFinder(const GroupFacts& sources)
@@ -41,8 +37,8 @@ std::optional<BitSet> WellQuorumFinder::troubled(Duration tolerated) {
   // An event takes two round trips, and a window must hold the load of that time.
   const auto window_ms = static_cast<std::int64_t>(TimeLimits::kWindow.bytes * 8'000 / (load_ + 1));
   const Duration longest = std::max(Duration::ms(window_ms / 2), sources_.scenario.group.timing.heartbeat_interval);
-  const Conditions::LinkQuality worst{std::max(tolerated, std::min(sources_.conditions.claim_timeout(), longest)),
-                                      WellQuorum::kMostLoss, needed_bandwidth(sources_.scenario, load_ + events)};
+  const LinkKind worst{std::max(tolerated, std::min(sources_.conditions.claim_timeout(), longest)), kWellLink.loss_ppm,
+                       needed_bandwidth(sources_.scenario, load_ + events)};
   const core::Config& group = sources_.scenario.group;
   return troubled_members(sources_.electorate, sources_.connectivity, sources_.conditions, worst,
                           group.takeover == core::Takeover::never ? nullptr : &group);
@@ -113,7 +109,7 @@ bool WellQuorumFinder::fast_enough(Member a, Member b, const Need& need) const {
   const Conditions::LinkQuality link = sources_.conditions.between(a, b);
   const Duration sync = std::max(sources_.conditions.sync(a), sources_.conditions.sync(b));
   const bool load_counts = need.spare == Spare::all_links || sources_.conditions.is_thinned(a, b);
-  return link.round_trip + sync <= need.pace && link.loss_ppm <= WellQuorum::kMostLoss &&
+  return link.round_trip + sync <= need.pace && link.loss_ppm <= kWellLink.loss_ppm &&
          link.bits_per_second >= needed_bandwidth(sources_.scenario, load_counts ? load_ : 0);
 }
 

@@ -15,8 +15,6 @@
 namespace sim {
 
 struct WellQuorum {
-  static constexpr std::uint32_t kMostLoss = 100'000;  // ppm: a link that loses more is not well
-
   BitSet members;
   Duration pace;                      // the longest round trip between two of them, and the longest sync
   std::uint32_t loss_ppm = 0;         // the greatest of their links

@@ -245,8 +245,10 @@ void RecoveryChecker::add_to(Judgement& judgement) const {
                              .why = recovered ? "" : why_undecided(),
                              .is_about_end = true});
   if (const std::optional<std::string> outage = allowed_outage(); outage && !scenario_.expect.available_within)
-    judgement.notes.push_back(std::string{kStoppedNode} + "; " + *outage +
-                              " while it reached a majority. If that is not by design, set `expect.available_within`");
+    judgement.notes.push_back(
+        {"a node has stopped serving; " + *outage +
+             " while it reached a majority. If that is not by design, set `expect.available_within`",
+         Note::Kind::stopped_node});
 }
 
 }  // namespace sim

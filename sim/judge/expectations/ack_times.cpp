@@ -119,18 +119,18 @@ void AckTimes::measure_in_all(EventIndex event, core::Instant until) {
   if (length > longest_in_all_.length) longest_in_all_ = {event, length};
 }
 
-void AckTimes::add_notes(std::vector<std::string>& notes) const {
+void AckTimes::add_notes(Notes& notes) const {
   const Duration length = std::max(longest_in_all_.length, longest_request_.first);
   if (!on_ || length <= std::max(longest_.length, *scenario_.expect.acked_within)) return;
   const core::EventId id =
       length == longest_request_.first ? longest_request_.second : history_.facts(longest_in_all_.event).id;
-  notes.push_back("acked_within counts no time in which a node is stopped, cut off or on bad links; with that time, " +
-                  Names{scenario_.group}.of(id) + " waited " + in_seconds(length));
+  notes.push_back({"acked_within counts no time in which a node is stopped, cut off or on bad links; with that time, " +
+                   Names{scenario_.group}.of(id) + " waited " + in_seconds(length)});
 }
 
 Expectation AckTimes::answer(const LivenessChecker& liveness) const {
   if (longest_.event == 0)
-    return {"acked_within", false, "no event was accepted at a member of a well quorum", "no event"};
+    return {"acked_within", false, "no event was accepted at a member of a well quorum", Reason::no_event};
   const Duration limit = *scenario_.expect.acked_within;
   const EventFacts& facts = history_.facts(longest_.event);
   const Names names{scenario_.group};
@@ -147,7 +147,7 @@ Expectation AckTimes::answer(const LivenessChecker& liveness) const {
           "the longest wait was " + in_seconds(longest_.length) + ": " + event +
               (longest_.answered ? "was answered then" : "was not answered in that time") + excused +
               "; the limit is " + in_seconds(limit),
-          early ? "late at the start" : "late",
+          early ? Reason::late_at_start : Reason::late,
           0,
           measured_,
           skipped_,

@@ -28,7 +28,7 @@ class AckTimes {
   void end(core::Instant at);
   [[nodiscard]] Expectation answer(const LivenessChecker& liveness) const;  // REQUIRES: end() was called
   // If an event has waited too long, and only the stopped clock excuses that.
-  void add_notes(std::vector<std::string>& notes) const;
+  void add_notes(Notes& notes) const;
 
  private:
   struct Node {

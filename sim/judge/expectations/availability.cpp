@@ -2,6 +2,7 @@
 
 #include "sim/judge/facts/troubled_members.hpp"
 #include "sim/judge/verdict/names.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
 namespace {
@@ -73,7 +74,7 @@ Expectation Availability::answer() const {
   const Duration limit = scenario_.expect.available_within.value();
   Expectation answer{.name = "available_within",
                      .detail = "no node of a connected majority was asked",
-                     .reason = "no request",
+                     .reason = Reason::no_request,
                      .judged = outages_.judged(),
                      .skipped = outages_.skipped()};
   if (answer.judged == 0) return answer;
@@ -97,7 +98,7 @@ Expectation Availability::answer() const {
   }
   answer.held = longest <= limit;
   answer.detail += "; the limit is " + in_seconds(limit) + (answer.held ? "" : "; " + last_failure);
-  answer.reason = "outage";
+  answer.reason = Reason::late;
   return answer;
 }
 

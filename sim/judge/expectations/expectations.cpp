@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "sim/judge/verdict/names.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 
 namespace sim {
 
@@ -22,8 +22,9 @@ std::string joined(const std::vector<std::string>& parts, const char* separator)
 Expectation named_invariant(const std::string& name, const EndedRun& run) {
   const Findings& findings = run.findings;
   const std::uint64_t times = findings.times_exercised(name);
-  const bool needs_calm = name == "liveness" || name == "bully" || name == "stability";
-  if (times == 0 && needs_calm && std::ranges::count(run.facts.scenario.messages, MessageFate::kAll, &MessageFate::nth) > 0)
+  const bool needs_calm = rule_named(name).is_judged(judged::kWhenSettled);
+  if (times == 0 && needs_calm &&
+      std::ranges::count(run.facts.scenario.messages, MessageFate::kAll, &MessageFate::nth) > 0)
     return not_required(name, Exemption::bad_link, "an item of `messages` with `nth: all` left it no time");
   if (times == 0) return {name, false, "not exercised: nothing in the run concerns it"};
   return {name, true, "judged " + counted(times, "time") + ", violated " + counted(findings.count(name), "time")};
@@ -36,26 +37,26 @@ Expectation final_leader(const Expect::FinalLeader& wanted, const EndedRun& run)
 
 Expectation leader_within(Duration limit, const EndedRun& run) {
   const LivenessChecker& liveness = run.liveness;
-  if (!liveness.any_majority()) return {"leader_within", false, "there never was a connected majority", "no majority"};
-  if (run.findings.times_exercised("epoch_leader") == 0)
-    return {"leader_within", false, "no node ever led", "no leader"};
+  if (!liveness.any_majority())
+    return {"leader_within", false, "there never was a connected majority", Reason::no_majority};
+  if (run.facts.terms.all().empty()) return {"leader_within", false, "no node ever led", Reason::no_leader};
   const Duration longest = liveness.longest_leaderless();
   Expectation answer{"leader_within", longest <= limit,
                      "the longest time in which a connected majority had no leader was " + in_seconds(longest) +
                          ", from " + in_seconds(liveness.longest_from()) + " on; the limit is " + in_seconds(limit),
-                     liveness.longest_from() == core::Instant{} ? "late at the start" : "late"};
+                     liveness.longest_from() == core::Instant{} ? Reason::late_at_start : Reason::late};
   answer.evidence.at = liveness.longest_from() + longest;
   return answer;
 }
 
 Expectation leader_changes(std::uint64_t allowed, const EndedRun& run) {
   const std::vector<Term>& terms = run.facts.terms.all();
-  if (terms.empty()) return {"leader_changes", false, "no node ever led", "no leader"};
+  if (terms.empty()) return {"leader_changes", false, "no node ever led", Reason::no_leader};
   const std::uint64_t changes = terms.size() - 1;
   Expectation answer{"leader_changes", changes <= allowed,
                      "after the first leader, a node began to lead " + counted(changes, "time") + "; the limit is " +
                          std::to_string(allowed),
-                     "too many"};
+                     Reason::too_many};
   if (!answer.held) answer.evidence.at = terms[allowed + 1].from;
   return answer;
 }
@@ -70,7 +71,7 @@ Expectation two_leaders_at_most(Duration limit, const EndedRun& run) {
   if (!longest) return answer;
   answer.held = longest->length() <= limit;
   answer.detail = text_of(*longest, run.facts.scenario.group) + "; the limit is " + in_seconds(limit);
-  answer.reason = "too long";
+  answer.reason = Reason::late;
   answer.evidence.at = longest->from;
   return answer;
 }
@@ -78,7 +79,7 @@ Expectation two_leaders_at_most(Duration limit, const EndedRun& run) {
 Expectation false_suspicions(std::uint64_t allowed, const EndedRun& run) {
   const std::vector<core::Record>& all = run.measured.detector.false_suspicions();
   Expectation answer{"false_suspicions", all.size() <= allowed,
-                     "a running node was suspected " + counted(all.size(), "time"), "too many"};
+                     "a running node was suspected " + counted(all.size(), "time"), Reason::too_many};
   if (!answer.held) {
     answer.detail +=
         ", first " + run.names.of(all[0].peer) + " by " + run.names.of(all[0].node) + " at " + in_seconds(all[0].at);
@@ -91,8 +92,9 @@ Expectation false_suspicions(std::uint64_t allowed, const EndedRun& run) {
 // How far each live node has got in the observed order, beginning with those that are furthest behind.
 void add_observed_progress(Expectation& answer, const EndedRun& run, core::Seq due) {
   std::map<core::Seq, BitSet> nodes_at;
-  run.facts.connectivity.live_nodes().each(
-      [&](std::size_t node) { nodes_at[std::min(due, run.facts.history.reached(static_cast<Member>(node)))].insert(node); });
+  run.facts.connectivity.live_nodes().each([&](std::size_t node) {
+    nodes_at[std::min(due, run.facts.history.reached(static_cast<Member>(node)))].insert(node);
+  });
   for (const auto& [reached, nodes] : nodes_at) {
     const bool is_one = nodes.count() == 1;
     answer.detail += "; " + run.names.of(nodes) + (is_one ? " has " : " have ");
@@ -111,16 +113,17 @@ Expectation observed_at_all(const EndedRun& run, core::Instant latest) {
     return {"delivered", false,
             "no node delivered an event early enough: those of the last " + in_seconds(run.measured.end - latest) +
                 " do not count, so the run may need a longer `duration`",
-            "no event"};
+            Reason::no_event};
   const BitSet live = run.facts.connectivity.live_nodes();
-  if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
+  if (live.count() == 0) return {"delivered", false, "no node is live at the end", Reason::no_live_node};
   BitSet behind;
   live.each([&](std::size_t node) {
     if (run.facts.history.reached(static_cast<Member>(node)) < due) behind.insert(node);
   });
   const std::string events = "the " + counted(due, "event") + " that any node had delivered by " + in_seconds(latest);
   if (behind.count() == 0) return {"delivered", true, counted(live.count(), "live node") + " delivered " + events};
-  Expectation answer{"delivered", false, run.names.of(behind) + " did not deliver all of " + events, "undelivered"};
+  Expectation answer{"delivered", false, run.names.of(behind) + " did not deliver all of " + events,
+                     Reason::undelivered};
   add_observed_progress(answer, run, due);
   return answer;
 }
@@ -144,12 +147,13 @@ Expectation delivered_all(const EndedRun& run) {
   const BitSet due = deliverable(run, latest);
   if (const auto halted = run.facts.electorate.halted())
     return not_required("delivered", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
-  if (node_traits(run.facts.scenario).are_observed && !judges_order(*run.facts.scenario.test)) return observed_at_all(run, latest);
+  if (node_traits(run.facts.scenario).are_observed && !judges_order(*run.facts.scenario.test))
+    return observed_at_all(run, latest);
   if (due.count() == 0)
     return {"delivered", false,
             "no event was accepted early enough: those of the last " + in_seconds(run.measured.end - latest) +
                 " (election_timeout + hold_timeout) do not count, nor those that died with their node",
-            "no event"};
+            Reason::no_event};
   std::vector<std::string> parts;
   Evidence evidence;
   const BitSet live = run.facts.connectivity.live_nodes();
@@ -160,9 +164,9 @@ Expectation delivered_all(const EndedRun& run) {
     parts.push_back(run.names.of(static_cast<Member>(node)) + " lacks " + counted(open.size(), "event") +
                     ", the first " + run.names.of(run.facts.history.facts(open.front()).id));
   });
-  if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
+  if (live.count() == 0) return {"delivered", false, "no node is live at the end", Reason::no_live_node};
   if (!parts.empty())
-    return {.name = "delivered", .detail = joined(parts, "; "), .reason = "undelivered", .evidence = evidence};
+    return {.name = "delivered", .detail = joined(parts, "; "), .reason = Reason::undelivered, .evidence = evidence};
   return {"delivered", true,
           counted(due.count(), "event") + " accepted by " + in_seconds(latest) + " decided at " +
               counted(live.count(), "live node")};
@@ -176,7 +180,7 @@ EventIndex index_of(std::uint32_t event, const EndedRun& run) {
 
 Expectation delivered_events(const EndedRun& run) {
   const BitSet live = run.facts.connectivity.live_nodes();
-  if (live.count() == 0) return {"delivered", false, "no node is live at the end", "no node is live"};
+  if (live.count() == 0) return {"delivered", false, "no node is live at the end", Reason::no_live_node};
   for (const std::uint32_t event : run.facts.scenario.expect.delivered) {
     const PlannedEvent& planned = run.facts.scenario.events[event];
     const EventIndex index = index_of(event, run);
@@ -184,7 +188,7 @@ Expectation delivered_events(const EndedRun& run) {
       return {"delivered", false,
               planned.name + " was never submitted: " + run.names.of(planned.from) + " was stopped or refused it at " +
                   in_seconds(planned.at),
-              "not accepted"};
+              Reason::not_accepted};
     BitSet lacking;
     live.each([&](std::size_t node) {
       if (run.facts.history.place(static_cast<Member>(node), index) == 0) lacking.insert(node);
@@ -195,12 +199,12 @@ Expectation delivered_events(const EndedRun& run) {
     return {.name = "delivered",
             .detail = planned.name + " (" + run.names.of(facts.id) + ") was " +
                       (rejected ? "rejected" : "not delivered at " + run.names.of(lacking)),
-            .reason = rejected ? "rejected" : "undelivered",
+            .reason = rejected ? Reason::rejected : Reason::undelivered,
             .evidence = {.events = {facts.id}}};
   }
-  return {
-      "delivered", true,
-      counted(run.facts.scenario.expect.delivered.size(), "event") + " delivered at " + counted(live.count(), "live node")};
+  return {"delivered", true,
+          counted(run.facts.scenario.expect.delivered.size(), "event") + " delivered at " +
+              counted(live.count(), "live node")};
 }
 
 Expectation completed_all(const EndedRun& run) {
@@ -212,13 +216,13 @@ Expectation completed_all(const EndedRun& run) {
                         "the run does not end in a settled period with a connected majority");
   const DispatchChecker::Account account = run.dispatch.account(latest);
   if (account.acknowledged == 0)
-    return {"completed", false, "no crash was acknowledged by " + in_seconds(latest), "no crash"};
+    return {"completed", false, "no crash was acknowledged by " + in_seconds(latest), Reason::no_event};
   const std::string all = std::to_string(account.acknowledged) + (account.acknowledged == 1 ? " crash" : " crashes") +
                           " acknowledged by " + in_seconds(latest);
   if (account.open.empty()) return {"completed", true, all + ", all completed"};
   return {"completed", false,
           std::to_string(account.open.size()) + " of " + all + " not completed, the first " + account.open.front(),
-          "not completed"};
+          Reason::undelivered};
 }
 
 std::uint64_t count_of(const Expect::Count& wanted, const EndedRun& run) {
@@ -227,13 +231,13 @@ std::uint64_t count_of(const Expect::Count& wanted, const EndedRun& run) {
 }
 
 Expectation at_least(const EndedRun& run) {
-  Expectation answer{"at_least", true, ""};
+  Expectation answer{"at_least", true, "", Reason::too_few};
   for (const Expect::Count& wanted : run.facts.scenario.expect.at_least) {
     const std::uint64_t count = count_of(wanted, run);
     answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + wanted.name() + ", wanted " +
                      std::to_string(wanted.count);
     if (count > 0 && count >= wanted.count) continue;
-    if (answer.held) answer.reason = "too few " + wanted.name(), answer.reached = count;
+    if (answer.held) answer.subject = wanted.name(), answer.reached = count;
     if (answer.held) answer.evidence = {.kind = wanted.kind, .type = wanted.type};
     answer.held = false;
   }
@@ -241,7 +245,7 @@ Expectation at_least(const EndedRun& run) {
 }
 
 Expectation at_most(const EndedRun& run) {
-  Expectation answer{"at_most", true, ""};
+  Expectation answer{"at_most", true, "", Reason::too_many};
   for (const Expect::Count& allowed : run.facts.scenario.expect.at_most) {
     const std::uint64_t count = count_of(allowed, run);
     answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + allowed.name() + ", allowed " +
@@ -249,7 +253,7 @@ Expectation at_most(const EndedRun& run) {
     if (count <= allowed.count) continue;
     if (allowed.kind == core::Kind::leader)
       answer.detail += " (each node records whom it takes for the leader; to count elections, use `leader_changes`)";
-    if (answer.held) answer.reason = "too many " + allowed.name();
+    if (answer.held) answer.subject = allowed.name();
     if (answer.held) answer.evidence = {.kind = allowed.kind, .type = allowed.type};
     answer.held = false;
   }
@@ -257,14 +261,14 @@ Expectation at_most(const EndedRun& run) {
 }
 
 Expectation sent_at_most(const EndedRun& run) {
-  Expectation answer{"sent_at_most", true, ""};
+  Expectation answer{"sent_at_most", true, "", Reason::too_many};
   for (const auto& [type, allowed] : run.facts.scenario.expect.sent_at_most) {
     const std::uint64_t count = run.measured.sent.contains(type) ? run.measured.sent.at(type) : 0;
     answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + type + " sent, allowed " +
                      std::to_string(allowed);
     if (count <= allowed || !answer.held) continue;
     answer.held = false;
-    answer.reason = "too many " + type;
+    answer.subject = type;
     answer.evidence = {.kind = core::Kind::send, .type = type};
   }
   return answer;
@@ -275,7 +279,7 @@ Expectation sent_at_most(const EndedRun& run) {
 Expectation order(const EndedRun& run) {
   std::vector<std::string> parts;
   bool held = true;
-  std::string reason;
+  Reason reason{};
   Evidence evidence;
   const std::vector<std::uint32_t>& wanted = run.facts.scenario.expect.order;
   for (std::size_t i = 0; i + 1 < wanted.size(); ++i) {
@@ -288,11 +292,13 @@ Expectation order(const EndedRun& run) {
       both.insert(node);
       if (a > b) wrong.insert(node);
     }
-    held = held && both.count() > 0 && wrong.count() == 0;
+    const bool fails_first = held && (both.count() == 0 || wrong.count() > 0);
+    held = held && !fails_first;
     for (const EventIndex event : {first, second})
-      if (!held && reason.empty() && event != 0) evidence.events.push_back(run.facts.history.facts(event).id);
-    if (!held && reason.empty()) reason = both.count() == 0 ? "not delivered" : "wrong order";
-    const std::string pair = run.facts.scenario.events[wanted[i]].name + " before " + run.facts.scenario.events[wanted[i + 1]].name;
+      if (fails_first && event != 0) evidence.events.push_back(run.facts.history.facts(event).id);
+    if (fails_first) reason = both.count() == 0 ? Reason::undelivered : Reason::wrong_order;
+    const std::string pair =
+        run.facts.scenario.events[wanted[i]].name + " before " + run.facts.scenario.events[wanted[i + 1]].name;
     parts.push_back(both.count() == 0    ? "no node has delivered both, " + pair
                     : wrong.count() == 0 ? pair + " at " + counted(both.count(), "node")
                                          : "not " + pair + " at " + run.names.of(wrong));
@@ -320,8 +326,9 @@ void demand_judged(const Expect& expect, Judgement& judgement) {
   const std::vector<std::string> untested = rules_without_case(expect, judgement);
   Expectation answer{"judged", untested.empty(), "the run has tested " + joined(expect.judged, ", ")};
   if (!answer.held) {
-    answer.reason = joined(untested, ", ");
-    answer.detail = "nothing in the run has tested " + answer.reason +
+    answer.reason = Reason::no_case;
+    answer.subject = joined(untested, ", ");
+    answer.detail = "nothing in the run has tested " + answer.subject +
                     ", so a pass would not show that it holds. If correct nodes give it no case here, make the run "
                     "longer, or remove it from `expect.judged`";
   }
@@ -340,7 +347,7 @@ Expectation expected_violations(const std::vector<std::string>& names, const Fin
     parts.push_back(name + (count == 0 ? " was not violated, though the scenario expects it"
                                        : " violated " + counted(count, "time")));
   }
-  return {"violations", held, joined(parts, "; "), joined(missing, " ")};
+  return {.name = "violations", .held = held, .detail = joined(parts, "; "), .subject = joined(missing, " ")};
 }
 
 std::vector<Expectation> evaluate(const EndedRun& run, const std::vector<std::string>& fault_problems) {

@@ -27,7 +27,11 @@ using SentCounts = std::map<std::string, std::uint64_t>;  // by type of message
 struct Measured {
   // REQUIRES: both outlive it.
   Measured(const GroupFacts& run, const ProgressChecker& progress)
-      : detector{run}, leader_times{run}, ack_times{run, progress}, availability{run}, silences{run.scenario, run.connectivity} {}
+      : detector{run},
+        leader_times{run},
+        ack_times{run, progress},
+        availability{run},
+        silences{run.scenario, run.connectivity} {}
 
   DetectorMeter detector;
   LeaderTimes leader_times;

@@ -28,10 +28,10 @@ bool names_right(const Expect::FinalLeader& wanted, Member followed, Member firs
   return false;
 }
 
-std::string wrong_leader(const Expect::FinalLeader& wanted, Member followed, const core::Config& group) {
-  if (followed == kNobody) return "nobody leads";
-  if (wanted.who != Expect::FinalLeader::Who::member) return "another node leads";
-  return group.outranks(followed, wanted.member) ? "a higher node leads" : "a lower node leads";
+Reason wrong_leader(const Expect::FinalLeader& wanted, Member followed, const core::Config& group) {
+  if (followed == kNobody) return Reason::nobody_leads;
+  if (wanted.who != Expect::FinalLeader::Who::member) return Reason::another_leads;
+  return group.outranks(followed, wanted.member) ? Reason::higher_leads : Reason::lower_leads;
 }
 
 std::string expected(const Expect::FinalLeader& wanted, Member highest, const Names& names) {
@@ -53,7 +53,7 @@ LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const GroupFacts
   const bool held = names_right(wanted, leader, leader, highest);
   const Member meant = wanted.who == Expect::FinalLeader::Who::highest ? highest : wanted.member;
   const std::string instead = held || meant == kNobody || leader == kNobody ? "" : ", not " + Names{group}.of(meant);
-  return {held, Names{group}.of(leader) + " leads" + instead, held ? "" : wrong_leader(wanted, leader, group)};
+  return {held, Names{group}.of(leader) + " leads" + instead, wrong_leader(wanted, leader, group)};
 }
 
 }  // namespace
@@ -66,7 +66,8 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const GroupFacts&
   bool held = true;
   Member shared = kNobody;  // when it held
   std::size_t asked = 0;
-  std::string each, reason, instead;
+  std::string each, instead;
+  Reason reason{};
   for (const Component& component : run.connectivity.components()) {
     if (majority && !component.majority) continue;
     Member first = kNobody;
@@ -74,15 +75,15 @@ LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const GroupFacts&
       const Member followed = run.terms.followed_by(static_cast<Member>(node));
       if (first == kNobody) first = shared = followed;
       if (!names_right(wanted, followed, first, component.highest)) {
-        held = false;
         instead = ", but " + expected(wanted, component.highest, names);
-        if (reason.empty() || followed != kNobody) reason = wrong_leader(wanted, followed, group);
+        if (held || followed != kNobody) reason = wrong_leader(wanted, followed, group);
+        held = false;
       }
       each += (each.empty() ? "" : ", ") + names.of(static_cast<Member>(node)) + " follows " + names.of(followed);
       ++asked;
     });
   }
-  if (asked == 0) return {false, "no node is live", "no node is live"};
+  if (asked == 0) return {false, "no node is live", Reason::no_live_node};
   if (held && asked > 1 && shared == kNobody)
     return {held, "none of the " + std::to_string(asked) + " nodes asked follows a leader"};
   if (held && asked > 1)
@@ -102,18 +103,19 @@ void LeaderTimes::set_next() {
 }
 
 Expectation LeaderTimes::answer() const {
-  std::string detail, reason;
-  for (const LeaderAnswer& answer : answers_)
-    if (reason.empty()) reason = answer.reason;
+  std::string detail;
   for (std::size_t i = 0; i < run_.scenario.expect.leader_at.size(); ++i)
     detail += (i == 0 ? "" : "; ") + ("at " + in_seconds(run_.scenario.expect.leader_at[i].at) + " ") +
               (i < answers_.size() ? answers_[i].detail : "the run was over");
   const bool held =
       answers_.size() == run_.scenario.expect.leader_at.size() &&
       std::all_of(answers_.begin(), answers_.end(), [](const LeaderAnswer& answer) { return answer.held; });
-  Expectation all{"leader_at", held, detail, reason};
-  for (std::size_t i = answers_.size(); i-- > 0;)
-    if (!answers_[i].held) all.evidence.at = core::Instant{} + run_.scenario.expect.leader_at[i].at;
+  Expectation all{"leader_at", held, detail};
+  for (std::size_t i = answers_.size(); i-- > 0;) {
+    if (answers_[i].held) continue;
+    all.reason = answers_[i].reason;
+    all.evidence.at = core::Instant{} + run_.scenario.expect.leader_at[i].at;
+  }
   return all;
 }
 

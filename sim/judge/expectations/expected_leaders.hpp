@@ -12,7 +12,7 @@ namespace sim {
 struct LeaderAnswer {
   bool held = false;
   std::string detail;    // "n5 is followed by all 5 nodes asked"
-  std::string reason{};  // as in Expectation: "a lower node leads"
+  Reason reason{};
 };
 
 // Whom the nodes follow now. The nodes of connected majorities are asked; if there is none, all live nodes.

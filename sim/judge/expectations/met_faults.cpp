@@ -25,8 +25,8 @@ void MetFaults::on_request(const core::Record& record) {
 void MetFaults::on_fault() {
   const FaultSpan& span = run_.faults.all().back();
   if (!span.is_in_force() || span.fault == nullptr) return;
-  const bool is_awaited =
-      std::ranges::any_of(run_.requests.all(), [&](const auto& open) { return is_of_load(open.first, open.second.since); });
+  const bool is_awaited = std::ranges::any_of(
+      run_.requests.all(), [&](const auto& open) { return is_of_load(open.first, open.second.since); });
   last_strike_ = span.from;
   stopped_ = stopped_ || (asked_ && span.type->has(effect::kStop));
   (is_awaited ? met_ : late_) = true;
@@ -56,7 +56,7 @@ std::string MetFaults::advice() const {
 }
 
 // Single events and requests are placed by the scenario's author, and so are not questioned.
-void MetFaults::add_notes(std::vector<std::string>& notes) const {
+void MetFaults::add_notes(Notes& notes) const {
   if (!scenario_.events.empty() || (!has_clients(scenario_) && scenario_.workload.empty())) return;
   if (!asked_)
     notes.push_back(untested("no request was made"));

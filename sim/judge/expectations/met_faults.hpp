@@ -7,6 +7,7 @@
 
 #include "core/trace/record.hpp"
 #include "sim/judge/facts/run_facts.hpp"
+#include "sim/judge/verdict/note.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
@@ -20,7 +21,7 @@ class MetFaults {
 
   void on_request(const core::Record& record);  // or `submit`
   void on_fault();
-  void add_notes(std::vector<std::string>& notes) const;
+  void add_notes(Notes& notes) const;
 
  private:
   [[nodiscard]] bool is_of_load(core::EventId request, core::Instant at) const;

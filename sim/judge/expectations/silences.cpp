@@ -62,7 +62,7 @@ Expectation Silences::answer(Duration limit) const {
                     in_seconds(longest_.length) + ", from " + in_seconds(longest_.from) + " on, " +
                     (longest_.suspected ? "before it suspected it" : "and did not suspect it") + "; the limit is " +
                     in_seconds(limit),
-          .reason = "late",
+          .reason = Reason::late,
           .evidence = {.at = longest_.from + longest_.length}};
 }
 

@@ -11,6 +11,7 @@
 #include "sim/hardware/machine/active_faults.hpp"
 #include "sim/hardware/network/network.hpp"
 #include "sim/judge/facts/fault_spans.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
 
@@ -45,7 +46,7 @@ class Conditions {
     std::uint64_t bits_per_second = 0;
     Duration held_by_loss{};  // for how long one lost packet keeps back all messages
 
-    [[nodiscard]] bool is_as_good_as(const LinkQuality& other) const {
+    [[nodiscard]] bool is_as_good_as(const LinkKind& other) const {
       return round_trip <= other.round_trip && loss_ppm <= other.loss_ppm && bits_per_second >= other.bits_per_second;
     }
   };

@@ -42,7 +42,8 @@ void Failovers::on_leader(const core::Record& record) {
 
 void Failovers::on_fault(const core::Record& record) {
   using enum Awaited::Change;
-  const Fault* const fault = record.number < run_.scenario.faults.size() ? &run_.scenario.faults[record.number] : nullptr;
+  const Fault* const fault =
+      record.number < run_.scenario.faults.size() ? &run_.scenario.faults[record.number] : nullptr;
   const Instant due = fault == nullptr ? record.at : scheduled_time(*fault, record);
   note_due(record.at, due);
   if (record.kind == Kind::fault) struck_.insert(due);

@@ -100,7 +100,9 @@ void FaultSpans::end_others(const FaultSpan& ending) {
   using End = FaultSpan::End;
   const End by = ending.type->has(effect::kHeal) ? End::heal : ending.type->has(effect::kCalm) ? End::calm : End::node;
   const auto is_ended = [&](const FaultSpan* span) { return ending.type->has(span->type->ended_by()); };
-  const auto is_own = [&](std::size_t node) { return by == End::heal || std::ranges::binary_search(ending.nodes, node); };
+  const auto is_own = [&](std::size_t node) {
+    return by == End::heal || std::ranges::binary_search(ending.nodes, node);
+  };
   if (by != End::node) std::erase_if(overtaken_, is_ended);
   for (FaultSpan* const span : in_force_) {
     if (!is_ended(span)) continue;

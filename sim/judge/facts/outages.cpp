@@ -6,6 +6,7 @@
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/judge/verdict/names.hpp"
+#include "sim/scenario/link_kinds.hpp"
 
 namespace sim {
 namespace {

@@ -27,9 +27,7 @@ Duration jump_of(const Fault& fault);
 // A crash, a start or a failed sync excuses all.
 Duration time_excused_by(const core::Record& disturbance, const Scenario& scenario);
 
-// Any protocol can work with such a link.
-constexpr Conditions::LinkQuality kUsableLink{Duration::ms(200), 20'000, 10'000'000};
-// All links between connected nodes are as good.
+// All links between connected nodes are usable.
 bool links_are_usable(const Connectivity& connectivity, const Conditions& conditions);
 
 class Outages {

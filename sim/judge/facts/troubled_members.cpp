@@ -3,8 +3,7 @@
 namespace sim {
 
 std::optional<BitSet> troubled_members(const Electorate& electorate, const Connectivity& connectivity,
-                                       const Conditions& conditions, const Conditions::LinkQuality& worst,
-                                       const core::Config* ranks) {
+                                       const Conditions& conditions, const LinkKind& worst, const core::Config* ranks) {
   const auto bad_peers = [&](std::size_t member, const BitSet& among) {
     BitSet peers;
     among.each([&](std::size_t peer) {

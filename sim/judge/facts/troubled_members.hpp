@@ -12,7 +12,7 @@ namespace sim {
 // rest are no quorum. `ranks`: of two members, the higher one leads. So only the lower end is troubled if both would
 // leave no quorum.
 [[nodiscard]] std::optional<BitSet> troubled_members(const Electorate& electorate, const Connectivity& connectivity,
-                                                     const Conditions& conditions, const Conditions::LinkQuality& worst,
+                                                     const Conditions& conditions, const LinkKind& worst,
                                                      const core::Config* ranks = nullptr);
 
 }  // namespace sim

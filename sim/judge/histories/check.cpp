@@ -55,7 +55,7 @@ bool is_workload(std::string_view name) {
 }
 
 std::vector<Contradiction> check_history(const std::string& workload, const History& history,
-                                         const HistoryRules& options, std::set<std::string>* notes) {
+                                         const HistoryRules& options, std::set<sim::Note>* notes) {
   const sim::TestWorkload& tested = sim::workload_named(workload);
   if (!is_workload(workload)) return {{std::string{kNotDecided}, "not decided: unknown workload " + workload, {}}};
   Contradictions found{options};

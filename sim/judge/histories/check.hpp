@@ -12,6 +12,7 @@
 
 #include "sim/judge/histories/consistency_model.hpp"
 #include "sim/judge/histories/operation.hpp"
+#include "sim/judge/verdict/note.hpp"
 
 namespace tools {
 
@@ -45,6 +46,6 @@ bool is_workload(std::string_view name);
 // Then `notes` gets what the checker could not test.
 // REQUIRES: is_workload(workload). An operation that was answered with an error is not `ok`.
 std::vector<Contradiction> check_history(const std::string& workload, const History& history,
-                                         const HistoryRules& options, std::set<std::string>* notes = nullptr);
+                                         const HistoryRules& options, std::set<sim::Note>* notes = nullptr);
 
 }  // namespace tools

@@ -7,6 +7,7 @@
 
 #include "sim/judge/histories/check.hpp"
 #include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/note.hpp"
 
 namespace tools {
 
@@ -21,7 +22,7 @@ class Contradictions {
   void add_not_decided(const std::string& why);  // a clause: "no final read was answered"
   void add_untested(const std::string& what);    // no contradiction, but a note
   [[nodiscard]] bool empty() const { return kept_.empty(); }
-  [[nodiscard]] const std::vector<std::string>& notes() const { return notes_; }
+  [[nodiscard]] const sim::Notes& notes() const { return notes_; }
   [[nodiscard]] std::vector<Contradiction> take();
 
   [[nodiscard]] std::string node(const Operation& operation) const;  // that was asked: "n1"
@@ -32,7 +33,7 @@ class Contradictions {
 
   const HistoryRules* options_;
   std::vector<Contradiction> kept_;
-  std::vector<std::string> notes_;
+  sim::Notes notes_;
   std::map<std::string, std::size_t> counts_;  // by rule
 };
 

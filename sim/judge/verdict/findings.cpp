@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/scenario/faults.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 
@@ -15,25 +13,9 @@ bool contains(const std::vector<std::string>& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-// All that programs can be judged by: of votes and epochs they write no records.
-bool is_about_order(Invariant invariant) {
-  switch (invariant) {
-    case Invariant::prefix_agreement:
-    case Invariant::no_gap:
-    case Invariant::integrity:
-    case Invariant::fifo:
-    case Invariant::causal:
-    case Invariant::durability:
-      return true;
-    default:
-      return false;
-  }
-}
-
-bool is_judged_by_test(Invariant invariant, const Scenario& scenario) {
-  if (!scenario.test || !judges_order(*scenario.test)) return false;
-  const bool needs_total_order = invariant == Invariant::prefix_agreement || invariant == Invariant::fifo;
-  return is_about_order(invariant) && !(needs_total_order && orders_may_differ(scenario));
+bool is_judged_by_test(const Rule& rule, const Scenario& scenario) {
+  return scenario.test && judges_order(*scenario.test) && rule.is_judged(judged::kByDeliveries) &&
+         !(rule.is_judged(judged::kInOneOrder) && orders_may_differ(scenario));
 }
 
 }  // namespace
@@ -41,14 +23,13 @@ bool is_judged_by_test(Invariant invariant, const Scenario& scenario) {
 Findings::Findings(const Scenario& scenario) {
   const Expect& expect = scenario.expect;
   for (std::size_t i = 0; i < kInvariants; ++i) {
-    const auto invariant = static_cast<Invariant>(i);
-    const bool judged_by_test = is_judged_by_test(invariant, scenario);
-    const bool observed = (observes_deliveries(scenario) && is_about_order(invariant)) ||
-                          (observes_leaders(scenario) && invariant == Invariant::epoch_leader);
-    if (!node_traits(scenario).have_roles && !judged_by_test && !observed) continue;
-    const std::string_view name = name_of(invariant);
-    judged_[i] = expect.all_invariants || contains(expect.invariants, name) || contains(expect.violations, name) ||
-                 contains(expect.tolerated, name) || invariant == Invariant::honesty;
+    const Rule& rule = kInvariantRules[i];
+    const bool observed = (observes_deliveries(scenario) && rule.is_judged(judged::kByDeliveries)) ||
+                          (observes_leaders(scenario) && rule.is_judged(judged::kByLeaders));
+    if (!node_traits(scenario).have_roles && !is_judged_by_test(rule, scenario) && !observed) continue;
+    judged_[i] = expect.all_invariants || contains(expect.invariants, rule.name) ||
+                 contains(expect.violations, rule.name) || contains(expect.tolerated, rule.name) ||
+                 rule.is_judged(judged::kUnasked);
   }
 }
 
@@ -86,8 +67,8 @@ std::vector<RuleAccount> Findings::accounts(const Scenario& scenario) const {
   for (std::size_t i = 0; i < kInvariants; ++i) {
     const auto invariant = static_cast<Invariant>(i);
     const bool recorded = node_traits(scenario).have_roles || invariant == Invariant::prefix_agreement ||
-                          is_judged_by_test(invariant, scenario);
-    if (judged_[i] && recorded && applies(invariant, scenario))
+                          is_judged_by_test(kInvariantRules[i], scenario);
+    if (judged_[i] && recorded && kInvariantRules[i].applies_to(scenario))
       rules.push_back({std::string{name_of(invariant)}, exercised_[i], count(name_of(invariant)) > 0, skipped_[i]});
   }
   for (const auto& [name, violations] : counts_)
@@ -108,28 +89,6 @@ void Findings::add_to_count(std::string_view invariant) {
     ++found->second;
   } else {
     counts_.emplace(invariant, 1);
-  }
-}
-
-bool applies(Invariant invariant, const Scenario& scenario) {
-  const core::AppSettings& apps = scenario.group.apps;
-  switch (invariant) {
-    case Invariant::honesty:
-      return has_liar(scenario);
-    case Invariant::membership:
-      return !scenario.membership.empty() || any_fault(scenario, effect::kRemove);
-    case Invariant::linearizable:
-      return apps.of<core::KeyValuePlan>().on;
-    case Invariant::no_conflicting_green:
-    case Invariant::yellow_time:
-    case Invariant::no_starvation:
-      return apps.of<core::CityPlan>().lights.intersections > 0;
-    case Invariant::no_double_dispatch:
-    case Invariant::beds:
-    case Invariant::workflow_order:
-      return apps.of<core::CityPlan>().dispatch.on;
-    default:  // the protocol's own
-      return true;
   }
 }
 

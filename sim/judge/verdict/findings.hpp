@@ -8,58 +8,9 @@
 #include <vector>
 
 #include "sim/judge/verdict/verdict.hpp"
+#include "sim/scenario/invariants.hpp"
 
 namespace sim {
-
-enum class Invariant : std::uint8_t {
-  epoch_leader,
-  prefix_agreement,
-  no_gap,
-  integrity,
-  fifo,
-  causal,
-  durability,
-  monotone,
-  bully,
-  liveness,
-  progress,
-  stability,
-  no_double_dispatch,
-  beds,
-  workflow_order,
-  no_conflicting_green,
-  yellow_time,
-  no_starvation,
-  linearizable,
-  honesty,
-  membership,
-};
-constexpr std::size_t kInvariants = 21;
-
-constexpr std::string_view name_of(Invariant invariant) {
-  constexpr std::array<std::string_view, kInvariants> names{"epoch_leader",
-                                                            "prefix_agreement",
-                                                            "no_gap",
-                                                            "integrity",
-                                                            "fifo",
-                                                            "causal",
-                                                            "durability",
-                                                            "monotone",
-                                                            "bully",
-                                                            "liveness",
-                                                            "progress",
-                                                            "stability",
-                                                            "no_double_dispatch",
-                                                            "beds",
-                                                            "workflow_order",
-                                                            "no_conflicting_green",
-                                                            "yellow_time",
-                                                            "no_starvation",
-                                                            "linearizable",
-                                                            "honesty",
-                                                            "membership"};
-  return names[static_cast<std::size_t>(invariant)];
-}
 
 // Keeps the first `kKept` violations of each invariant in words, and counts the others.
 class Findings {
@@ -118,8 +69,5 @@ class Findings {
   std::uint64_t total_ = 0;
   std::vector<Violation> fresh_, kept_;
 };
-
-// Invariants of an application do not apply to a group that does not have it.
-bool applies(Invariant invariant, const Scenario& scenario);
 
 }  // namespace sim

@@ -42,7 +42,7 @@ void demand_any_test(const Scenario& scenario, Judgement& judgement) {
   for (const auto& [rule, runs] : tested)
     if (needs_case(rule)) rules.push_back(rule);
   Expectation answer{"judged", false, "nothing was tested: the run has no case for " + tools::list_text(rules),
-                     "nothing"};
+                     Reason::no_case};
   judgement.passed = false;
   judgement.rules.push_back(answer.account());
   judgement.expectations.push_back(std::move(answer));

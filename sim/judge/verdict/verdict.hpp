@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/judge/verdict/note.hpp"
 #include "sim/judge/verdict/rule_account.hpp"
 #include "sim/judge/verdict/span.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -28,16 +29,43 @@ struct Evidence {
   std::vector<core::EventId> events{};        // that it is about
 };
 
+// Why a run fails. The shrinker keeps the reason, and a search excuses some.
+enum class Reason : std::uint8_t {
+  violated,
+  regular_end,  // of a server, with exit code 0
+  // The run has had nothing for the expectation to judge.
+  no_event,
+  no_request,
+  no_leader,
+  no_majority,
+  no_live_node,
+  no_case,
+  // It has had, and they are not as expected.
+  late,
+  late_at_start,
+  too_many,
+  too_few,
+  not_accepted,
+  rejected,
+  undelivered,
+  wrong_order,
+  nobody_leads,
+  another_leads,
+  higher_leads,
+  lower_leads,
+};
+
 // An expectation of the scenario, or an invariant that it names and that must have been checked at least once.
 struct Expectation {
   std::string name;
   bool held = false;
   std::string detail;
-  std::string reason{};       // if it was not held: why, in a few words without names and figures
+  Reason reason{};            // if it was not held
   std::uint64_t reached = 0;  // of a number that was not reached
   std::uint64_t judged = 1;   // cases; 0: it is `held` only because it could not be tested
   Skipped skipped{};
   Evidence evidence{};
+  std::string subject{};  // of the reason, if it has several: the counts or rules that it has missed
 
   [[nodiscard]] RuleAccount account() const { return {"expect " + name, judged, !held, skipped}; }
 };
@@ -49,23 +77,6 @@ struct DetectorReport {
   std::uint64_t false_suspicions = 0;     // suspicions of nodes that were live and connected
   std::uint64_t flaps = 0;                // false suspicions that were taken back
 };
-
-// Notes that begin so say what a run was meant to test and did not. Every report shows them.
-constexpr std::string_view kUntested = "not tested: ";
-inline std::string untested(const std::string& why) {
-  return std::string{kUntested} + why;
-}
-// The part of such a note that is the same in all runs.
-inline std::string topic_of(const std::string& note) {
-  return note.substr(0, note.find(';'));
-}
-// The topic of a note about an outage that breaks no rule.
-constexpr std::string_view kStoppedNode = "a node has stopped serving";
-inline bool is_in_each_report(std::string_view note) {
-  return note.starts_with(kUntested) || note.starts_with(kStoppedNode);
-}
-constexpr std::string_view kNotExercised = "not exercised: ";
-constexpr std::string_view kNeverSettled = "no settled period";
 
 // An expectation that could not be tested, for this reason.
 inline Expectation not_required(std::string name, Exemption exemption, const std::string& why) {
@@ -79,7 +90,7 @@ struct Judgement {
   std::uint64_t violation_count = 0;  // all of them
   std::vector<Expectation> expectations;
   std::vector<RuleAccount> rules;
-  std::vector<std::string> notes;  // "not exercised: ...", "no settled period"
+  Notes notes;
   std::vector<JudgedTime> judged;  // for each invariant with deadlines that the scenario asks for
   Member leader = core::kNobody;   // at the end: the live leader of the highest epoch
   core::Epoch epoch = 0;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/judge/histories/operation.hpp"
+#include "sim/judge/verdict/note.hpp"
 #include "sim/programs/clients/plan.hpp"
 #include "sim/run/world/outside.hpp"
 
@@ -19,7 +20,7 @@ void quote_last_read(sim::Outside::Problem& problem, const History& history, con
 // requests are planned, since a fault may be there to prevent one; or if a store has refused, which the checker judges.
 struct Unanswered {
   std::vector<sim::Outside::Problem> problems;
-  std::vector<std::string> notes;
+  sim::Notes notes;
 };
 Unanswered unanswered_types(const History& history, const TestPlan& plan);
 

@@ -1,6 +1,7 @@
 // One simulated computer, as it lasts through a run, and what all of them share.
 #pragma once
 
+#include "sim/judge/verdict/note.hpp"
 #include "sim/kernel/disk/disk_layer.hpp"
 #include "sim/kernel/sockets/socket_layer.hpp"
 #include "sim/kernel/system/ipc_objects.hpp"
@@ -28,7 +29,7 @@ struct Site {
   std::size_t printed = 0;                           // bytes, by all servers
   std::map<core::Member, core::Instant> removals{};  // when the newest of each node has begun
   std::map<core::Member, ServerActor*> running{};
-  std::set<std::string> notes{};        // for the verdict
+  std::set<sim::Note> notes{};          // for the verdict
   std::set<std::size_t> found_files{};  // of `observe.files`
   std::uint64_t checked_outputs = 0;    // by `prints`
   bool missed_output = false;

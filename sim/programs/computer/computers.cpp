@@ -15,8 +15,8 @@ namespace tools {
 namespace {
 
 // A note for each `io_error` that has had no effect. `disk_of`: gives that of one of the nodes.
-std::vector<std::string> notes_on_errors(const sim::Scenario& scenario, auto& nodes, const auto& disk_of) {
-  std::vector<std::string> notes;
+sim::Notes notes_on_errors(const sim::Scenario& scenario, auto& nodes, const auto& disk_of) {
+  sim::Notes notes;
   for (const sim::Fault& fault : scenario.faults) {
     const auto* error = std::get_if<sim::DiskFault>(&fault.action);
     if (error == nullptr || error->what != sim::DiskFault::What::io_error) continue;
@@ -74,7 +74,7 @@ class Directories final : public ProgramComputers {
     ProgramComputers::on_due(due);
   }
   void keep_old_copy(core::Member member) override { directories_[member].keep_old_copy(); }
-  std::vector<std::string> end_time() override {
+  sim::Notes end_time() override {
     for (std::size_t i = 0; i < directories_.size() && !run_.scenario.expect.command.empty(); ++i) {
       std::error_code name_is_taken;
       std::filesystem::create_symlink(directories_[i].path(), run_.directory / run_.scenario.group.members[i].name,
@@ -82,8 +82,8 @@ class Directories final : public ProgramComputers {
     }
     return {};
   }
-  std::vector<std::string> end() override {
-    std::vector<std::string> notes = notes_on_errors(run_.scenario, disks_, std::identity{});
+  sim::Notes end() override {
+    sim::Notes notes = notes_on_errors(run_.scenario, disks_, std::identity{});
     std::ranges::copy(ProgramComputers::end(), std::back_inserter(notes));
     return notes;
   }
@@ -155,7 +155,7 @@ class ServerComputers final : public Computers {
     site_.observer.on_due();
   }
 
-  std::vector<std::string> end() override {
+  sim::Notes end() override {
     core::Effects found;
     for (const auto& [member, actor] : site_.running) actor->end(found);
     site_.crash_loops.end(now(), found);
@@ -165,7 +165,7 @@ class ServerComputers final : public Computers {
     if (!remark.empty()) site_.run.output.warn(remark);
 
     const sim::Scenario& scenario = site_.run.scenario;
-    std::vector<std::string> notes = notes_on_errors(scenario, computers_, &program::Computer::disk);
+    sim::Notes notes = notes_on_errors(scenario, computers_, &program::Computer::disk);
     if (!remark.empty() && site_.run.parts.recorder.count(core::Kind::send) == 0)
       notes.push_back(sim::untested("the nodes as a group, since none has reached another"));
     if (!scenario.observe.judges() && !has_clients(scenario) && scenario.expect.command.empty() &&

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/judge/verdict/note.hpp"
 #include "sim/programs/actor/node_process.hpp"
 #include "sim/programs/actor/program_output.hpp"
 #include "sim/programs/actor/zygotes.hpp"
@@ -33,9 +34,9 @@ class Computers : public sim::Hardware {
   virtual std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) = 0;
   virtual void on_uncounted_time(core::Duration /*time*/) {}  // see sim::Observer
   // The time is over: judges what a further request could repair. Returns notes for the verdict.
-  virtual std::vector<std::string> end_time() { return {}; }
+  virtual sim::Notes end_time() { return {}; }
   // The run is over: records what can be known only now. Likewise.
-  virtual std::vector<std::string> end() { return {}; }
+  virtual sim::Notes end() { return {}; }
   [[nodiscard]] virtual std::vector<sim::RuleAccount> accounts() const { return {}; }  // of the patterns
   [[nodiscard]] virtual core::Instant ready_at() const { return {}; }                  // see sim::Readiness
   [[nodiscard]] virtual core::Instant started_at() const { return {}; }                // likewise

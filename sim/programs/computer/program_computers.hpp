@@ -1,6 +1,7 @@
 // What all nodes without servers share: patterns read their log.
 #pragma once
 
+#include "sim/judge/verdict/note.hpp"
 #include "sim/programs/computer/computers.hpp"
 #include "sim/programs/computer/terminal_text.hpp"
 #include "sim/programs/output/fault_patterns.hpp"
@@ -24,7 +25,7 @@ class ProgramComputers : public Computers {
   void on_pause(core::Member member, bool paused) override { observation_.on_pause(member, paused); }
   void on_uncounted_time(core::Duration time) override { observation_.on_uncounted_time(time); }
   void on_due(const sim::Due& /*due*/) override { observation_.on_due(); }
-  std::vector<std::string> end() override { return observation_.end(); }
+  sim::Notes end() override { return observation_.end(); }
   [[nodiscard]] std::vector<sim::RuleAccount> accounts() const override { return observation_.accounts(); }
 
  private:

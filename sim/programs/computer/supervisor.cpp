@@ -6,13 +6,14 @@
 #include "sim/programs/actor/program_actor.hpp"
 #include "sim/programs/computer/end_report.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/rules.hpp"
 
 namespace tools::program {
 
 Supervisor::~Supervisor() {
   if (terminates_ && any_runs())
-    node_.site.notes.insert(node_.computer.name() + " had not ended after SIGTERM, and was killed at " +
-                            sim::in_seconds(node_.site.now()));
+    node_.site.notes.insert({node_.computer.name() + " had not ended after SIGTERM, and was killed at " +
+                             sim::in_seconds(node_.site.now())});
 }
 
 bool Supervisor::any_runs() const {
@@ -144,8 +145,9 @@ void Supervisor::on_server_end(core::Instant now, std::size_t index, const NodeP
     const char* const advice =
         succeeded ? " (a server must stay in the foreground; for other commands use `setup` or `run`)" : "";
     out.fact({.kind = core::Kind::violation, .node = node_.self},
-             core::Details{
-                 .text = "server-ended", .detail = report.summary + advice + report.output, .fact = report.signature});
+             core::Details{.text = "server-ended",
+                           .detail = report.summary + advice + report.output,
+                           .fact = succeeded ? sim::kRegularEnd : report.signature});
   }
   const bool was_last = !any_runs() && next_start_ == core::Instant::never();
   if (was_last || server.observed || (index == 0 && !succeeded && !delay))

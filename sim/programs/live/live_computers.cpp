@@ -122,12 +122,12 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
   }
 
   // `expect.command` finds the directories at rest, and by the names of their nodes.
-  std::vector<std::string> end() override {
+  sim::Notes end() override {
     for (Member member = 0; member < nodes_.size(); ++member) {
       if (nodes_[member].machine) nodes_[member].machine->signal_all(SIGSTOP);
       std::filesystem::create_symlink(files_of(member).directory, run_.directory / name_of(member));
     }
-    std::vector<std::string> notes = inner_->end();
+    sim::Notes notes = inner_->end();
     clock_.add_notes(notes);
     if (const Duration first = first_trouble(run_.scenario); first > Duration{} && first < clock_.held())
       notes.push_back(sim::untested("faults during the start, since they wait for the nodes; aim one with `when`"));
@@ -136,7 +136,7 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     for (const auto& [problem, names] : without_disk_)
       notes.push_back(sim::untested("the loss of unsynced writes on " + list_text(names) + " (" + problem + ")"));
     for (const std::string& directory : left_out_)
-      notes.push_back("the nodes saw " + directory + " as empty, since its file system takes no overlay");
+      notes.push_back({"the nodes saw " + directory + " as empty, since its file system takes no overlay"});
     return notes;
   }
 

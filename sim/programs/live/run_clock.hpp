@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/judge/verdict/names.hpp"
+#include "sim/judge/verdict/note.hpp"
 
 namespace tools::live {
 
@@ -36,11 +37,11 @@ class RunClock {
     if (const core::Duration lag = now() - timeline; !holds_ && lag > kLate) late_ = late_ + lag;
   }
 
-  void add_notes(std::vector<std::string>& notes) const {
-    notes.push_back("the scenario's time began after a wait of " + sim::in_seconds(held_) + " for the nodes");
+  void add_notes(sim::Notes& notes) const {
+    notes.push_back({"the scenario's time began after a wait of " + sim::in_seconds(held_) + " for the nodes"});
     if (late_ > core::Duration{})
-      notes.push_back("the run fell behind the real clock, so faults, requests and packets were up to " +
-                      sim::in_seconds(late_) + " late");
+      notes.push_back({"the run fell behind the real clock, so faults, requests and packets were up to " +
+                       sim::in_seconds(late_) + " late"});
   }
 
  private:

@@ -31,7 +31,7 @@ void Observation::on_due() {
   schedule();
 }
 
-std::vector<std::string> Observation::end() {
+Notes Observation::end() {
   core::Effects found;
   observer_.end(found);
   record(found);

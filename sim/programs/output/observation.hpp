@@ -1,6 +1,7 @@
 // An Observer within a run: it gets its timer from the timeline, and what it finds there goes to the recorder.
 #pragma once
 
+#include "sim/judge/verdict/note.hpp"
 #include "sim/programs/output/observer.hpp"
 #include "sim/run/record/recorder.hpp"
 
@@ -16,8 +17,8 @@ class Observation {
   void on_uncounted_time(Duration time);
   void on_crash(Member node);
   void on_pause(Member node, bool paused);
-  void on_due();                   // at each Due::Kind::kernel
-  std::vector<std::string> end();  // returns notes for the verdict
+  void on_due();  // at each Due::Kind::kernel
+  Notes end();    // returns notes for the verdict
   [[nodiscard]] std::vector<RuleAccount> accounts() const { return observer_.accounts(); }
 
  private:

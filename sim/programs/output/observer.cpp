@@ -226,8 +226,8 @@ void Observer::on_pause(core::Instant now, Member node, bool paused) {
   if (leaders_.contains(node)) leaders_[node].uncounted = {};
 }
 
-std::vector<std::string> Observer::notes() const {
-  std::vector<std::string> notes;
+Notes Observer::notes() const {
+  Notes notes;
   if (cannot_judge_leaders())
     notes.push_back(
         untested("leaders are not judged: that takes (?<epoch>...), (?<leader>...) or a pattern for `follower`"));

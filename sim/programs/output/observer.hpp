@@ -8,6 +8,7 @@
 
 #include "sim/hardware/network/network.hpp"
 #include "sim/judge/facts/running_leaders.hpp"
+#include "sim/judge/verdict/note.hpp"
 #include "sim/judge/verdict/rule_account.hpp"
 #include "sim/programs/output/deliveries.hpp"
 #include "sim/programs/output/line_rules.hpp"
@@ -33,7 +34,7 @@ class Observer {
   void on_crash(core::Instant now, Member node);
   void on_pause(core::Instant now, Member node, bool paused);
   void end(core::Effects& out) const;
-  [[nodiscard]] std::vector<std::string> notes() const;
+  [[nodiscard]] Notes notes() const;
 
   // Of the rules that the patterns capture enough for. Whether they have failed is left to the judge.
   [[nodiscard]] std::vector<RuleAccount> accounts() const;

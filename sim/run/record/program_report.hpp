@@ -10,6 +10,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "sim/judge/verdict/note.hpp"
 #include "sim/judge/verdict/rule_account.hpp"
 
 namespace sim {
@@ -56,7 +57,7 @@ struct ProgramReport {
   // several violations, the first.
   std::map<std::string, std::vector<std::size_t>> contradictions;
   std::vector<std::string> warnings;  // what could not be repeated or simulated, each a sentence
-  std::vector<std::string> notes{};   // for the verdict
+  Notes notes{};                      // for the verdict
   std::vector<RuleAccount> rules{};   // likewise: of the workload, the patterns and the command
   std::vector<PrintedLine> printed;   // all, in order
   core::Instant ready_at{};           // see awaits_readiness(); never(): some node was not

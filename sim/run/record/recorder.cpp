@@ -2,8 +2,8 @@
 
 #include <utility>
 #include "sim/run/record/packet_size.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 
 namespace sim {
 namespace {

@@ -19,7 +19,7 @@ std::vector<std::uint32_t> StruckItems::on_sent(core::Link link, std::optional<c
   return first;
 }
 
-void StruckItems::add_note(std::vector<std::string>& notes) const {
+void StruckItems::add_note(Notes& notes) const {
   constexpr std::size_t kMostNamed = 3;
   std::string text;
   std::size_t missed = 0;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/hardware/network/planned_fates.hpp"
+#include "sim/judge/verdict/note.hpp"
 
 namespace sim {
 
@@ -21,7 +22,7 @@ class StruckItems {
   std::vector<std::uint32_t> on_sent(core::Link link, std::optional<core::MessageType> type, std::string_view called,
                                      std::span<const std::string> carried);
   // For the verdict, if some items have struck nothing.
-  void add_note(std::vector<std::string>& notes) const;
+  void add_note(Notes& notes) const;
 
  private:
   [[nodiscard]] std::string why_it_missed(const MessageFate& item) const;

@@ -48,8 +48,8 @@ class StepReplay {
     pass_time();
     Outcome outcome = recorder_.end(recorder_.count(core::Kind::send) + recorder_.count(core::Kind::recv) + fired_, {});
     if (skipped_ > 0)
-      outcome.judgement.notes.push_back(std::to_string(skipped_) + " of " + std::to_string(scenario_.steps.size()) +
-                                        " steps could not be taken");
+      outcome.judgement.notes.push_back(
+          {std::to_string(skipped_) + " of " + std::to_string(scenario_.steps.size()) + " steps could not be taken"});
     return outcome;
   }
 

@@ -63,7 +63,7 @@ class ProgramNodes final : public Nodes {
   void add_report(Outcome& outcome) override {
     outcome.programs = programs_->report();
     exceptions_.add_warnings(scenario_.group, outcome);
-    for (const std::string& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
+    for (const Note& note : outcome.programs.notes) outcome.judgement.notes.push_back(note);
     std::vector<RuleAccount>& rules = outcome.judgement.rules;  // it has those that were violated
     for (const RuleAccount& rule : outcome.programs.rules)
       if (std::ranges::find(rules, rule.name, &RuleAccount::name) == rules.end()) rules.push_back(rule);

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/group/settings.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/settle.hpp"
 #include "sim/search/random/swarm_parts.hpp"
 

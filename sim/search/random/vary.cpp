@@ -3,9 +3,9 @@
 
 #include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/faults.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/random/swarm_parts.hpp"
 

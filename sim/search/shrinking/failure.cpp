@@ -8,6 +8,11 @@
 
 namespace sim {
 
+Failure failure_by(const Violation& violation) {
+  const Reason reason = violation.condition == kRegularEnd ? Reason::regular_end : Reason::violated;
+  return {violation.invariant, violation.at, violation.detail, reason, violation.condition};
+}
+
 std::optional<Failure> failure_of(const Scenario& scenario, const Outcome& outcome) {
   const auto listed = [](const std::vector<std::string>& names, const std::string& name) {
     return std::find(names.begin(), names.end(), name) != names.end();
@@ -15,17 +20,18 @@ std::optional<Failure> failure_of(const Scenario& scenario, const Outcome& outco
   for (const Violation& violation : outcome.judgement.violations)
     if (!listed(scenario.expect.violations, violation.invariant) &&
         !listed(scenario.expect.tolerated, violation.invariant))
-      return Failure{violation.invariant, violation.at, violation.detail, violation.condition};
+      return failure_by(violation);
   // A fault without a target and an invariant with nothing to judge are no failures of the nodes.
   for (const Expectation& expectation : outcome.judgement.expectations)
     if (!expectation.held && expectation.name != "faults" && !listed(scenario.expect.invariants, expectation.name))
-      return Failure{"expect " + expectation.name, outcome.end, expectation.detail, expectation.reason,
-                     expectation.reached};
+      return Failure{"expect " + expectation.name, outcome.end,         expectation.detail,
+                     expectation.reason,           expectation.subject, expectation.reached};
   return std::nullopt;
 }
 
 bool is_same(const Failure& wanted, const Failure& other) {
-  return wanted.signature == other.signature && wanted.reason == other.reason && other.reached >= wanted.reached;
+  return wanted.signature == other.signature && wanted.reason == other.reason && wanted.subject == other.subject &&
+         other.reached >= wanted.reached;
 }
 
 Scenario without_trouble(Scenario scenario) {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "sim/run/world/replay.hpp"
+#include "sim/scenario/rules.hpp"
 
 namespace sim {
 
@@ -14,9 +15,14 @@ struct Failure {
                           // if a check in the program itself failed
   core::Instant at;       // of the violation; otherwise the end of the run
   std::string detail;
-  std::string reason{};       // Violation::condition or Expectation::reason
+  Reason reason{};
+  std::string subject{};      // Violation::condition or Expectation::subject
   std::uint64_t reached = 0;  // Expectation::reached
+
+  [[nodiscard]] const Rule& rule() const { return rule_named(signature); }
 };
+
+Failure failure_by(const Violation& violation);
 
 // The other run fails by the same invariant or expectation, for the same reason, and misses a number by no more.
 [[nodiscard]] bool is_same(const Failure& wanted, const Failure& other);

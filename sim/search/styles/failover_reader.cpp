@@ -10,7 +10,8 @@ namespace {
 
 // Null: nobody led just before.
 const Term* newest_term_at(core::Instant at, const std::vector<Term>& terms) {
-  const auto newest = std::find_if(terms.rbegin(), terms.rend(), [&](const Term& one) { return one.from < at && one.to >= at; });
+  const auto newest =
+      std::find_if(terms.rbegin(), terms.rend(), [&](const Term& one) { return one.from < at && one.to >= at; });
   return newest == terms.rend() ? nullptr : &*newest;
 }
 

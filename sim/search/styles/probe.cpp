@@ -7,8 +7,8 @@
 #include "sim/judge/facts/run_facts.hpp"
 #include "sim/run/record/packet_size.hpp"
 #include "sim/run/world/send_limit.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/units.hpp"
 #include "sim/search/shrinking/failure.hpp"
@@ -268,7 +268,7 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   const std::optional<Failure> found =
       try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &facts});
   Probe probe = reader.result(end_of_setups(given, outcome.programs), outcome.programs.ready_at - core::Instant{});
-  if (found && found->signature != kRunaway && !failure_is(found->signature, failure::kOmission))
+  if (found && found->signature != kRunaway && !found->rule().is(failure::kOmission))
     probe.finding = {*found, fair_run(plan, *found, given, kinds)};
   if (outcome.programs.ready_at != core::Instant::never())
     probe.ready_by = Duration::ms(outcome.programs.ready_at.ns / 1'000'000 * 5 / 4);

@@ -4,10 +4,10 @@
 
 #include "core/group/settings.hpp"
 #include "sim/scenario/faults.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/request_rates.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/search/random/swarm_parts.hpp"
 #include "sim/search/shrinking/failure.hpp"

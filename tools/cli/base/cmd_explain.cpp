@@ -70,7 +70,7 @@ void add_explain(CLI::App& command, Invocation& invocation) {
     return help_list(
         "Invariants of the built-in protocol. Programs and servers are checked for some of them "
         "(tools/docs/verdicts.md):",
-        sim::invariants(), [](const sim::InvariantRule& invariant) { return invariant.rule; });
+        sim::kInvariantRules, [](const sim::Rule& invariant) { return std::string{invariant.meaning}; });
   });
   command.callback([options, &invocation] {
     try {

@@ -12,7 +12,7 @@ std::string help_list(const std::string& title, const All& all, Meaning meaning_
   constexpr std::size_t indent = 23, width = 120;
   std::string out = title + '\n';
   for (const auto& one : all) {
-    std::string line = "  " + one.name;
+    std::string line = "  " + std::string{one.name};
     line.resize(indent, ' ');
     std::istringstream words(meaning_of(one));
     for (std::string word; words >> word; line += ' ' + word) {

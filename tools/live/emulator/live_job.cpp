@@ -102,7 +102,7 @@ void check_playable(const std::vector<sim::Scenario>& scenarios) {
     if (scenario.test) continue;
     for (const std::string& refusal : refusals_of(scenario)) complaints += (complaints.empty() ? "" : "\n") + refusal;
     for (const std::string& what : sim::unplayed_live(scenario))
-      warnings.insert("warning: " + scenario.file + ": " + sim::untested(what) + "\n");
+      warnings.insert("warning: " + scenario.file + ": " + sim::untested(what).text + "\n");
     if (scenario.transport == sim::TransportModel::messages && asks_for_loss(scenario))
       warnings.insert("note: " + std::string{sim::kLossAboveTcp} + "\n");
   }

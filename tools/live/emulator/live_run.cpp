@@ -76,7 +76,7 @@ class LiveRun {
     sim::Outcome outcome = recorder_.end(events, problems, workload_.planned_ids());
     auto& notes = outcome.judgement.notes;
     for (const std::string& what : sim::unplayed_live(scenario_)) notes.push_back(sim::untested(what));
-    notes.insert(notes.end(), late_.begin(), late_.end());
+    for (const std::string& late : late_) notes.push_back({late});
     return outcome;
   }
 

@@ -4,7 +4,7 @@
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/judge/verdict/names.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/search/shrinking/failure.hpp"
 #include "tools/base/flag_values.hpp"
 #include "tools/runs/explain/completion.hpp"
@@ -94,7 +94,7 @@ void DebugTarget::aim_at_violation(Breakpoint& point) const {
   }
   point.print(completion.why_none + "; so there is no call to stop in\n");
   if (violation_ != kNoRecord && point.node == core::kNobody &&
-      !sim::failure_is(point.at_violation, sim::failure::kOfNoNode))
+      !sim::rule_named(point.at_violation).is(sim::failure::kOfNoNode))
     point.node = graph_.at(violation_).node;
 }
 

@@ -37,7 +37,7 @@ std::string workload_of(const HistoryOptions& options) {
 
 // Jepsen's other outcomes, where no element is lost. One is stable if all reads from some time on have it.
 void judge_stability(const History& history, const LatencyStats& stable, std::vector<Contradiction>& found,
-                     std::set<std::string>& notes) {
+                     std::set<sim::Note>& notes) {
   if (stable.count == 0)
     return found.push_back({std::string{kNotDecided}, "not decided: no read shows that any element was kept", {}});
   std::set<std::string> never_read;
@@ -50,7 +50,7 @@ void judge_stability(const History& history, const LatencyStats& stable, std::ve
   if (!never_read.empty())
     notes.insert(sim::untested(sim::counted(never_read.size(), "acknowledged add") + " that no read followed"));
   if (stable.max > core::Duration{})
-    notes.insert("some reads were stale: they lacked an element that was known before, and that later reads have");
+    notes.insert({"some reads were stale: they lacked an element that was known before, and that later reads have"});
 }
 
 Json judge_history(const HistoryOptions& options) {
@@ -67,17 +67,17 @@ Json judge_history(const HistoryOptions& options) {
   Json problems = Json::array(), notes = Json::array(), counts = Json::object();
   for (const OperationStats::Count& count : stats.counts) {
     counts[count.type] = {{"ok", count.ok}, {"failed", count.failed}, {"unknown", count.unknown}};
-    if (count.ok == 0) notes.push_back(sim::untested("no \"" + count.type + "\" succeeded"));
+    if (count.ok == 0) notes.push_back(sim::untested("no \"" + count.type + "\" succeeded").text);
   }
   if (options.workload == kCasRegister)
     std::erase_if(file.history, [](const Operation& each) {
       return each.answer.contains("value") && each.answer["value"].is_null();
     });
-  std::set<std::string> checker_notes;
+  std::set<sim::Note> checker_notes;
   std::vector<Contradiction> found = check_history(workload, file.history, file.rules, &checker_notes);
   if (notes.size() == counts.size()) found.push_back({"nothing-answered", "no operation succeeded", {}});
   if (set_full && found.empty()) judge_stability(file.history, stats.visibility, found, checker_notes);
-  for (const std::string& note : checker_notes) notes.push_back(note);
+  for (const sim::Note& note : checker_notes) notes.push_back(note.text);
   for (const Contradiction& contradiction : found) {
     Json entries = Json::array();
     for (const std::size_t i : contradiction.operations) entries.push_back(file.history[i].msg_id);

@@ -38,7 +38,7 @@ std::vector<std::string> without_effect(const sim::Scenario& scenario) {
 
 // Only a request can wake such a group. It may be done, or in a deadlock. Nodes that only ever answer requests are idle
 // by design, and so is any group after the load.
-std::optional<std::string> note_on_silence(const HostedRun& nodes) {
+std::optional<sim::Note> note_on_silence(const HostedRun& nodes) {
   constexpr core::Duration kLeast = core::Duration::s(1);
   const sim::Scenario& scenario = nodes.run.scenario;
   if (!nodes.first_to_end.empty() || std::ranges::any_of(nodes.nodes, &HostedRun::Node::has_timer)) return std::nullopt;
@@ -46,8 +46,9 @@ std::optional<std::string> note_on_silence(const HostedRun& nodes) {
   const core::Instant since = nodes.last_active.value_or(core::Instant{});
   const core::Duration busy = has_clients(scenario) ? scenario.test->stop : scenario.duration;
   if (since + kLeast > core::Instant{} + busy) return std::nullopt;
-  return "the group is silent from " + sim::in_seconds(since) + " on: no node has a timer, and no message arrives" +
-         (scenario.test->monitor_judges_end ? "" : ". If that is a deadlock, a monitor can demand progress");
+  return sim::Note{"the group is silent from " + sim::in_seconds(since) +
+                   " on: no node has a timer, and no message arrives" +
+                   (scenario.test->monitor_judges_end ? "" : ". If that is a deadlock, a monitor can demand progress")};
 }
 
 class HostedNodes final : public ProgramComputers {
@@ -73,15 +74,15 @@ class HostedNodes final : public ProgramComputers {
     report_destructor(member, std::exchange(nodes_.nodes[member].failed_destructor, std::nullopt));
   }
 
-  std::vector<std::string> end_time() override {
-    std::vector<std::string> notes;
+  sim::Notes end_time() override {
+    sim::Notes notes;
     monitor_.end(notes);
-    if (std::optional<std::string> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
+    if (std::optional<sim::Note> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
     return notes;
   }
 
-  std::vector<std::string> end() override {
-    std::vector<std::string> notes = ProgramComputers::end();
+  sim::Notes end() override {
+    sim::Notes notes = ProgramComputers::end();
     for (core::Member member = 0; member < nodes_.nodes.size(); ++member)
       if (HostedObject* const object = nodes_.nodes[member].object) report_destructor(member, object->destroy());
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())

@@ -36,8 +36,7 @@ std::string rule_called(const std::string& given, bool at_end) {
 
 // Nodes may have different programs. Each object that has a monitor supplies one, with its first node's arguments.
 RunMonitor::RunMonitor(const ComputerRun& run, CrashGuard& guard)
-    : run_{run},
-      up_since_(run.scenario.group.size(), core::Instant::never()) {
+    : run_{run}, up_since_(run.scenario.group.size(), core::Instant::never()) {
   if (!run.scenario.test->has_monitor) return;
   std::set<std::string> objects;
   for (const std::string& program : run.scenario.test->program) {
@@ -77,12 +76,12 @@ void RunMonitor::on_fact(core::Member node, const std::string& type, const std::
   step_all({HostedObject::Kind::fact, body, type, node});
 }
 
-void RunMonitor::end(std::vector<std::string>& notes) {
+void RunMonitor::end(sim::Notes& notes) {
   for (Monitor& monitor : monitors_)
     if (!monitor.ended) end(monitor, notes);
 }
 
-void RunMonitor::end(Monitor& monitor, std::vector<std::string>& notes) {
+void RunMonitor::end(Monitor& monitor, sim::Notes& notes) {
   step(monitor, {HostedObject::Kind::end, std::to_string(calm().ns)});
   monitor.ended = true;
   if (const std::optional<std::string> why = monitor.object.destroy())

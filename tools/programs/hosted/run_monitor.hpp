@@ -4,6 +4,7 @@
 #include <list>
 #include <set>
 
+#include "sim/judge/verdict/note.hpp"
 #include "sim/programs/computer/computers.hpp"
 #include "tools/programs/hosted/hosted_object.hpp"
 
@@ -21,7 +22,7 @@ class RunMonitor {
   void on_crash(core::Member node);
   // It is recorded at once, since a fault in the middle of the node's step must not part it from the node's saves.
   void on_fact(core::Member node, const std::string& type, const std::string& body);
-  void end(std::vector<std::string>& notes);
+  void end(sim::Notes& notes);
 
   [[nodiscard]] const std::vector<sim::RuleAccount>& accounts() const { return accounts_; }
 
@@ -39,7 +40,7 @@ class RunMonitor {
 
   void step_all(const HostedObject::Item& input);
   void step(Monitor& monitor, const HostedObject::Item& input);
-  void end(Monitor& monitor, std::vector<std::string>& notes);
+  void end(Monitor& monitor, sim::Notes& notes);
   void on_rule(Monitor& monitor, const HostedObject::Output& rule);
   void on_breach(const HostedObject::Item& input, const HostedObject::Output& breach);
   void record(core::Kind kind, core::Member node, const core::Details& details);

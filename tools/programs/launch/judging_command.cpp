@@ -8,7 +8,7 @@
 #include "sim/programs/computer/terminal_text.hpp"
 #include "sim/run/record/trace_command.hpp"
 #include "sim/scenario/command_words.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"

@@ -42,7 +42,7 @@ std::string note_on_writes(const sim::Scenario& scenario, const live::Abilities&
 
 }  // namespace
 
-std::vector<std::string> fit_to_live(sim::Scenario& scenario, const live::Abilities& abilities) {
+sim::Notes fit_to_live(sim::Scenario& scenario, const live::Abilities& abilities) {
   refuse_live(scenario, abilities);
   std::set<std::string> parts;
   for (const sim::Fault& fault : scenario.faults) parts.insert(unplayable_part(fault));
@@ -59,7 +59,7 @@ std::vector<std::string> fit_to_live(sim::Scenario& scenario, const live::Abilit
   if (!scenario.test->date.empty()) parts.emplace("date");
   if (std::exchange(scenario.test->program_seed, 0) != 0) parts.emplace("program_seed");
 
-  std::vector<std::string> notes;
+  sim::Notes notes;
   if (!parts.empty())
     notes.push_back(sim::untested(list_text({parts.begin(), parts.end()}) + ", which live cannot play"));
   if (const std::string writes = note_on_writes(scenario, abilities); !writes.empty())
@@ -68,7 +68,7 @@ std::vector<std::string> fit_to_live(sim::Scenario& scenario, const live::Abilit
                           [](const sim::Fault& one) { return std::holds_alternative<sim::When>(one.trigger); }))
     notes.push_back(sim::untested("the exact moment of `when`, since a real process runs on until the fault strikes"));
   if (!abilities.no_namespaces.empty())
-    notes.emplace_back("this machine refuses namespaces, so the programs can reach its files and its network");
+    notes.push_back({"this machine refuses namespaces, so the programs can reach its files and its network"});
   return notes;
 }
 

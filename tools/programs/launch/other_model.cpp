@@ -3,7 +3,6 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/search/shrinking/failure.hpp"
 #include "tools/programs/launch/test_programs.hpp"
-#include "tools/runs/report/findings.hpp"
 
 namespace tools {
 
@@ -13,8 +12,8 @@ std::optional<std::string> advice_on_model(const sim::Scenario& scenario, std::u
   sim::Scenario other = without_options(scenario);
   other.disk_model = sim::DiskModel::ext4;
   if (sim::try_out(other, seed)) return std::nullopt;
-  return std::string{kOnlyUnderPosix} + "this failure goes away with what ext4 and XFS keep. If you use these, add " +
-         (scenario.disk_latency ? "the model, as in" : "the line") + " `disk: {model: ext4}`";
+  return "only under the disk model posix: this failure goes away with what ext4 and XFS keep. If you use these, add " +
+         std::string{scenario.disk_latency ? "the model, as in" : "the line"} + " `disk: {model: ext4}`";
 }
 
 }  // namespace tools

@@ -6,7 +6,7 @@
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/judge/verdict/names.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/search/shrinking/failure.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/base/output_file.hpp"
@@ -58,7 +58,8 @@ class FirstFailures {
 void advise_on_model(const Job& job, Result& result) try {
   sim::Outcome& outcome = result.outcome;
   if (result.repeatable == false || outcome.count(core::Kind::loss) == 0 || !failure_of(*job.scenario, outcome)) return;
-  if (const auto advice = advice_on_model(*job.scenario, job.seed)) outcome.judgement.notes.push_back(*advice);
+  if (const auto advice = advice_on_model(*job.scenario, job.seed))
+    outcome.judgement.notes.push_back({*advice, sim::Note::Kind::only_posix});
 } catch (const CutShort&) {
   return;  // the result holds without it
 }

@@ -75,7 +75,7 @@ bool nodes_always_answer(const sim::Scenario& scenario) {
 }
 
 HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes, double availability,
-                           std::set<std::string>* notes) {
+                           std::set<sim::Note>* notes) {
   const sim::TestLoad& test = *scenario.test;
   HistoryRules rules{.nodes = nodes};
   rules.set_models(test.consistency_model);
@@ -205,7 +205,7 @@ class TestPrograms final : public sim::Programs {
   sim::ProgramReport report() override {
     const History none, &history = clients_ ? clients_->history() : none;
     end_store();
-    for (std::string& note : unanswered_types(history, plan_).notes) notes_.push_back(std::move(note));
+    for (sim::Note& note : unanswered_types(history, plan_).notes) notes_.push_back(std::move(note));
     notes_.insert(notes_.end(), checker_notes_.begin(), checker_notes_.end());
     return {.operations = stats_of(history),
             .service_messages = clients_ ? clients_->service_messages() : 0,
@@ -245,7 +245,7 @@ class TestPrograms final : public sim::Programs {
   bool has_workload_;
   bool expects_deliveries_;
   bool ends_with_reads_;
-  std::set<std::string> checker_notes_;
+  std::set<sim::Note> checker_notes_;
   HistoryChecker check_;
   std::vector<Contradiction> contradictions_;  // that it has found
   std::optional<MaelstromClients> clients_;
@@ -255,7 +255,7 @@ class TestPrograms final : public sim::Programs {
   ProgramOutput output_;
   std::unique_ptr<Computers> computers_;
   std::function<void()> stop_for_debugger_;
-  std::vector<std::string> notes_;
+  sim::Notes notes_;
   std::vector<sim::RuleAccount> rules_;
 };
 
@@ -315,7 +315,7 @@ void attach(sim::Scenario& scenario, const std::string& program, TestOptions opt
   if (!has_clients(scenario) && !node_traits(scenario).are_observed)
     throw BadInput(no_test + ", or rules under `observe`, `expect.command`, or a monitor");
   if (options.mode == Mode::live) options.notes = fit_to_live(scenario, options.abilities);
-  for (const std::string& note : options.notes) print_text(std::cerr, scenario.file + ": " + note + "\n");
+  for (const sim::Note& note : options.notes) print_text(std::cerr, scenario.file + ": " + note.text + "\n");
   scenario.test->launcher = std::make_shared<TestLauncher>(options);
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/judge/verdict/note.hpp"
 #include "sim/programs/clients/plan.hpp"
 #include "sim/programs/live/host.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -32,7 +33,7 @@ struct TestOptions {
   Mode mode = Mode::sim;
   // For Mode::live; attach_programs() sets them, and must then be called before any thread starts.
   live::Abilities abilities{};
-  std::vector<std::string> notes{};
+  sim::Notes notes{};
 };
 
 // Gives each scenario what starts its programs and its `expect.command`, for whoever replays it. `program`: a command

@@ -51,7 +51,7 @@ void NemesisWatch::on(const core::Record& record) {
   if (record.kind == core::Kind::pause) struck_[kPauses] = true;
 }
 
-void NemesisWatch::add_notes(const MaelstromFlags& flags, std::vector<std::string>& notes) const {
+void NemesisWatch::add_notes(const MaelstromFlags& flags, sim::Notes& notes) const {
   for (std::size_t kind = 0; kind < kNemeses.size(); ++kind)
     if (is_requested(flags, kind) && !struck_[kind])
       notes.push_back(sim::untested("the nemesis " + std::string{kNemeses[kind]} + " never struck" +

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/judge/verdict/note.hpp"
 #include "tools/programs/maelstrom/maelstrom_test.hpp"
 
 namespace tools {
@@ -19,7 +20,7 @@ class NemesisWatch final : public core::RecordSink {
  public:
   void on(const core::Record& record) override;
   [[nodiscard]] bool needs_messages() const override { return false; }
-  void add_notes(const MaelstromFlags& flags, std::vector<std::string>& notes) const;
+  void add_notes(const MaelstromFlags& flags, sim::Notes& notes) const;
 
  private:
   std::array<bool, kNemeses.size()> struck_{};

@@ -47,14 +47,14 @@ Json json_of(const Result& result) {
             {"rules", accounts_json(result.outcome.judgement.rules)},
             {"stats", program_stats_json(result.outcome)}};
   if (!result.outcome.programs.warnings.empty()) json["warnings"] = result.outcome.programs.warnings;
-  if (!result.outcome.judgement.notes.empty()) json["notes"] = result.outcome.judgement.notes;
+  if (!result.outcome.judgement.notes.empty()) json["notes"] = texts_of(result.outcome.judgement.notes);
   return json;
 }
 
 std::string text_of(const Result& result, const Style& style) {
   std::string text = style.mark(result.outcome.judgement.passed) + " seed " + std::to_string(result.job.seed) + ": " +
                      (result.outcome.judgement.passed ? "everything looks good" : "wrong") + "\n";
-  for (const std::string& note : result.outcome.judgement.notes) text += "  " + style.yellow("! " + note) + "\n";
+  for (const sim::Note& note : result.outcome.judgement.notes) text += "  " + style.yellow("! " + note.text) + "\n";
   text += problems_text(result, style) + program_stats_text(result.outcome);
   if (result.repeatable == true) text += "  repeatable: a second run with this seed was the same\n";
   return text + program_warnings_text(result.outcome, style);

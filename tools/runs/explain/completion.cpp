@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/monitor_rules.hpp"
+#include "sim/scenario/rules.hpp"
 #include "tools/runs/explain/evidence.hpp"
 
 namespace tools {
@@ -40,7 +40,7 @@ std::vector<RecordIndex> recorded_evidence(const CausalGraph& graph, RecordIndex
     });
   if (sim::is_monitor_rule(found.text) && !found.text.starts_with(sim::kMonitorRuleAtEnd))
     return last([](const Record& r) { return r.kind != Kind::violation; });  // the fact that the monitor was handling
-  if (sim::failure_is(found.text, sim::failure::kShownByLine))
+  if (sim::rule_named(found.text).is(sim::failure::kShownByLine))
     return last([](const Record& r) { return r.kind == Kind::log; });
   return found.text == "two-leaders" ? claims_before(graph, violation) : evidence_for(graph, violation);
 }
@@ -59,8 +59,8 @@ Completion completion_of(const CausalGraph& graph, RecordIndex violation, const 
   if (!found.more->requests.empty() || graph.last(times_out, violation) != kNoRecord)
     return of_no_record("an answer is missing");
   if (found.more->happened < found.at) return {{violation}};
-  if (sim::failure_is(found.more->text, sim::failure::kOfNoNode)) return of_whole_run;
-  if (sim::failure_is(found.more->text, sim::failure::kOmission)) return of_no_record("something has not happened");
+  if (sim::rule_named(found.more->text).is(sim::failure::kOfNoNode)) return of_whole_run;
+  if (sim::rule_named(found.more->text).is(sim::failure::kOmission)) return of_no_record("something has not happened");
   if (found.node == core::kNobody || happened_at(found) == core::Instant{} + scenario.duration) return of_whole_run;
   return {{violation}};
 }

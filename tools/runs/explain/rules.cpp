@@ -1,20 +1,12 @@
 #include "tools/runs/explain/rules.hpp"
 
 #include "sim/scenario/format_expect.hpp"
-#include "sim/scenario/invariants.hpp"
-#include "sim/scenario/monitor_rules.hpp"
+#include "sim/scenario/rules.hpp"
 
 namespace tools {
 
 std::string rule_of(const std::string& name) {
-  if (name == "check") return "The program checks its own state while it runs, and stops when a check fails.";
-  for (const std::vector<sim::InvariantRule>* all : {&sim::invariants(), &sim::test_rules()})
-    for (const sim::InvariantRule& one : *all)
-      if (one.name == name) return one.rule;
-  if (name.starts_with(sim::kMonitorRuleAtEnd)) return "The monitor of the nodes requires this at the end of the run.";
-  if (name.starts_with(sim::kMonitorRule)) return "The monitor of the nodes requires this.";
-  if (name == "expect faults")
-    return "Each fault of the scenario strikes, unless `expect.tolerated` lists missed-fault.";
+  if (const std::string_view meaning = sim::rule_named(name).meaning; !meaning.empty()) return std::string{meaning};
   std::string rule;
   sim::format::expect_keys(sim::Expect{},
                            [&](const char* key, const auto&, const auto&, const sim::format::About& about) {

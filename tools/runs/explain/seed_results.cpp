@@ -12,15 +12,15 @@ namespace tools {
 void SeedResults::add(const Result& result, const std::string& program) {
   ++runs;
   add_accounts(rules, result.outcome.judgement.rules);
-  for (const std::string& note : result.outcome.judgement.notes)
-    if (sim::is_in_each_report(note)) notes.try_emplace(sim::topic_of(note), note);
+  for (const sim::Note& note : result.outcome.judgement.notes)
+    if (note.is_in_each_report()) notes.try_emplace(sim::topic_of(note.text), note.text);
   wall_s += result.wall_s;
   if (result.outcome.judgement.passed) {
     ++passed;
   } else if (!first_failed) {
     Finding finding = first_finding(result);
-    for (const std::string& note : result.outcome.judgement.notes)
-      if (note.starts_with(kOnlyUnderPosix)) finding.detail += "\n" + note;
+    for (const sim::Note& note : result.outcome.judgement.notes)
+      if (note.kind == sim::Note::Kind::only_posix) finding.detail += "\n" + note.text;
     first_failed = {result.job.seed, finding.name, rule_of(finding.name), std::move(finding.detail),
                     repeat_command(program, result.job)};
   }

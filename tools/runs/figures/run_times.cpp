@@ -122,7 +122,8 @@ core::Duration uptime_of(const sim::NodeSpans& nodes, core::Instant end) {
 class TimesSink : public core::RecordSink {
  public:
   explicit TimesSink(const sim::Scenario& scenario)
-      : until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()}, nodes_{scenario.group.size()} {}
+      : until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()},
+        nodes_{scenario.group.size()} {}
 
   [[nodiscard]] bool needs_messages() const override { return false; }
 

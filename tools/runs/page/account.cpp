@@ -72,9 +72,8 @@ Json Account::end(const Result* result, const std::string& program) {
   for (const sim::FaultSpan& fault : story_.facts().faults.all())
     account["faults"].push_back({{"from", fault.from.ns}, {"to", end_json(fault)}});
   for (const sim::Hang& hang : story_.facts().nodes.hangs())
-    account["hangs"].push_back({{"node", scenario.group.members[hang.node].name},
-                                {"from", hang.from.ns},
-                                {"to", end_json(hang)}});
+    account["hangs"].push_back(
+        {{"node", scenario.group.members[hang.node].name}, {"from", hang.from.ns}, {"to", end_json(hang)}});
   const sim::Names names{scenario.group};
   for (const Waiting& waiting : clients_.end()) account["waits"].push_back(waiting_json(waiting, names));
   if (measured.waits)
@@ -82,7 +81,7 @@ Json Account::end(const Result* result, const std::string& program) {
       account["stalls"].push_back({{"from", stall.from.ns}, {"to", stall.to.ns}});
   if (outcome == nullptr) return account;
   account["unlisted_violations"] = outcome->judgement.violation_count - outcome->judgement.violations.size();
-  account["notes"] = outcome->judgement.notes;
+  account["notes"] = texts_of(outcome->judgement.notes);
   account["rules"] = accounts_json(outcome->judgement.rules);
   for (const Figure& figure : figures_of(*result))
     account["figures"].push_back({{"name", figure.name}, {"text", figure.text}, {"detail", figure.is_detail}});

@@ -48,8 +48,8 @@ std::string findings(const Result& result, const Style& style, const std::string
   for (const sim::Expectation& expectation : judgement.expectations)
     if (!expectation.held)
       out += indent + style.red("✗") + " " + expectation.name + ": " + inert_text(expectation.detail) + "\n";
-  for (const std::string& note : judgement.notes)
-    if (note.starts_with(kOnlyUnderPosix)) out += indent + style.yellow("! " + note) + "\n";
+  for (const sim::Note& note : judgement.notes)
+    if (note.kind == sim::Note::Kind::only_posix) out += indent + style.yellow("! " + note.text) + "\n";
   return out;
 }
 

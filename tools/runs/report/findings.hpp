@@ -8,9 +8,6 @@
 
 namespace tools {
 
-// A note that begins so is shown with the findings.
-constexpr std::string_view kOnlyUnderPosix = "only under the disk model posix: ";
-
 // One line for each, which begins with `indent`. Violations that the scenario declares are marked as such. Empty if
 // there are none.
 std::string findings(const Result& result, const Style& style, const std::string& indent);

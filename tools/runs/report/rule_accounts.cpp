@@ -4,7 +4,7 @@
 #include <set>
 
 #include "sim/judge/verdict/names.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "tools/runs/report/judged_time.hpp"
 
 namespace tools {

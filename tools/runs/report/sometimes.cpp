@@ -14,7 +14,7 @@ std::string sometimes_text(const std::map<std::string, std::uint64_t>& tested, s
     if (!rule.starts_with(sim::kSometimes)) continue;
     const std::string line =
         inert_text(rule) + " occurred in " + std::to_string(count) + " of " + sim::counted(runs, "run");
-    text += indent + (count > 0 ? line : style.yellow("! " + sim::untested(line))) + "\n";
+    text += indent + (count > 0 ? line : style.yellow("! " + sim::untested(line).text)) + "\n";
   }
   return text;
 }

@@ -202,9 +202,9 @@ std::string Story::verdict(const Result& result, const Style& style) const {
   out += in_full ? held_text(judgement.rules, style) : held_summary(judgement.rules, style);
   if (details_) out += skipped_text(judgement.rules, style);
   out += untested_text(judgement, style);
-  for (const std::string& note : judgement.notes)
-    if (!note.starts_with(sim::kNotExercised) && !note.starts_with(kOnlyUnderPosix) && note != sim::kNeverSettled)
-      out += "  " + (sim::is_in_each_report(note) ? style.yellow("! " + note) : style.faint("· " + note)) + "\n";
+  for (const sim::Note& note : judgement.notes)
+    if (note.kind != sim::Note::Kind::unexercised && note.kind != sim::Note::Kind::only_posix)
+      out += "  " + (note.is_in_each_report() ? style.yellow("! " + note.text) : style.faint("· " + note.text)) + "\n";
   const std::string word = judgement.passed ? style.green("passed") : style.red("failed");
   const std::vector<std::string> expected = expected_violations();
   const bool demonstrates = judgement.passed && !expected.empty();

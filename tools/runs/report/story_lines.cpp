@@ -111,7 +111,8 @@ void StoryLines::on_role(const Record& record) {
   if (record.role != core::Role::recovering) recovering_.erase(record.node);
   if (record.role == core::Role::recovering && recovering_.insert(record.node).second)
     add_line(record, record_text_.sentence(record));
-  if (record.role == core::Role::claiming && record.epoch > run_.terms.highest_epoch()) rivals_[record.epoch] = record.node;
+  if (record.role == core::Role::claiming && record.epoch > run_.terms.highest_epoch())
+    rivals_[record.epoch] = record.node;
   if (record.role == core::Role::leader) {
     const bool is_newest = run_.terms.just_begun() != nullptr && run_.terms.just_begun()->is_newest;
     rivals_[record.epoch] = record.node;

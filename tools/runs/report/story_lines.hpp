@@ -86,7 +86,7 @@ class StoryLines : public core::RecordSink {
   Group group_;
   std::string cause_;  // of the last fault, if the next line about nodes tells that
   std::set<core::Member> told_to_stop_;  // by SIGTERM; they have not ended yet
-  std::set<std::string> violated_;  // invariants
+  std::set<std::string> violated_;       // invariants
   bool told_overtime_ = false;
   core::MemberSet voters_;
   std::set<core::EventId> voter_changes_;  // that have a line

@@ -28,8 +28,8 @@ std::string label_of(const Job& job) {
 // By topic.
 std::map<std::string, std::string> remarks_of(const sim::Outcome& outcome) {
   std::map<std::string, std::string> remarks;
-  for (const std::string& note : outcome.judgement.notes)
-    if (sim::is_in_each_report(note)) remarks.emplace(sim::topic_of(note), note);
+  for (const sim::Note& note : outcome.judgement.notes)
+    if (note.is_in_each_report()) remarks.emplace(sim::topic_of(note.text), note.text);
   for (const std::string& warning : outcome.programs.warnings) remarks.emplace(sim::topic_of(warning), warning);
   for (const sim::RuleAccount& rule : outcome.judgement.rules)
     if (rule.status() == sim::RuleAccount::Status::barely_tested)

@@ -155,8 +155,7 @@ void Timeline::on_fault(const core::Details& fault) {
   for (Member member = 0; member < closed.size(); ++member)
     if (closed[member] * 2 >= closed.size()) cut_off.push_back(member);
   for (const std::vector<Member>& struck : {fault.nodes, fault.senders, fault.receivers, cut_off})
-    for (const Member member : struck)
-      struck_with_.at(member) = std::min(struck_with_.at(member), struck.size());
+    for (const Member member : struck) struck_with_.at(member) = std::min(struck_with_.at(member), struck.size());
 }
 
 std::vector<Timeline::NodeHistory> Timeline::histories() const {
@@ -195,8 +194,7 @@ std::vector<Member> Timeline::rows_to_show(const std::vector<NodeHistory>& histo
 Timeline::Slices Timeline::slices_of(Member node, const NodeHistory& history, const TimeScale& scale) const {
   Slices out(scale.columns, State::absent);
   for (std::size_t i = 0; i < history.size(); ++i) {
-    const Instant from = history[i].at,
-                  to = i + 1 < history.size() ? history[i + 1].at : scale.end;
+    const Instant from = history[i].at, to = i + 1 < history.size() ? history[i + 1].at : scale.end;
     if (to <= from) continue;
     for (std::size_t column = scale.column(from); column <= scale.last_column(from, to); ++column)
       out[column] = std::max(out[column], history[i].state);
@@ -288,8 +286,7 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   }
   std::vector<std::string> notes = legend(shown, style);
   if (!without_quorum.empty()) notes.push_back(no_quorum + " no quorum is connected");
-  if (members.size() < all.size())
-    notes.push_back(sim::counted(all.size() - members.size(), "node") + " left out");
+  if (members.size() < all.size()) notes.push_back(sim::counted(all.size() - members.size(), "node") + " left out");
   if (faults.left_out > 0) notes.push_back(sim::counted(faults.left_out, "fault") + " left out");
   return out + line("", axis(scale, style)) + side_by_side(notes, width, scale.columns, style);
 }

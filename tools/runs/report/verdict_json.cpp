@@ -85,7 +85,7 @@ Json verdict_json(const Result& result) {
             {"rules", accounts_json(judgement.rules)},
             {"detector", detector(judgement.detector)},
             {"judged", judged_json(judgement.judged)},
-            {"notes", judgement.notes},
+            {"notes", texts_of(judgement.notes)},
             {"figures", figures_json(result)},
             {"bytes_by_node", bytes_json(result)}};
   if (result.waits) json["clients"] = waits_json(result);

@@ -49,7 +49,7 @@ class WaitingClients : public core::RecordSink {
  private:
   struct Client {
     std::uint32_t number = 0;
-    std::uint64_t newest = 0;        // of all its requests
+    std::uint64_t newest = 0;  // of all its requests
     core::Member node = core::kNobody;
     core::Instant since{};
     // A client without a connection asks at the node where it began, wherever it was last.

@@ -180,15 +180,16 @@ std::string scenario_reference() {
   std::string text = kFaultExamples + fault_reference() + ("### Values\n\n" + std::string(kValues)) + "\n" + words +
                      "\n\n### Keys\n" + keys.text();
   text += "\n### Invariants\n\n| invariant | what holds |\n| --- | --- |\n";
-  for (const sim::InvariantRule& invariant : sim::invariants())
-    text += "| `" + invariant.name + "` | " + invariant.rule + " |\n";
+  const auto add_row = [&](std::string_view name, std::string_view meaning) {
+    text += "| `" + std::string{name} + "` | " + std::string{meaning} + " |\n";
+  };
+  for (const sim::Rule& rule : sim::kInvariantRules) add_row(rule.name, rule.meaning);
   text += kAboutExemptions;
-  for (const sim::ExemptionRule& rule : sim::kExemptionRules)
-    text += "| `" + std::string{rule.name} + "` | " + std::string{rule.when} + " |\n";
+  for (const sim::ExemptionRule& rule : sim::kExemptionRules) add_row(rule.name, rule.when);
   text +=
       "\n### Rules of tests\n\n`violations` and `tolerated` can name them, too.\n\n| rule | what holds |\n| --- | --- "
       "|\n";
-  for (const sim::InvariantRule& rule : sim::test_rules()) text += "| `" + rule.name + "` | " + rule.rule + " |\n";
+  for (const sim::Rule& rule : sim::test_rules()) add_row(rule.name, rule.meaning);
   return text;
 }
 

@@ -1,8 +1,8 @@
 #include "tools/runs/schema/schema_forms.hpp"
 
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/write/yaml_text.hpp"
 #include "sim/scenario/yaml_tree.hpp"
 #include "tools/runs/trace/record_kinds.hpp"
@@ -58,7 +58,7 @@ Json array_of(const Json& items, std::size_t least, std::size_t most) {
 
 Json SchemaOf::operator()(format::Rules) const {
   Json names(sim::invariant_names());
-  for (const sim::InvariantRule& rule : sim::test_rules()) names.push_back(rule.name);
+  for (const sim::Rule& rule : sim::test_rules()) names.push_back(rule.name);
   for (const char* rule : sim::kPatternRules) names.push_back(rule);
   const Json of_monitor{{"type", "string"}, {"pattern", sim::kMonitorRulePattern}};
   return array_of({{"anyOf", Json::array({Json{{"enum", names}}, of_monitor})}});

@@ -89,15 +89,14 @@ void CampaignStats::add(const FuzzRun& run) {
   else
     for (const std::string& value : run.values) ++same.values[value];
   const bool is_crash = run.failure->signature == "server-ended" || run.failure->signature == "program-ended";
-  same.first.emplace(RunKey::of(run),
-                     FailureGroup::Run{run.failure->at,
-                                       run.failure->detail,
-                                       {},
-                                       run.scenario,
-                                       is_crash ? run.failure->reason : "",
-                                       run.failure,
-                                       run.values,
-                                       run.repeat});
+  same.first.emplace(RunKey::of(run), FailureGroup::Run{run.failure->at,
+                                                        run.failure->detail,
+                                                        {},
+                                                        run.scenario,
+                                                        is_crash ? run.failure->subject : "",
+                                                        run.failure,
+                                                        run.values,
+                                                        run.repeat});
   trim(same);
 }
 

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "sim/judge/verdict/names.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/workloads.hpp"
 #include "sim/search/random/swarm.hpp"
 
@@ -26,7 +26,7 @@ bool only_follower_is_unmatched(const sim::Outcome& outcome) {
   std::vector<std::string> patterns;
   for (const sim::Violation& violation : outcome.judgement.violations)
     if (violation.invariant == sim::kPatternUnmatched) patterns.push_back(violation.condition);
-  return patterns.size() == 1 && patterns.front().starts_with("observe.follower:");
+  return patterns.size() == 1 && sim::rule_of_pattern(patterns.front()) == sim::kFollowerUnmatched;
 }
 
 // The limit on messages is that of a run in which the faults may have stopped all work.
@@ -64,11 +64,11 @@ bool struck_too_early(const FuzzRun& run, const sim::ProgramReport& report) {
 bool says_nothing(const sim::Scenario& scenario, const sim::Outcome& outcome, const FuzzRun& run) {
   if (!run.failure || !scenario.test) return false;
   const bool too_early = struck_too_early(run, outcome.programs);
-  const auto is = [&](unsigned trait) { return sim::failure_is(run.failure->signature, trait); };
+  const auto is = [&](unsigned trait) { return run.failure->rule().is(trait); };
   const bool undecided = run.failure->signature == "not-decided" && !sim::reads_at_end(scenario.test->test);
-  const bool unreachable =
-      is(sim::failure::kNeedsLinksAtEnd) && (run.failure->reason == "no event" || !outcome.judgement.connected_at_end);
-  const bool all_excused = run.failure->reason == "no request";  // of `available_within`
+  const bool unreachable = is(sim::failure::kNeedsLinksAtEnd) &&
+                           (run.failure->reason == sim::Reason::no_event || !outcome.judgement.connected_at_end);
+  const bool all_excused = run.failure->reason == sim::Reason::no_request;  // of `available_within`
   if (!too_early && !undecided && !unreachable && !all_excused && !is(sim::failure::kMayBeUntested)) return false;
   const std::uint64_t seeds = is(sim::failure::kMayBeChance) ? 3 : 1;
   for (std::uint64_t other = 0; other < seeds; ++other)
@@ -95,7 +95,7 @@ bool blame_missing_leader(const sim::Outcome& outcome, FuzzRun& run) {
 // As `sleep 99` does, which is enough for all other runs.
 bool ends_before_long_fault(const FuzzRun& run) {
   const auto is_regular_end = [](const std::optional<sim::Failure>& failure) {
-    return failure && failure->signature == "server-ended" && failure->detail.find("exit code 0") != std::string::npos;
+    return failure && failure->reason == sim::Reason::regular_end;
   };
   const auto is_long = [](const sim::Fault& fault) { return fault.lasts >= core::Duration::s(30); };
   return is_regular_end(run.failure) && std::ranges::any_of(run.scenario->faults, is_long) &&
@@ -151,7 +151,7 @@ void excuse_if_untested(const sim::Scenario& scenario, const sim::Outcome& outco
   excuse_missing_follower(outcome, run);
   if (ends_before_long_fault(run)) {
     run.failure.reset();
-    run.notes = {{sim::untested("long faults, since a server ends by itself before they do"), 1}};
+    run.notes = {{sim::untested("long faults, since a server ends by itself before they do").text, 1}};
   }
   if (!says_nothing(scenario, outcome, run) || blame_missing_leader(outcome, run) || blame_failed_start(outcome, run))
     return;

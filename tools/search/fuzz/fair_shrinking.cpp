@@ -5,12 +5,12 @@
 
 #include "sim/base/text/json.hpp"
 #include "sim/scenario/faults.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/key_writer.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/search/shrinking/generalise.hpp"
 #include "tools/search/fuzz/excuses.hpp"
@@ -104,7 +104,7 @@ bool adds_queues(const sim::Scenario& given, const sim::Scenario& smaller) {
 }
 
 void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
-  if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.reason)) return;
+  if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.subject)) return;
   if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
 }
 
@@ -115,10 +115,10 @@ bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller,
   const auto has_time_to_start = [](const sim::Scenario& one) {
     return one.events.empty() && missing_time_to_start(one) <= core::Duration{};
   };
-  if (sim::failure_is(signature, sim::failure::kMayBeUntested) && has_time_to_start(given) &&
+  if (sim::rule_named(signature).is(sim::failure::kMayBeUntested) && has_time_to_start(given) &&
       !has_time_to_start(smaller))
     return false;
-  const auto is = [&](unsigned trait) { return sim::failure_is(signature, trait); };
+  const auto is = [&](unsigned trait) { return sim::rule_named(signature).is(trait); };
   if (!node_traits(given).are_processes || !is(sim::failure::kOmission | sim::failure::kNeedsLoad)) return true;
   if (smaller.group.size() < given.group.size()) return false;
   if (is(sim::failure::kMayBeUntested) && smaller.seed != given.seed) return false;
@@ -141,12 +141,12 @@ bool has_enough_nodes(const sim::Scenario& given, const sim::Scenario& smaller, 
   if (!by_all.contains(signature)) return std::ranges::includes(by_all, by_few);
   // The bug needs no fault. If it also silences the nodes, nobody knows whether so few would work without it.
   return std::ranges::none_of(by_few, [](const std::string& rule) {
-    return rule.starts_with(sim::kPatternUnmatched) || sim::failure_is(rule, sim::failure::kOmission);
+    return rule.starts_with(sim::kPatternUnmatched) || sim::rule_named(rule).is(sim::failure::kOmission);
   });
 }
 
 sim::Scenario with_time_to_serve(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario shrunk) {
-  if (sim::failure_is(failure.signature, sim::failure::kNeedsLoad)) return shrunk;
+  if (failure.rule().is(sim::failure::kNeedsLoad)) return shrunk;
   sim::TestLoad& test = *shrunk.test;
   if (sim::reads_at_end(test.test)) {
     test.until_answered = shrunk.events.empty();
@@ -179,18 +179,15 @@ void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim:
     if (one.invariant.starts_with(sim::kMonitorRuleAtEnd) && !failure.signature.starts_with(sim::kMonitorRuleAtEnd))
       tolerate_beside(failure, one.invariant, expect);
     if (one.invariant == "nothing-answered" && !shrunk.test->until_answered && !sim::reads_at_end(shrunk.test->test) &&
-        !sim::failure_is(failure.signature, sim::failure::kNeedsLoad))
+        !failure.rule().is(sim::failure::kNeedsLoad))
       tolerate_beside(failure, one.invariant, expect);
     if (one.invariant == "never-ready" && failure.at.ns < shrunk.test->ready_by.ns)
       tolerate_beside(failure, one.invariant, expect);
   }
   for (const sim::Expectation& one : outcome.judgement.expectations) {
-    if (one.held || failure.signature == "expect " + one.name) continue;
-    if (one.name == "leader_within") expect.leader_within.reset();
-    if (one.name == "available_within") expect.available_within.reset();
-    if (one.name == "two_leaders_at_most") expect.two_leaders_at_most.reset();
-    if (one.name == "final_leader") expect.final_leader.reset();
-    if (one.name == "delivered") expect.delivered_all = false;
+    const std::string name = one.account().name;
+    const sim::Rule& rule = sim::rule_named(name);
+    if (!one.held && name != failure.signature && rule.drop != nullptr) rule.drop(expect);
   }
 }
 

@@ -224,7 +224,8 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
   if (tests.unfinished().empty()) return;
   const auto& [seed, scenario] = *tests.unfinished().begin();  // it may be why the user has given up
   stats.warnings.insert(sim::untested("seed " + std::to_string(seed) + " did not finish; it is saved as " +
-                                      save_unfinished({options.out, options.program}, scenario, seed)));
+                                      save_unfinished({options.out, options.program}, scenario, seed))
+                            .text);
 }
 
 // Names the program and its test; the rest of each run is random. Throws BadInput if the flags contradict each other.

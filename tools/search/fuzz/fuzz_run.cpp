@@ -9,9 +9,9 @@
 #include "sim/run/world/send_limit.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/format_faults.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/styles/last_writes.hpp"
 #include "sim/search/styles/shuffle.hpp"
@@ -99,10 +99,11 @@ void add_figures(const sim::Outcome& outcome, FuzzRun& run) {
   run.tested = tested_rules(*run.scenario, rules);
   for (const sim::RuleAccount& rule : rules)
     if (!rule.applies) run.why_untested[rule.name] = rule.why;
-  for (const std::string& note : outcome.judgement.notes)
-    if (sim::is_in_each_report(note)) run.notes[sim::topic_of(note)] = 1;
-  if (run.scenario->file.empty()) run.notes.erase(sim::untested(std::string{sim::kStruckNothing}));  // drawn blindly
-  if (!run.scenario->test) run.notes.erase(sim::untested(std::string{sim::kFaultAfterLoad}));        // likewise
+  for (const sim::Note& note : outcome.judgement.notes)
+    if (note.is_in_each_report()) run.notes[sim::topic_of(note.text)] = 1;
+  if (run.scenario->file.empty())
+    run.notes.erase(sim::untested(std::string{sim::kStruckNothing}).text);                          // drawn blindly
+  if (!run.scenario->test) run.notes.erase(sim::untested(std::string{sim::kFaultAfterLoad}).text);  // likewise
 }
 
 }  // namespace
@@ -172,8 +173,8 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
     drawn.is_as_written ? excuse_missing_follower(outcome, run) : excuse_if_untested(scenario, outcome, run);
     if (run.repeated && !run.confirmed && !run.failure)
       run.failure = {sim::kNotRepeatable, outcome.end, "a second run differed; `run --twice` shows where"};
-    const bool is_final = run.failure && !(drawn.may_be_lengthened &&
-                                           sim::failure_is(run.failure->signature, sim::failure::kMayNeedTime));
+    const bool is_final =
+        run.failure && !(drawn.may_be_lengthened && run.failure->rule().is(sim::failure::kMayNeedTime));
     if (is_final && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
       compare(scenario, shortcuts, outcome, run);
     if (is_final && outcome.count(core::Kind::loss) > 0)

@@ -20,8 +20,7 @@ constexpr std::array kBacklogs{std::pair{200U, "a backlog of 200 requests"},
 
 }  // namespace
 
-Reach::Reach(const sim::Scenario& scenario)
-    : scenario_{scenario}, facts_{scenario}, missed_(scenario.group.size()) {}
+Reach::Reach(const sim::Scenario& scenario) : scenario_{scenario}, facts_{scenario}, missed_(scenario.group.size()) {}
 
 void Reach::on(const core::Record& record) {
   using core::Kind;

@@ -7,9 +7,9 @@
 #include "core/base/digest.hpp"
 #include "core/json/json.hpp"
 #include "sim/judge/verdict/names.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 #include "tools/base/in_order.hpp"
 #include "tools/base/interrupt.hpp"
 #include "tools/search/fuzz/fair_shrinking.hpp"
@@ -42,8 +42,8 @@ class EarlyExit : public core::RecordSink {
     if (++records_ % kAskEvery == 0) on_time(record.at);
     if (record.kind != core::Kind::violation || listed(expect_.violations, record.more->text)) return;
     if (!listed(expect_.tolerated, record.more->text))
-      throw sim::Failure{record.more->text, std::min(record.at, record.more->happened), record.more->detail,
-                         record.more->fact};
+      throw sim::failure_by(
+          {record.more->text, std::min(record.at, record.more->happened), record.more->detail, record.more->fact});
   }
   void on_time(core::Instant) override {
     if (cancelled_()) throw Cancelled{};
@@ -73,11 +73,10 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
   if (request.progress) line_.emplace(std::chrono::seconds(10));
   const sim::Scenario& scenario = *request.scenario;
   // Smaller tests of programs leave a right program the time that it needs, so it is the program that fails.
-  const bool timeless =
-      !scenario.steps.empty() ||
-      (sim::node_traits(scenario).are_processes &&
-       !(node_traits(scenario).are_observed && sim::failure_is(wanted_.signature, sim::failure::kOmission))) ||
-      wanted_.signature == "check";
+  const bool timeless = !scenario.steps.empty() ||
+                        (sim::node_traits(scenario).are_processes &&
+                         !(node_traits(scenario).are_observed && wanted_.rule().is(sim::failure::kOmission))) ||
+                        wanted_.signature == "check";
   needs_trouble_ = !timeless && !fails_without_trouble(scenario);
 }
 
@@ -202,7 +201,7 @@ ShrinkResult ReplayOracle::result_so_far() const {
   if (!node_traits(given_).serve_requests) return result;
   sim::Scenario& shrunk = result.shrunk.scenario;
   tolerate_as_before(given_, wanted_, shrunk);
-  if (tried_ > 0 && !sim::failure_is(wanted_.signature, sim::failure::kOmission | sim::failure::kMayNeedTime))
+  if (tried_ > 0 && !wanted_.rule().is(sim::failure::kOmission | sim::failure::kMayNeedTime))
     shrunk = with_time_to_serve(given_, last_failure_, shrunk);  // nothing later undoes such a failure
   return result;
 }

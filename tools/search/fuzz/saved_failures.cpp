@@ -4,7 +4,7 @@
 #include <iostream>
 
 #include "sim/run/world/send_limit.hpp"
-#include "sim/scenario/invariants.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/free_name.hpp"

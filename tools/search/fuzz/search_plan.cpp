@@ -78,7 +78,8 @@ bool calibrate(sim::ProgramSearch& search, const FuzzOptions& options, std::set<
 } catch (const CutShort&) {
   const sim::Scenario probe = sim::probe_run(search.given, search.kinds);
   warnings.insert(sim::untested("the calibration run did not finish; it is saved as " +
-                                save_unfinished({options.out, options.program}, probe, probe.seed)));
+                                save_unfinished({options.out, options.program}, probe, probe.seed))
+                      .text);
   return false;
 }
 

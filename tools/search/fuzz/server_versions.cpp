@@ -9,6 +9,7 @@
 #include "sim/run/world/replay.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "tools/programs/launch/test_programs.hpp"
 
@@ -18,8 +19,7 @@ namespace {
 struct FirstLine final : core::RecordSink {
   void on(const core::Record& record) override {
     if (record.kind == core::Kind::log && text.empty()) text = record.more->text;
-    if (record.kind == core::Kind::violation)
-      succeeded = record.more->detail.find(" exit code 0 ") != std::string::npos;
+    if (record.kind == core::Kind::violation) succeeded = record.more->fact == sim::kRegularEnd;
   }
 
   std::string text;

@@ -3,9 +3,9 @@
 #include "core/base/bad_input.hpp"
 #include "core/base/check.hpp"
 #include "sim/hardware/network/network.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/search/shrinking/concrete.hpp"
 #include "sim/search/shrinking/generalise.hpp"
@@ -65,7 +65,7 @@ sim::Scenario most_general(const sim::Scenario& shrunk, const sim::Failure& fail
   const sim::Scenario by_role = with_roles(shrunk).value_or(shrunk);
   if (!can_try_seeds(shrunk, bench)) return by_role;
   std::vector<sim::Scenario> forms{by_role, shrunk};
-  if (!sim::failure_is(failure.signature, sim::failure::kOmission | sim::failure::kMayNeedTime))
+  if (!failure.rule().is(sim::failure::kOmission | sim::failure::kMayNeedTime))
     std::ranges::copy(with_more_time(by_role), std::back_inserter(forms));  // else right nodes might need more, too
   const sim::Scenario* best = &by_role;  // also if no time is left to compare them
   std::optional<unsigned> most;

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "sim/run/world/send_limit.hpp"
-#include "sim/scenario/invariants.hpp"
 #include "sim/scenario/node_traits.hpp"
+#include "sim/scenario/rules.hpp"
 #include "sim/scenario/workloads.hpp"
 #include "sim/search/styles/last_writes.hpp"
 #include "tools/base/interrupt.hpp"
@@ -129,7 +129,7 @@ std::optional<FuzzRun> TestRuns::run_until_repaired(Drawn drawn, std::uint64_t s
   std::optional<FuzzRun> run = run_within_limit(drawn, seed, twice);
   if (!run || !run->failure) return run;
   const std::string rule = run->failure->signature;
-  if (!sim::failure_is(rule, sim::failure::kMayNeedTime)) return run;
+  if (!sim::rule_named(rule).is(sim::failure::kMayNeedTime)) return run;
   drawn.may_be_lengthened = false;
   run = run_within_limit(with_twice_the_time(drawn), seed, twice);
   if (run && !run->failure && rule == "crash-loop" && has_clients(drawn.scenario))  // it may be writes that crash it
