@@ -17,12 +17,10 @@
 #include "sim/judge/expectations/met_faults.hpp"
 #include "sim/judge/facts/failovers.hpp"
 #include "sim/judge/facts/load_requests.hpp"
+#include "sim/judge/safety/checkers.hpp"
 #include "sim/judge/safety/dispatch.hpp"
 #include "sim/judge/safety/durability.hpp"
-#include "sim/judge/safety/epochs.hpp"
 #include "sim/judge/safety/exactly_once.hpp"
-#include "sim/judge/safety/honesty.hpp"
-#include "sim/judge/safety/key_value.hpp"
 #include "sim/judge/safety/membership.hpp"
 #include "sim/judge/safety/total_order.hpp"
 #include "sim/scenario/faults.hpp"
@@ -40,8 +38,14 @@ using core::Record;
 
 // First the parts that collect facts, then the checkers that use them.
 struct Judge::Parts {
-  explicit Parts(const Scenario& given) : scenario{given} {}
+  explicit Parts(const Scenario& given) : scenario{given} {
+    subscribe(dispatch);
+    for (MakeChecker* make : kCheckers) subscribe(*checkers.emplace_back(make(facts, findings)));
+  }
 
+  void subscribe(Checker& checker) {
+    for (const Kind kind : checker.kinds()) checkers_of[static_cast<std::size_t>(kind)].push_back(&checker);
+  }
   void on(const Record& record);
   void on_overtime(const Record& record);
   void on_request(const Record& record);  // or an answer
@@ -83,13 +87,12 @@ struct Judge::Parts {
   Failovers failovers{facts};
 
   OrderChecker order{scenario, facts.history, findings};
-  EpochChecker epochs{scenario.group, findings};
   DurabilityChecker durability{scenario.group, facts.history, findings};
   ExactlyOnce exactly_once{scenario.group, findings};
   DispatchChecker dispatch{scenario.group, findings};
-  KeyValueChecker key_value{scenario.group, findings};
-  HonestyChecker honesty{scenario.group, findings};
   MembershipChecker membership{scenario, facts.history, findings};
+  std::vector<std::unique_ptr<Checker>> checkers;
+  std::array<std::vector<Checker*>, core::kKinds> checkers_of;  // by kind of record
 
   Fitness fitness{facts};
   LivenessChecker liveness{facts, fitness, findings};
@@ -121,7 +124,6 @@ void Judge::Parts::on(const Record& record) {
     case Kind::fault:
     case Kind::heal:
       if (type_of(record, scenario).has(effect::kUse)) return facts.on(record);
-      honesty.on_fault(record);
       return on_disturbance(record);
     case Kind::fate:
       return on_fate(record);
@@ -132,7 +134,10 @@ void Judge::Parts::on(const Record& record) {
     case Kind::release:
       return;
     default:
-      if (record.node < scenario.group.size()) on_node(record);
+      if (record.node >= scenario.group.size()) return;
+      if (record.kind == Kind::snapshot && record.seq < facts.history.next(record.node)) return;  // it had all of it
+      on_node(record);
+      for (Checker* checker : checkers_of[static_cast<std::size_t>(record.kind)]) checker->on(record);
   }
 }
 
@@ -203,11 +208,7 @@ void Judge::Parts::on_node(const Record& record) {
       return on_deliver(record);
     case Kind::submit:
       return on_submit(record);
-    case Kind::dispatch:
-      return dispatch.on(record);
     case Kind::ack:
-      dispatch.on_ack(record);
-      key_value.on_ack(record);
       on_decided(record);
       durability.on_ack(record, facts.history.index_of(record.id));
       return;
@@ -224,24 +225,22 @@ void Judge::Parts::on_node(const Record& record) {
       return measured.detector.on(record);
     case Kind::order:
       votes.on_order(record);
-      if (facts.electorate.propose_voters(record, facts.known_losses)) return on_proposed_voters(record);
-      return epochs.on(record);
+      if (facts.electorate.propose_voters(record, facts.known_losses)) on_proposed_voters(record);
+      return;
     case Kind::commit:
-      if (facts.electorate.drop_replaced(record)) return on_proposed_voters(record);
-      return epochs.on(record);
+      if (facts.electorate.drop_replaced(record)) on_proposed_voters(record);
+      return;
     case Kind::role:
       return on_role(record);
     case Kind::light:
       return lights.on(record);
-    case Kind::application:
-      key_value.on(record);
-      return;
     case Kind::refused:  // it closes a link only if the scenario gives a reason
       if (scenario.own_settings.contains(record.node) || scenario.own_settings.contains(record.peer))
         on_disturbance(record);
       return;
+    case Kind::dispatch:
+    case Kind::application:
     case Kind::lie:
-      return honesty.on_lie(record);
     case Kind::log:
     case Kind::call:
       return;
@@ -249,7 +248,6 @@ void Judge::Parts::on_node(const Record& record) {
       if (is_failed_sync(record)) on_disturbance(record);
       return;
     case Kind::leader:
-      epochs.on(record);
       facts.electorate.on_leader(record);
       order.on_leader(record);
       facts.on(record);
@@ -262,7 +260,6 @@ void Judge::Parts::on_node(const Record& record) {
 
 void Judge::Parts::on_role(const Record& record) {
   failovers.on(record);
-  epochs.on(record);
   facts.on(record);
   bool changed = facts.terms.just_begun() != nullptr || facts.terms.just_ended() != nullptr;
   if (facts.electorate.on(record)) {
@@ -304,7 +301,6 @@ void Judge::Parts::on_disturbance(const Record& record) {
   votes.on_disturbance(record);
   end_period(record.at);
   if (record.node < scenario.group.size()) {
-    epochs.on(record);
     measured.detector.on(record);
     facts.electorate.on(record);
     const bool loses_memory = record.kind == Kind::crash && scenario.group.storage == core::Storage::memory;
@@ -343,19 +339,13 @@ void Judge::Parts::end_period(Instant at) {
 void Judge::Parts::on_start(const Record& record) {
   facts.known_losses.on_start(record.node);
   if (record.kind == Kind::restart) order.on_restart(record);
-  if (facts.electorate.forgets(record)) {
-    epochs.forget(record.node);
-    facts.history.forget(record.node);
-  }
-  dispatch.reset(record.node, record.seq);
+  if (facts.electorate.forgets(record)) facts.history.forget(record.node);
   const auto unknown = facts.history.restore(record.node, record.seq);
   if (unknown) order.on_unknown_state(record, *unknown);
 }
 
 void Judge::Parts::on_snapshot(const Record& record) {
-  if (record.seq < facts.history.next(record.node)) return;  // the node had delivered all of it already
   liveness.before_decision(record.node, Instant{}, record.at);
-  dispatch.reset(record.node, record.seq);
   const auto unknown = facts.history.restore(record.node, record.seq);
   if (unknown) order.on_unknown_state(record, *unknown);
   measured.ack_times.on_snapshot(record);
@@ -386,8 +376,6 @@ void Judge::Parts::on_submit(const Record& record) {
     facts.history.submit(record, event);
     measured.ack_times.on_submit(record, event);
   }
-  dispatch.on_submit(record);
-  key_value.on_submit(record);
   progress.on_submit(record, event);
 }
 
@@ -403,8 +391,6 @@ void Judge::Parts::on_deliver(const Record& record) {
   }
   facts.history.deliver(record, event);
   on_state(record);
-  dispatch.on_deliver(record);
-  key_value.on_deliver(record);
 }
 
 void Judge::Parts::on_rejection(const Record& record, EventIndex event) {
@@ -418,7 +404,6 @@ void Judge::Parts::on_rejection(const Record& record, EventIndex event) {
 void Judge::Parts::on_proposed_voters(const Record& record) {
   end_period(record.at);
   facts.connectivity.compute_components();
-  epochs.on(record);
   begin_period(record);
 }
 

@@ -7,6 +7,7 @@
 namespace sim {
 
 using core::DispatchFact;
+using core::Kind;
 using core::Record;
 using State = core::DispatchStep;
 
@@ -41,6 +42,20 @@ std::string name_or_none(const std::string& unit) {
 
 }  // namespace
 
+DispatchChecker::DispatchChecker(const core::Config& group, Findings& findings)
+    : Checker{{Kind::deliver, Kind::dispatch, Kind::submit, Kind::ack, Kind::start, Kind::restart, Kind::snapshot}},
+      findings_{&findings},
+      names_{group},
+      views_(group.size()) {}
+
+void DispatchChecker::on(const Record& record) {
+  if (record.kind == Kind::deliver) return on_deliver(record);
+  if (record.kind == Kind::dispatch) return on_step(record);
+  if (record.kind == Kind::submit) return on_submit(record);
+  if (record.kind == Kind::ack) return on_ack(record);
+  views_[record.node] = {.whole = record.seq == 0};  // it has written no records of the state that it has now
+}
+
 void DispatchChecker::on_deliver(const Record& record) {
   View& view = views_[record.node];
   view.event = record.id;
@@ -48,7 +63,7 @@ void DispatchChecker::on_deliver(const Record& record) {
   if (record.event != nullptr) view.causes = record.event->depends_on;
 }
 
-void DispatchChecker::on(const Record& record) {
+void DispatchChecker::on_step(const Record& record) {
   if (record.more == nullptr) return;
   View& view = views_[record.node];
   const auto fact = core::fact_in<DispatchFact>(*record.more);

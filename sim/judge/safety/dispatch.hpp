@@ -14,25 +14,18 @@
 
 #include "core/apps/city/facts.hpp"
 #include "core/trace/record.hpp"
-#include "sim/judge/verdict/findings.hpp"
+#include "sim/judge/safety/checkers.hpp"
 #include "sim/judge/verdict/names.hpp"
 
 namespace sim {
 
 // REQUIRES: all that is given outlives it.
-class DispatchChecker {
+class DispatchChecker final : public Checker {
  public:
-  DispatchChecker(const core::Config& group, Findings& findings)
-      : findings_{&findings}, names_{group}, views_(group.size()) {}
+  DispatchChecker(const core::Config& group, Findings& findings);
 
-  // The node has the state after number `seq`, of which it has written no records.
-  void reset(core::Member node, core::Seq seq) { views_[node] = {.whole = seq == 0}; }
-  void on_deliver(const core::Record& record);
-  void on(const core::Record& record);  // Kind::dispatch
+  void on(const core::Record& record) override;
 
-  // For the expectation that all acknowledged crashes are completed.
-  void on_submit(const core::Record& record);
-  void on_ack(const core::Record& record);
   // The crashes whose report was acknowledged up to `latest`, and those of them that no node has seen completed.
   struct Account {
     std::size_t acknowledged = 0;
@@ -55,6 +48,11 @@ class DispatchChecker {
     std::vector<core::EventId> causes{};        // the events on which it depends
   };
 
+  void on_deliver(const core::Record& record);
+  void on_step(const core::Record& record);
+  // For the expectation that all acknowledged crashes are completed.
+  void on_submit(const core::Record& record);
+  void on_ack(const core::Record& record);
   void check_ambulance(View& view, const core::Record& record, const core::DispatchFact& fact);
   void check_beds(const core::Record& record, const core::DispatchFact& fact);
   void check_order(View& view, const core::Record& record, const core::DispatchFact& fact);
