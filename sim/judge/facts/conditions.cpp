@@ -103,6 +103,11 @@ bool Conditions::has_disk_fault(Member member) const {
   return devices_.disk(member).slow != nullptr || sync(member) == Duration::forever();
 }
 
+bool Conditions::delays_syncs(Member member) const {
+  const Disk::Condition disk = devices_.disk(member);
+  return disk.hangs || disk.slow != nullptr;
+}
+
 bool Conditions::hangs(Member member) const {
   const Disk::Condition disk = devices_.disk(member);  // a full one stops its node, unless the write never ends
   return disk.hangs || (!disk.full && sync_range(member).first > suspicion_timeout_);

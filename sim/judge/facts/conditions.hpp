@@ -61,6 +61,7 @@ class Conditions {
   [[nodiscard]] Duration sync(Member member) const;
   // A fault in force makes its syncs slow, or fail, however slightly.
   [[nodiscard]] bool has_disk_fault(Member member) const;
+  [[nodiscard]] bool delays_syncs(Member member) const;  // a fault makes them slow, or hang
   // A sync takes longer than the silence after which a node is suspected: the node is as good as stopped, once it
   // writes something.
   [[nodiscard]] bool hangs(Member member) const;

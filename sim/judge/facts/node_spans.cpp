@@ -50,19 +50,19 @@ void NodeSpans::on(const core::Record& record) {
   all_.push_back(next);
 }
 
-void NodeSpans::set_hanging(core::Member node, bool hangs, Instant at) {
-  std::optional<std::size_t>& hang = nodes_[node].hang;
-  if (hangs == hang.has_value()) return;
-  if (hang) {
-    hangs_[*hang].to = at;
-    hang.reset();
-    --hanging_;
-    return;
+void NodeSpans::set_disk(core::Member node, bool hangs, bool is_delayed, Instant at) {
+  Node& own = nodes_[node];
+  if (hangs && live(node)) own.stopped_at = at;
+  if (hangs != own.hangs) hangs ? ++hanging_ : --hanging_;
+  own.hangs = hangs;
+  if ((hangs && is_delayed) == own.hang.has_value()) return;
+  if (own.hang) {
+    hangs_[*own.hang].to = at;
+    own.hang.reset();
+  } else {
+    own.hang = hangs_.size();
+    hangs_.push_back({{at, Instant::never()}, node});
   }
-  if (live(node)) nodes_[node].stopped_at = at;
-  hang = hangs_.size();
-  hangs_.push_back({{at, Instant::never()}, node});
-  ++hanging_;
 }
 
 }  // namespace sim

@@ -21,7 +21,7 @@ struct NodeSpan : Span {
   bool has_left = false;  // it is down because it has left the group
 };
 
-// The disk hangs, or is so slow that the node is as good as stopped: see Conditions::hangs().
+// A fault lets the disk hang, or makes it so slow that the node is as good as stopped.
 struct Hang : Span {
   core::Member node = core::kNobody;
 };
@@ -32,13 +32,14 @@ class NodeSpans {
 
   // Uses start, restart, crash, pause, resume and role records of the group's nodes.
   void on(const core::Record& record);
-  void set_hanging(core::Member node, bool hangs, core::Instant at);
+  // `hangs`: see Conditions::hangs(). That holds for a disk which keeps failing, too, but that is no Hang.
+  void set_disk(core::Member node, bool hangs, bool is_delayed, core::Instant at);
 
   [[nodiscard]] const std::vector<NodeSpan>& all() const { return all_; }  // in the order of their records
   [[nodiscard]] const std::vector<Hang>& hangs() const { return hangs_; }  // likewise
 
   [[nodiscard]] NodeState state(core::Member node) const { return nodes_[node].state; }
-  [[nodiscard]] bool hangs(core::Member node) const { return nodes_[node].hang.has_value(); }
+  [[nodiscard]] bool hangs(core::Member node) const { return nodes_[node].hangs; }
   [[nodiscard]] bool any_hangs() const { return hanging_ > 0; }
   // Its process runs, whatever its disk does.
   [[nodiscard]] bool runs(core::Member node) const { return state(node) == NodeState::running; }
@@ -52,6 +53,7 @@ class NodeSpans {
  private:
   struct Node {
     NodeState state = NodeState::absent;
+    bool hangs = false;
     std::optional<std::size_t> span, hang;  // the present ones
     core::Instant stopped_at, crashed_at;
   };

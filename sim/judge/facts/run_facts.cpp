@@ -44,10 +44,9 @@ void RunFacts::on_fault(const core::Record& record) {
     return span->type->has(effect::kDegradeLinks | effect::kOnMachine);
   };
   const bool begins_one = record.kind == Kind::fault && sets_conditions(&faults.all().back());
-  if (!begins_one && std::ranges::none_of(faults.just_ended(), sets_conditions)) return;
-  conditions.update();
+  if (begins_one || std::ranges::any_of(faults.just_ended(), sets_conditions)) conditions.update();
   for (Member node = 0; node < scenario.group.size(); ++node) {
-    nodes.set_hanging(node, conditions.hangs(node), record.at);
+    nodes.set_disk(node, conditions.hangs(node), conditions.delays_syncs(node), record.at);
     update_running_leader(node, record.at);
   }
 }

@@ -233,7 +233,10 @@ void StoryLines::on_dispatch(const Record& record) {
 // A built-in node logs only whether it is reserved.
 void StoryLines::on_log(const Record& record) {
   if (!node_traits(scenario_).have_roles) return;
-  add_line(record, record_text_.name(record.node) + " " + inert_text(record.more->text, Keep::nothing));
+  const bool has_own_sentence = !template_of(record_text_.words(record)).ends_with("{text}");
+  add_line(record, has_own_sentence
+                       ? record_text_.sentence(record)
+                       : record_text_.name(record.node) + " " + inert_text(record.more->text, Keep::nothing));
 }
 
 void StoryLines::on_violation(const Record& record) {
