@@ -17,6 +17,7 @@
 #include "sim/judge/expectations/met_faults.hpp"
 #include "sim/judge/facts/failovers.hpp"
 #include "sim/judge/facts/load_requests.hpp"
+#include "sim/judge/facts/losses.hpp"
 #include "sim/judge/safety/checkers.hpp"
 #include "sim/judge/safety/dispatch.hpp"
 #include "sim/judge/safety/durability.hpp"
@@ -85,6 +86,7 @@ struct Judge::Parts {
   Findings findings{scenario};
   GroupFacts facts{scenario};
   Failovers failovers{facts};
+  Losses losses{facts};
 
   OrderChecker order{scenario, facts.history, findings};
   DurabilityChecker durability{scenario.group, facts.history, findings};
@@ -181,7 +183,8 @@ void Judge::Parts::on_load_request(const Record& record) {
     ++count(Kind::submit);
     return;
   }
-  exactly_once.on_answer(record);
+  if (const core::EventId copy = exactly_once.on_answer(record); copy.number != 0)
+    losses.on_told(facts.history.index_of(copy));
   const Told told = told_by(record);
   if (told == Told::ordered) ++count(Kind::ack);
   if (told == Told::rejected || told == Told::repeated) ++count(Kind::reject);
@@ -308,6 +311,7 @@ void Judge::Parts::on_disturbance(const Record& record) {
     if (loses_memory) facts.history.forget(record.node);
     if (loses_memory || facts.electorate.forgets(record)) facts.known_losses.on_loss(record.node);
     if (record.kind == Kind::start || record.kind == Kind::restart) on_start(record);
+    if (loses_memory || facts.electorate.forgets(record)) losses.on_lost_memory();
   }
   facts.on(record);
   facts.connectivity.on(record);
@@ -360,7 +364,10 @@ void Judge::Parts::on_state(const Record& record) {
 
 void Judge::Parts::on_decided(const Record& record) {
   const EventIndex event = facts.history.index_of(record.id);
-  if (facts.history.facts(event).is_copy) --count(record.kind);
+  if (facts.history.facts(event).is_copy)
+    --count(record.kind);
+  else if (record.kind == Kind::ack)
+    losses.on_told(event);
   progress.on_decided(record, event);
   measured.ack_times.on_decided(record, event);
 }
@@ -383,7 +390,9 @@ void Judge::Parts::on_deliver(const Record& record) {
   const EventIndex event = facts.history.index_of(record.id);
   liveness.before_decision(record.node, facts.history.facts(event).submitted, record.at);
   order.on_deliver(record, event);
-  if (facts.history.facts(event).seq == 0 && record.event != nullptr) exactly_once.on_first_delivery(record);
+  if (facts.history.facts(event).seq == 0 && record.event != nullptr)
+    if (const core::EventId first = exactly_once.on_first_delivery(record); first.number != 0)
+      losses.on_second_copy(facts.history.index_of(first), event);
   durability.on_deliver(record, event);
   if (record.id.internal() && record.event != nullptr) {
     if (record.event->type == "rejected") on_rejection(record, event);
@@ -582,7 +591,8 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
   result.rules = parts.findings.accounts(parts.scenario);
   for (const Expectation& one : result.expectations) result.rules.push_back(one.account());
   result.notes = parts.notes(result);
-  result.events = {parts.count(Kind::submit), parts.count(Kind::ack), parts.count(Kind::reject)};
+  result.events = {parts.count(Kind::submit), parts.count(Kind::ack), parts.count(Kind::reject), parts.losses.count()};
+  result.ended = parts.measured.end;
   result.connected_at_end = parts.facts.connectivity.any_majority() && parts.facts.connectivity.all_open();
   result.passed = parts.findings.only_allowed(parts.scenario.expect) &&
                   std::all_of(result.expectations.begin(), result.expectations.end(),

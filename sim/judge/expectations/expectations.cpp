@@ -19,6 +19,7 @@ std::string joined(const std::vector<std::string>& parts, const char* separator)
   return text;
 }
 
+// Of one that was not violated: a violation has its own account, and must not stand beside a mark that it held.
 Expectation named_invariant(const std::string& name, const EndedRun& run) {
   const Findings& findings = run.findings;
   const std::uint64_t times = findings.times_exercised(name);
@@ -27,7 +28,7 @@ Expectation named_invariant(const std::string& name, const EndedRun& run) {
       std::ranges::count(run.facts.scenario.messages, MessageFate::kAll, &MessageFate::nth) > 0)
     return not_required(name, Exemption::bad_link, "an item of `messages` with `nth: all` left it no time");
   if (times == 0) return {name, false, "not exercised: nothing in the run concerns it"};
-  return {name, true, "judged " + counted(times, "time") + ", violated " + counted(findings.count(name), "time")};
+  return {name, true, "judged " + counted(times, "time") + ", violated 0 times"};
 }
 
 Expectation final_leader(const Expect::FinalLeader& wanted, const EndedRun& run) {
@@ -354,7 +355,8 @@ std::vector<Expectation> evaluate(const EndedRun& run, const std::vector<std::st
   const Expect& expect = run.facts.scenario.expect;
   std::vector<Expectation> answers;
   if (!expect.all_invariants) {
-    for (const std::string& name : expect.invariants) answers.push_back(named_invariant(name, run));
+    for (const std::string& name : expect.invariants)
+      if (run.findings.count(name) == 0) answers.push_back(named_invariant(name, run));
   }
   if (!expect.violations.empty()) answers.push_back(expected_violations(expect.violations, run.findings));
   if (expect.final_leader) answers.push_back(final_leader(*expect.final_leader, run));

@@ -43,6 +43,17 @@ bool History::holds(core::Member node, core::EventId id) const {
   return event != 0 && holds(node, event);
 }
 
+BitSet History::order_at(core::Member node) const {
+  const Node& state = nodes_[node];
+  BitSet events;
+  state.held.each([&](std::size_t event) {
+    if (!state.different.contains(facts_[event].seq) && at(facts_[event].seq) == event) events.insert(event);
+  });
+  for (const auto& [seq, event] : state.different)
+    if (state.held.has(event)) events.insert(event);
+  return events;
+}
+
 bool History::decided(core::Member node, EventIndex event) const {
   const EventIndex rejection = facts_[event].rejected_by;
   return holds(node, event) || (rejection != 0 && holds(node, rejection));
@@ -106,7 +117,7 @@ void History::deliver(const core::Record& record, EventIndex event) {
   backlog_.on_deliver(record);
   EventIndex& first = order_.at(seq);
   if (first == 0) first = event;
-  if (facts_[event].seq == 0) facts_[event].seq = seq;
+  if (facts_[event].seq == 0) facts_[event].seq = seq, facts_[event].epoch = record.epoch;
   Node& state = nodes_[node];
   if (first != event) {
     state.different[seq] = event;
@@ -116,10 +127,12 @@ void History::deliver(const core::Record& record, EventIndex event) {
   facts_[event].delivered = std::min(facts_[event].delivered, record.at);
   state.reached = std::max(state.reached, seq);
   state.next = seq + 1;
+  state.is_blank = false;
   hold(state, event);
 }
 
 void History::forget(core::Member node) {
+  nodes_[node].is_blank = true;
   for (std::size_t event = 1; event < facts_.size(); ++event) {
     EventFacts& facts = facts_[event];
     if (facts.by != node || facts.acked != 0 || decided(node, static_cast<EventIndex>(event))) continue;
@@ -139,6 +152,7 @@ std::optional<core::Seq> History::restore(core::Member node, core::Seq applied) 
   state.held.clear();
   state.last.clear();
   state.next = applied + 1;
+  if (applied > 0) state.is_blank = false;
   for (core::Seq seq = 1; seq <= applied && seq != 0; ++seq) {
     const auto own = state.different.find(seq);
     const EventIndex event = own == state.different.end() ? order_.get(seq) : own->second;

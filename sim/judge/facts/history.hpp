@@ -24,6 +24,7 @@ struct EventFacts {
   core::Instant delivered = core::Instant::never();  // for the first time
   std::uint64_t causes = 0;                          // fingerprint of depends_on as submitted
   core::Seq seq = 0;           // its number in the total order, from its first delivery; 0: not delivered yet
+  core::Epoch epoch = 0;       // of that delivery
   core::Seq acked = 0;         // the number in its acknowledgement; 0: not acknowledged
   EventIndex rejected_by = 0;  // the entry that rejects it
   bool refused = false;        // its submitter was told that it is rejected
@@ -61,6 +62,10 @@ class History {
   [[nodiscard]] bool holds(core::Member node, EventIndex event) const { return nodes_[node].held.has(event); }
   [[nodiscard]] const BitSet& held(core::Member node) const { return nodes_[node].held; }
   [[nodiscard]] bool holds(core::Member node, core::EventId id) const;
+  // The same without the events in whose place the node has delivered others since.
+  [[nodiscard]] BitSet order_at(core::Member node) const;
+  // It has lost its memory, and has got no state since.
+  [[nodiscard]] bool is_blank(core::Member node) const { return nodes_[node].is_blank; }
   // The number at which the event is part of the node's state; 0: it is not.
   [[nodiscard]] core::Seq place(core::Member node, EventIndex event) const;
   // The node has delivered the event or its rejection.
@@ -88,6 +93,7 @@ class History {
  private:
   struct Node {
     core::Seq next = 1, reached = 0;
+    bool is_blank = false;
     BitSet held;
     std::map<core::Seq, EventIndex> different;  // its deliveries that differ from `order_`
     std::vector<std::uint64_t> last;            // by origin: the highest event number delivered

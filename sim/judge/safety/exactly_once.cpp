@@ -13,9 +13,9 @@ ExactlyOnce::Numbers::iterator ExactlyOnce::place_of(Numbers& numbers, std::uint
   return std::ranges::lower_bound(numbers, number, {}, &Decided::number);
 }
 
-void ExactlyOnce::on_first_delivery(const core::Record& record) {
+core::EventId ExactlyOnce::on_first_delivery(const core::Record& record) {
   const core::Event& event = *record.event;
-  if (event.client.empty()) return;
+  if (event.client.empty()) return {};
   const Decided decided{event.client_number, record.id.internal() ? core::EventId{} : record.id};
   Numbers& numbers = clients_[event.client];
   const auto first = place_of(numbers, decided.number);
@@ -28,23 +28,27 @@ void ExactlyOnce::on_first_delivery(const core::Record& record) {
       return names_.of(record.node) + " delivers " + names_.of(record.id) + ", which its client " + event.client +
              " had submitted before as " + names_.of(first->event);
     });
+    return first->event;
   }
+  return {};
 }
 
-void ExactlyOnce::on_answer(const core::Record& record) {
+core::EventId ExactlyOnce::on_answer(const core::Record& record) {
   const Told told = told_by(record);
-  if (told != Told::ordered && told != Told::repeated) return;
+  if (told != Told::ordered && told != Told::repeated) return {};
   const std::uint32_t client = record.id.client();
   if (client >= of_loads_.size()) of_loads_.resize(client + std::size_t{1});
   if (of_loads_[client] == nullptr) of_loads_[client] = &clients_[load_client_name(client)];
   Numbers& numbers = *of_loads_[client];
   const auto found = place_of(numbers, record.id.number);
   const bool is_decided = found != numbers.end() && found->number == record.id.number;
-  if (is_decided && (told == Told::repeated || found->event.number != 0)) return;
+  if (is_decided && told == Told::repeated) return {};
+  if (is_decided && found->event.number != 0) return found->event;
   findings_.violated(Invariant::integrity, record.at, [&] {
     return names_.of(record.node) + " tells the client of " + names_.of(record.id) + " that it is " +
            (told == Told::ordered ? "ordered" : "a repetition") + ", but no copy of it is in the order";
   });
+  return {};
 }
 
 }  // namespace sim

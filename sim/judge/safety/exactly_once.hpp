@@ -16,8 +16,10 @@ class ExactlyOnce {
  public:
   ExactlyOnce(const core::Config& group, Findings& findings) : findings_{findings}, names_{group} {}
 
-  void on_first_delivery(const core::Record& record);  // of an event, or of a rejection
-  void on_answer(const core::Record& record);
+  // Both return the first copy of the request in the order: if this is another one, and if its client is told that it
+  // is ordered. Otherwise the id is null.
+  core::EventId on_first_delivery(const core::Record& record);  // of an event, or of a rejection
+  core::EventId on_answer(const core::Record& record);
 
  private:
   struct Decided {

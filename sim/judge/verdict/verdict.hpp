@@ -114,7 +114,9 @@ struct Judgement {
   // As their clients see them: a request counts once, whatever becomes of its copies.
   struct Events {
     std::uint64_t submitted = 0, acknowledged = 0, rejected = 0;
+    std::uint64_t lost = 0;  // of the acknowledged ones: see Losses
   } events{};
+  core::Instant ended{};  // without overtime
 };
 
 // The second adds the answer to `expect.judged`. REQUIRES: the judgement has the accounts of the programs' rules, too.

@@ -172,6 +172,11 @@ Value acknowledged(const Result& result) {
   return result.waits ? count_if(true, result.waits->answered.count()) : std::nullopt;
 }
 
+Value lost(const Result& result) {
+  const sim::Scenario& scenario = *result.job.scenario;
+  return count_if(is_built_in(result) || (scenario.test && judges_order(*scenario.test)), judged(result).events.lost);
+}
+
 Value refused(const Result& result) {
   return has_clients(result) ? count_if(true, result.waits->refused) : std::nullopt;
 }
@@ -286,7 +291,8 @@ constexpr std::array kFigureKinds{
     FigureKind{"timed_out", "timed out", "", "", "Requests that their clients have given up for want of an answer.",
                timed_out},
     FigureKind{"two_leaders_max_ms", "two leaders", "longest", "ms",
-               "A time in which two running nodes both lead, whatever their epochs.", longest_overlap}};
+               "A time in which two running nodes both lead, whatever their epochs.", longest_overlap},
+    FigureKind{"lost", "lost", "acknowledged events", "", "Acknowledged events that the group no longer has.", lost}};
 
 std::size_t place_of(std::string_view name) {
   const auto row = std::ranges::find(kFigureKinds, name, &FigureKind::name);

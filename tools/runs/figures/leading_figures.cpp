@@ -96,6 +96,8 @@ std::vector<std::string> leading_figures(Variants variants) {
   const std::string wait = wait_of_clients(variants);
   std::vector<std::string> ranked = ranked_figures(variants);
   if (!wait.empty()) ranked.insert(ranked.begin(), wait);
+  const auto has_lost = [](const FigureSamples* samples) { return mean_of("lost", *samples) > 0; };
+  if (std::ranges::any_of(variants, has_lost)) ranked.insert(ranked.begin(), "lost");
   std::vector<std::string> candidates, names;
   std::set<std::string_view> subjects;
   for (const std::string& name : ranked)
@@ -104,7 +106,8 @@ std::vector<std::string> leading_figures(Variants variants) {
     const auto is_repeated = [&](const std::string& other) {
       return is_preferred(other, name) && are_alike(other, name, variants);
     };
-    if (names.size() < kMost && (name == wait || std::ranges::none_of(candidates, is_repeated))) names.push_back(name);
+    if (names.size() < kMost && (name == wait || name == "lost" || std::ranges::none_of(candidates, is_repeated)))
+      names.push_back(name);
   }
   std::ranges::sort(names, is_shown_before);
   return names;

@@ -39,11 +39,13 @@ std::string findings(const Result& result, const Style& style, const std::string
       ++repeats;
       continue;
     }
-    if (shown == kShown || ++of_each[violation.invariant] > kShownOfEach) continue;
+    const std::size_t nth = ++of_each[violation.invariant];
+    if (nth > kShownOfEach || (shown >= kShown && (nth > 1 || judgement.events.lost == 0))) continue;
     ++shown;
     out += indent + violation_line(violation, declared(result.job.scenario->expect, violation.invariant), style) + "\n";
   }
-  if (judgement.violation_count > shown + repeats)
+  // The number of lost events says more than that of the violations. Each violated rule has had a line then.
+  if (judgement.violation_count > shown + repeats && judgement.events.lost == 0)
     out += indent + "… " + sim::counted(judgement.violation_count - shown - repeats, "more violation") + "\n";
   for (const sim::Expectation& expectation : judgement.expectations)
     if (!expectation.held)

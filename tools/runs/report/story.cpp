@@ -18,6 +18,7 @@
 #include "tools/runs/report/findings.hpp"
 #include "tools/runs/report/judged_time.hpp"
 #include "tools/runs/report/notable_overlaps.hpp"
+#include "tools/runs/report/open_ends.hpp"
 #include "tools/runs/report/program_stats.hpp"
 #include "tools/runs/report/recurrence.hpp"
 #include "tools/runs/report/rule_accounts.hpp"
@@ -34,12 +35,15 @@ std::string leader_text(const sim::Scenario& scenario, const sim::Judgement& jud
   if (judgement.leader != core::kNobody)
     text = scenario.group.members[judgement.leader].name + ", in epoch " + std::to_string(judgement.epoch);
   text += "; " + sim::counted(judgement.leader_changes, "change");
+  const std::optional<sim::Span> gap = open_gap(judgement);
+  if (gap && !judgement.first_election) return text + "; a quorum was leaderless " + to_the_end(gap->from);
   if (!judgement.first_election)
     return text + "; a quorum was leaderless for at most " + sim::in_seconds(judgement.longest_leaderless);
   text += "; first election " + sim::in_seconds(*judgement.first_election);
   const core::Duration failover = judgement.longest_failover;
-  if (!judgement.failovers.empty()) text += "; failover at most " + sim::in_seconds(failover);
-  if (judgement.longest_later > failover)
+  if (gap) text += "; a quorum was leaderless " + to_the_end(gap->from);
+  if (!gap && !judgement.failovers.empty()) text += "; failover at most " + sim::in_seconds(failover);
+  if (!gap && judgement.longest_later > failover)
     text += "; later a quorum was leaderless for at most " + sim::in_seconds(judgement.longest_later);
   core::Duration without_quorum;
   for (const sim::Span& span : judgement.without_quorum) without_quorum = without_quorum + (span.to - span.from);
@@ -57,11 +61,14 @@ void add_two_leaders(const Result& result, std::vector<Figure>& figures) {
 }
 
 void add_counts(const sim::Outcome& outcome, std::vector<Figure>& figures) {
-  const auto& [submitted, acknowledged, rejected] = outcome.judgement.events;
+  const auto& [submitted, acknowledged, rejected, lost] = outcome.judgement.events;
   std::string text = submitted == 0
                          ? "none submitted"
                          : std::to_string(submitted) + " submitted, " + std::to_string(acknowledged) + " acknowledged";
   if (rejected > 0) text += ", " + std::to_string(rejected) + " rejected";
+  if (lost > 0)
+    text += (rejected > 0 ? "; " : ", ") + std::to_string(lost) +
+            (rejected > 0 ? " of the acknowledged lost" : " of them lost");
   figures.push_back({"events", text});
 }
 
@@ -175,7 +182,7 @@ std::vector<Figure> figures_of(const Result& result) {
   std::vector<Figure> figures;
   if (sim::knows_leaders(scenario)) figures.push_back({"final leader", leader_text(scenario, outcome.judgement)});
   add_two_leaders(result, figures);
-  if (are_built_in) add_counts(outcome, figures);
+  if (are_built_in || outcome.judgement.events.lost > 0) add_counts(outcome, figures);
   if (result.waits) add_waits(result, figures);
   if (are_built_in) add_traffic(outcome, figures);
   add_from_table(result, figures);

@@ -14,6 +14,7 @@
 #include "tools/runs/report/findings.hpp"
 #include "tools/runs/report/judged_time.hpp"
 #include "tools/runs/report/notable_overlaps.hpp"
+#include "tools/runs/report/open_ends.hpp"
 #include "tools/runs/report/sometimes.hpp"
 
 namespace tools {
@@ -55,11 +56,18 @@ void Summary::add(const Result& result) {
   const sim::Judgement& judgement = result.outcome.judgement;
   add_figures(result);
   file_.failover.add(judgement.longest_failover, result.job.seed);
-  if (result.waits) add_waits(*result.waits, result.job.seed);
+  if (result.waits) add_waits(*result.waits, result.outcome.end, result.job.seed);
   file_.leaderless.add(judgement.first_election ? judgement.longest_later : judgement.longest_leaderless,
                        result.job.seed);
   if (const std::optional<sim::TwoLeaders> longest = sim::longest_of(notable_overlaps(result)))
     file_.two_leaders.add(longest->length(), result.job.seed);
+  if (const std::optional<sim::Span> gap = open_gap(judgement)) file_.leaderless.add_open(*gap, result.job.seed);
+  for (const sim::TwoLeaders& overlap : notable_overlaps(result))
+    if (overlap.to == judgement.ended) file_.two_leaders.add_open(overlap, result.job.seed);
+  if (judgement.events.lost > file_.most_lost) {
+    file_.most_lost = judgement.events.lost;
+    file_.seed_of_loss = result.job.seed;
+  }
   file_.programs = !sim::knows_leaders(*result.job.scenario);
   file_.recurrence.add(result);
   const bool is_in_table = has_matrix_ && !result.job.scenario->overrides.empty();
@@ -84,28 +92,46 @@ void Summary::add(const Result& result) {
 }
 
 void Summary::Longest::add(core::Duration one, std::uint64_t its_seed) {
-  if (one > time) *this = {one, its_seed};
+  if (!open_since && one > time) *this = {one, its_seed};
 }
 
-void Summary::add_waits(const ClientWaits& waits, std::uint64_t seed) {
+void Summary::Longest::add_open(const sim::Span& one, std::uint64_t its_seed) {
+  if (!open_since || one.length() > time) *this = {one.length(), its_seed, one.from};
+}
+
+void Summary::add_waits(const ClientWaits& waits, core::Instant end, std::uint64_t seed) {
   if (waits.longest && waits.longest->length > waits.long_from) file_.wait.add(waits.longest->length, seed);
-  if (!waits.stalls.empty()) file_.stall.add(waits.longest_stall, seed);
+  for (const ClientWaits::Unanswered& open : waits.unanswered)
+    if (open.longest > waits.long_from) file_.wait.add_open({end - open.longest, end}, seed);
+  if (waits.stalls.empty()) return;
+  file_.stall.add(waits.longest_stall, seed);
+  if (const Stall& last = waits.stalls.back(); !last.has_ended) file_.stall.add_open({last.from, last.to}, seed);
 }
 
-std::string Summary::text_of(const std::string& what, const Longest& longest) const {
-  return "; " + what + " at most " + sim::in_seconds(longest.time) +
-         (file_.runs > 1 ? " (seed " + std::to_string(longest.seed) + ")" : "");
+std::string Summary::seed_text(std::uint64_t seed) const {
+  return file_.runs > 1 ? " (seed " + std::to_string(seed) + ")" : "";
+}
+
+std::string Summary::text_of(const std::string& what, const char* measured, const Longest& longest) const {
+  if (longest.time == core::Duration{}) return "";
+  const std::string time =
+      longest.open_since ? to_the_end(*longest.open_since) : measured + (" " + sim::in_seconds(longest.time));
+  return "; " + what + " " + time + seed_text(longest.seed);
 }
 
 std::string Summary::leaders_text() const {
-  return (file_.failover.time > core::Duration{} ? text_of("failover", file_.failover) : "") +
-         (file_.leaderless.time > file_.failover.time ? text_of("without a leader for", file_.leaderless) : "") +
-         (file_.two_leaders.time > core::Duration{} ? text_of("two leaders for", file_.two_leaders) : "");
+  const bool is_open = file_.leaderless.open_since.has_value();
+  return (is_open ? "" : text_of("failover", "at most", file_.failover)) +
+         (is_open || file_.leaderless.time > file_.failover.time
+              ? text_of("without a leader", "for at most", file_.leaderless)
+              : "") +
+         text_of("two leaders", "for at most", file_.two_leaders);
 }
 
 std::string Summary::clients_text() const {
-  if (file_.stall.time > file_.wait.time) return text_of("nobody served for", file_.stall);
-  return file_.wait.time > core::Duration{} ? text_of("clients waited", file_.wait) : "";
+  const bool tells_stall = file_.stall.open_since || (!file_.wait.open_since && file_.stall.time > file_.wait.time);
+  return tells_stall ? text_of("nobody served", "for at most", file_.stall)
+                     : text_of("clients waited", "at most", file_.wait);
 }
 
 void Summary::add_figures(const Result& result) {
@@ -131,6 +157,8 @@ void Summary::print_file(const std::string& name) {
   std::ostringstream text;
   text << style_.mark(file_.failed == 0) << ' ' << padded(name, width_ + 2) << file_.passed << " passed";
   if (file_.failed != 0) text << ", " << style_.red(std::to_string(file_.failed) + " failed");
+  if (file_.most_lost > 0)
+    text << "; " << sim::counted(file_.most_lost, "acknowledged event") << " lost" << seed_text(file_.seed_of_loss);
   if (!file_.programs) text << leaders_text();
   text << clients_text();
   if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;

@@ -35,8 +35,10 @@ class Summary {
   struct Longest {
     core::Duration time;
     std::uint64_t seed = 0;
+    std::optional<core::Instant> open_since{};  // it has lasted to the end, and so counts before all that have not
 
     void add(core::Duration one, std::uint64_t its_seed);
+    void add_open(const sim::Span& one, std::uint64_t its_seed);
   };
   struct File {
     std::size_t runs = 0;  // that it is to have
@@ -47,6 +49,7 @@ class Summary {
     Longest failover, leaderless;                 // the second: after the first election, or if there was none
     Longest two_leaders;
     Longest wait, stall;                          // of clients, if they are long
+    std::uint64_t most_lost = 0, seed_of_loss = 0;
     std::optional<sim::JudgedTime> least_judged;  // by `progress`
     std::map<std::string, Remark> remarks;        // warnings, and notes of what was not tested, by their topic
     std::map<std::string, std::uint64_t> tested;  // runs, by rule
@@ -54,10 +57,12 @@ class Summary {
     std::vector<std::uint64_t> more;              // seeds of the next few
   };
 
-  [[nodiscard]] std::string text_of(const std::string& what, const Longest& longest) const;
+  [[nodiscard]] std::string seed_text(std::uint64_t seed) const;
+  // `measured`: the words for a time that has ended.
+  [[nodiscard]] std::string text_of(const std::string& what, const char* measured, const Longest& longest) const;
   [[nodiscard]] std::string leaders_text() const;
   [[nodiscard]] std::string clients_text() const;
-  void add_waits(const ClientWaits& waits, std::uint64_t seed);
+  void add_waits(const ClientWaits& waits, core::Instant end, std::uint64_t seed);
   void print_file(const std::string& name);
   void add_figures(const Result& result);
   void print_figures();

@@ -6,6 +6,7 @@
 
 #include "sim/base/text/group_text.hpp"
 #include "sim/judge/verdict/names.hpp"
+#include "tools/runs/report/open_ends.hpp"
 
 namespace tools {
 namespace {
@@ -72,12 +73,13 @@ std::string text_of(const Alike& alike, const core::Config& group) {
 }
 
 std::string stalls_text(const ClientWaits& waits) {
-  const std::string longest = sim::in_seconds(waits.longest_stall);
-  if (waits.stalls.size() == 1) return "nobody served for " + longest;
   core::Duration in_all;
   for (const Stall& stall : waits.stalls) in_all = in_all + stall.length();
-  return "nobody served for up to " + longest + " (" + sim::counted(waits.stalls.size(), "stall") + ", " +
-         sim::in_seconds(in_all) + " in all)";
+  const bool is_one = waits.stalls.size() == 1;
+  const std::string all =
+      is_one ? "" : " (" + sim::counted(waits.stalls.size(), "stall") + ", " + sim::in_seconds(in_all) + " in all)";
+  if (!waits.stalls.back().has_ended) return "nobody served " + to_the_end(waits.stalls.back().from) + all;
+  return (is_one ? "nobody served for " : "nobody served for up to ") + sim::in_seconds(waits.longest_stall) + all;
 }
 
 // Those that outlast the stalls of the whole group; nodes with about the same length together.
