@@ -35,6 +35,9 @@ class Due {
   static constexpr std::uint64_t kInsertionsMax = std::uint64_t{1} << 56;  // more than any run needs
   static constexpr std::uint32_t kMembersMax = 1U << 14;
 
+  // As `arg`: an event of the kind `kernel` is a packet from `peer`; one of the kind `tcp` is none, from here on.
+  static constexpr std::uint32_t kPacket = 1, kFirstTcpTimer = UINT32_MAX - 1;
+
   Due() = default;
   // REQUIRES: node, peer < kMembersMax.
   Due(core::Instant when, Kind kind, core::Member node, core::Member peer = 0, std::uint32_t value = 0)
@@ -51,6 +54,11 @@ class Due {
   [[nodiscard]] std::uint64_t insertion_number() const { return rank & (kInsertionsMax - 1); }
   [[nodiscard]] core::Member node() const { return static_cast<core::Member>(what_ >> 14 & (kMembersMax - 1)); }
   [[nodiscard]] core::Member peer() const { return static_cast<core::Member>(what_ & (kMembersMax - 1)); }
+  // Something that has crossed the link from `peer` reaches `node`.
+  [[nodiscard]] bool is_arrival() const {
+    return kind() == Kind::deliver || kind() == Kind::deliver_copy || kind() == Kind::link_down ||
+           (kind() == Kind::kernel && arg == kPacket) || (kind() == Kind::tcp && arg < kFirstTcpTimer);
+  }
 
  private:
   std::uint32_t what_ = 0;  // kind: 4 bits, node: 14, peer: 14

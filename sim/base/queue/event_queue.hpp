@@ -41,6 +41,17 @@ class EventQueue {
     return true;
   }
 
+  // Gives each event the time that `time_of` returns for it. Events of one instant keep their order.
+  void move_all(auto&& time_of) {
+    DueHeap moved;
+    for (Due due; pop_until(core::Instant::never(), due);) {
+      due.at = time_of(due);
+      moved.push(due);
+    }
+    heap_ = std::move(moved);
+    wheel_ = {};
+  }
+
   // Events that come soon, in order; others may come between them. Valid until the queue changes.
   [[nodiscard]] std::span<const Due> look_ahead() const { return wheel_.present(); }
 

@@ -66,8 +66,8 @@ Fate Network::send(Instant now, Member from, Member to, std::size_t bytes, core:
   const PlannedFate* plan = fates_.empty() ? nullptr : fates_.next({from, to}, type, called, carried);
   const std::uint64_t word = state.rng.next();
   if (!open(from, to)) return {.kind = Fate::Kind::closed, .at = {}};
-  LinkState* const own = has_types_ ? lane_of_type({from, to}, called.empty() ? name_of(type) : called) : nullptr;
-  return send_on(own != nullptr ? *own : state, plan, now, bytes, word);
+  if (!has_types_ && !is_thinned_) return send_on(state, plan, now, bytes, word);
+  return send_with_care({from, to}, called.empty() ? name_of(type) : called, plan, now, bytes, word);
 }
 
 // Messages that a change singles out keep their order, and hold up no others.
@@ -104,6 +104,42 @@ Fate Network::send(Instant now, Member from, Member to, std::size_t bytes, core:
   }
   if (!overtakes) state.last_arrival = earliest;
   return fate;
+}
+
+// The message may have a lane of its own, or wait in a queue that is to drain sooner.
+[[gnu::noinline]] Fate Network::send_with_care(core::Link link, std::string_view type, const PlannedFate* plan,
+                                               Instant now, std::size_t bytes, std::uint64_t word) {
+  constexpr Duration kNegligibleWait = Duration::ms(1);
+  LinkState* const lane = has_types_ ? lane_of_type(link, type) : nullptr;
+  LinkState& state = lane != nullptr ? *lane : links_[link.from][link.to];
+  const LinkState before = state;
+  const Fate fate = send_on(state, plan, now, bytes, word);
+  if (!is_thinned_ || state.busy_until <= now + kNegligibleWait) return fate;
+  LinkQueue::Message queued{bytes, std::max(now, before.busy_until), state.busy_until};
+  if (fate.kind == Fate::Kind::arrives && (plan == nullptr || plan->at == Instant::never())) queued.arrival = fate.at;
+  if (plan == nullptr) queued.copy = fate.copy;
+  queued.not_before = before.last_arrival;
+  queued.keeps_order = state.last_arrival >= fate.at && fate.at >= before.last_arrival;
+  queues_[{link, std::string{lane != nullptr ? type : ""}}].add(now, queued);
+  return fate;
+}
+
+SoonerArrivals Network::drain(Instant now) {
+  SoonerArrivals sooner;
+  for (auto& [key, queue] : queues_) {
+    const auto& [link, type] = key;
+    LinkState& common = links_[link.from][link.to];
+    const LinkState* const lane = type.empty() ? nullptr : lane_of_type(link, type);
+    LinkState& state = type.empty() ? common : lanes_.at(key);
+    state.busy_until =
+        state.busy_until - queue.drain(now, models_[(lane != nullptr ? *lane : common).model], link, sooner);
+    state.last_arrival = sooner.of(link, state.last_arrival);
+  }
+  is_thinned_ = std::ranges::any_of(overlays_, [](const Overlay& overlay) {
+    return overlay.handle != kPermanent && overlay.patch.bits_per_second && !overlay.links.empty();
+  });
+  if (!is_thinned_) queues_.clear();
+  return sooner;
 }
 
 // Where the scenario prescribes no time, the message arrives as usual; without random loss or reordering.

@@ -15,6 +15,7 @@
 #include "core/base/time.hpp"
 #include "sim/hardware/network/geometry.hpp"
 #include "sim/hardware/network/link_models.hpp"
+#include "sim/hardware/network/link_queue.hpp"
 #include "sim/hardware/network/planned_fates.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -78,6 +79,10 @@ class Network {
   void mend();                              // all open links are plain from now on
   // Does one of the above. Two networks with the same history are in the same state and return the same handles.
   Handle apply(const LinkChange& change, const std::vector<Fault>& faults);
+  // To be called after a change: what waits for a link that a fault had thinned is sent at the present rate. The caller
+  // moves the arrivals that it has scheduled.
+  SoonerArrivals drain(core::Instant now);
+
   // When the messages in transit have arrived, so that no later one has to wait for them.
   [[nodiscard]] core::Instant clear_at() const;
   // All links that are closed now, ascending.
@@ -107,6 +112,8 @@ class Network {
     return links_[from][to];
   }
   Fate send_on(LinkState& state, const PlannedFate* plan, core::Instant now, std::size_t bytes, std::uint64_t word);
+  Fate send_with_care(core::Link link, std::string_view type, const PlannedFate* plan, core::Instant now,
+                      std::size_t bytes, std::uint64_t word);
   // Null: no change for this type is in force.
   LinkState* lane_of_type(core::Link link, std::string_view type);
   static Fate prescribed_fate(const PlannedFate& plan, LinkState& state, Duration latency);
@@ -127,6 +134,8 @@ class Network {
   Handle last_handle_ = kPermanent;
   bool has_types_ = false;                                       // some change was only for some types of message
   std::map<std::pair<core::Link, std::string>, LinkState> lanes_;  // of these, by link and type
+  bool is_thinned_ = false;                                        // a fault in force sets a bandwidth
+  std::map<std::pair<core::Link, std::string>, LinkQueue> queues_;  // meanwhile; by link, and the type of a lane
 };
 
 }  // namespace sim

@@ -82,7 +82,8 @@ void Lan::miss_neighbour(const Packet& packet) {
 
 void Lan::launch(Flight flight, core::Instant arrival) {
   hosts_[flight.packet.sender].in_flight += wire_size(flight.packet);
-  const std::uint64_t number = timeline_.push({arrival, Due::Kind::kernel, flight.packet.receiver});
+  const std::uint64_t number =
+      timeline_.push({arrival, Due::Kind::kernel, flight.packet.receiver, flight.packet.sender, Due::kPacket});
   flights_.emplace(number, std::move(flight));
 }
 

@@ -25,6 +25,8 @@ class Timeline {
   // See EventQueue.
   [[nodiscard]] std::span<const Due> look_ahead() const { return queue_.look_ahead(); }
 
+  void move_all(auto&& time_of) { queue_.move_all(time_of); }  // REQUIRES: to no time before now()
+
   // Uses up an insertion number, for something that happens at once and needs no event.
   std::uint64_t next_insertion_number() { return queue_.next_insertion_number(); }
 

@@ -109,6 +109,7 @@ void Cluster::drop_noticed_copies() {
 
 Network::Handle Cluster::change_links(const LinkChange& change) {
   const Network::Handle handle = network_.apply(change, scenario_.faults);
+  transport_.drain();
   drop_noticed_copies();
   return handle;
 }

@@ -13,8 +13,8 @@ constexpr std::size_t kPacketHeaders = 66;  // bytes of Ethernet, IP, and TCP wi
 constexpr int kHandshakeRoundTrips = 3;     // TCP, TLS, and the check of the peer
 
 // In Due::arg. Any other value is the slot of a packet.
-constexpr std::uint32_t kConnectionTimer = UINT32_MAX;
-constexpr std::uint32_t kNewBytes = UINT32_MAX - 1;
+constexpr std::uint32_t kConnectionTimer = Due::kFirstTcpTimer + 1;
+constexpr std::uint32_t kNewBytes = Due::kFirstTcpTimer;
 
 Link reversed(Link link) {
   return {link.to, link.from};
@@ -226,6 +226,13 @@ void TcpMesh::lose_messages(Connection& connection) {
 }
 
 // --- Timers.
+
+void TcpMesh::on_sooner(const SoonerArrivals& sooner) {
+  for (Connection& connection : connections_) {
+    const Instant was = std::exchange(connection.last_arrival, sooner.of(connection.link, connection.last_arrival));
+    if (connection.last_arrival != was) schedule(connection);
+  }
+}
 
 Instant TcpMesh::gives_up_at(const Connection& connection) {
   const Instant since = connection.sender.is_idle() ? connection.heard : connection.sender.repeats_since();

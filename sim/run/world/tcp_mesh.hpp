@@ -45,6 +45,8 @@ class TcpMesh {
   // The kernel of a paused process goes on, but no new connection is made.
   void on_pause(Member member, bool paused);
 
+  void on_sooner(const SoonerArrivals& sooner);  // when the timeline has moved them
+
   void on_due(const Due& due);  // of the kind `tcp`
   // The next arrival or `link_down` that on_due() has caused.
   std::optional<Due> take_input();

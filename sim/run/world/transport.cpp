@@ -91,6 +91,20 @@ inline std::uint64_t Transport::schedule(core::Link link, MessagePool::Slot slot
   return number;
 }
 
+void Transport::drain() {
+  const SoonerArrivals sooner = network_.drain(timeline_.now());
+  if (sooner.empty()) return;
+  timeline_.move_all([&](const Due& due) {
+    return due.is_arrival() ? sooner.of({due.peer(), due.node()}, due.at) : due.at;
+  });
+  if (tcp_) tcp_->on_sooner(sooner);
+  if (decisions_ == nullptr) return;
+  for (DecisionLog::Transmission& sent : decisions_->transmissions) {
+    sent.fate.at = sooner.of(sent.link, sent.fate.at);
+    sent.fate.copy = sooner.of(sent.link, sent.fate.copy);
+  }
+}
+
 void Transport::received(const Due& due) {
   const core::Link link{due.peer(), due.node()};
   const core::MessageType type = pool_.type(due.arg);

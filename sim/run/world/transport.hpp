@@ -27,6 +27,9 @@ class Transport final : public LostArrivals {
   // Records `send`. Then either schedules the arrival, or records `drop` if the message is lost or the link is closed.
   void send(core::Link link, MessagePool::Slot slot, core::Epoch epoch);
 
+  // To be called after each change of the links: see Network::drain().
+  void drain();
+
   // Null without `transport: tcp`.
   [[nodiscard]] TcpMesh* tcp() { return tcp_.get(); }
 

@@ -24,6 +24,11 @@ void EmulatedEnvironment::update() {
     std::visit([&](const auto& change) { apply(change); }, environment_change_from(bytes));
 }
 
+void EmulatedEnvironment::apply(const sim::LinkChange& change) {
+  network_.apply(change, scenario_.faults);
+  if (sim::SoonerArrivals sooner = network_.drain(log_.now()); !sooner.empty()) sooner_.push_back(std::move(sooner));
+}
+
 // The clock of a running node changes its rate now, not at the time of the fault: times that it has shown stay as they
 // are.
 void EmulatedEnvironment::apply(const ClockChange& change) {

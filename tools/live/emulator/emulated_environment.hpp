@@ -26,6 +26,9 @@ class EmulatedEnvironment final : public net::Clock {
   // The rate of the node's clock has changed since the last call.
   bool take_clock_change() { return std::exchange(clock_changed_, false); }
 
+  // For each change of the links since the last call that lets messages arrive sooner.
+  std::vector<sim::SoonerArrivals> take_sooner() { return std::exchange(sooner_, {}); }
+
   [[nodiscard]] core::Instant run_time() const { return log_.now(); }
   [[nodiscard]] std::chrono::steady_clock::time_point machine_time_of(core::Instant run_time) const;
   // The node's own clock, which may drift.
@@ -46,7 +49,7 @@ class EmulatedEnvironment final : public net::Clock {
   [[nodiscard]] std::vector<std::string> carried_by(const core::Message& message) const;
 
  private:
-  void apply(const sim::LinkChange& change) { network_.apply(change, scenario_.faults); }
+  void apply(const sim::LinkChange& change);
   void apply(const ClockChange& change);
   void apply(const DiskChange& change);
   void apply(const LiarChange& change) { change.lies ? liars_.insert(change.member) : liars_.erase(change.member); }
@@ -61,6 +64,7 @@ class EmulatedEnvironment final : public net::Clock {
   bool started_ = false;      // the changes from before this process started are applied
   bool clock_changed_ = false;
   sim::Network network_;
+  std::vector<sim::SoonerArrivals> sooner_;
   sim::Clock clock_;
   DiskChange disk_;
   core::MemberSet liars_{scenario_.group.size()};

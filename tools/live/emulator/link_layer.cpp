@@ -14,6 +14,18 @@ LinkLayer::LinkLayer(boost::asio::io_context& io, core::Member self, EmulatedEnv
 void LinkLayer::update_environment() {
   environment_.update();
   if (environment_.take_clock_change()) engine_->clock_changed();
+  for (const sim::SoonerArrivals& sooner : environment_.take_sooner()) move_delayed(sooner);
+}
+
+void LinkLayer::move_delayed(const sim::SoonerArrivals& sooner) {
+  for (auto waiting = std::exchange(delayed_, {}); !waiting.empty(); waiting.pop()) {
+    Delayed next = waiting.top();
+    const auto* broken = std::get_if<net::LinkDown>(&next.content);
+    const core::Member from = broken != nullptr ? broken->peer : std::get<core::Message>(next.content).from;
+    next.at = sooner.of({from, self_}, next.at);
+    delayed_.push(std::move(next));
+  }
+  set_timer();
 }
 
 void LinkLayer::send(core::Member to, const core::Message& message, std::string_view written) {

@@ -42,6 +42,7 @@ class LinkLayer final : public net::Transport, public net::MessageHandler {
     friend bool operator>(const Delayed& a, const Delayed& b) { return a.at != b.at ? a.at > b.at : a.order > b.order; }
   };
   void delay_until(core::Instant at, Content content);
+  void move_delayed(const sim::SoonerArrivals& sooner);
   void deliver_due();
   void deliver(const Delayed& due);
   void set_timer();
