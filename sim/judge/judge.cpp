@@ -438,7 +438,8 @@ Notes Judge::Parts::notes(const Judgement& judgement) const {
   met_faults.add_notes(notes);
   measured.ack_times.add_notes(notes);
   for (const Expectation& one : judgement.expectations) {
-    if (!one.held || one.judged > 0) continue;
+    notes.insert(notes.end(), one.notes.begin(), one.notes.end());
+    if (!one.held || one.judged > 0 || !one.notes.empty()) continue;
     const std::string cause = one.name == "completed" ? why_unsettled(end_of_run()) : "";
     notes.push_back(untested(one.name + "; " + (cause.empty() ? one.detail : cause)));
   }

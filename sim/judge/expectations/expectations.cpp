@@ -226,55 +226,6 @@ Expectation completed_all(const EndedRun& run) {
           Reason::undelivered};
 }
 
-std::uint64_t count_of(const Expect::Count& wanted, const EndedRun& run) {
-  if (wanted.type.empty()) return run.measured.counts[static_cast<std::size_t>(wanted.kind)];
-  return run.measured.sent.contains(wanted.type) ? run.measured.sent.at(wanted.type) : 0;
-}
-
-Expectation at_least(const EndedRun& run) {
-  Expectation answer{"at_least", true, "", Reason::too_few};
-  for (const Expect::Count& wanted : run.facts.scenario.expect.at_least) {
-    const std::uint64_t count = count_of(wanted, run);
-    answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + wanted.name() + ", wanted " +
-                     std::to_string(wanted.count);
-    if (count > 0 && count >= wanted.count) continue;
-    if (answer.held) answer.subject = wanted.name(), answer.reached = count;
-    if (answer.held) answer.evidence = {.kind = wanted.kind, .type = wanted.type};
-    answer.held = false;
-  }
-  return answer;
-}
-
-Expectation at_most(const EndedRun& run) {
-  Expectation answer{"at_most", true, "", Reason::too_many};
-  for (const Expect::Count& allowed : run.facts.scenario.expect.at_most) {
-    const std::uint64_t count = count_of(allowed, run);
-    answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + allowed.name() + ", allowed " +
-                     std::to_string(allowed.count);
-    if (count <= allowed.count) continue;
-    if (allowed.kind == core::Kind::leader)
-      answer.detail += " (each node records whom it takes for the leader; to count elections, use `leader_changes`)";
-    if (answer.held) answer.subject = allowed.name();
-    if (answer.held) answer.evidence = {.kind = allowed.kind, .type = allowed.type};
-    answer.held = false;
-  }
-  return answer;
-}
-
-Expectation sent_at_most(const EndedRun& run) {
-  Expectation answer{"sent_at_most", true, "", Reason::too_many};
-  for (const auto& [type, allowed] : run.facts.scenario.expect.sent_at_most) {
-    const std::uint64_t count = run.measured.sent.contains(type) ? run.measured.sent.at(type) : 0;
-    answer.detail += (answer.detail.empty() ? "" : "; ") + std::to_string(count) + " " + type + " sent, allowed " +
-                     std::to_string(allowed);
-    if (count <= allowed || !answer.held) continue;
-    answer.held = false;
-    answer.subject = type;
-    answer.evidence = {.kind = core::Kind::send, .type = type};
-  }
-  return answer;
-}
-
 // For each two neighbours in `order`: the nodes that have delivered both, and those of them that did so the other way
 // round.
 Expectation order(const EndedRun& run) {
@@ -308,12 +259,6 @@ Expectation order(const EndedRun& run) {
 }
 
 }  // namespace
-
-bool counts_types_of_message(const Expect& expect) {
-  const auto is_of_type = [](const Expect::Count& count) { return !count.type.empty(); };
-  return !expect.sent_at_most.empty() || std::ranges::any_of(expect.at_least, is_of_type) ||
-         std::ranges::any_of(expect.at_most, is_of_type);
-}
 
 std::vector<std::string> rules_without_case(const Expect& expect, const Judgement& judgement) {
   std::vector<std::string> untested = expect.judged;
@@ -371,9 +316,7 @@ std::vector<Expectation> evaluate(const EndedRun& run, const std::vector<std::st
   if (expect.delivered_all) answers.push_back(delivered_all(run));
   if (!expect.delivered.empty()) answers.push_back(delivered_events(run));
   if (expect.completed_all) answers.push_back(completed_all(run));
-  if (!expect.at_least.empty()) answers.push_back(at_least(run));
-  if (!expect.at_most.empty()) answers.push_back(at_most(run));
-  if (!expect.sent_at_most.empty()) answers.push_back(sent_at_most(run));
+  add_count_answers(run.facts.scenario, run.measured.counts, run.measured.sent, answers);
   if (!expect.order.empty()) answers.push_back(order(run));
   const bool held = fault_problems.empty();
   if (!run.facts.scenario.faults.empty() && (held || std::ranges::count(expect.tolerated, kMissedFault) == 0)) {

@@ -10,6 +10,7 @@
 #include "sim/judge/deadlines/liveness.hpp"
 #include "sim/judge/expectations/ack_times.hpp"
 #include "sim/judge/expectations/availability.hpp"
+#include "sim/judge/expectations/counts.hpp"
 #include "sim/judge/expectations/detector.hpp"
 #include "sim/judge/expectations/expected_leaders.hpp"
 #include "sim/judge/expectations/silences.hpp"
@@ -19,9 +20,6 @@
 #include "sim/judge/verdict/names.hpp"
 
 namespace sim {
-
-using KindCounts = std::array<std::uint64_t, core::kKinds>;
-using SentCounts = std::map<std::string, std::uint64_t>;  // by type of message
 
 // What is measured in a run for its expectations and figures.
 struct Measured {
@@ -54,8 +52,6 @@ struct EndedRun {
   const Names& names;
   const std::vector<core::EventId>& planned;  // the ids of Scenario::events; null: not accepted
 };
-
-bool counts_types_of_message(const Expect& expect);  // it needs Measured::sent
 
 Expectation expected_violations(const std::vector<std::string>& names, const Findings& findings);
 

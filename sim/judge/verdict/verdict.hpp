@@ -66,6 +66,7 @@ struct Expectation {
   Skipped skipped{};
   Evidence evidence{};
   std::string subject{};  // of the reason, if it has several: the counts or rules that it has missed
+  Notes notes{};          // on the parts that were not tested
 
   [[nodiscard]] RuleAccount account() const { return {"expect " + name, judged, !held, skipped}; }
 };

@@ -1,6 +1,7 @@
 #include "sim/run/record/recorder.hpp"
 
 #include <utility>
+#include "sim/judge/facts/run_facts.hpp"
 #include "sim/run/record/packet_size.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/rules.hpp"
@@ -8,7 +9,7 @@
 namespace sim {
 namespace {
 
-std::string_view type_of(const core::Record& record) {
+std::string_view type_for_when(const core::Record& record) {
   if (record.event != nullptr) return record.event->type;
   return record.kind == core::Kind::call ? record.more->detail : type_of_message(record);
 }
@@ -23,7 +24,8 @@ Recorder::Recorder(const Scenario& scenario, const Timeline& timeline, std::span
       digest_{digest},
       are_slow_{node_traits(scenario).are_processes || !scenario.steps.empty()},
       sent_{.bytes = std::vector<std::uint64_t>(scenario.group.size())},
-      items_{scenario} {
+      items_{scenario},
+      types_{scenario, judge_.facts().faults} {
   for (core::RecordSink* sink : sinks) add_sink(*sink);
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const auto* when = std::get_if<When>(&scenario.faults[i].trigger);
@@ -39,6 +41,10 @@ void Recorder::choose_read_messages() {
   is_read_[static_cast<std::size_t>(core::MessageType::program)] = true;  // the digest has their contents
   for (const MessageFate& item : scenario_.messages)
     if (item.type) is_read_[static_cast<std::size_t>(*item.type)] = true;
+  for (const Fault& fault : scenario_.faults)
+    if (const LinkPatch* const patch = patch_of(fault.action))
+      for (std::size_t type = 0; type < core::kMessageTypes; ++type)
+        if (std::ranges::count(patch->types, core::kMessageNames[type]) > 0) is_read_[type] = true;
   for (const Watch& watch : watches_) {
     const When& when = watch.record;
     if (watch.is_over() || !core::is_about_message(when.kind)) continue;
@@ -80,6 +86,7 @@ void Recorder::on_send(const core::Record& record) {
   sent_.add(record);
   const bool of_program = record.type == core::MessageType::program;
   if (of_program) sent_.add_of_program(type_of_message(record));
+  types_.on_send(record);
   if (!items_.empty())
     strike({record.node, record.peer}, record.type, of_program ? type_of_message(record) : "",
            of_program ? nullptr : record.more);
@@ -129,8 +136,8 @@ void Recorder::write_violations() {
 
 bool Recorder::fits(const When& when, const core::Record& record) const {
   return when.kind == record.kind && (when.node == core::kNobody || when.node == record.node) &&
-         (when.type.empty() || when.type == type_of(record)) && record.at.ns >= when.after.value_or(Duration{}).ns &&
-         (when.bytes == 0 || when.bytes == packet_size(record)) &&
+         (when.type.empty() || when.type == type_for_when(record)) &&
+         record.at.ns >= when.after.value_or(Duration{}).ns && (when.bytes == 0 || when.bytes == packet_size(record)) &&
          (when.file.empty() || file_matches_(when.file, record.more->file)) &&
          (when.log.empty() || line_matcher_->matches(when.log, record.node, record.more->text));
 }

@@ -14,6 +14,7 @@
 #include "sim/run/record/outcome.hpp"
 #include "sim/run/record/record_digest.hpp"
 #include "sim/run/record/struck_items.hpp"
+#include "sim/run/record/struck_types.hpp"
 #include "sim/run/record/timeline.hpp"
 #include "sim/run/record/trace_command.hpp"
 
@@ -92,6 +93,8 @@ class Recorder final : public core::RecordSink {
   [[nodiscard]] std::uint64_t count(core::Kind kind) const { return counts_[static_cast<std::size_t>(kind)]; }
   // How many records were like the one that this `when` fault waits for, up to its `nth`; 0 for other faults.
   [[nodiscard]] std::uint64_t count_for(std::uint32_t fault) const;
+  // See StruckTypes.
+  [[nodiscard]] std::string why_type_missed(std::size_t fault) const { return types_.why_it_missed(fault, sent_); }
   [[nodiscard]] bool watches(core::Kind kind) const { return watched_[static_cast<std::size_t>(kind)]; }
   // So many records like this one trigger a fault; 0: none waits for them.
   [[nodiscard]] std::uint64_t left_until_trigger(const core::Record& record) const;
@@ -141,7 +144,7 @@ class Recorder final : public core::RecordSink {
   std::vector<core::RecordSink*> other_sinks_;
   Judge judge_;
   bool judge_reads_messages_ = judge_.needs_messages();
-  std::array<bool, core::kMessageTypes> is_read_{};   // by a sink, a waiting `when` or an item of `messages`
+  std::array<bool, core::kMessageTypes> is_read_{};   // by a sink, a `when`, a `link` or an item of `messages`
   std::array<std::uint64_t, core::kKinds> unread_{};  // records that the judge has not counted
   WithDigest digest_;
   bool are_slow_;  // the messages, so the time is told at each
@@ -155,6 +158,7 @@ class Recorder final : public core::RecordSink {
   std::vector<Violation> violations_;  // revealed by the present record
   SentTotals sent_;
   StruckItems items_;
+  StruckTypes types_;
   core::EventNames names_;
 };
 

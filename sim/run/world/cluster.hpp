@@ -72,6 +72,7 @@ class Cluster final : public Machines {
   [[nodiscard]] ProcessState state(Member member) const override { return hosts_[member].status.state; }
   [[nodiscard]] bool present(Member member) const override { return hosts_[member].status.present; }
   [[nodiscard]] std::uint64_t incarnation(Member member) const override { return hosts_[member].incarnation; }
+  [[nodiscard]] const SimulatedHost& host(Member member) const { return hosts_[member]; }
   [[nodiscard]] std::uint64_t timers_fired() const { return steps_.timers_fired(); }
 
  private:

@@ -230,6 +230,8 @@ std::vector<std::string> FaultInjector::problems(const Recorder& recorder) const
       const std::optional<RollingRestartCourse>& rolling = progress_[i].rolling;
       if (rolling && !rolling->left().empty())
         problems.push_back(describe_unfinished(scenario_, scenario_.faults[i], rolling->left()));
+      if (const std::string why = recorder.why_type_missed(i); !why.empty())
+        problems.push_back(place_and_name(scenario_, scenario_.faults[i]) + why);
       continue;
     }
     const MissedFault why{.triggered = progress_[i].triggered,

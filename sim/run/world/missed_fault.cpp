@@ -52,15 +52,14 @@ struct Explain {
   }
 };
 
-// "FILE:LINE: crash"
+}  // namespace
+
 std::string place_and_name(const Scenario& scenario, const Fault& fault) {
   std::string place = scenario.file;
   if (fault.line > 0) place += (place.empty() ? "line " : ":") + std::to_string(fault.line);
   if (!place.empty()) place += ": ";
   return place + std::string{name_of(fault.action)};
 }
-
-}  // namespace
 
 std::string describe_unfinished(const Scenario& scenario, const Fault& fault, const std::vector<Member>& left) {
   std::string names;

@@ -16,6 +16,8 @@ struct MissedFault {
   std::uint64_t records = 0;   // `when`: how many records of that kind the run has
 };
 
+// "FILE:LINE: crash"
+std::string place_and_name(const Scenario& scenario, const Fault& fault);
 // One sentence. It begins with FILE:LINE if there is a file.
 std::string describe(const Scenario& scenario, const Fault& fault, const MissedFault& why);
 // Likewise for a rolling restart whose turn did not come for `left` before the run ended.

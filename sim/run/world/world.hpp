@@ -34,6 +34,10 @@ class World {
   // called once.
   Outcome run();
 
+  // The true state, which the facts from the records must match.
+  [[nodiscard]] Network& network() { return network_; }
+  [[nodiscard]] const SimulatedHost& host(Member member) const { return cluster_.host(member); }
+
  private:
   [[nodiscard]] bool needs_overtime() const;
   void play_overtime(const Judgement& so_far);

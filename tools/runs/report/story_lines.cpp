@@ -233,7 +233,7 @@ void StoryLines::on_dispatch(const Record& record) {
 // A built-in node logs only whether it is reserved.
 void StoryLines::on_log(const Record& record) {
   if (!node_traits(scenario_).have_roles) return;
-  const bool has_own_sentence = !template_of(record_text_.words(record)).ends_with("{text}");
+  const bool has_own_sentence = !quotes_its_text(record_text_.words(record));
   add_line(record, has_own_sentence
                        ? record_text_.sentence(record)
                        : record_text_.name(record.node) + " " + inert_text(record.more->text, Keep::nothing));

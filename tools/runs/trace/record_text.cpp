@@ -71,6 +71,10 @@ std::string record_text(const Json& record) {
   return record_text(RecordWords{record});
 }
 
+bool quotes_its_text(const RecordWords& record) {
+  return template_of(record).ends_with("{text}");
+}
+
 std::string seconds_text(core::Instant at) {
   constexpr std::int64_t kPerSecond = 1'000'000'000;
   const std::string fraction = std::to_string(kPerSecond + at.ns % kPerSecond).substr(1);

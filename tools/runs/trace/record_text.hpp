@@ -23,6 +23,7 @@ namespace tools {
 // `node` may be a list: "n1 and n2 crash".
 std::string record_text(const RecordWords& record);
 std::string record_text(const Json& record);  // as it stands in a trace
+bool quotes_its_text(const RecordWords& record);  // there is no sentence for that very text
 
 // To the nanosecond: "1.000000007".
 std::string seconds_text(core::Instant at);

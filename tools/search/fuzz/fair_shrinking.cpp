@@ -164,7 +164,10 @@ sim::Scenario with_time_to_serve(const sim::Scenario& given, const sim::Failure&
 
 void tolerate_as_before(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario& shrunk) {
   sim::Expect& expect = shrunk.expect;
-  const auto may_miss = [](const sim::Fault& fault) { return !is_use(fault.action) && depends_on_run(fault); };
+  const auto may_miss = [](const sim::Fault& fault) {
+    const sim::LinkPatch* const patch = patch_of(fault.action);
+    return (patch != nullptr && !patch->types.empty()) || (!is_use(fault.action) && depends_on_run(fault));
+  };
   if (std::ranges::any_of(shrunk.faults, may_miss)) tolerate_beside(failure, sim::kMissedFault, expect);
   for (const std::string& rule : given.expect.tolerated) tolerate_beside(failure, rule, expect);
   if (!given.observe.follower.empty() && !given.observe.implied_roles)
