@@ -110,7 +110,7 @@ TEST_CASE("stability: if each term's leader is higher than the last, the violati
   CHECK(found->detail.ends_with("a lower node may lead first") == (last == n5));
 }
 
-TEST_CASE("stability: terms count only after what a link fault has delayed has arrived") {
+TEST_CASE("stability: terms count although a message from before the end of a link fault is still on its way") {
   const bool has_arrived = GENERATE(false, true);
   HandMadeRun run{3};
   run.scenario.faults.push_back({sim::At{}, sim::LinkFault{}, {}});
@@ -119,7 +119,7 @@ TEST_CASE("stability: terms count only after what a link fault has delayed has a
   if (has_arrived) run.put(Kind::recv, n1, {.peer = n3, .number = 1});
   for (core::Epoch epoch = 2; epoch <= 4; ++epoch)
     run.at_s(10 * static_cast<std::int64_t>(epoch)).follow(n3, epoch - 1).lead(n3, epoch);
-  CHECK(run.broken().contains("stability") == has_arrived);
+  CHECK(run.broken().contains("stability"));
 }
 
 TEST_CASE("a rule that has judged less than a tenth is barely tested") {

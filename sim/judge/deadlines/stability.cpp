@@ -23,7 +23,6 @@ void StabilityChecker::on_role(const core::Record& record) {
   const bool is_trial = is_unfit(record.node) && (!tried_.has(record.node) || has_thin_link(record.node));
   if (is_trial) tried_.insert(record.node);
   if (!quorum_.exists() || quorum_.sources().conditions.any_troubled()) return;
-  if (quorum_.sources().held_up.any()) return findings_.skipped(Invariant::stability, Exemption::bad_link);
   if (quorum_.has_only_standbys()) return findings_.skipped(Invariant::stability, Exemption::only_standbys);
   const core::Instant from = std::max(judged_from(record.at), record.at - quorum_.timing().election_timeout * kWindow);
   terms_.push_back({record.at, record.node, is_trial});
