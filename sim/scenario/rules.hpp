@@ -47,6 +47,7 @@ struct Rule {
   unsigned traits = 0;         // of its failure
   unsigned judged = 0;
   Need need{};
+  std::string_view tested_by{};     // what a run needs to test it, for the note of one that has not
   void (*drop)(Expect&) = nullptr;  // from a shrunk file that fails by another rule; null: it stays
 
   [[nodiscard]] bool is(unsigned any_trait) const { return (traits & any_trait) != 0; }

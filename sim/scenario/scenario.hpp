@@ -320,7 +320,7 @@ struct TestLoad {
   bool is_built_in = false;               // `program: built-in`: the built-in nodes serve the test
 };
 
-// The node that a request is for, whichever that is in a run: see sim/run/record/role_tracker.hpp.
+// The node that a request is for, whichever that is in a run: see RunFacts::node_in().
 enum class AskedRole : std::uint8_t { leader, follower, struck };
 
 // One event, submitted once at `from` if that node runs at that time. It depends on the events in `after` that were

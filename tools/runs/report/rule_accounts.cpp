@@ -38,22 +38,9 @@ bool is_held_invariant(const sim::RuleAccount& rule) {
 // If the judge knows no cause in the run, what the rule judges.
 std::string cause_of(const sim::RuleAccount& rule) {
   if (!rule.why.empty()) return rule.why;
-  const auto is_one_of = [&](std::initializer_list<std::string_view> names) {
-    return std::ranges::count(names, rule.name) > 0;
-  };
-  if (is_one_of({"causal"})) return "needs events that depend on others";
-  if (is_one_of({"fifo", "durability", "progress"})) return "needs events that are acknowledged";
-  if (is_one_of({"bully", "liveness", "stability"})) return "needs a settled period; `run` says what that takes";
-  if (is_one_of({"epoch_leader", "monotone"})) return "needs a leader";
-  if (is_one_of({"prefix_agreement", "no_gap", "integrity"})) return "needs events that are delivered";
-  if (is_one_of({"monitor"})) return "needs a shared object whose monitor calls require(), in correct runs too";
-  if (is_one_of({"membership"})) return "needs a join, leave or removal that the group carries out";
-  if (is_one_of({"linearizable"})) return "needs operations of the key-value store that are answered";
-  if (is_one_of({"no_double_dispatch", "beds", "workflow_order"}))
-    return "needs car crashes that are dispatched: let `dispatch` run for longer";
-  if (is_one_of({"yellow_time", "no_conflicting_green", "no_starvation"}))
-    return "needs `lights` that run without faults for longer";
-  return "nothing to judge";
+  if (rule.name == "monitor") return "needs a shared object whose monitor calls require(), in correct runs too";
+  const std::string_view needed = sim::rule_named(rule.name).tested_by;
+  return needed.empty() ? "nothing to judge" : "needs " + std::string{needed};
 }
 
 // "bully, liveness (CAUSE)" for each cause.
