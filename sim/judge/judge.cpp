@@ -37,6 +37,22 @@ using core::Instant;
 using core::Kind;
 using core::Record;
 
+namespace {
+
+// The loss of a quorum's memory excuses `durability`. It has not held for that, and gets no mark that says so.
+void withhold_durability(Judgement& judgement) {
+  const std::string name{name_of(Invariant::durability)};
+  for (RuleAccount& rule : judgement.rules) {
+    if (rule.failed || (rule.name != name && rule.name != "expect " + name)) continue;
+    rule.judged = 0;
+    rule.why = "the loss of " + counted(judgement.events.lost, "event") + " is excused, since a quorum lost its memory";
+  }
+  for (Expectation& listed : judgement.expectations)
+    if (listed.name == name) listed.judged = 0;
+}
+
+}  // namespace
+
 // First the parts that collect facts, then the checkers that use them.
 struct Judge::Parts {
   explicit Parts(const Scenario& given) : scenario{given} {
@@ -619,6 +635,7 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
   parts.failovers.add_to(result, parts.measured.end);
   if (!node_traits(parts.scenario).have_roles) return result;
   explain_untested(parts.end_of_run(), result.rules);
+  if (result.events.lost > 0) withhold_durability(result);
   result.detector = parts.measured.detector.report();
   result.excuses = parts.progress.excuses();
   result.settled_at_end = parts.liveness.ended_settled();

@@ -205,7 +205,8 @@ std::string Story::verdict(const Result& result, const Style& style) const {
   const bool in_full = details_ || !node_traits(scenario_).have_roles;  // the rules of a test differ from file to file
   for (const sim::Expectation& expectation : judgement.expectations)
     if (in_full && expectation.account().status() == sim::RuleAccount::Status::held)
-      out += "  " + style.mark(true) + " " + expectation.name + ": " + expectation.detail + "\n";
+      out += "  " + (expectation.name == "violations" ? "·" : style.mark(true)) + " " + expectation.name + ": " +
+             expectation.detail + "\n";
   out += in_full ? held_text(judgement.rules, style) : held_summary(judgement.rules, style);
   if (details_) out += skipped_text(judgement.rules, style);
   out += untested_text(judgement, style);
