@@ -232,6 +232,15 @@ test('a fate is momentary, lasts until its time, or lasts to the end', async () 
   assert.deepEqual(periods, [[0, 0, 1], [1, 3, 5], [2, 3, 9]]);
 });
 
+test('a fault ends when the account says so', async () => {
+  const { readFaults } = await importSource('diagram/faults.ts');
+  const fault = (name, nodes) => ({ name, nodes, fault: 0 });
+  const trace = traceOf([1, 'fault', fault('isolate', ['a'])], [2, 'fault', fault('calm', ['a'])], [9, 'log']);
+  const ends = (spans) => readFaults(trace, spans).map(({ until }) => until);
+  assert.deepEqual(ends([{ from: 1, to: null }, { from: 2, to: 2 }]), [9, 2]);
+  assert.deepEqual(ends([{ from: 1, to: 2 }, { from: 2, to: 2 }]), [2, 2]);
+});
+
 test('where the deliveries of a shortened trace end, no wait for the last one is made up', async () => {
   const { readWaits } = await importSource('latency/waits.ts');
   const [first, second, third] = [1, 2, 3].map((seq) => ({ event: `a:${seq}`, seq }));

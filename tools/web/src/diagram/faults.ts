@@ -1,5 +1,6 @@
 // The faults of a run and the fates of its messages, lasting or momentary, and its violations.
 import table from '../../../runs/trace/faults.json';
+import type { TraceAccount } from '../report/account';
 import { KIND } from '../trace/kinds';
 import type { Fields, Trace } from '../trace/trace';
 
@@ -40,8 +41,10 @@ function typeOf(trace: Trace, fields: Fields): FaultType | undefined {
   return TYPES[`${name} ${item?.[name]?.fault ?? ''}`] ?? TYPES[name];
 }
 
-export function readFaults(trace: Trace): Fault[] {
+/** A trace that was dropped onto the page has no `spans`, so the ends of its faults are guessed from their nodes. */
+export function readFaults(trace: Trace, spans: TraceAccount['faults'] = []): Fault[] {
   const faults: Fault[] = [];
+  let struck = 0;
   const open = new Set<{ fault: Fault; id: string; nodes: string[]; endedBy: number }>();
   for (const [place, fields] of trace.rare) {
     if (fields.kind === 'fate') faults.push(fateOf(trace, place, fields));
@@ -64,7 +67,13 @@ export function readFaults(trace: Trace): Fault[] {
     const to = lasts ? trace.size : place;
     const fault = { from: place, to, until: trace.timeOf(to), text: describe(fields), row: 0 };
     faults.push(fault);
-    if (endedBy !== 0) open.add({ fault, id, nodes, endedBy });
+    const span = spans[struck++];
+    if (span === undefined) {
+      if (endedBy !== 0) open.add({ fault, id, nodes, endedBy });
+    } else if (span.to !== null) {
+      fault.to = Math.max(place, trace.first(span.to));
+      fault.until = span.to;
+    }
   }
   stack(trace, faults);
   return faults;

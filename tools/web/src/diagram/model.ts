@@ -62,8 +62,9 @@ const TOPIC_OF: Record<string, Topic> = {
   NACK: 'receipt',
 };
 
-export function readModel(trace: Trace, { stalls = [], hangs = [], waits = [] }: Partial<TraceAccount> = {}): Model {
-  const faults = readFaults(trace);
+export function readModel(trace: Trace, account: Partial<TraceAccount> = {}): Model {
+  const { stalls = [], hangs = [], waits = [] } = account;
+  const faults = readFaults(trace, account.faults);
   const topics = Uint8Array.from(trace.labels, (label) => TOPICS.indexOf(TOPIC_OF[label] ?? 'state'));
   const sent = new Set<number>();
   for (let i = 0; i < trace.size; ++i) if (trace.kind[i] === KIND.send) sent.add(topics[trace.label[i]!]!);

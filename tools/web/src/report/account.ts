@@ -103,6 +103,8 @@ export interface TraceAccount {
   rules?: RuleAccount[];
   /** The long times in which no client was served. */
   stalls?: { from: number; to: number }[];
+  /** One for each `fault` record, in their order; `to` is null if it lasts to the end. */
+  faults?: { from: number; to: number | null }[];
   /** When disks hung; `to` is null if that lasts to the end. */
   hangs?: { node: string; from: number; to: number | null }[];
   /** The long waits, and those after which a client moves to another node: by node, then by time. */
