@@ -105,7 +105,7 @@ std::span<const FaultType> fault_types() {
        .begins = "heal: {links}", .drawn = true},
       {.key = "calm", .blank = Calm{}, .effects = kCalm,
        .about = "These nodes run, and the links between them are open, from now on; all other faults stay as they "
-                "are, and no new one strikes.", .examples = "majority, [n1, n2]",
+                "are, even beyond their `for`, and no new one strikes.", .examples = "majority, [n1, n2]",
        .begins = "no more faults for {nodes}: {links}", .drawn = true},
       {.key = "remove", .blank = Remove{}, .effects = kRemove,
        .about = "The group removes these members, dead or not: they have no vote any more. Needs a quorum.",

@@ -90,7 +90,7 @@ std::string problem_at(const FaultOverview& all, const Fault& fault, Duration at
 
 std::string after_calm(Duration calm, const Fault& fault) {
   if (std::holds_alternative<When>(fault.trigger) || calm >= next_strike(fault.trigger, {})) return "";
-  return "this never strikes: the calm at " + show(calm) + " ends all faults; put it before";
+  return "this never strikes: no fault does after the calm at " + show(calm) + "; put it before";
 }
 
 // The fault's own record comes too late for itself.

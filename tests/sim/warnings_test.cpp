@@ -87,7 +87,7 @@ TEST_CASE("faults that strike nobody") {
   warns(fault("{at: 5s, crash: n2}, {at: 9s, crash: n2}"),
         "3:47: crash: this strikes nobody: n2 is down from 5s on; choose another node or another time");
   warns(fault("{at: 5s, calm: all}, {at: 9s, crash: n2}"),
-        "3:47: crash: this never strikes: the calm at 5s ends all faults; put it before");
+        "3:47: crash: this never strikes: no fault does after the calm at 5s; put it before");
   warns(fault("{at: 5s, partition: [[n1, n2, n3, n4, n5]]}"),
         "3:30: partition: this cuts no link: one of its groups has all nodes; put each side into a group of its own");
   warns(
