@@ -102,6 +102,27 @@ class Stories(unittest.TestCase):
         self.assertIn("records: ", bellwether("fuzz", "--runs", "2", "--details").stdout)
 
 
+class WorstOutcomes(unittest.TestCase):
+    LOAD = "workload: [{submit: 10/s}]\n"
+    STALE = LOAD + "faults: [{at: 5s, crash: n1}, {at: 15s, crash: n2}, {at: 20s, restart: n1}]\n"
+
+    def test_lost_events_are_counted_in_place_of_further_violations(self):
+        text = answer(self.STALE + "group: {quorum: none}", nodes=2)
+        self.assertRegex(text, r"acknowledged, (99|100|101) of them lost")
+        self.assertNotIn("more violation", text)
+        self.assertRegex(answer(self.STALE + "group: {quorum: none}", "--seeds", "1..2", nodes=2), r"\d+ acknowledged events lost")
+        self.assertRegex(answer(self.STALE + "matrix: {group.quorum: [none, majority]}", nodes=2), r"\n +lost +\d\d+ +0\n")
+
+    def test_what_lasts_to_the_end_has_no_upper_bound(self):
+        for flags in ((), ("--seeds", "1..2")):
+            text = answer(self.LOAD + "faults: [{at: 10s, crash: [n1, n2]}]", *flags)
+            self.assertRegex(text, r"nobody served from \d+\.\d+ s to the end")
+            self.assertNotIn("at most", text)
+        text = answer("faults: [{at: 39s, pause: leader}]", "--seeds", "1..2")
+        self.assertIn("without a leader from 39.000 s to the end", text)
+        self.assertNotIn("at most", text)
+
+
 class AskedTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))

@@ -249,6 +249,36 @@ class Events(Case):
         self.assertEqual(re.findall(r"event: (\S+),", (self.folder / "small.yaml").read_text()), ["a", "b"])
 
 
+class Types(Case):
+    GOSSIP = """
+def handle(body):
+    if body["type"] == "echo":
+        send(next(peer for peer in peers if peer != me), {"type": "gossip"})
+    return None if body["type"] == "gossip" else {"echo": body["echo"]} if "echo" in body else {}
+"""
+
+    def run_with(self, code, **keys):
+        output = self.call("run " + self.scenario(nodes=2, program=self.node(self.GOSSIP), **keys), code)
+        return " ".join(output.split())
+
+    def test_a_limit_on_a_type_that_was_never_sent(self):
+        self.assertIn("did you mean 'gossip'?", self.run_with(1, expect={"sent_at_most": {"gosip": 1000}}))
+        self.assertIn("did you mean 'gossip'?", self.run_with(1, expect={"at_most": {"Gossip": 0}}))
+        output = self.run_with(0, expect={"sent_at_most": {"election": 3}})
+        self.assertIn("not tested: the limit on election", output)
+        self.assertNotIn("✓ sent_at_most", output)
+        output = self.run_with(0, expect={"sent_at_most": {"gossips": 3, "gossip": 1000}})
+        self.assertIn("not tested: the limit on gossips", output)
+
+    def test_a_link_fault_on_such_a_type(self):
+        def fault(types):
+            return [{"at": "1s", "link": {"type": types, "loss": "100%"}, "for": "5s"}]
+
+        self.assertIn("every fault found its target", self.run_with(0, faults=fault(["gossip", "vote"])))
+        self.assertIn("did you mean 'gossip'?", self.run_with(1, faults=fault("gosip")))
+        self.assertIn("no message of the type vote", self.run_with(1, faults=fault("vote")))
+
+
 class Shrinking(Case):
     def check(self, handler, cause):
         program = self.node(handler)

@@ -78,11 +78,11 @@ TEST_CASE("faults that a live run was late with, and their ends, are notes of it
   AtStart at_start([&] {
     for (const core::Instant end = net::machine_time() + busy; net::machine_time() < end;) poll(nullptr, 0, 10);
   });
-  const auto notes = judgement("late",
-                               "duration: 3s\n"
-                               "faults: [{when: {kind: start, nth: 1}, plus: 0ms, pause: it, for: 100ms}]\n",
-                               at_start)
-                         .notes;
+  const auto notes = texts_of(judgement("late",
+                                        "duration: 3s\n"
+                                        "faults: [{when: {kind: start, nth: 1}, plus: 0ms, pause: it, for: 100ms}]\n",
+                                        at_start)
+                                  .notes);
   CAPTURE(notes);
   CHECK(std::count_if(notes.begin(), notes.end(), [](const std::string& note) {
           return note.starts_with("a fault due at ") && note.find(" was applied ") != std::string::npos &&

@@ -12,6 +12,11 @@ namespace {
 constexpr FaultEffects kOfProcess = effect::kStop | effect::kStopInTurn;
 constexpr FaultEffects kOfLinks = effect::kCloseLinks | effect::kDegradeLinks;
 
+const core::Details& details_of(const core::Record& record) {
+  static const core::Details none;
+  return record.more == nullptr ? none : *record.more;
+}
+
 Members ascending(Members members) {
   std::ranges::sort(members);
   return members;
@@ -72,7 +77,7 @@ Members FaultSpan::nodes_in_force() const {
 }
 
 void FaultSpans::on_fault(const core::Record& record, Member leader) {
-  const core::Details& more = *record.more;
+  const core::Details& more = details_of(record);
   FaultSpan& span = all_.emplace_back();
   span.from = record.at;
   span.to = Instant::never();
@@ -120,7 +125,7 @@ void FaultSpans::end_others(const FaultSpan& ending) {
 }
 
 void FaultSpans::on_heal(const core::Record& record) {
-  const Members nodes = ascending(record.more->nodes);
+  const Members nodes = ascending(details_of(record).nodes);
   const auto is_it = [&](const FaultSpan* span) { return span->item == record.number && span->nodes == nodes; };
   just_ended_.clear();
   if (const auto over = std::ranges::find_if(overtaken_, is_it); over != overtaken_.end()) {

@@ -16,8 +16,7 @@ void RunFacts::on(const core::Record& record) {
   switch (record.kind) {
     case Kind::fault:
     case Kind::heal:
-      if (record.more != nullptr) on_fault(record);
-      return;
+      return on_fault(record);
     case Kind::start:
     case Kind::restart:
     case Kind::crash:
