@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema.json
 #
-# n3 had a link of 72 kbit for 16 s. What waited there arrived half a minute late, and so did all that n3 sent after
-# it: its promises, too. Only n1, n3 and n5 are left, so none of them could lead. When the link is free at last, they
-# need time for an election; the judge did not give it to them.
+# For 16 s the messages of n3 took half a minute, and held up all that it sent after them: its promises, too. Only n1,
+# n3 and n5 are left, so none of them could lead. When the link is free at last, they need time for an election; the
+# judge did not give it to them.
 version: 1
 name: election-after-queue
-description: A queue on a link keeps back the promises of a node that is needed for a quorum.
+description: A delay on a link keeps back the promises of a node that is needed for a quorum.
 seed: 5
 nodes: 5
 duration: 70s
@@ -16,7 +16,7 @@ workload:
   - {submit: 1/100ms, start: 14s, stop: 20s, size: 20000, clients: 0}
   - {submit: 1/s, start: 20s, stop: 60s, clients: 0}
 faults:
-  - {at: 4s, link: {from: n3, to: all, both: true, bandwidth: 72kbit}, for: 16s}
+  - {at: 4s, link: {from: n3, to: all, both: true, latency: 30s}, for: 16s}
   - {at: 6s, pause: n1, for: 14s}
   - {at: 14s, crash: n3, for: 3s}
   - {at: 18s, crash: leader, for: 2s}

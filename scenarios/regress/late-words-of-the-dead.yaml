@@ -14,7 +14,7 @@ network:
 workload:
   - {submit: 1/186ms, start: 1s, stop: 2500ms, size: 20000, clients: 0}
 faults:
-  - {at: 0s, link: {from: highest, to: all, both: true, bandwidth: 230kbit}, for: 3s}
+  - {at: 0s, link: {from: highest, to: all, both: true, bandwidth: 230kbit}}
   - {at: 3s, pause: n3}
 expect:
   invariants: all

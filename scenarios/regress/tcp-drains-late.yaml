@@ -4,7 +4,7 @@
 # so the judge must not count that time as undisturbed.
 version: 1
 name: tcp-drains-late
-description: Connections that a thin link has broken return long after its fault has ended.
+description: Connections that a slow link has broken return long after its fault has ended.
 seed: 3
 duration: 100s
 
@@ -20,7 +20,7 @@ workload:
   - {event: b, from: n1, at: 10s}
 
 faults:
-  - {at: 5300ms, link: {from: n1, to: [n3, n4], both: true, bandwidth: 2kbit}, for: 50s}
+  - {at: 5300ms, link: {from: n1, to: [n3, n4], both: true, latency: 18s}, for: 50s}
 
 expect:
   delivered: all

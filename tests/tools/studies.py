@@ -110,6 +110,7 @@ def count_clients(records):
         "turned_away": len(refusals),
         "refused": 0,
         "timed_out": None,
+        "lost": len(set(acks) - {one["event"] for one in of_kind(records, "deliver") if one["node"] == "n4"}),
     }
 
 
