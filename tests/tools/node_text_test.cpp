@@ -2,7 +2,7 @@
 #include <bellwether/node.hpp>
 #include <catch2/catch.hpp>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "tools/programs/hosted/hosted_object.hpp"
 
 namespace {

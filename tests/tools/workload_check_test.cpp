@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "sim/judge/histories/packed_elements.hpp"
+#include "sim/judge/operations/packed_elements.hpp"
 #include "sim/programs/clients/stats.hpp"
 #include "tests/tools/operations.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace tools {

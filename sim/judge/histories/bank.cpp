@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace tools {

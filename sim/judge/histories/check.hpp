@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/judge/histories/consistency_model.hpp"
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/consistency_model.hpp"
+#include "sim/judge/operations/operation.hpp"
 #include "sim/judge/verdict/note.hpp"
 
 namespace tools {

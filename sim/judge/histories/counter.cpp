@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/subset_sums.hpp"
+#include "sim/judge/operations/subset_sums.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/subset_sums.hpp"
+#include "sim/judge/operations/subset_sums.hpp"
 
 namespace tools {
 namespace {

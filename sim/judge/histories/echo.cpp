@@ -1,6 +1,6 @@
 // Checks `echo`: the answer has the payload of the request.
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 

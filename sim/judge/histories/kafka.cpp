@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 

@@ -5,8 +5,8 @@
 #include <map>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/linearizer.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/linearizer.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 

@@ -8,8 +8,8 @@
 #include <optional>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/linearizer.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/linearizer.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 namespace {

@@ -7,8 +7,8 @@
 #include <set>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/packed_elements.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/packed_elements.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/judge/histories/contradictions.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 

@@ -2,7 +2,7 @@
 #include <map>
 
 #include "sim/judge/histories/checkers.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 

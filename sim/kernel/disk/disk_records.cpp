@@ -3,7 +3,7 @@
 #include <deque>
 
 #include "sim/hardware/machine/disk.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/judge/verdict/names.hpp"
 
 namespace tools::program {

@@ -8,7 +8,7 @@
 #include "core/base/bad_input.hpp"
 #include "core/group/names.hpp"
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/programs/actor/cause_of_end.hpp"
 #include "sim/scenario/program_names.hpp"

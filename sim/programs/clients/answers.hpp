@@ -1,7 +1,7 @@
 // What an answer, or none, says about an operation.
 #pragma once
 
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 
 namespace tools {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/base/ids.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools {
 

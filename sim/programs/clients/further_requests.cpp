@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace tools {

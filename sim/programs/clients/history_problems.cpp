@@ -5,7 +5,7 @@
 
 #include "sim/base/text/group_text.hpp"
 #include "sim/judge/facts/outages.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 #include "sim/scenario/workloads.hpp"

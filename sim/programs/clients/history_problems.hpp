@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 #include "sim/judge/verdict/note.hpp"
 #include "sim/programs/clients/plan.hpp"
 #include "sim/run/world/outside.hpp"

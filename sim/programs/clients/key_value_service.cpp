@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "sim/judge/histories/values.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/values.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools {
 namespace {

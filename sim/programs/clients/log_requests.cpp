@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 namespace {

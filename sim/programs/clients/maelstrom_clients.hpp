@@ -17,9 +17,9 @@
 
 #include "core/base/rng.hpp"
 #include "sim/judge/facts/run_facts.hpp"
-#include "sim/judge/histories/operation.hpp"
-#include "sim/judge/histories/packed_elements.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/operation.hpp"
+#include "sim/judge/operations/packed_elements.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/programs/clients/agreed_values.hpp"
 #include "sim/programs/clients/further_requests.hpp"
 #include "sim/programs/clients/node_setup.hpp"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools {
 namespace {

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 #include "sim/programs/clients/delivery.hpp"
 #include "sim/run/world/outside.hpp"
 #include "sim/scenario/scenario.hpp"

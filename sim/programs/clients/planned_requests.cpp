@@ -7,8 +7,8 @@
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/histories/values.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/values.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/scenario/workloads.hpp"
 
 namespace tools {

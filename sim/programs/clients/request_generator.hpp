@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "core/base/rng.hpp"
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 #include "sim/programs/clients/plan.hpp"
 
 namespace tools {

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "sim/judge/histories/packed_elements.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/packed_elements.hpp"
+#include "sim/judge/operations/values.hpp"
 
 namespace tools {
 namespace {

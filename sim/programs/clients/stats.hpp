@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 #include "sim/run/record/program_report.hpp"
 
 namespace tools {

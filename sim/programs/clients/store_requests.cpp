@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/apps/key_value/key_value.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 #include "sim/programs/clients/service.hpp"
 
 namespace tools {

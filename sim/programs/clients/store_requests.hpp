@@ -10,7 +10,7 @@
 
 #include "core/event/submission.hpp"
 #include "core/trace/record.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools {
 

@@ -3,7 +3,7 @@
 
 #include <list>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/programs/computer/node_programs.hpp"
 
 namespace tools::program {

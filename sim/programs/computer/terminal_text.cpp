@@ -1,6 +1,6 @@
 #include "sim/programs/computer/terminal_text.hpp"
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools::program {
 

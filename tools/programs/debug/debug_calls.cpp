@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/kernel/tcp_ip/packet_text.hpp"
 #include "sim/programs/clients/agreed_values.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/kernel/tracee/host_process.hpp"
 #include "tools/base/interrupt.hpp"
 

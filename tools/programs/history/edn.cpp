@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools {
 namespace {

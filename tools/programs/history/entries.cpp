@@ -4,8 +4,8 @@
 #include <array>
 #include <map>
 
-#include "sim/judge/histories/values.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/values.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/programs/clients/planned_requests.hpp"
 #include "sim/scenario/workloads.hpp"
 

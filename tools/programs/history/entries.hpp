@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/group/config.hpp"
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 
 namespace tools {
 

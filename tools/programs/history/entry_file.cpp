@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/quick_json/elements.hpp"
 #include "tools/programs/history/edn.hpp"

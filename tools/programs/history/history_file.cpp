@@ -6,7 +6,7 @@
 #include <optional>
 #include <set>
 
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/scenario/workloads.hpp"
 #include "tools/base/exit_code.hpp"

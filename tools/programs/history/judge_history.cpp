@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/base/text/group_text.hpp"
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 #include "sim/programs/clients/stats.hpp"

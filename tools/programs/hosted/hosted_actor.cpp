@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/kernel/tracee/virtual_clock.hpp"
 #include "sim/programs/actor/program_actor.hpp"
 #include "sim/run/record/timeline.hpp"

@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "tools/programs/hosted/refused_calls.hpp"
 
 namespace tools {

@@ -5,7 +5,7 @@
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/judge/facts/run_facts.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 #include "sim/run/record/recorder.hpp"
 #include "sim/scenario/command_words.hpp"

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <mutex>
 
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/programs/computer/copied_files.hpp"
 #include "tools/base/exit_code.hpp"

@@ -13,7 +13,7 @@
 #include <mutex>
 #include <string>
 
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 #include "sim/programs/computer/computers.hpp"
 #include "sim/scenario/scenario.hpp"
 

@@ -12,7 +12,7 @@
 
 #include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/histories/check.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 #include "sim/programs/actor/virtual_process.hpp"
 #include "sim/programs/clients/history_problems.hpp"
 #include "sim/programs/clients/maelstrom_clients.hpp"

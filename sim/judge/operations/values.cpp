@@ -1,7 +1,7 @@
-#include "sim/judge/histories/values.hpp"
+#include "sim/judge/operations/values.hpp"
 
 #include "sim/base/text/excerpt.hpp"
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 namespace tools {
 

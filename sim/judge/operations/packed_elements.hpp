@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/judge/histories/operation.hpp"
+#include "sim/judge/operations/operation.hpp"
 
 namespace tools {
 

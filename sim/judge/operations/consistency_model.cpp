@@ -1,4 +1,4 @@
-#include "sim/judge/histories/consistency_model.hpp"
+#include "sim/judge/operations/consistency_model.hpp"
 
 #include <algorithm>
 #include <array>

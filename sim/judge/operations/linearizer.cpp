@@ -1,4 +1,4 @@
-#include "sim/judge/histories/linearizer.hpp"
+#include "sim/judge/operations/linearizer.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,4 +1,4 @@
-#include "sim/judge/histories/packed_elements.hpp"
+#include "sim/judge/operations/packed_elements.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "sim/judge/histories/wire.hpp"
+#include "sim/judge/operations/wire.hpp"
 
 #include <algorithm>
 #include <charconv>
