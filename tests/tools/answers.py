@@ -110,8 +110,10 @@ class WorstOutcomes(unittest.TestCase):
         text = answer(self.STALE + "group: {quorum: none}", nodes=2)
         self.assertRegex(text, r"acknowledged, (99|100|101) of them lost")
         self.assertNotIn("more violation", text)
-        self.assertRegex(answer(self.STALE + "group: {quorum: none}", "--seeds", "1..2", nodes=2), r"\d+ acknowledged events lost")
-        self.assertRegex(answer(self.STALE + "matrix: {group.quorum: [none, majority]}", nodes=2), r"\n +lost +\d\d+ +0\n")
+        text = answer(self.STALE + "group: {quorum: none}", "--seeds", "1..2", nodes=2)
+        self.assertRegex(text, r"\d+ acknowledged events lost")
+        text = answer(self.STALE + "matrix: {group.quorum: [none, majority]}", nodes=2)
+        self.assertRegex(text, r"\n +lost +\d\d+ +0\n")
 
     def test_what_lasts_to_the_end_has_no_upper_bound(self):
         for flags in ((), ("--seeds", "1..2")):

@@ -24,8 +24,8 @@ Names names_in(const auto& list) {
 Names names_in_sources() {
   const std::regex name{"\"([a-z]+(-[a-z]+)+)\""};
   Names found;
-  for (const std::string folder : {"/sim/judge/histories", "/sim/programs/clients", "/tools/programs/launch",
-                                   "/tools/programs/maelstrom"})
+  for (const std::string folder : {"/sim/judge/operations", "/sim/judge/histories", "/sim/programs/clients",
+                                   "/tools/programs/launch", "/tools/programs/maelstrom"})
     for (const auto& entry : std::filesystem::recursive_directory_iterator{SOURCE_DIR + folder}) {
       if (entry.path().extension() != ".cpp") continue;
       std::ostringstream text;
