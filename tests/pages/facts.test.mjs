@@ -136,7 +136,7 @@ test('a restarted node has the log that its disk kept, in one step', async () =>
 });
 
 test('a page counts the violations as the terminal does, and that of a trace does not say that all held', async () => {
-  const { stdout } = bellwether('run', 'scenarios/split-brain.yaml', '--report', file('split.html'));
+  const { stdout } = bellwether('run', 'scenarios/split-brain.yaml', '--details', '--report', file('split.html'));
   const all = stdout.match(/^ {2}· \w+ at [\d.]+ s:/gm).length + Number(/… (\d+) more violations/.exec(stdout)[1]);
   await visit('split.html', async (page) => {
     const listed = await page.evaluate(() => window.__viewer.state.trace.value.count('violation'));

@@ -28,7 +28,7 @@ std::string violation_line(const sim::Violation& violation, bool is_declared, co
 
 }  // namespace
 
-std::string findings(const Result& result, const Style& style, const std::string& indent) {
+std::string findings(const Result& result, const Style& style, const std::string& indent, bool details) {
   const sim::Judgement& judgement = result.outcome.judgement;
   std::string out;
   std::map<std::string, std::size_t> of_each;
@@ -45,7 +45,7 @@ std::string findings(const Result& result, const Style& style, const std::string
     out += indent + violation_line(violation, declared(result.job.scenario->expect, violation.invariant), style) + "\n";
   }
   // The number of lost events says more than that of the violations. Each violated rule has had a line then.
-  if (judgement.violation_count > shown + repeats && judgement.events.lost == 0)
+  if (judgement.violation_count > shown + repeats && (details || judgement.events.lost == 0))
     out += indent + "… " + sim::counted(judgement.violation_count - shown - repeats, "more violation") + "\n";
   for (const sim::Expectation& expectation : judgement.expectations)
     if (!expectation.held)

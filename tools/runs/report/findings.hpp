@@ -10,7 +10,7 @@ namespace tools {
 
 // One line for each, which begins with `indent`. Violations that the scenario declares are marked as such. Empty if
 // there are none.
-std::string findings(const Result& result, const Style& style, const std::string& indent);
+std::string findings(const Result& result, const Style& style, const std::string& indent, bool details = false);
 
 struct Finding {
   std::string name;  // of the invariant, or `expect NAME`

@@ -201,7 +201,7 @@ std::string Story::figures(const Result& result) const {
 
 std::string Story::verdict(const Result& result, const Style& style) const {
   const sim::Judgement& judgement = result.outcome.judgement;
-  std::string out = findings(result, style, "  ");
+  std::string out = findings(result, style, "  ", details_);
   const bool in_full = details_ || !node_traits(scenario_).have_roles;  // the rules of a test differ from file to file
   for (const sim::Expectation& expectation : judgement.expectations)
     if (in_full && expectation.account().status() == sim::RuleAccount::Status::held)
