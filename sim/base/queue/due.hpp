@@ -35,7 +35,8 @@ class Due {
   static constexpr std::uint64_t kInsertionsMax = std::uint64_t{1} << 56;  // more than any run needs
   static constexpr std::uint32_t kMembersMax = 1U << 14;
 
-  // As `arg`: an event of the kind `kernel` is a packet from `peer`; one of the kind `tcp` is none, from here on.
+  // Values of `arg` that tell packets from timers. A `kernel` event with kPacket is a packet from `peer`. A `tcp` event
+  // is a packet if its `arg` is below kFirstTcpTimer.
   static constexpr std::uint32_t kPacket = 1, kFirstTcpTimer = UINT32_MAX - 1;
 
   Due() = default;

@@ -33,7 +33,8 @@ class MetFaults {
   const Scenario& scenario_;
   std::optional<core::Instant> last_strike_;
   bool asked_ = false, met_ = false;
-  bool stopped_ = false;  // a node, after the first request: what that takes from it is missing for all later ones
+  // A node has stopped since the first request. It may have lost state, so every later request meets that fault.
+  bool stopped_ = false;
   bool late_ = false;     // a fault has come after the last request
 };
 

@@ -1,5 +1,5 @@
 // When each fault of a run was in force, and what ended it. `heal: all`, `calm`, `restart` and the crash of a paused
-// node end faults without a record for each, so only this class decides when a fault is over.
+// node end faults without a record for each, so rules ask this class when a fault is over.
 #pragma once
 
 #include <deque>

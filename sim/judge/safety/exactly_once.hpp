@@ -16,9 +16,10 @@ class ExactlyOnce {
  public:
   ExactlyOnce(const core::Config& group, Findings& findings) : findings_{findings}, names_{group} {}
 
-  // Both return the first copy of the request in the order: if this is another one, and if its client is told that it
-  // is ordered. Otherwise the id is null.
-  core::EventId on_first_delivery(const core::Record& record);  // of an event, or of a rejection
+  // An event or a rejection is delivered for the first time. If the request was ordered before, this returns the
+  // earlier event, and otherwise a null id.
+  core::EventId on_first_delivery(const core::Record& record);
+  // If the client is told that its request is ordered, this returns the request's event, and otherwise a null id.
   core::EventId on_answer(const core::Record& record);
 
  private:
