@@ -59,8 +59,8 @@ TEST_CASE("the queue of a thin link drains at the restored rate, and in order") 
 
 TEST_CASE("over TCP, too, a thin link is no worse than none") {
   const std::uint64_t seed = GENERATE(1U, 2U, 3U);
-  CHECK(verdict_of("nodes: 3\nnetwork: {transport: tcp}\nworkload: [{submit: 10/s}]\nexpect: {delivered: all}\n"
-                   "faults: [{at: 10s, link: {bandwidth: 8kbit}, for: 20s}]",
+  CHECK(verdict_of("nodes: 3\nduration: 60s\nnetwork: {transport: tcp}\nworkload: [{submit: 20/s}]\n"
+                   "expect: {delivered: all}\nfaults: [{at: 10s, link: {bandwidth: 1kbit}, for: 20s}]",
                    seed)
             .passed);
 }
