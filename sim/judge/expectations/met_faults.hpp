@@ -35,7 +35,7 @@ class MetFaults {
   bool asked_ = false, met_ = false;
   // A node has stopped since the first request. It may have lost state, so every later request meets that fault.
   bool stopped_ = false;
-  bool late_ = false;     // a fault has come after the last request
+  bool late_ = false;  // a fault has come after the last request
 };
 
 }  // namespace sim
