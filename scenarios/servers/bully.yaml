@@ -20,3 +20,4 @@ faults:
 
 expect:
   violations: [two-leaders, prefix_agreement]
+  tolerated: [no-recovery]   # the halves never merge their orders

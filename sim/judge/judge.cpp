@@ -15,6 +15,7 @@
 #include "sim/judge/expectations/detector.hpp"
 #include "sim/judge/expectations/expectations.hpp"
 #include "sim/judge/expectations/met_faults.hpp"
+#include "sim/judge/expectations/timed_answers.hpp"
 #include "sim/judge/facts/failovers.hpp"
 #include "sim/judge/facts/load_requests.hpp"
 #include "sim/judge/facts/losses.hpp"
@@ -56,6 +57,7 @@ void withhold_durability(Judgement& judgement) {
 // First the parts that collect facts, then the checkers that use them.
 struct Judge::Parts {
   explicit Parts(const Scenario& given) : scenario{given} {
+    if (scenario.test) recovery = std::make_unique<Recovery>(facts, order.names());
     subscribe(dispatch);
     for (MakeChecker* make : kCheckers) subscribe(*checkers.emplace_back(make(facts, findings)));
   }
@@ -64,7 +66,6 @@ struct Judge::Parts {
     for (const Kind kind : checker.kinds()) checkers_of[static_cast<std::size_t>(kind)].push_back(&checker);
   }
   void on(const Record& record);
-  void on_overtime(const Record& record);
   void on_request(const Record& record);  // or an answer
   void on_load_request(const Record& record);  // likewise
   void on_message(const Record& record);
@@ -91,6 +92,14 @@ struct Judge::Parts {
     if (findings.any_new()) count(Kind::violation) += findings.take_new(fresh);
   }
   [[nodiscard]] Notes notes(const Judgement& judgement) const;
+  [[nodiscard]] std::vector<Expectation> answers(const std::vector<std::string>& fault_problems = {},
+                                                 const std::vector<core::EventId>& planned = {}) const {
+    return evaluate({facts, measured, findings, liveness, dispatch, order.names(), planned}, fault_problems);
+  }
+  // The nodes have had `settle` since their last request or disturbance.
+  [[nodiscard]] bool is_calm(Instant now) const {
+    return now >= std::max(recovery->aftermath().since, Instant{} + scenario.test->stop) + scenario.expect.settle;
+  }
   [[nodiscard]] EndOfRun end_of_run() const { return {liveness, progress, stability, count(Kind::submit)}; }
   std::uint64_t& count(Kind kind) { return measured.counts[static_cast<std::size_t>(kind)]; }
   [[nodiscard]] std::uint64_t count(Kind kind) const { return measured.counts[static_cast<std::size_t>(kind)]; }
@@ -120,12 +129,13 @@ struct Judge::Parts {
   LostVotes votes{facts, fitness, findings};
   VoterChanges changes{facts, fitness, liveness, findings};
 
-  RecoveryChecker recovery{facts};
+  std::unique_ptr<Recovery> recovery;  // of programs and servers
   OwnEnds own_ends{scenario, facts.conditions};
 
   Measured measured{facts, progress};
   MetFaults met_faults{facts};
-  bool in_overtime = false;
+  TimedAnswers timed_answers;
+  bool in_overtime = false, time_is_over = false;
 };
 
 void Judge::Parts::on(const Record& record) {
@@ -155,41 +165,18 @@ void Judge::Parts::on(const Record& record) {
       if (record.node >= scenario.group.size()) return;
       if (record.kind == Kind::snapshot && record.seq < facts.history.next(record.node)) return;  // it had all of it
       on_node(record);
+      if (recovery) recovery->on(record);
       for (Checker* checker : checkers_of[static_cast<std::size_t>(record.kind)]) checker->on(record);
-  }
-}
-
-void Judge::Parts::on_overtime(const Record& record) {
-  const bool of_node = record.node < scenario.group.size();
-  switch (record.kind) {
-    case Kind::violation:
-      return on_violation(record);
-    case Kind::request:
-    case Kind::answer:
-      return on_request(record);
-    case Kind::fate:
-      return on_fate(record);
-    case Kind::loss:
-      if (is_failed_sync(record)) on_disturbance(record);
-      return;
-    case Kind::heal:
-    case Kind::crash:
-    case Kind::restart:
-    case Kind::resume:
-      if (of_node || record.kind == Kind::heal) on_disturbance(record);
-      return;
-    default:
-      return facts.on(record);
   }
 }
 
 void Judge::Parts::on_request(const Record& record) {
   facts.on(record);
-  if (record.kind == Kind::request) met_faults.on_request(record);
+  if (record.kind == Kind::request && !in_overtime) met_faults.on_request(record);
   if (record.node >= scenario.group.size()) return;
   if (loads_have_clients) return on_load_request(record);
   if (is_served(record) && facts.electorate.recover(record)) facts.connectivity.compute_components();
-  recovery.on(record);
+  if (recovery) recovery->on_request(record);
   measured.availability.on(record);
 }
 
@@ -229,8 +216,8 @@ void Judge::Parts::on_node(const Record& record) {
       return on_submit(record);
     case Kind::ack:
       on_decided(record);
-      durability.on_ack(record, facts.history.index_of(record.id));
-      return;
+      if (!in_overtime || record.seq != 0) durability.on_ack(record, facts.history.index_of(record.id));
+      return;  // whether an event of the overtime is delivered is left to `no-recovery`
     case Kind::snapshot:
       return on_snapshot(record);
     case Kind::reject:  // null id: the event was refused before it was accepted
@@ -267,6 +254,7 @@ void Judge::Parts::on_node(const Record& record) {
       if (is_failed_sync(record)) on_disturbance(record);
       return;
     case Kind::leader:
+      if (recovery) return facts.on(record);
       facts.electorate.on_leader(record);
       order.on_leader(record);
       facts.on(record);
@@ -303,14 +291,14 @@ void Judge::Parts::on_fate(const Record& record) {
   if (!troubles_link(item, record.at)) return;
   end_period(record.at);
   facts.conditions.trouble(item.link, *acts_until(item, record.at));
-  recovery.on_disturbance(record);
+  if (recovery) recovery->on_disturbance(record);
   begin_period({.at = record.at, .kind = Kind::fate});
 }
 
 void Judge::Parts::end_troubles(Instant at) {
   end_period(at);
   facts.conditions.end_troubles(at);
-  recovery.on_disturbance({.at = at, .kind = Kind::fate});
+  if (recovery) recovery->on_disturbance({.at = at, .kind = Kind::fate});
   begin_period({.at = at, .kind = Kind::fate});
 }
 
@@ -331,12 +319,13 @@ void Judge::Parts::on_disturbance(const Record& record) {
   }
   facts.on(record);
   facts.connectivity.on(record);
+  facts.note_removals(record);
   if (record.kind == Kind::fault || record.kind == Kind::heal) facts.held_up.on_ended_faults();
   if (record.kind == Kind::fault) met_faults.on_fault();
   measured.silences.on_disturbance(record);
   if (!own_ends.on(record)) {
     measured.availability.on_disturbance(record);
-    recovery.on_disturbance(record);
+    if (recovery) recovery->on_disturbance(record);
   }
   begin_period(record);
 }
@@ -389,7 +378,7 @@ void Judge::Parts::on_decided(const Record& record) {
 }
 
 void Judge::Parts::on_submit(const Record& record) {
-  met_faults.on_request(record);
+  if (!in_overtime) met_faults.on_request(record);
   const EventIndex event = facts.history.index_of(record.id);
   facts.history.facts(event).is_copy =
       loads_have_clients && record.event != nullptr && is_copy_of_request(*record.event);
@@ -459,17 +448,6 @@ Notes Judge::Parts::notes(const Judgement& judgement) const {
     const std::string cause = one.name == "completed" ? why_unsettled(end_of_run()) : "";
     notes.push_back(untested(one.name + "; " + (cause.empty() ? one.detail : cause)));
   }
-  const std::vector<Span>& leaderless = liveness.leaderless();
-  if (observes_leaders(scenario) && !scenario.expect.leader_within && !scenario.expect.final_leader &&
-      !leaderless.empty() && leaderless.back().to == measured.end &&
-      measured.end - leaderless.back().from > scenario.expect.settle)
-    notes.push_back(untested("whether a leader is elected; nobody led for the last " +
-                             in_seconds(measured.end - leaderless.back().from) + ". Set `expect.leader_within`"));
-  const Instant disturbed = liveness.settled_from() - scenario.expect.settle;
-  if (observes_deliveries(scenario) && count(Kind::fault) > 0 && liveness.ended_settled() &&
-      facts.history.reached_by(disturbed) == facts.history.reached_by(measured.end))
-    notes.push_back(untested("whether deliveries go on after the faults; nothing new was delivered after " +
-                             in_seconds(disturbed)));
   if (!node_traits(scenario).have_roles) return notes;
   for (const RuleAccount& rule : judgement.rules)
     if (scenario.expect.all_invariants && rule.status() == RuleAccount::Status::untested && !rule.is_expectation())
@@ -496,7 +474,7 @@ Judge::~Judge() = default;
 void Judge::on(const Record& record, std::vector<Violation>& fresh) {
   if (core::is_about_message(record.kind) && !needs_messages()) return add_count(record.kind, 1);
   if (core::is_derived(record.kind)) return add_count(record.kind, 1);
-  parts_->in_overtime ? parts_->on_overtime(record) : parts_->on(record);
+  parts_->on(record);
   parts_->take_new(fresh);
 }
 
@@ -538,62 +516,55 @@ void Judge::end(Instant at, std::vector<Violation>& fresh) {
   parts_->progress.end(at);
   parts_->stability.restart(at);
   parts_->durability.end(at);
-  parts_->recovery.end(at, parts_->findings);
+  if (parts_->recovery) parts_->recovery->end(at, parts_->findings);
   parts_->take_new(fresh);
-  parts_->in_overtime = has_clients(parts_->scenario);
 }
 
 Questions Judge::open_outages() const {
   return parts_->measured.availability.questions();
 }
 
-// A write could repair what a node has lost, so the final reads come first. They leave the nodes the usual time.
-Undecided Judge::undecided(Instant now) const {
-  const Parts& parts = *parts_;
-  if (!parts.findings.only_allowed(parts.scenario.expect)) return {};
-  Undecided open = parts.recovery.undecided();
-  open.questions.merge(open_outages());
-  const auto is_write = [](const Question& question) { return question.type != kFinalRead; };
-  if (!reads_at_end(parts.scenario.test->test) || std::ranges::all_of(open.questions, is_write)) return open;
-  std::erase_if(open.questions, is_write);
-  const Duration usual_time = recovery_time(*parts.scenario.test, Duration::forever());
-  open.waits = now < parts.recovery.last_disturbance() + usual_time;
-  return open;
+void Judge::begin_overtime(Instant at, Duration steady) {
+  parts_->in_overtime = true;
+  parts_->measured.end = at;
+  parts_->measured.leader_times.end(at);
+  parts_->timed_answers.keep(parts_->answers());
+  recovery().begin_overtime(at, steady);
 }
 
-Duration Judge::recovery_limit() const {
-  return std::max(parts_->recovery.limit(), parts_->scenario.expect.available_within.value_or(Duration{}));
+bool Judge::awaits_end_of_time(Instant now) {
+  Parts& parts = *parts_;
+  parts.measured.end = now;
+  if (parts.timed_answers.any_awaited()) parts.timed_answers.update_awaited(parts.answers());
+  const bool has_own_check = parts.scenario.test->monitor_judges_end || !parts.scenario.expect.command.empty();
+  return parts.timed_answers.any_awaited() || (has_own_check && !parts.is_calm(now));
 }
 
-void Judge::begin_overtime(Instant at) {
-  parts_->recovery.begin_overtime(at);
+void Judge::end_time(Instant at) {
+  parts_->time_is_over = true;
+  recovery().begin_questions(at);
   parts_->measured.availability.begin_overtime(at);
 }
 
-void Judge::end_overtime(Instant at, std::vector<Violation>& fresh) {
-  parts_->recovery.end(at, parts_->findings);
-  parts_->take_new(fresh);
+// A saved failure may end before right nodes have given its rule a case.
+Undecided Judge::undecided(Instant now) const {
+  const Expect& expect = parts_->scenario.expect;
+  Undecided open = parts_->recovery->undecided(now);
+  open.questions.merge(open_outages());
+  if (expect.overtime && !expect.judged.empty() && !parts_->is_calm(now)) open.needs_time = true;
+  return open;
 }
 
-void Judge::conclude(Judgement& judgement) const {
+bool Judge::is_over(Instant now) const {
   const Parts& parts = *parts_;
   const Expect& expect = parts.scenario.expect;
-  judgement.violations = parts.findings.kept();
-  judgement.violation_count = parts.findings.total();
-  const auto set_account = [&](const RuleAccount& account) {
-    const auto old = std::ranges::find(judgement.rules, account.name, &RuleAccount::name);
-    (old == judgement.rules.end() ? judgement.rules.emplace_back() : *old) = account;
-  };
-  for (const RuleAccount& account : parts.findings.accounts(parts.scenario))
-    if (account.failed) set_account(account);
-  for (Expectation& one : judgement.expectations) {
-    if (one.name == "violations") one = expected_violations(expect.violations, parts.findings);
-    if (one.name == "available_within") one = parts.measured.availability.answer();
-    set_account(one.account());
-  }
-  judgement.passed =
-      parts.findings.only_allowed(expect) && std::ranges::all_of(judgement.expectations, &Expectation::held);
-  parts.recovery.add_to(judgement);
+  return !parts.findings.only_allowed(expect) || parts.recovery->is_over() ||
+         (parts.time_is_over && parts.timed_answers.any_failed()) ||
+         parts.liveness.longest_leaderless(now) > expect.leader_within.value_or(Duration::forever());
+}
+
+Recovery& Judge::recovery() {
+  return *parts_->recovery;
 }
 
 Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
@@ -602,18 +573,17 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
   Judgement result;
   result.violations = parts.findings.kept();
   result.violation_count = parts.findings.total();
-  result.expectations = evaluate(
-      {parts.facts, parts.measured, parts.findings, parts.liveness, parts.dispatch, parts.order.names(), planned},
-      fault_problems);
+  result.expectations = parts.answers(fault_problems, planned);
+  parts.timed_answers.put_into(result.expectations);
   result.rules = parts.findings.accounts(parts.scenario);
   for (const Expectation& one : result.expectations) result.rules.push_back(one.account());
   result.notes = parts.notes(result);
   result.events = {parts.count(Kind::submit), parts.count(Kind::ack), parts.count(Kind::reject), parts.losses.count()};
   result.ended = parts.measured.end;
-  result.connected_at_end = parts.facts.connectivity.any_majority() && parts.facts.connectivity.all_open();
   result.passed = parts.findings.only_allowed(parts.scenario.expect) &&
                   std::all_of(result.expectations.begin(), result.expectations.end(),
                               [](const Expectation& expectation) { return expectation.held; });
+  if (parts.recovery) parts.recovery->add_to(result);
   if (!knows_leaders(parts.scenario)) return result;  // what follows is about leaders
   result.leader = parts.facts.leader();
   result.epoch =

@@ -10,6 +10,7 @@
 
 namespace sim {
 
+class Recovery;
 struct RunFacts;
 
 // REQUIRES: the scenario outlives the judge; records come in order.
@@ -26,7 +27,7 @@ class Judge {
   // all that they accepted, no change of members is open, and all car crashes are completed. Nor does a link hold up
   // messages. Or nothing of this can be demanded: see LivenessChecker.
   [[nodiscard]] bool at_rest() const;
-  // By the records so far, those of overtime too.
+  // By the records so far.
   [[nodiscard]] const RunFacts& facts() const;
   // The highest sequence number that any node has delivered.
   [[nodiscard]] core::Seq delivered() const;
@@ -40,15 +41,19 @@ class Judge {
   [[nodiscard]] Judgement judgement(const std::vector<std::string>& fault_problems,
                                     const std::vector<core::EventId>& planned = {}) const;
 
-  // A test with clients may go on after end(), in overtime. That can add violations, and decides the rules about
-  // outages; all else stays as end() has judged it.
-  [[nodiscard]] Questions open_outages() const;  // for `available_within`; these are worth asking before the end, too
+  // The overtime of programs and servers comes before end(), in this order. `steady`: see kSteadyAgreement.
+  void begin_overtime(core::Instant at, Duration steady);
+  // With `expect.overtime`: some expectation may still come to hold, or the nodes have not had the calm that the user's
+  // own checks may demand.
+  [[nodiscard]] bool awaits_end_of_time(core::Instant now);
+  void end_time(core::Instant at);
   [[nodiscard]] Undecided undecided(core::Instant now) const;
-  [[nodiscard]] Duration recovery_limit() const;
-  void begin_overtime(core::Instant at);
-  void end_overtime(core::Instant at, std::vector<Violation>& fresh);
-  // Completes the judgement of a test with clients, with or without overtime.
-  void conclude(Judgement& judgement) const;
+  // No further time can save the run, or may be given.
+  [[nodiscard]] bool is_over(core::Instant now) const;
+  [[nodiscard]] Recovery& recovery();
+
+  // For `available_within`; these are worth asking before the overtime, too.
+  [[nodiscard]] Questions open_outages() const;
 
  private:
   struct Parts;

@@ -179,6 +179,8 @@ void decode_expect(const yaml::Node* node, Context& context) {
   decode_invariants(fields, expect, context);
   check_judged(fields, context);
   format::outcome_keys(expect, reader);
+  if (expect.overtime && !context.programs)
+    context.problems.add(fields.key("overtime"), "overtime: this is for programs and servers; use `duration`");
   format::trace_keys(expect, reader);
   check_counts(fields, expect, context.problems);
   if (const yaml::Node* command = fields.find("command"))

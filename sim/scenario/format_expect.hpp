@@ -29,6 +29,12 @@ inline constexpr auto rule_keys = [](auto&& expect, auto&& key) {
 inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
   key("settle", expect.settle, Span{},
       {"The group counts as settled so long after the last disturbance.", "15s", "15s, or longer with slow timers"});
+  key("overtime", expect.overtime, Span{},
+      About{"For programs and servers: the limit of the overtime. With this key, all else that is judged at the end "
+            "may also take so long: final reads, `delivered`, `final_leader`, `at_least`, `never-ready` and "
+            "`crash-loop`. Generated runs and saved failures have it.",
+            "5m", "5m or `settle`, and only for `no-recovery`"}
+          .sparse());
   key("leader_within", expect.leader_within, Span{},
       {"The longest time that a connected majority may be without a leader.", "8s"});
   key("leader_changes", expect.leader_changes, Whole{},

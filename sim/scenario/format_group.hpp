@@ -24,7 +24,8 @@ inline constexpr std::array kDetectors{Word{"phi", core::DetectorKind::phi}, Wor
 
 inline constexpr auto group_keys = [](auto&& group, auto&& key) {
   key("quorum", group.quorum, kQuorums,
-      {"majority: more than half of the voters decide; none: a leader alone may sequence and deliver."});
+      {"majority: more than half of the voters decide; none: a leader alone may sequence and deliver. For programs and "
+       "servers, none allows a leader on each side of a partition, and demands one there."});
   key("takeover", group.takeover, kTakeovers,
       {"When a returning node with a higher id claims leadership: once its log has caught up, at once, or never."});
   key("storage", group.storage, kStorages,

@@ -45,15 +45,13 @@ inline constexpr auto test_keys = [](auto&& load, auto&& key) {
   key("stop", load.stop, WithinRun{},
       {"When they make their last request. After that the nodes have up to 10 s to recover; then the clients read once "
        "more what should be there.",
-       "50s", "duration - settle, or later if the faults last longer"});
+       "50s", "duration - settle, or later if the faults last longer or the run is short"});
   key("stop_writes", load.stop_writes, WithinRun{},
       {"For tests with final reads or deliveries: from then until `stop`, the clients only read, if their test has "
        "reads. So no later write can repair a loss.",
        "12s", "stop"});
   key("until_answered", load.until_answered, Truth{},
-      About{"One successful operation of any type satisfies `nothing-answered`. If there is none at `stop`, and the "
-            "test has no final reads, the clients ask one node after the other until there is."}
-          .sparse());
+      About{"One successful operation of any type satisfies `nothing-answered`."}.sparse());
   key("concurrency", load.concurrency, Whole{1, 10'000},
       {"How many clients; each has one request at a time.", "10", "one for each node"});
   key("burst", load.burst, Whole{1, 10'000},

@@ -23,7 +23,7 @@ inline constexpr auto submit_keys = [](auto&& load, auto&& key) {
   key("clients", load.clients, Whole{0, kMostClients},
       About{"How many clients take turns. They begin at the `from` nodes, and behave as `bellwether submit`. With 0, "
             "each event goes straight to its node, and a node that is down or paused misses its turn.",
-            "50, 0", "one for each node of `from`; in a saved failure, 0"}
+            "50, 0", "one for each node of `from`"}
           .always());
   key("patience", load.patience, Span{Duration::ms(1), Duration::s(360'000)},
       About{"How long a client waits for an answer before it tries another node, as `submit --timeout`.", "5s"}.only_if(

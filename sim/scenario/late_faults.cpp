@@ -51,6 +51,13 @@ Duration last_disturbance(const Scenario& scenario) {
   return last;
 }
 
+bool takes_nodes_away(const Action& action) {
+  constexpr std::uint32_t kTotalLoss = 1'000'000;  // ppm
+  const LinkPatch* const patch = patch_of(action);
+  return has_effect(action, effect::kStop | effect::kPause | effect::kCloseLinks) ||
+         (patch != nullptr && patch->loss_ppm == kTotalLoss && patch->types.empty());
+}
+
 void end_in_test(Scenario& out) {
   for (Fault& fault : out.faults) {
     const auto* at = std::get_if<At>(&fault.trigger);
@@ -66,6 +73,17 @@ bool in_force(const Scenario& scenario, const Fault& fault, Duration at) {
     const std::optional<Duration> strike = last_strike(other.trigger, at);
     const bool is_later = strike > from || (strike == from && &other > &fault);  // then the order in the file decides
     return is_later && ends(other.action, fault.action);
+  });
+}
+
+bool stops_all_before_load(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, [&](const Fault& fault) {
+    if (!has_effect(fault.action, effect::kStop | effect::kPause)) return false;
+    const Target& nodes = nodes_of(fault.action);
+    const bool of_all =
+        std::ranges::count(nodes, Atom::Who::all, &Atom::who) > 0 || nodes.size() >= scenario.group.size();
+    return of_all && !fault.lasts && in_force(scenario, fault, scenario.test->start) &&
+           in_force(scenario, fault, scenario.duration);
   });
 }
 

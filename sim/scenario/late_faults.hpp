@@ -18,6 +18,12 @@ Duration first_trouble(const Scenario& scenario);
 // When a fault with a time last begins or ends within the run, or a node joins or leaves.
 Duration last_disturbance(const Scenario& scenario);
 
+// It stops or pauses nodes, or cuts links; a link that loses everything is cut.
+bool takes_nodes_away(const Action& action);
+
+// One fault crashes or pauses every node, from before the first request to the end. REQUIRES: it has a test.
+bool stops_all_before_load(const Scenario& scenario);
+
 // Shortens faults that would outlast the test.
 void end_in_test(Scenario& out);
 

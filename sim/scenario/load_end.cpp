@@ -4,6 +4,7 @@
 
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/late_faults.hpp"
+#include "sim/scenario/saved_failure.hpp"
 
 namespace sim {
 namespace {
@@ -54,6 +55,11 @@ LoadEnd end_of_test_load(const Scenario& scenario) {
   LoadEnd end{.usual = scenario.duration - scenario.expect.settle,
               .after_faults = {},
               .latest = scenario.duration - scenario.expect.settle / 3};
+  if (!has_defaults_of_saved_failure(scenario)) {
+    constexpr Duration kShortLoad = Duration::s(5);
+    const Duration start = scenario.test->start;
+    end.earliest = start + std::min(kShortLoad, (scenario.duration - start) / 2);
+  }
   if (!scenario.events.empty()) return end;
   const bool must_recover = reads_at_end(scenario.test->test) || judges_order(*scenario.test);
   for (const Fault& fault : scenario.faults) {
@@ -69,7 +75,7 @@ LoadEnd end_of_test_load(const Scenario& scenario) {
 }  // namespace
 
 Duration LoadEnd::stop(Duration start) const {
-  return std::max({start, usual, std::min(after_faults, latest)});
+  return std::max({start, earliest, usual, std::min(after_faults, latest)});
 }
 
 void LoadEnd::share_with(const LoadEnd& other) {
@@ -77,6 +83,7 @@ void LoadEnd::share_with(const LoadEnd& other) {
   after_faults = std::max(after_faults, other.after_faults);
   latest = std::min(latest, other.latest);
   late_faults = std::max(late_faults, other.late_faults);
+  earliest = std::max(earliest, other.earliest);
 }
 
 LoadEnd default_load_end(const Scenario& scenario) {

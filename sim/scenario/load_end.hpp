@@ -14,6 +14,7 @@ struct LoadEnd {
   Duration after_faults;   // so late, they meet all faults
   Duration latest;         // for the sake of faults, they last no longer
   Duration late_faults{};  // of a test: so late, it meets those that it would miss otherwise; 0: there are none
+  Duration earliest{};     // of a test: a short run still has a load
 
   [[nodiscard]] Duration stop(Duration start) const;
   // Makes it fit another variant of a matrix, too.

@@ -26,6 +26,8 @@ struct Observe {
     return !leader.empty() || !deliver.empty() || !exclusive.empty() || !never.empty();
   }
   [[nodiscard]] bool names_leader() const { return leader.find("<leader>") != std::string::npos; }
+  [[nodiscard]] bool has_epochs() const { return leader.find("<epoch>") != std::string::npos; }
+  [[nodiscard]] bool names_events() const { return deliver.find("<event>") != std::string::npos; }
   // It is known when a leadership ends.
   [[nodiscard]] bool knows_followers() const { return !follower.empty() || names_leader(); }
 };

@@ -7,8 +7,9 @@
 
 namespace sim {
 
-constexpr const char* kFollowerUnmatched = "pattern-unmatched.follower";
-inline constexpr std::array kPatternRules{"pattern-unmatched.leader", kFollowerUnmatched, "pattern-unmatched.deliver",
+constexpr const char* kLeaderUnmatched = "pattern-unmatched.leader";
+// Nothing violates the second, which the saved failures of releases up to 0.6.0 tolerate.
+inline constexpr std::array kPatternRules{kLeaderUnmatched, "pattern-unmatched.follower", "pattern-unmatched.deliver",
                                           "pattern-unmatched.from", "pattern-unmatched.until"};
 
 // `description`: as the violation's condition has it, such as "observe.leader: 'I lead'".

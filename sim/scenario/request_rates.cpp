@@ -22,4 +22,9 @@ std::int64_t expected_requests(const TestLoad& test) {
   return static_cast<std::int64_t>(sum + submissions(part));
 }
 
+bool makes_requests(const Scenario& scenario) {
+  const TestLoad& test = *scenario.test;
+  return !scenario.events.empty() || (test.start < test.stop && test.interval != Duration::forever());
+}
+
 }  // namespace sim

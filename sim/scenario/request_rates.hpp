@@ -12,4 +12,7 @@ Duration interval_at(Duration time, Duration first, std::span<const RateChange> 
 // How many the clients make on average, if none of them has to wait.
 std::int64_t expected_requests(const TestLoad& test);
 
+// Its test has a single request, or a load that lasts and has a rate. REQUIRES: it has clients.
+bool makes_requests(const Scenario& scenario);
+
 }  // namespace sim

@@ -15,15 +15,10 @@ namespace failure {
 
 constexpr unsigned kOmission = 1U << 0;       // something has not happened, so a smaller run must leave it a chance
 constexpr unsigned kNeedsWholeRun = 1U << 1;  // and as much time
-constexpr unsigned kMayBeUntested = 1U << 2;  // faults alone can cause it, and then the run says nothing
-constexpr unsigned kMayBeChance = 1U << 3;    // so can the seed
-constexpr unsigned kNeedsLinksAtEnd = 1U << 4;
-constexpr unsigned kMayNeedTime = 1U << 5;  // it is judged at the end, when retries may still be due
-constexpr unsigned kShownByLine = 1U << 6;  // the last line of output
-constexpr unsigned kOfNoNode = 1U << 7;
-constexpr unsigned kNeedsLoad = 1U << 8;  // an omission that fewer requests could cause, too
-constexpr unsigned kHasCases = 1U << 9;   // a run may have none of them, and then passes without testing the rule
-
+constexpr unsigned kShownByLine = 1U << 2;    // the last line of output
+constexpr unsigned kOfNoNode = 1U << 3;
+constexpr unsigned kNeedsLoad = 1U << 4;  // an omission that fewer requests could cause, too
+constexpr unsigned kHasCases = 1U << 5;   // a run may have none of them, and then passes without testing the rule
 }  // namespace failure
 
 // How an invariant is judged. Built-in nodes are judged by all; programs and servers write no records of votes.
@@ -33,6 +28,9 @@ constexpr unsigned kInOneOrder = 1U << 1;    // but not in a test that lets each
 constexpr unsigned kByLeaders = 1U << 2;     // also of those that say when they lead
 constexpr unsigned kWhenSettled = 1U << 3;   // only `expect.settle` after the last disturbance
 constexpr unsigned kUnasked = 1U << 4;       // even if `expect.invariants` does not list it
+// Other expectations of programs and servers are answered at `duration`.
+constexpr unsigned kThroughOvertime = 1U << 5;
+constexpr unsigned kOnceItHolds = 1U << 6;  // with `expect.overtime`
 }  // namespace judged
 
 // What a scenario must have for a rule to apply.
@@ -64,6 +62,7 @@ const Rule& rule_named(std::string_view name);
 bool counts_cases(std::string_view name);
 
 constexpr const char* kCommandRule = "command";
+constexpr const char* kNoRecovery = "no-recovery";
 constexpr const char* kNotRepeatable = "not-repeatable";
 constexpr const char* kPatternUnmatched = "pattern-unmatched";
 // A rule of tests that stands for the expectation `faults`, so that it can be tolerated.

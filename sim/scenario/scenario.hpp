@@ -313,7 +313,7 @@ struct TestLoad {
   bool has_monitor = false;
   bool monitor_judges_end = false;  // it overrides on_end()
   bool judges_agreement = false;    // they call deliver(), and the test has no events
-  bool until_answered = false;      // clients go on after `stop` if no operation has succeeded
+  bool until_answered = false;      // one successful operation satisfies `nothing-answered`
   std::optional<Duration> stop_writes{};  // from then on, they only read
   bool bounds_drift = false;              // the file gives `timing.clock_drift_max`, so searches keep to it
   bool saves_later = false;               // they call save_later(); set with `launcher`
@@ -406,6 +406,7 @@ struct Expect {
   MessageCounts sent_at_most{};
   std::string command{};  // judges the trace; "": none
   std::vector<std::string> judged{};  // rules of programs and servers, each of which must have something to judge
+  std::optional<Duration> overtime{};  // its limit; with a value, all that is judged at the end may take so long
 };
 
 // What a sync makes durable of the files of programs: see sim/kernel/disk/journal.hpp.
@@ -419,7 +420,7 @@ struct Servers;         // sim/scenario/servers.hpp
 struct ScenarioSource {
   std::string file;                    // as given on the command line; "" when made by code
   std::vector<std::string> included;   // the files that it includes
-  bool is_saved_failure = false;       // its first comment says so; its own seed may be the only one that fails
+  std::string saved_failure;           // the rule that its heading names: see saved_failure.hpp; "": it has none
   std::vector<std::string> overrides;  // of values of the file, by its `matrix` or by --set: "nodes=3"
 };
 

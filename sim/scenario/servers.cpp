@@ -20,4 +20,10 @@ std::string address_text(std::uint32_t address) {
   return text;
 }
 
+bool run_the_same(const Scenario& scenario, Member one, Member other) {
+  if (scenario.servers) return scenario.servers->nodes[one].commands == scenario.servers->nodes[other].commands;
+  const std::vector<std::string>& programs = scenario.test->program;
+  return programs.size() < 2 || programs[one] == programs[other];
+}
+
 }  // namespace sim

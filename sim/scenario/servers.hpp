@@ -52,6 +52,9 @@ void each_command(Scenario& scenario, Servers& servers, const auto& visit) {
 }
 
 bool has_setup(const Servers& servers);
+
+// Both nodes are started by the same command lines. REQUIRES: the scenario has a test.
+bool run_the_same(const Scenario& scenario, Member one, Member other);
 // Clients and drawn faults wait for `setup`, `after` or `observe.ready`.
 bool awaits_readiness(const Scenario& scenario);
 

@@ -47,4 +47,9 @@ Duration default_settle(const Scenario& scenario) {
   return std::clamp(calm / 4 * 3, shortest, usual);
 }
 
+Duration overtime_limit(const Expect& expect) {
+  constexpr Duration kUsual = Duration::s(300);  // TCP's backoff alone can keep right nodes apart for minutes
+  return expect.overtime.value_or(std::max({kUsual, expect.settle, expect.available_within.value_or(Duration{})}));
+}
+
 }  // namespace sim

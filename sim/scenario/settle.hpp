@@ -20,4 +20,7 @@ Duration default_settle(const core::Timing& timing);
 // The same, but shorter if the scenario would fail because it leaves no settled period to judge.
 Duration default_settle(const Scenario& scenario);
 
+// How long a run of programs or servers may go on after its `duration`.
+Duration overtime_limit(const Expect& expect);
+
 }  // namespace sim

@@ -61,7 +61,8 @@ void warn_of_deliveries(const DecodedFile& file, const yaml::Node& expect, Probl
   const core::Timing& timing = scenario.group.timing;
   const Duration grace = timing.election_timeout + timing.hold_timeout;
   const bool nothing = first == Duration::forever();
-  if (scenario.expect.delivered_all && !observes_deliveries(scenario) && first + grace > scenario.duration)
+  const bool is_too_late = nothing || (!scenario.expect.overtime && first + grace > scenario.duration);
+  if (scenario.expect.delivered_all && !observes_deliveries(scenario) && is_too_late)
     warnings.add(value_in(expect, "delivered"),
                  "delivered: this cannot be met: " +
                      (nothing ? std::string{"nothing is submitted"}

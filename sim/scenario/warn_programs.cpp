@@ -1,12 +1,10 @@
-// Warnings about scenarios of programs: settings that only this project's nodes have, and faults that are still in
-// force when clients read what the programs have kept.
+// Warnings about scenarios of programs: settings that only this project's nodes have, and likely slips in commands.
 #include <algorithm>
 #include <array>
 
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/downtime.hpp"
 #include "sim/scenario/faults.hpp"
-#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/warnings.hpp"
@@ -26,7 +24,7 @@ void warn_of_settings(const DecodedFile& file, Problems& warnings) {
         warnings.add(given, "timing: but for `clock_drift_max`, this has no effect on programs; leave it out");
   if (!simulates_files(file.scenario) && !file.scenario.disk_latency) warn(file.root, "disk");  // see save_later()
   if (const yaml::Node& group = value_in(file.root, "group"); &group != &file.root)
-    for (const std::string_view key : {"quorum", "takeover", "snapshot_every"}) warn(group, key);
+    for (const std::string_view key : {"takeover", "snapshot_every"}) warn(group, key);
   if (!file.scenario.own_settings.empty())
     warnings.add(value_in(file.root, "nodes"), "nodes: `timing` has no effect on programs; leave it out");
 }
@@ -35,10 +33,7 @@ void warn_of_test(const DecodedFile& file, const yaml::Node& item, Problems& war
   const TestLoad& test = *file.scenario.test;
   if (test.start >= test.stop)
     warnings.add(value_in(item, "test"), "test: the clients ask nothing: they stop at " + show(test.stop) +
-                                             "; give 'stop', a longer duration or a shorter settle");
-  else if (reads_at_end(test.test) && test.stop == file.scenario.duration)
-    warnings.add(value_in(item, "stop"),
-                 "stop: no time is left for the last reads, which show what the programs have kept; stop earlier");
+                                             "; start them earlier, or give a longer duration");
 }
 
 // `in_code`: other braces are usual there.
@@ -71,28 +66,12 @@ void warn_of_shell_words(const yaml::Node& node, bool is_command, Problems& warn
                           is_command || (node.map() && std::ranges::count(kCommands, node.keys[i].text) > 0), warnings);
 }
 
-void warn_of_late_faults(const DecodedFile& file, Problems& warnings) {
-  const Scenario& scenario = file.scenario;
-  if (!reads_at_end(scenario.test->test)) return;
-  const Duration reads = scenario.test->stop + recovery_time(*scenario.test, scenario.duration);
-  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
-    const Fault& fault = scenario.faults[i];
-    const std::string name{name_of(fault.action)};
-    if (has_effect(fault.action, effect::kCloseLinks) && in_force(scenario, fault, reads))
-      warnings.add(value_in(*file.items.faults[i], name),
-                   name + ": this is still in force at " + show(reads) +
-                       ", when the clients read what the programs have kept: right ones may seem wrong. End it by " +
-                       show(scenario.test->stop) + " ('for')");
-  }
-}
-
 }  // namespace
 
 void warn_of_programs(const DecodedFile& file, Problems& warnings) {
   warn_of_settings(file, warnings);
   for (const yaml::Node& item : value_in(file.root, "workload").items)
     if (&value_in(item, "test") != &item) warn_of_test(file, item, warnings);
-  warn_of_late_faults(file, warnings);
   for (const std::string_view key :
        {"nodes", "server", "env", "files", "program", "removal", "setup", "copy", "faults"})
     if (const yaml::Node& value = value_in(file.root, key); file.scenario.servers && &value != &file.root)

@@ -109,10 +109,11 @@ class Deliveries(Lab):
         server = f"sh -c '{script}; sleep 99'"
         return self.write(nodes=2, server=server, observe={"deliver": "got (?<event>.*)"}, **keys)
 
-    def test_those_of_a_short_run_are_too_late(self):
-        file = self.delivering("echo got a", duration="5s", expect={"delivered": "all"})
-        self.assertRegex(self.call("run", file, code=1), "the last 10.000 s do not count.* longer `duration`")
-        self.call("run", file, "--set", "duration=11s")
+    def test_those_of_a_short_run_are_judged_too(self):
+        keys = {"duration": "5s", "expect": {"delivered": "all"}}
+        self.assertIn("! not tested: delivered", self.call("run", self.delivering("echo got a", **keys)))
+        file = self.delivering("[ {number0} = 0 ] && echo got a", **keys)
+        self.assertRegex(self.call("run", file, code=1), "n2 lacks 1 of 1 event.*needs a command of its own")
 
     def test_their_order_needs_events_and_no_leader(self):
         self.assertIn("(needs events that are delivered)", self.call("run", self.delivering("true"), code=1))
@@ -126,14 +127,17 @@ class ShrunkFiles(Lab):
         self.call("run", "small.yaml", "--set", "server=sh -c 'echo up; sleep 99'")
 
     def test_they_keep_the_rules_that_their_run_has_met(self):
-        file = self.write(nodes=2, server="sh -c 'echo leads; sleep 9; echo got a; sleep 99'",
-                          observe={"leader": "leads", "follower": "follows", "deliver": "got (?<event>.*)"},
-                          expect={"leader_within": "2s"})
-        self.call("shrink", file, "-o", "small.yaml", code=1)
+        def shrink(delivery):
+            file = self.write(nodes=2, server=f"sh -c 'echo leads; {delivery} sleep 999'",
+                              observe={"leader": "leads", "follower": "follows", "deliver": "got (?<event>.*)"},
+                              expect={"leader_within": "2s"})
+            self.call("shrink", file, "-o", "small.yaml", code=1)
+
+        shrink("echo got a;")
         self.assertIn("leader_within: 2s", (self.directory / "small.yaml").read_text())
         self.assertIn("observe.leader", self.replay("small.yaml", "--set", "server=sleep 99", code=1).details)
-        one_leads = "server=sh -c '[ {number0} = 0 ] && echo leads; %s sleep 99'"
-        self.call("run", "small.yaml", "--set", one_leads % "sleep 9; echo got a;")
+        one_leads = "server=sh -c '[ {number0} = 0 ] && echo leads; %s sleep 999'"
+        self.call("run", "small.yaml", "--set", one_leads % "echo got a;")
         self.assertIn("observe.deliver", self.replay("small.yaml", "--set", one_leads % "", code=1).details)
-        self.call("shrink", file, "--set", "expect.settle=3s", "-o", "short.yaml", code=1)  # ends before the delivery
-        self.call("run", "short.yaml", "--set", one_leads % "")
+        shrink("sleep 9; echo got a;")  # it ends before the delivery
+        self.call("run", "small.yaml", "--set", one_leads % "")

@@ -23,6 +23,7 @@ STANDBY = """
             leads = True
             print("leads in", os.environ["EPOCH"], flush=True)
     """
+MAY_BOTH_LEAD = {"tolerated": ["no-recovery"]}  # n1 does not listen for a higher epoch
 
 
 def longest_pause(files):
@@ -31,8 +32,8 @@ def longest_pause(files):
 
 
 class Failover(Lab):
-    def standby(self, wait, epoch=2, source=STANDBY, **patterns):
-        return self.write(source, nodes=2, duration="40s", env={"WAIT": str(wait), "EPOCH": str(epoch)},
+    def standby(self, wait, epoch=2, source=STANDBY, expect=None, **patterns):
+        return self.write(source, nodes=2, duration="40s", env={"WAIT": str(wait), "EPOCH": str(epoch)}, expect=expect,
                           observe={"leader": r"leads in (?<epoch>\d+)"} | patterns)
 
     def search(self, file, runs=3, faults="partition", code=0):
@@ -80,18 +81,20 @@ class Failover(Lab):
 
     def test_a_follower_pattern_need_not_match_in_each_run(self):
         source = STANDBY + '    NAME == "n1" and time.monotonic() - heard > 3 and print("steps down", flush=True)'
-        report = self.search(self.standby(3, source=source, follower="steps down"), runs=20, faults="partition,clock")
+        file = self.standby(3, source=source, follower="steps down", expect=MAY_BOTH_LEAD)
+        report = self.search(file, runs=20, faults="partition,clock")
         self.assertIn(report["notes"]["not tested: `observe.follower` matched no line"], range(1, 20))
         self.assertEqual(report["tested"]["epoch_leader"], 20)
 
     def test_a_follower_pattern_that_never_matches_fails(self):
         report = self.search(self.standby(3, follower="misspelled"), runs=20, code=1)
-        self.assertEqual(report["runs"], 17)
-        self.assertIn("✗ pattern-unmatched", self.call("run", report["failures"][0]["first"][0]["file"], code=1))
+        text = self.call("run", report["failures"][0]["first"][0]["file"], code=1)
+        self.assertRegex(text, "(?s)✗ no-recovery .*n1 and n2 both lead.*`observe.follower` matched no line")
 
     def test_an_unmatched_follower_pattern_hides_no_other_failure(self):
-        failure, = self.search(self.standby(3, epoch=1, follower="absent"), code=1)["failures"]
+        failure, = self.search(self.standby(3, epoch=1, follower="absent", expect=MAY_BOTH_LEAD), code=1)["failures"]
         self.assertEqual(failure["signature"], "epoch_leader")
         self.call("run", failure["first"][0]["file"], "--set", "env.EPOCH=2")
-        failure, = self.search(self.standby(3, follower="absent", deliver="got (?<event>.*)"), code=1)["failures"]
+        file = self.standby(3, follower="absent", deliver="got (?<event>.*)")
+        failure, = self.search(file, code=1)["failures"]
         self.assertEqual(failure["signature"], "pattern-unmatched")

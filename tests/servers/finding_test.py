@@ -59,7 +59,8 @@ class Findings(Lab):
 
     def test_a_finding_fails_for_the_bug_and_passes_for_the_fix(self):
         file = self.write(DATAGRAMS, nodes=2, server="{program} {name}",
-                          observe={"deliver": "deliver (?<event>.*)", "leader": "I lead"})
+                          observe={"deliver": "deliver (?<event>.*)", "leader": "I lead"},
+                          expect={"tolerated": ["no-recovery"]})  # n1 only sends
         told = self.call("fuzz", file, "--set", "network.default.duplicate=20%", "--program", "python3 -S server.py",
                          code=1)
         self.assertRegex(told, "repeat: .*--set network.default.duplicate=20%")

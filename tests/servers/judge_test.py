@@ -49,10 +49,11 @@ class Programs(Lab):
         file = self.file(GIVES_UP, nodes=[{"name": "n1", "standby": True}])
         self.assertIn("standby: only built-in nodes", self.call("run", file, code=2))
 
-    def test_a_fault_that_lasts_excuses_a_dead_group(self):
-        run = self.replay(self.file(GIVES_UP, nodes=3, faults=[{"at": "4s", "crash": "n1"}]))
+    def test_only_a_lost_majority_excuses_a_dead_group(self):
+        run = self.replay(self.file(GIVES_UP, nodes=3, faults=[{"at": "4s", "crash": "n1"}]), code=1)
+        self.assertRegex(run.details, 'no "generate" succeeded after .* stop by design without n1')
+        run = self.replay(self.file(GIVES_UP, nodes=3, faults=[{"at": "4s", "crash": ["n1", "n2"]}]))
         self.assertEqual(status(run, "no-recovery"), "not tested")
-        self.assertIn('n2 served no "generate" after', " ".join(run.result["notes"]))
 
     def test_a_slow_disk_excuses_an_outage_until_it_is_well_again(self):
         faults = [{"at": "4s", "disk": {"node": "n1", "fault": "slow", "latency": "20ms"}, "for": "20s"}]
@@ -99,9 +100,9 @@ class Programs(Lab):
 
     def test_one_dead_node_is_named_in_each_report(self):
         file = self.file(GIVES_UP.replace("age < 5", "age < 5 or message['dest'] != 'n2'"), nodes=3)
-        note = "a node has stopped serving; n2 served no"
-        self.assertIn(note, self.call("run", file, "--seeds", "1..2", "--junit", "junit.xml"))
-        self.assertIn(note, (self.directory / "junit.xml").read_text())
+        failure = "n2 served no"
+        self.assertIn(failure, self.call("run", file, "--seeds", "1..2", "--junit", "junit.xml", code=1))
+        self.assertIn(failure, (self.directory / "junit.xml").read_text())
 
     def test_a_harmless_fault_hides_no_outage(self):
         for fault in ({"at": "4s", "link": {"from": "n1", "to": "n2", "latency": "11ms"}},
@@ -114,7 +115,7 @@ class Programs(Lab):
         link = {"from": "n2", "to": "all", "latency": "1s"}
         for written in ({"faults": [{"at": "1s", "link": link}]}, {"network": {"links": [link]}}):
             for dead, code in (("n2", 0), ("n1", 1)):
-                answer = GIVES_UP.replace("age < 5", f"age < 5 or message['dest'] != '{dead}'")
+                answer = GIVES_UP.replace("age < 5", f"not 5 < age < 33 or message['dest'] != '{dead}'")
                 run = self.replay(self.file(answer, nodes=3, expect={"available_within": "10s"}, **written), code=code)
                 self.assertEqual(status(run, "expect available_within"), "failed" if code else "held", written)
 
@@ -157,9 +158,9 @@ class Servers(Lab):
             print("lead" if NAME == {heir!r} else "waiting")
         """, nodes=3, duration="40s", observe=LEADERS, faults=[{"at": "5s", "crash": "leader"}], expect=expect)
 
-    def test_a_pass_says_how_long_nobody_led(self):
-        self.assertEqual(self.replay(self.election(None)).result["longest_leaderless_s"], 35)
-        self.assertIn("nobody led for the last 35.000 s", self.call("run", self.election(None)))
+    def test_a_group_without_an_heir_fails(self):
+        self.assertIn("nobody leads n1 and n2", self.replay(self.election(None), code=1).details)
+        self.assertEqual(self.replay(self.election(None, tolerated=["no-recovery"])).result["longest_leaderless_s"], 35)
 
     def test_expected_leaders(self):
         for key, value in (("leader_within", "3s"), ("final_leader", "highest"), ("leader_at", {"9s": "n2"})):
@@ -175,14 +176,8 @@ class Servers(Lab):
         for silent, code in (("n2", 1), (None, 0)):
             run = self.simulate(f"print('got a'), NAME == {silent!r} or print('got b')", code, nodes=2, duration="20s",
                                 observe={"deliver": "got (?<text>.)"}, expect={"delivered": "all"})
-            self.assertEqual([rule["name"] for rule in run.result["rules"]], ["prefix_agreement", "expect delivered"])
-
-    def test_a_pass_says_that_deliveries_have_stopped(self):
-        for second, noted in ((1, True), (9, False)):
-            file = self.write(f"time.sleep({second}), print('got a')", nodes=2, duration="30s",
-                              observe={"deliver": "got (?<text>.)"},
-                              faults=[{"at": "5s", "isolate": "n1", "for": "1s"}])
-            self.assertEqual("nothing new was delivered after 6.000 s" in self.call("run", file), noted)
+            self.assertEqual([rule["name"] for rule in run.result["rules"]],
+                             ["prefix_agreement", "expect delivered", "no-recovery"])
 
     def test_a_dead_thread_is_shown(self):
         run = self.simulate("import threading; threading.Timer(2, int, ['x']).start()")

@@ -69,7 +69,7 @@ class Overtime(Nodes):
 
     def test_a_group_that_stops_for_good_fails(self):
         for answer in "None", "REFUSAL":
-            run = self.fails('no ".*" succeeded after 4', f'"serve" if age < 5 else {answer}')
+            run = self.fails('no ".*" succeeded after [45]', f'"serve" if age < 5 else {answer}')
             self.assertGreater(max(one["at"] for one in run.records if one["kind"] == "request"), 30e9)
 
     def test_one_type_that_stops_fails(self):
@@ -109,9 +109,10 @@ class Overtime(Nodes):
     def test_a_quick_recovery_takes_little_overtime(self):
         self.assertLess(self.holds('"serve"').records[-2]["at"], 12.1e9)
 
-    def test_a_load_that_has_shown_the_recovery_needs_none(self):
+    def test_a_load_that_has_shown_the_recovery_is_only_read_back(self):
         run = self.holds('"serve"', faults=[{"at": "1s", "isolate": "n1", "for": "1s"}])
-        self.assertLess(max(one["at"] for one in run.records if one["kind"] == "request"), 8e9)
+        late = [one for one in run.records if one["kind"] == "request" and one["at"] > 8e9]
+        self.assertTrue(late and all('"read"' in json.dumps(one).replace("\\", "") for one in late), late)
 
     def test_a_fault_that_outlasts_the_run_is_waited_for_and_no_other_begins(self):
         faults = [{"every": "5s", "isolate": "n1", "for": "4s"}]
@@ -138,10 +139,10 @@ class Overtime(Nodes):
             self.assertTrue(any(27e9 < one["at"] < 29e9 for one in run.records if one["kind"] == "request"))
             self.assertEqual(run.result["notes"], [])
 
-    def test_a_node_that_stays_down_excuses_it(self):
-        run = self.replay(self.file('"serve" if age < 5 else None', faults=[{"at": "5s", "crash": "n1"}]))
-        self.assertEqual(status(run, "no-recovery"), "not tested")
-        self.assertIn("the run ends without n1", json.dumps(run.result))
+    def test_a_node_that_stays_down_excuses_nothing(self):
+        gone = [{"at": "5s", "crash": "n1"}]
+        self.fails("stop by design without n1", '"serve" if age < 5 else None', faults=gone)
+        self.holds('"serve"', faults=gone)
 
     def test_a_death_in_overtime_counts(self):
         run = self.replay(self.file('"serve" if age < 9 else sys.exit(3)'), code=1)

@@ -77,21 +77,12 @@ TEST_CASE("a scenario of programs has every fault that makes sense for them") {
                   "expect: {violations: [lost-broadcast], tolerated: [program-ended], at_least: {crash: 6}}\n"));
 }
 
-TEST_CASE("settings without effect and faults that outlast the test get a warning") {
+TEST_CASE("settings without effect get a warning, and faults that outlast the test need none") {
   CHECK(warnings(kTest).empty());
   CHECK(warnings(kTest + "timing: {retransmit: 1s}\ngroup: {quorum: none}\n") ==
-        std::vector<std::string>{"timing: but for `clock_drift_max`, this has no effect on programs; leave it out",
-                                 "quorum: this has no effect on programs; leave it out"});
+        std::vector<std::string>{"timing: but for `clock_drift_max`, this has no effect on programs; leave it out"});
   CHECK(warnings(kTest + "expect: {at_least: {deliver: 1}}\n") ==
         std::vector<std::string>{"at_least: 1 deliver cannot be met: the nodes are programs"});
-  const std::string late =
-      "isolate: this is still in force at 55s, when the clients read what the programs have kept: right ones may seem "
-      "wrong. End it by 45s ('for')";
-  CHECK(warnings(kTest + "faults: [{at: 5s, isolate: n1}]\n") == std::vector<std::string>{late});
-  const std::string repeats = "faults: [{every: 10s, isolate: n1, for: 6s}]\n";
-  CHECK(warnings("workload: [{test: broadcast, stop: 45s}]\n" + repeats) == std::vector<std::string>{late});
-  CHECK(warnings(kTest + repeats).empty());  // the run is lengthened
-  CHECK(warnings(kTest + "faults: [{every: 10s, isolate: n1, for: 5s}]\n").empty());
-  CHECK(warnings(kTest + "faults: [{at: 5s, isolate: n1}, {at: 40s, heal: all}]\n").empty());
-  CHECK(warnings("workload: [{test: lin-kv}]\nfaults: [{at: 5s, isolate: n1}]\n").empty());
+  CHECK(warnings(kTest + "faults: [{at: 5s, isolate: n1}]\n").empty());
+  CHECK(warnings("workload: [{test: broadcast, stop: 45s}]\nfaults: [{every: 10s, isolate: n1, for: 6s}]\n").empty());
 }

@@ -131,6 +131,8 @@ TEST_CASE("a load has a client for each node, but none in a saved failure or an 
   CHECK(clients_of("", ", from: leader") == 1);
   CHECK(clients_of("", ", from: followers") == 4);
   CHECK(clients_of("# Fails by integrity\n", "") == 0);
+  CHECK(clients_of("# Fails by design in a partition\n", "") == clients_of("", ""));
+  CHECK(clients_of("", "\n# Fails by integrity\n") == clients_of("", ""));
   CHECK(clients_of("# Fails by integrity\n", ", clients: 7") == 7);
   const auto of_trace =
       tools::scenario_of_json(tools::Json::parse(R"({"version":1,"nodes":3,"workload":[{"submit":"5/s"}]})"), "t");

@@ -48,7 +48,7 @@ TEST_CASE("faults are aimed mostly at rare messages, end in time, and cut the po
     check_readable(drawn);
     check_readable(sim::draw_run({.given = power, .probe = probe}, seed));
     CHECK_FALSE(sim::can_lose_writes(drawn));
-    CHECK_FALSE(sim::recovery_in(drawn).open);
+    CHECK(sim::harshness_of(drawn).outages <= 1);  // the crash of the file
     power_lost += sim::can_lose_writes(sim::draw_run({.given = power, .probe = probe}, seed)) ? 1 : 0;
     for (const sim::Fault& fault : drawn.faults)
       if (const auto* when = std::get_if<sim::When>(&fault.trigger)) ++aimed_at[when->type];

@@ -171,9 +171,9 @@ class AskedTest(unittest.TestCase):
         self.assertIn(f"    seed {drawn['seed']} at 40.000 s: {drawn['detail']}", done.stdout)
 
     def test_the_seeds_of_a_saved_failure_include_its_own(self):
-        for comment, own, seeds in ("Fails by x", 9, [3, 4, 9]), ("Fails by x", 1, [1, 3, 4]), (
-            "Fails by x", 4, [3, 4]
-        ), ("Mine", 9, [3, 4]):
+        for comment, own, seeds in ("Fails by fifo", 9, [3, 4, 9]), ("Fails by fifo", 1, [1, 3, 4]), (
+            "Fails by fifo", 4, [3, 4]
+        ), ("Mine", 9, [3, 4]), ("Fails by design", 9, [3, 4]):
             self.file.write_text(f"# {comment}: y\n" + scenario(f"seed: {own}"))
             done = bellwether("run", self.file, ROOT / "scenarios/leader-crash.yaml", "--seeds", "3..4", "--json")
             self.assertEqual([run["seed"] for run in json.loads(done.stdout)["results"]], [*seeds, 3, 4])

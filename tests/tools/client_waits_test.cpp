@@ -191,6 +191,19 @@ TEST_CASE("the longest stall is listed beside others, even if only one node's cl
   CHECK(watch.long_ones().back().length() == watch.longest());
 }
 
+TEST_CASE("a time without requests is no stall, even if a follower refuses before and after it") {
+  const auto at = [](std::int64_t ms) { return core::Instant{} + core::Duration::ms(ms); };
+  tools::StallWatch watch{2, core::Duration::s(1)};
+  watch.on_fault();
+  for (const std::int64_t begin : {10'000, 30'000}) {
+    watch.on_begin(1, at(begin));
+    watch.on_failed(1, at(begin + 1));
+  }
+  watch.on_begin(0, at(30'005));
+  watch.on_served(0, at(30'006));
+  CHECK(watch.longest() == core::Duration::ms(1));
+}
+
 TEST_CASE("an event stays unanswered if its node crashes, and returns by a snapshot") {
   const Told run{R"(nodes: 3
 group: {snapshot_every: 20}

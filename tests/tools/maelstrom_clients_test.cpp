@@ -24,12 +24,6 @@ using Result = Operation::Result;
 
 namespace {
 
-std::vector<sim::Outside::Problem> problems_at_end(sim::Outside& clients, core::Instant now) {
-  std::vector<sim::Outside::Problem> problems = clients.end_time(now);
-  std::ranges::move(clients.end(now), std::back_inserter(problems));
-  return problems;
-}
-
 std::vector<tools::Contradiction> nothing_wrong(const std::string&, const History&) {
   return {};
 }
@@ -58,7 +52,7 @@ TestRun run(const TestPlan& plan, const FakeNode& node, std::uint64_t seed = 1,
   group.run();
   TestRun result{clients.history(), group.lines(), {}, clients.stats(), false};
   result.idle = clients.next_timer() == core::Instant::never();
-  result.problems = problems_at_end(clients, group.now());
+  result.problems = clients.end(group.now());
   return result;
 }
 
@@ -106,7 +100,7 @@ TEST_CASE("nodes that keep everything to themselves are found out in every workl
       MaelstromClients clients(plan, 1, by_the_rules);
       FakeGroup group(clients, plan, std::move(nodes));
       group.run();
-      CHECK_FALSE(problems_at_end(clients, group.now()).empty());
+      CHECK_FALSE(clients.end(group.now()).empty());
     }
   }
 }
@@ -303,7 +297,7 @@ TEST_CASE("a node that starts again gets init and topology again") {
   const auto count = std::count_if(group.lines().begin(), group.lines().end(),
                                    [](const std::string& line) { return is_setup(Json::parse(line)); });
   CHECK(count == 3);  // the first init's answer comes too late to matter
-  CHECK(problems_at_end(clients, group.now()).empty());
+  CHECK(clients.end(group.now()).empty());
 }
 
 TEST_CASE("contradictions become problems of the node that was asked last") {
@@ -438,5 +432,5 @@ TEST_CASE("a message between nodes with a key too many is reported, and not deli
   sim::Outside::Output out;
   clients.on_line({}, 0, R"({"src": "n0", "dest": "n1", "body": {"type": "x"}, "more": 1})", out);
   CHECK(out.lines.empty());
-  CHECK(problems_at_end(clients, {}).at(0).rule == "extra-key");
+  CHECK(clients.end({}).at(0).rule == "extra-key");
 }

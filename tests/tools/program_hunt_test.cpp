@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "sim/scenario/decode.hpp"
+#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/write/scenario_yaml.hpp"
 #include "sim/search/shrinking/shrink.hpp"
 #include "sim/search/shrinking/shrink_search.hpp"
@@ -82,7 +83,8 @@ TEST_CASE("each style draws valid files, whose faults are allowed and end in tim
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const sim::Scenario scenario = draw_run(search, seed);
     check_valid(scenario);
-    CHECK_FALSE(sim::recovery_in(scenario).disturbed);
+    for (const sim::Fault& fault : scenario.faults)
+      if (sim::takes_nodes_away(fault.action)) CHECK_FALSE(in_force(scenario, fault, scenario.test->stop));
     for (const sim::Fault& fault : scenario.faults)
       if (const auto kind = type_of(fault.action).search) drawn.insert(*kind);
   }

@@ -69,7 +69,6 @@ faults:
   - {at: 60s, calm: majority}
 
 expect:
-  invariants: all
   violations: [durability]
   final_leader: c
   at_least: {deliver: 500}
@@ -86,13 +85,13 @@ TEST_CASE("a scenario is written as a person would") {
 
 TEST_CASE("what is default is left out") {
   const sim::Scenario small = decoded("version: 1\nnodes: 3\nname: small\n");
-  CHECK(tools::scenario_yaml(small) == "version: 1\nname: small\n\nnodes: 3\n\nexpect:\n  invariants: all\n");
+  CHECK(tools::scenario_yaml(small) == "version: 1\nname: small\n\nnodes: 3\n");
   sim::Scenario slow = small;
   slow.group.timing.election_timeout = core::Duration::s(8);
-  const std::string start = "version: 1\nname: small\n\nnodes: 3\ntiming: {election_timeout: 8s}\n\nexpect:\n";
-  CHECK(tools::scenario_yaml(slow) == start + "  invariants: all\n  settle: 15s\n");
+  const std::string start = "version: 1\nname: small\n\nnodes: 3\ntiming: {election_timeout: 8s}\n";
+  CHECK(tools::scenario_yaml(slow) == start + "\nexpect:\n  settle: 15s\n");
   slow.expect.settle = core::Duration::s(24);
-  CHECK(tools::scenario_yaml(slow) == start + "  invariants: all\n");
+  CHECK(tools::scenario_yaml(slow) == start);
 }
 
 TEST_CASE("steps are written in place of all that happens else") {
@@ -100,7 +99,7 @@ TEST_CASE("steps are written in place of all that happens else") {
       "version: 1\nname: steps\nseed: 3\n\nnodes: 3\ngroup: {quorum: none}\n\nsteps:\n"
       "  - {submit: n3, crash_after: 2}\n  - {deliver: n1, from: n3, what: ORDER}\n"
       "  - {fire: candidacy, node: n1}\n  - {lose: n1, from: n3}\n  - {duplicate: n1, from: n3}\n"
-      "  - {suspect: n3, node: n1}\n  - {crash: n2}\n  - {restart: n2}\n\nexpect:\n  invariants: all\n";
+      "  - {suspect: n3, node: n1}\n  - {crash: n2}\n  - {restart: n2}\n";
   const sim::Scenario scenario = decoded(text);
   REQUIRE(scenario.steps.size() == 8);
   CHECK(tools::scenario_yaml(scenario) == text);
@@ -174,7 +173,6 @@ workload:
                            R"(max_txn_length: 2, max_writes_per_key: 9}
 
 expect:
-  invariants: all
   violations: [G1a]
 )";
   CHECK(tools::scenario_yaml(decoded(text)) == text);

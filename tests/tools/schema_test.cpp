@@ -226,7 +226,8 @@ TEST_CASE("every example of the schema is right") {
         Json map = companions(place.pointer, property.key);
         map[property.key] = example;
         CAPTURE(place.pointer, map.dump());
-        CHECK(problems_of(property.key == "judged" ? of_programs : place, map.dump()).empty());
+        const bool needs_programs = property.key == "judged" || property.key == "overtime";
+        CHECK(problems_of(needs_programs ? of_programs : place, map.dump()).empty());
         ++examples;
       }
     }

@@ -147,7 +147,7 @@ TEST_CASE("the command writes a file that fails, says so, and replaces none that
   CHECK(folder.read("err").empty());
   const std::string file = folder.read("split-min.yaml");
   CHECK(has(file, "# Fails by "));
-  CHECK(has(file, "invariants: all"));
+  CHECK_FALSE(has(file, "invariants:"));
   CHECK(folder.call("run split-min.yaml") == 1);
 
   folder.write("split-min.yaml", file + "# my notes\n");

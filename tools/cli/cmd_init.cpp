@@ -40,6 +40,7 @@ server: )";
 constexpr const char* kServerStarterTail = R"(
 # localhost: shared             # if the nodes call each other at 127.0.0.1
 # network: {loss: 0%}           # else 1% of the packets are lost
+# group: {quorum: none}         # if each side of a partition may elect a leader, as in Bully
 
 observe:                        # regular expressions for its output
   never: ['{exception}', PANIC] # {exception} is any that it prints
@@ -52,8 +53,6 @@ faults:                         # `bellwether fuzz FILE` adds others
   # - {at: 0s, input: {node: all, line: '{number}'}}
   # - {at: 8s, run: {node: n1, command: ./client get a, prints: '^1$'}}
   # - {at: 10s, crash: leader, for: 8s}
-
-# expect: {leader_within: 5s}
 )";
 
 // A single word is a whole command line. Braces need no quotes, since no shell reads it.

@@ -227,6 +227,14 @@ void Network::mend() {
   for (std::size_t from = 0; from < size_; ++from) choose_models(static_cast<Member>(from));
 }
 
+void Network::stop_loss() {
+  LinkModel usual = models_[usual_model_].model;
+  usual.loss_ppm = 0;
+  usual_model_ = models_.number_of(usual);
+  for (Overlay& overlay : overlays_) overlay.patch.loss_ppm.reset();
+  for (std::size_t from = 0; from < size_; ++from) choose_models(static_cast<Member>(from));
+}
+
 Network::Handle Network::apply(const LinkChange& change, const std::vector<Fault>& faults) {
   switch (change.kind) {
     case LinkChange::Kind::close:
@@ -244,6 +252,9 @@ Network::Handle Network::apply(const LinkChange& change, const std::vector<Fault
       break;
     case LinkChange::Kind::mend:
       mend();
+      break;
+    case LinkChange::Kind::stop_loss:
+      stop_loss();
       break;
   }
   return last_handle_;

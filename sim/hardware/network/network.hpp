@@ -30,7 +30,7 @@ struct Fate {
 
 // A change of links as a value, so that it can be sent to another process that has a network like this one.
 struct LinkChange {
-  enum class Kind : std::uint8_t { close, patch, lift, lift_all, lift_among, mend } kind = Kind::close;
+  enum class Kind : std::uint8_t { close, patch, lift, lift_all, lift_among, mend, stop_loss } kind = Kind::close;
   std::uint32_t number = 0;  // patch: index of the link fault in the scenario; lift: the handle
   Links links;               // close, patch
   Members members;           // lift_among: ascending
@@ -77,6 +77,7 @@ class Network {
   void lift_all();
   void lift_among(const Members& members);  // ascending; only for the links between two of them
   void mend();                              // all open links are plain from now on
+  void stop_loss();                         // they lose nothing, and else stay as they are
   // Does one of the above. Two networks with the same history are in the same state and return the same handles.
   Handle apply(const LinkChange& change, const std::vector<Fault>& faults);
   // To be called after a change: what waits for a link that a fault had thinned is sent at the present rate. The caller

@@ -58,6 +58,10 @@ class LivenessChecker {
   [[nodiscard]] const std::vector<Span>& without_quorum() const { return without_quorum_; }  // likewise
   // The length of the longest of them, and when it began.
   [[nodiscard]] Duration longest_leaderless() const { return longest_; }
+  // Likewise, in a run that goes on.
+  [[nodiscard]] Duration longest_leaderless(core::Instant now) const {
+    return std::max(longest_, leaderless_ ? now - leaderless_since_ : Duration{});
+  }
   [[nodiscard]] core::Instant longest_from() const { return longest_from_; }
   // Of `liveness` or `bully`. REQUIRES: end() was called.
   [[nodiscard]] const JudgedTime& times(Invariant of) const {

@@ -17,7 +17,8 @@ bool lets_servers_end(const Expect& expect) {
 }  // namespace
 
 OwnEnds::OwnEnds(const Scenario& scenario, const Conditions& conditions)
-    : conditions_{conditions},
+    : scenario_{scenario},
+      conditions_{conditions},
       are_judged_{scenario.servers && scenario.servers->restart_after && !lets_servers_end(scenario.expect)} {}
 
 bool OwnEnds::on(const core::Record& record) {
@@ -34,7 +35,7 @@ bool OwnEnds::on(const core::Record& record) {
 
 void OwnEnds::on_fault(const core::Record& record) {
   undisturbed_.clear();
-  if (record.more == nullptr || !type_of(record).has(effect::kDamage)) return;
+  if (record.more == nullptr || !type_of(record, scenario_).has(effect::kDamage)) return;
   for (const Member node : record.more->nodes) damaged_.insert(node);
 }
 

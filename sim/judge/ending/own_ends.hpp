@@ -10,7 +10,7 @@ namespace sim {
 
 class OwnEnds {
  public:
-  // REQUIRES: the conditions outlive it, and know each record first.
+  // REQUIRES: both outlive it, and the conditions know each record first.
   OwnEnds(const Scenario& scenario, const Conditions& conditions);
 
   // Uses all disturbances. True for the crash of a node with a sound disk, since whose start no fault has begun,
@@ -20,6 +20,7 @@ class OwnEnds {
  private:
   void on_fault(const core::Record& record);
 
+  const Scenario& scenario_;
   const Conditions& conditions_;
   bool are_judged_;
   BitSet damaged_;      // nodes whose files a fault has damaged, which may keep them from running for good

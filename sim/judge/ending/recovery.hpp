@@ -1,66 +1,87 @@
-// Checks `no-recovery`, for programs and servers with clients: when all faults have ended, each type of request that
-// was ever served is served again at some node, and the other nodes at least refuse it. Only an outage that lasts to
-// the end of the run counts. If the load leaves that open, the checker has questions for the overtime.
+// Checks `no-recovery`, for programs and servers. After the faults, each side with a quorum has one leader whom all
+// name, has delivered what it owes, and serves its clients. The run goes on until that holds.
 #pragma once
 
-#include "sim/judge/facts/group_facts.hpp"
-#include "sim/judge/facts/outages.hpp"
+#include "sim/judge/ending/debts.hpp"
+#include "sim/judge/ending/service.hpp"
+#include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/findings.hpp"
-#include "sim/judge/verdict/undecided.hpp"
 
 namespace sim {
 
-// REQUIRES: everything given outlives it, and processes each record first.
-class RecoveryChecker {
+// REQUIRES: the scenario has a test; both arguments outlive it, and know each record first.
+class Recovery {
  public:
-  explicit RecoveryChecker(const GroupFacts& run)
-      : scenario_{run.scenario}, connectivity_{run.connectivity}, conditions_{run.conditions} {}
+  Recovery(const GroupFacts& run, const Names& names);
 
-  void on(const core::Record& record);  // `request` or `answer`
+  void on(const core::Record& record);                                  // of a node
+  void on_request(const core::Record& record) { service_.on(record); }  // or an answer
   void on_disturbance(const core::Record& record);
-  // At the end of the run's time, and again after its overtime.
-  void end(core::Instant at, Findings& findings);
-  void begin_overtime(core::Instant at);
 
-  [[nodiscard]] Undecided undecided() const;
-  // How long a recovery may take.
-  [[nodiscard]] Duration limit() const;
-  [[nodiscard]] core::Instant last_disturbance() const { return disturbed_; }
-  // Its account, and notes on the outages that are no violation.
-  void add_to(Judgement& judgement) const;
+  // `steady`: for how long the nodes must have agreed on their leader.
+  void begin_overtime(core::Instant at, Duration steady);
+  // From now on the clients ask what is undecided.
+  void begin_questions(core::Instant at);
+  // The overtime ends, and what is open fails the run. `why`: words that follow a comma.
+  void give_up(core::Instant at, const std::string& why);
+  // A server has ended regularly in overtime, as a script does whose `sleep` is over. That ends the overtime, too.
+  void on_regular_end(const core::Record& record);
+  // If nobody has ever led, that is told before the pattern for leaders is blamed. Other failures come last, at end().
+  [[nodiscard]] std::optional<core::Details> take_missing_leader();
+  void end(core::Instant at, Findings& findings);
+
+  [[nodiscard]] bool applies() const;  // the nodes report something that it is about
+  [[nodiscard]] const Aftermath& aftermath() const { return aftermath_; }
+  [[nodiscard]] const Links& silent_links() const { return division_.silent; }
+  [[nodiscard]] bool has_usable_links() const { return links_are_usable(run_.connectivity, run_.conditions); }
+  [[nodiscard]] Undecided undecided(core::Instant now) const;
+  [[nodiscard]] bool is_over() const;
+  void add_to(Judgement& judgement) const;  // its account and notes
 
  private:
-  struct Overdue {
-    std::string what;  // `no "read" succeeded`
-    const Outages::Group* group;
+  // The first part of the rule that does not hold.
+  struct Open {
+    std::string_view part{};
+    std::string text{};  // "": all hold
   };
 
-  using OfType = Outages::OfType;
+  struct Line {
+    core::Instant at;
+    std::string text;
+  };
 
-  void note_removals(const core::Record& record);
-  void end_trouble_of_network(core::Instant at);
-  [[nodiscard]] std::optional<Exemption> exemption() const;
-  [[nodiscard]] bool is_overdue(const Outages::Group& group) const;
-  [[nodiscard]] bool is_silent_by_design(const OfType& type) const;
-  [[nodiscard]] bool must_serve(const std::string& name, const OfType& type, const Outages::AtNode& node) const;
-  [[nodiscard]] Questions questions() const;
-  [[nodiscard]] std::optional<Overdue> overdue_outage() const;
-  [[nodiscard]] std::optional<std::string> allowed_outage() const;
-  [[nodiscard]] std::string why_undecided() const;
-  [[nodiscard]] bool has_served() const;
+  void find_sides(core::Instant at);
+  [[nodiscard]] std::string why_no_side() const;
+  [[nodiscard]] bool elects() const;
+  [[nodiscard]] core::Instant steady_since(const BitSet& side) const;
+  [[nodiscard]] Open open_leadership(const BitSet& side, core::Instant now, Duration steady) const;
+  [[nodiscard]] Open open_part(core::Instant now, Duration steady) const;
+  [[nodiscard]] Open overdue_service() const;
+  [[nodiscard]] std::string text_of_failure() const;
+  [[nodiscard]] std::string last_lines() const;
+  [[nodiscard]] std::string advice() const;
+  [[nodiscard]] std::string why_untested(core::Instant end) const;
 
+  const GroupFacts& run_;
   const Scenario& scenario_;
-  const Connectivity& connectivity_;
-  const Conditions& conditions_;
-  Outages outages_;
-  Outages in_majority_;               // under any faults that leave the node a quorum; only for a note
-  std::optional<Exemption> trouble_;  // the faults in force
-  bool has_bad_network_ = false;      // the only trouble is that links are slow or lossy
-  BitSet removed_;                    // since their last start
-  core::Instant trouble_since_, disturbed_;
-  Duration longest_trouble_, longest_jump_;
-  bool overtime_ = false;
-  bool violated_ = false;
+  const bool is_tolerated_;
+  Service service_{run_};
+  Debts debts_;
+
+  BitSet present_;                      // the live nodes; those that keep ending by themselves stay in it
+  BitSet given_up_;                     // nodes that have ended in overtime, for which a fault may be the cause
+  std::vector<core::Instant> changed_;  // by node: when it last led, stepped down or named another leader
+  std::vector<Line> last_lines_;        // by node
+
+  // In overtime:
+  std::optional<core::Instant> overtime_;  // its begin
+  Duration steady_;
+  Division division_;
+  std::vector<BitSet> sides_;  // that are judged
+  Aftermath aftermath_;
+  Open failure_;
+  bool is_cut_short_ = false;  // by a regular end
+  std::string left_open_;      // then: why the rule is not tested; "": it held
 };
 
 }  // namespace sim

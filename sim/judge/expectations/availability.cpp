@@ -20,7 +20,7 @@ void Availability::on(const core::Record& record) {
     outages_.on_answer(record);
     return;
   }
-  outages_.on_request(record, exemption_of(record.node));
+  outages_.on_request(record, record.more->detail, exemption_of(record.node));
 }
 
 std::optional<Exemption> Availability::exemption_of(Member node) const {
@@ -77,7 +77,10 @@ Expectation Availability::answer() const {
                      .reason = Reason::no_request,
                      .judged = outages_.judged(),
                      .skipped = outages_.skipped()};
-  if (answer.judged == 0) return answer;
+  if (answer.judged == 0) {
+    answer.held = scenario_.expect.overtime.has_value();  // drawn faults may excuse all requests
+    return answer;
+  }
   Duration longest;
   std::string last_failure;
   answer.detail = "no node failed two judged requests in a row";

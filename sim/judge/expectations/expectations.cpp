@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/rules.hpp"
@@ -90,10 +91,23 @@ Expectation false_suspicions(std::uint64_t allowed, const EndedRun& run) {
   return answer;
 }
 
+// The nodes that must deliver. Programs and servers that a fault has cut off from a majority cannot.
+BitSet delivering_nodes(const GroupFacts& run) {
+  if (node_traits(run.scenario).have_roles) return run.connectivity.live_nodes();
+  const std::vector<GroupPart> parts = asked_parts(run);
+  const auto size_of = [](const GroupPart& part) { return part.members.count(); };
+  return parts.empty() ? BitSet{} : std::ranges::max(parts, {}, size_of).members;
+}
+
+// The run is too short, or its faults have left no event. Other rules catch nodes that do nothing.
+Expectation without_early_event(const std::string& why) {
+  return not_required("delivered", Exemption::settling, why);
+}
+
 // How far each live node has got in the observed order, beginning with those that are furthest behind.
-void add_observed_progress(Expectation& answer, const EndedRun& run, core::Seq due) {
+void add_observed_progress(Expectation& answer, const EndedRun& run, const BitSet& live, core::Seq due) {
   std::map<core::Seq, BitSet> nodes_at;
-  run.facts.connectivity.live_nodes().each([&](std::size_t node) {
+  live.each([&](std::size_t node) {
     nodes_at[std::min(due, run.facts.history.reached(static_cast<Member>(node)))].insert(node);
   });
   for (const auto& [reached, nodes] : nodes_at) {
@@ -109,14 +123,14 @@ void add_observed_progress(Expectation& answer, const EndedRun& run, core::Seq d
 
 // Nobody submits the events of servers. Nor need a server that restarts print again what it has delivered.
 Expectation observed_at_all(const EndedRun& run, core::Instant latest) {
-  const core::Seq due = run.facts.history.reached_by(latest);
-  if (due == 0)
-    return {"delivered", false,
-            "no node delivered an event early enough: those of the last " + in_seconds(run.measured.end - latest) +
-                " do not count, so the run may need a longer `duration`",
-            Reason::no_event};
-  const BitSet live = run.facts.connectivity.live_nodes();
+  const BitSet live = delivering_nodes(run.facts);
   if (live.count() == 0) return {"delivered", false, "no node is live at the end", Reason::no_live_node};
+  core::Seq furthest = 0;
+  live.each(
+      [&](std::size_t node) { furthest = std::max(furthest, run.facts.history.reached(static_cast<Member>(node))); });
+  const core::Seq due = std::min(furthest, run.facts.history.reached_by(latest));
+  if (due == 0)
+    return without_early_event("no node delivered an event by " + in_seconds(std::max(latest, core::Instant{})));
   BitSet behind;
   live.each([&](std::size_t node) {
     if (run.facts.history.reached(static_cast<Member>(node)) < due) behind.insert(node);
@@ -125,31 +139,41 @@ Expectation observed_at_all(const EndedRun& run, core::Instant latest) {
   if (behind.count() == 0) return {"delivered", true, counted(live.count(), "live node") + " delivered " + events};
   Expectation answer{"delivered", false, run.names.of(behind) + " did not deliver all of " + events,
                      Reason::undelivered};
-  add_observed_progress(answer, run, due);
+  add_observed_progress(answer, run, live, due);
   return answer;
 }
 
 // The events accepted by then, except those that died with their node: it is stopped, and nobody has decided them.
-BitSet deliverable(const EndedRun& run, core::Instant latest) {
+// Where each node has an order of its own, an event is accepted alone, and stays away with its node.
+BitSet deliverable(const EndedRun& run, const BitSet& live, core::Instant latest) {
+  const History& history = run.facts.history;
   BitSet all;
   for (std::size_t node = 0; node < run.facts.scenario.group.size(); ++node) all.insert(node);
+  BitSet held;
+  live.each([&](std::size_t node) { held.add(history.held(static_cast<Member>(node))); });
   BitSet due;
-  run.facts.history.accepted(latest, all).each([&](std::size_t index) {
-    const EventFacts& event = run.facts.history.facts(static_cast<EventIndex>(index));
-    if (run.facts.connectivity.live(event.by) || event.seq != 0 || event.acked != 0 || event.rejected_by != 0)
-      due.insert(index);
+  history.accepted(latest, all).each([&](std::size_t index) {
+    const EventFacts& event = history.facts(static_cast<EventIndex>(index));
+    const bool is_decided =
+        history.orders_may_differ() ? held.has(index) : event.seq != 0 || event.acked != 0 || event.rejected_by != 0;
+    if (live.has(event.by) || is_decided) due.insert(index);
   });
   return due;
 }
 
 Expectation delivered_all(const EndedRun& run) {
-  const core::Timing& timing = run.facts.scenario.group.timing;
-  const core::Instant latest = run.measured.end - (timing.election_timeout + timing.hold_timeout);
-  const BitSet due = deliverable(run, latest);
+  const Scenario& scenario = run.facts.scenario;
+  const core::Timing& timing = scenario.group.timing;
+  const core::Instant latest = scenario.expect.overtime
+                                   ? core::Instant{} + scenario.duration
+                                   : run.measured.end - (timing.election_timeout + timing.hold_timeout);
   if (const auto halted = run.facts.electorate.halted())
     return not_required("delivered", Exemption::no_quorum, "the group halted by design at " + in_seconds(*halted));
-  if (node_traits(run.facts.scenario).are_observed && !judges_order(*run.facts.scenario.test))
-    return observed_at_all(run, latest);
+  if (node_traits(scenario).are_observed && !judges_order(*scenario.test)) return observed_at_all(run, latest);
+  const BitSet live = delivering_nodes(run.facts);
+  const BitSet due = deliverable(run, live, latest);
+  if (due.count() == 0 && scenario.test)
+    return without_early_event("no event was accepted by " + in_seconds(std::max(latest, core::Instant{})));
   if (due.count() == 0)
     return {"delivered", false,
             "no event was accepted early enough: those of the last " + in_seconds(run.measured.end - latest) +
@@ -157,7 +181,6 @@ Expectation delivered_all(const EndedRun& run) {
             Reason::no_event};
   std::vector<std::string> parts;
   Evidence evidence;
-  const BitSet live = run.facts.connectivity.live_nodes();
   live.each([&](std::size_t node) {
     const std::vector<EventIndex> open = run.facts.history.undecided(static_cast<Member>(node), due);
     if (open.empty()) return;

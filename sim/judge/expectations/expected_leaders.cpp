@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/judge/facts/leadership.hpp"
+#include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 
@@ -42,25 +44,42 @@ std::string expected(const Expect::FinalLeader& wanted, Member highest, const Na
   return "all should follow " + names.of(wanted.who == Who::highest ? highest : wanted.member);
 }
 
-// Servers say that they lead, not whom they follow.
-LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const GroupFacts& run) {
+LeaderAnswer observed_leader(const Expect::FinalLeader& wanted, const BitSet& nodes, const GroupFacts& run) {
+  using Who = Expect::FinalLeader::Who;
   const core::Config& group = run.scenario.group;
-  Member leader = run.leader(), highest = kNobody;
-  for (const Component& component : run.connectivity.components()) {
-    if (component.majority) leader = run.leader_of(component);
-    if (component.members.has(leader)) highest = component.highest;
-  }
+  const auto [leader, problem] = leadership_among(nodes, run);
+  Member highest = kNobody;
+  bool names_any = false;
+  nodes.each([&](std::size_t index) {
+    const auto node = static_cast<Member>(index);
+    if (highest == kNobody || group.outranks(node, highest)) highest = node;
+    names_any = names_any || run.terms.followed_by(node) != kNobody;
+  });
+  if (wanted.who == Who::none && leader == kNobody && !names_any) return {true, "nobody leads"};
+  if (!problem.empty()) return {false, problem, leader == kNobody ? Reason::nobody_leads : Reason::another_leads};
   const bool held = names_right(wanted, leader, leader, highest);
-  const Member meant = wanted.who == Expect::FinalLeader::Who::highest ? highest : wanted.member;
-  const std::string instead = held || meant == kNobody || leader == kNobody ? "" : ", not " + Names{group}.of(meant);
+  const Member meant = wanted.who == Who::highest ? highest : wanted.member;
+  const std::string instead = held || meant == kNobody ? "" : ", not " + Names{group}.of(meant);
   return {held, Names{group}.of(leader) + " leads" + instead, wrong_leader(wanted, leader, group)};
+}
+
+// Programs and servers may say only that they lead, and not whom they follow.
+LeaderAnswer observed_leaders(const Expect::FinalLeader& wanted, const GroupFacts& run) {
+  LeaderAnswer all{false, "no node is live", Reason::no_live_node};
+  for (const GroupPart& part : asked_parts(run)) {
+    LeaderAnswer one = observed_leader(wanted, part.members, run);
+    if (!one.held) return one;
+    if (all.held) one.detail = all.detail + ", " + one.detail;
+    all = std::move(one);
+  }
+  return all;
 }
 
 }  // namespace
 
 LeaderAnswer ask_for_leader(const Expect::FinalLeader& wanted, const GroupFacts& run) {
   const core::Config& group = run.scenario.group;
-  if (node_traits(run.scenario).are_observed) return observed_leader(wanted, run);
+  if (node_traits(run.scenario).are_observed) return observed_leaders(wanted, run);
   const Names names{group};
   const bool majority = run.connectivity.any_majority();
   bool held = true;

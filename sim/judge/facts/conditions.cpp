@@ -66,6 +66,13 @@ core::Instant Conditions::loses_all_since(core::Link link) const {
   return is_silent ? (*oldest)->from : core::Instant::never();
 }
 
+// The model of a link also has the faults that strike only some types of message.
+bool Conditions::loses_all(core::Link link) const {
+  const auto degrades = [&](const FaultSpan* span) { return std::ranges::binary_search(span->links, link); };
+  return network_.model(link.from, link.to).model.loss_ppm == kTotalLoss &&
+         (loses_all_since(link) != core::Instant::never() || std::ranges::none_of(faults_.in_force(), degrades));
+}
+
 Conditions::LinkQuality Conditions::between(Member a, Member b) const {
   const LinkModels::Ready there = network_.model(a, b), back = network_.model(b, a);
   LinkQuality link{.round_trip = there.latency->at(kLongest) + back.latency->at(kLongest),

@@ -37,6 +37,7 @@ class Conditions {
   }
   // Since when a fault has let the link lose all messages; never() if it does not.
   [[nodiscard]] core::Instant loses_all_since(core::Link link) const;
+  [[nodiscard]] bool loses_all(core::Link link) const;  // by a fault, or as the scenario sets it up
 
   // Both directions of a link together: the longest time that a message and its answer travel, the greater loss and the
   // lesser bandwidth. With `transport: tcp`, loss also costs throughput and time.

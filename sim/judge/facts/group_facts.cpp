@@ -25,4 +25,10 @@ Member GroupFacts::leader_of(const Component& component, const BitSet& troubled)
   return best;
 }
 
+void GroupFacts::note_removals(const core::Record& disturbance) {
+  if (disturbance.kind == core::Kind::restart) removed.erase(disturbance.node);
+  if (disturbance.kind != core::Kind::fault || !faults.all().back().type->has(effect::kRemove)) return;
+  for (const Member node : faults.all().back().nodes) removed.insert(node);
+}
+
 }  // namespace sim

@@ -21,11 +21,14 @@ struct GroupFacts final : RunFacts {
   // count.
   [[nodiscard]] Member leader_of(const Component& component, const BitSet& troubled = {}) const;
 
+  void note_removals(const core::Record& disturbance);
+
   KnownLosses known_losses;
   Electorate electorate;
   Connectivity connectivity;
   HeldUpLinks held_up;
   History history;
+  BitSet removed;  // by the fault `remove`, since their last start
 };
 
 }  // namespace sim

@@ -40,17 +40,17 @@ bool sets_up(core::EventId request) {
 }
 
 bool is_served(const core::Record& record) {
-  constexpr std::array kAboutData{20, 21, 22, 30};  // no such key, it exists, another value, a conflict
+  constexpr std::array kAboutData{20, 21, 22};  // no such key, it exists, another value
   if (record.kind != core::Kind::answer || record.more == nullptr || sets_up(record.id)) return false;
   const std::optional<int> code = error_code(record);
   return code ? std::ranges::find(kAboutData, *code) != kAboutData.end() : !record.more->fact.empty();
 }
 
-std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at,
+std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at, Duration waited,
                               const std::string& answer) {
   constexpr std::size_t kMost = 200;
   return "the last, " + tools::cut(request, kMost) + " to " + node + " at " + in_seconds(at) + ", " +
-         (answer.empty() ? "timed out" : "got " + tools::cut(answer, kMost));
+         (answer.empty() ? "timed out after " + in_seconds(waited) : "got " + tools::cut(answer, kMost));
 }
 
 Duration jump_of(const Fault& fault) {
@@ -82,7 +82,7 @@ bool links_are_usable(const Connectivity& connectivity, const Conditions& condit
 }
 
 std::string Outages::Failed::text(const core::Config& group) const {
-  return last_failure_text(request, Names{group}.of(node), begin, answer);
+  return last_failure_text(request, Names{group}.of(node), begin, end - begin, answer);
 }
 
 void Outages::each_group(const auto& visit) {
@@ -97,8 +97,9 @@ void Outages::each_group(const auto& visit) {
   }
 }
 
-void Outages::on_request(const core::Record& record, std::optional<Exemption> exemption, std::string key) {
-  const auto [type, is_new_type] = types_.try_emplace(record.more->detail);
+void Outages::on_request(const core::Record& record, const std::string& type_name, std::optional<Exemption> exemption,
+                         std::string key) {
+  const auto [type, is_new_type] = types_.try_emplace(type_name);
   if (nodes_.try_emplace(record.node).second)
     for (auto& named : types_) named.second.nodes.try_emplace(record.node);
   if (is_new_type)
@@ -119,8 +120,8 @@ void Outages::on_answer(const core::Record& record) {
     ++judged_;
   const auto served = is_served(record) ? std::optional{record.at} : std::nullopt;
   if (!served)
-    request.failed =
-        std::make_shared<const Failed>(Failed{request.node, request.begin, std::move(request.body), record.more->fact});
+    request.failed = std::make_shared<const Failed>(
+        Failed{request.node, request.begin, record.at, std::move(request.body), record.more->fact});
   OfType& type = *request.type;
   AtNode& node = type.nodes.at(request.node);
   --node.open;
@@ -131,6 +132,7 @@ void Outages::on_answer(const core::Record& record) {
   add(node.answers, request, answered, kLeastFailures);
   if (answered) node.keys.erase(request.key);
   if (!answered && !request.key.empty()) add(node.keys[request.key], request, std::nullopt, kLeastFailures);
+  count_habit(type, node, record, request);
   if (!served) {
     type.turns = 0;
     type.last_server = core::kNobody;
@@ -139,6 +141,20 @@ void Outages::on_answer(const core::Record& record) {
   if (type.last_server != core::kNobody && type.last_server != request.node) ++type.turns;
   type.last_server = request.node;
   type.is_shared = type.is_shared || type.turns >= kTurnsOfPeers;
+}
+
+// Refusals before the first service are those of a group that starts.
+void Outages::count_habit(OfType& type, AtNode& node, const core::Record& answer, const Request& request) {
+  const bool served = is_served(answer);
+  if (served && !error_code(answer)) type.has_succeeded = true;
+  if (served && habits_ == Habits::unknown) habits_ = Habits::counted;
+  if (habits_ != Habits::counted || request.exemption) return;
+  if (served || is_refusal(answer)) node.served_more += served ? 1 : -1;
+}
+
+bool Outages::is_mostly_refused(const OfType& type) const {
+  const auto has_refused = [](const auto& node) { return node.second.served_more < 0; };
+  return !type.has_succeeded || (habits_ == Habits::known && std::ranges::all_of(type.nodes, has_refused));
 }
 
 void Outages::add(Group& group, const Request& request, std::optional<core::Instant> served,
@@ -172,6 +188,7 @@ void Outages::excuse(Duration time, core::Instant now) {
 }
 
 void Outages::doubt() {
+  if (habits_ == Habits::counted) habits_ = Habits::known;
   each_group([](Group& group) { group.is_confirmed = false; });
 }
 

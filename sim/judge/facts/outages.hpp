@@ -17,8 +17,8 @@ bool sets_up(core::EventId request);
 std::optional<int> error_code(const core::Record& answer);  // no value: it is no error
 // It is an `answer` to a client of the test, and has a result or a refusal that tells the state of the data.
 bool is_served(const core::Record& record);
-// `the last, {"type":"read"} to n1 at 4.000s, got ...`; without an answer, it has timed out.
-std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at,
+// `the last, {"type":"read"} to n1 at 4.000s, got ...`; without an answer, it has timed out after `waited`.
+std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at, Duration waited,
                               const std::string& answer);
 
 // By how much the fault makes a clock jump, in either direction.
@@ -34,7 +34,7 @@ class Outages {
  public:
   struct Failed {
     Member node;
-    core::Instant begin;
+    core::Instant begin, end;
     std::string request, answer;  // "": it has timed out
 
     [[nodiscard]] std::string text(const core::Config& group) const;
@@ -61,21 +61,24 @@ class Outages {
     Group service;
     Group answers;  // here a refusal counts as served
     std::uint32_t open = 0;
+    std::int64_t served_more = 0;       // than it has refused, before any fault
     std::map<std::string, Group> keys;  // those for which its last request has had no answer
   };
   struct OfType {
     Group service;  // by any node
     std::map<Member, AtNode> nodes;
     Member last_server = core::kNobody;
-    std::uint32_t turns = 0;  // changes of that since the last failure
-    bool is_shared = false;   // several nodes have served it side by side, so it is not for a leader alone
+    std::uint32_t turns = 0;     // changes of that since the last failure
+    bool has_succeeded = false;  // other than by an error that tells the state of the data
+    bool is_shared = false;      // several nodes have served it side by side, so it is not for a leader alone
 
     // The node has stopped doing what its peers still do, so its refusals are not those of a former leader.
     [[nodiscard]] bool is_duty_of(const AtNode& node) const { return is_shared && node.service.served; }
   };
 
   // `key`: what the request is about; "": that does not matter.
-  void on_request(const core::Record& record, std::optional<Exemption> exemption, std::string key = "");
+  void on_request(const core::Record& record, const std::string& type_name, std::optional<Exemption> exemption,
+                  std::string key = "");
   void on_answer(const core::Record& record);
   // Takes so much off the begin of each outage. Open requests of that age are exempt.
   void excuse(Duration time, core::Instant now);
@@ -86,6 +89,8 @@ class Outages {
   // Each node that was ever asked is in each type.
   [[nodiscard]] const std::map<std::string, OfType>& types() const { return types_; }
   [[nodiscard]] const std::map<Member, Group>& nodes() const { return nodes_; }
+  // It has never succeeded; or a fault has come, and until then each node had refused most of these requests.
+  [[nodiscard]] bool is_mostly_refused(const OfType& type) const;
   [[nodiscard]] std::uint64_t judged() const { return judged_; }
   [[nodiscard]] const Skipped& skipped() const { return skipped_; }
 
@@ -99,6 +104,9 @@ class Outages {
     std::shared_ptr<const Failed> failed{};
   };
 
+  enum class Habits : std::uint8_t { unknown, counted, known };  // they count from the first service to the next fault
+
+  void count_habit(OfType& type, AtNode& node, const core::Record& answer, const Request& request);
   void add(Group& group, const Request& request, std::optional<core::Instant> served, std::uint64_t least_failures);
   void each_group(const auto& visit);
 
@@ -107,6 +115,7 @@ class Outages {
   std::map<core::EventId, Request> open_;
   std::uint64_t judged_ = 0;
   Skipped skipped_;
+  Habits habits_ = Habits::unknown;
   bool overtime_ = false;
 };
 

@@ -9,6 +9,7 @@ void Terms::on(const core::Record& record) {
   begun_ = ended_ = std::nullopt;
   if (record.kind == core::Kind::leader) {
     nodes_[record.node].follows = record.peer;
+    if (record.peer != core::kNobody && record.peer != record.node) followers_.insert(record.node);
   } else if (record.kind != core::Kind::role) {
     nodes_[record.node].follows = core::kNobody;
     end(record, Term::End::crashed);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/trace/record.hpp"
+#include "sim/judge/verdict/bit_set.hpp"
 #include "sim/judge/verdict/span.hpp"
 
 namespace sim {
@@ -38,6 +39,8 @@ class Terms {
   [[nodiscard]] core::Epoch highest_epoch() const { return highest_epoch_; }  // that any node has led; 0: none
   // The leader in the last `leader` record of the node's present process.
   [[nodiscard]] core::Member followed_by(core::Member node) const { return nodes_[node].follows; }
+  // Those that have ever followed another node.
+  [[nodiscard]] const BitSet& followers() const { return followers_; }
 
  private:
   using Place = std::optional<std::size_t>;  // in `all_`
@@ -53,6 +56,7 @@ class Terms {
   std::vector<Node> nodes_;
   std::vector<Term> all_;
   std::vector<core::Member> leaders_;
+  BitSet followers_;
   Place begun_, ended_;
   core::Epoch highest_epoch_ = 0;
 };

@@ -25,6 +25,10 @@ class BitSet {
     if (has(i)) words_[i / 64] &= ~(std::uint64_t{1} << (i % 64));
   }
   void clear() { words_.clear(); }
+  void add(const BitSet& other) {
+    if (other.words_.size() > words_.size()) words_.resize(other.words_.size());
+    for (std::size_t i = 0; i < other.words_.size(); ++i) words_[i] |= other.words_[i];
+  }
   [[nodiscard]] std::size_t count() const {
     std::size_t total = 0;
     for (const std::uint64_t word : words_) total += core::count_ones(word);

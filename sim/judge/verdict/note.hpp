@@ -15,16 +15,16 @@ inline std::string topic_of(const std::string& text) {
 struct Note {
   enum class Kind : std::uint8_t {
     remark,
-    untested,      // what the run was meant to test, and did not
-    stopped_node,  // an outage that breaks no rule
-    only_posix,    // the failure needs that model of a disk
-    unexercised,   // for JSON; in a story, the accounts of the rules say it
+    untested,       // what the run was meant to test, and did not
+    slow_recovery,  // that breaks no rule
+    only_posix,     // the failure needs that model of a disk
+    unexercised,    // for JSON; in a story, the accounts of the rules say it
   };
 
   std::string text;
   Kind kind = Kind::remark;
 
-  [[nodiscard]] bool is_in_each_report() const { return kind == Kind::untested || kind == Kind::stopped_node; }
+  [[nodiscard]] bool is_in_each_report() const { return kind == Kind::untested || kind == Kind::slow_recovery; }
   friend auto operator<=>(const Note&, const Note&) = default;
 };
 using Notes = std::vector<Note>;

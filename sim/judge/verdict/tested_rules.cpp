@@ -4,6 +4,8 @@
 
 #include "sim/base/text/group_text.hpp"
 #include "sim/scenario/monitor_rules.hpp"
+#include "sim/scenario/request_rates.hpp"
+#include "sim/scenario/saved_failure.hpp"
 
 namespace sim {
 namespace {
@@ -35,13 +37,16 @@ bool has_tested_nothing(const TestedRules& rules) {
 // A saved failure lists under `judged` all that it must test. That of a crash lists nothing, and may have no request.
 void demand_any_test(const Scenario& scenario, Judgement& judgement) {
   if (!judgement.passed || judgement.violation_count > 0) return;
-  if (scenario.is_saved_failure || !scenario.expect.judged.empty()) return;
+  if (has_defaults_of_saved_failure(scenario) || scenario.expect.overtime || !scenario.expect.judged.empty()) return;
   const TestedRules tested = tested_rules(scenario, judgement.rules);
   if (!has_tested_nothing(tested)) return;
   std::vector<std::string> rules;
   for (const auto& [rule, runs] : tested)
     if (needs_case(rule)) rules.push_back(rule);
-  Expectation answer{"judged", false, "nothing was tested: the run has no case for " + tools::list_text(rules),
+  const bool asks_nothing = has_clients(scenario) && !makes_requests(scenario);
+  Expectation answer{"judged", false,
+                     "nothing was tested: the run has no case for " + tools::list_text(rules) +
+                         (asks_nothing ? ", since the test makes no request; that says nothing about the nodes" : ""),
                      Reason::no_case};
   judgement.passed = false;
   judgement.rules.push_back(answer.account());

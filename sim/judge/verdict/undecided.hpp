@@ -1,13 +1,24 @@
-// What a run of programs or servers must still find out before `no-recovery` and `available_within` are decided.
+// What the judge tells the overtime of programs and servers: how the faults have left them, and what is still open.
 #pragma once
 
 #include <compare>
 #include <set>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "core/base/ids.hpp"
+#include "core/base/time.hpp"
+#include "sim/judge/verdict/bit_set.hpp"
 
 namespace sim {
+
+// The type under which the service of a request is owed. Reads must not stand in for transactions that write.
+// `body`: as compact JSON.
+inline std::string owed_type(const std::string& type, std::string_view body) {
+  const auto has = [&](std::string_view step) { return body.find(step) != std::string_view::npos; };
+  return type == "txn" && !has("[\"append\",") && !has("[\"w\",") ? "read-only txn" : type;
+}
 
 // Does this node answer a request of this type?
 struct Question {
@@ -21,9 +32,21 @@ using Questions = std::set<Question>;
 
 struct Undecided {
   Questions questions;
-  bool waits = false;               // it is too early to ask them
-  bool awaits_calm = false;         // there will be questions if the faults in force end
-  bool needs_good_network = false;  // slow or lossy links would excuse any outage
+  bool needs_time = false;  // for something that no request can hasten
+
+  [[nodiscard]] bool any() const { return needs_time || !questions.empty(); }
 };
+
+// It changes when a fault ends in overtime.
+struct Aftermath {
+  std::vector<BitSet> parts;  // of the running nodes; those of each are connected
+  BitSet judged;              // the nodes that must recover
+  core::Instant since;        // the last disturbance
+  core::Duration allowed;     // for so long their requests may fail
+  bool owes_service = false;  // after that, they violate `no-recovery`
+};
+
+// For so long the nodes must have agreed on their leader without a break. Some that flap for ever do for 3 s.
+constexpr core::Duration kSteadyAgreement = core::Duration::s(10);
 
 }  // namespace sim

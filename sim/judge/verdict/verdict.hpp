@@ -106,7 +106,6 @@ struct Judgement {
   std::vector<Excuse> excuses;  // for the nodes at which events wait at the end
   Duration later_in_all;        // the time in `leaderless` and `without_quorum` after the first election
   DetectorReport detector;
-  bool connected_at_end = false;  // the live nodes are a majority, and all links are open
   bool settled_at_end = false;    // the run ends in a settled period (see LivenessChecker)
   bool halted = false;            // the group halted by design: fewer than a quorum still have their memory
   bool passed = false;
@@ -117,7 +116,7 @@ struct Judgement {
     std::uint64_t submitted = 0, acknowledged = 0, rejected = 0;
     std::uint64_t lost = 0;  // of the acknowledged ones: see Losses
   } events{};
-  core::Instant ended{};  // without overtime
+  core::Instant ended{};
 };
 
 // The second adds the answer to `expect.judged`. REQUIRES: the judgement has the accounts of the programs' rules, too.

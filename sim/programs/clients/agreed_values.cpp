@@ -21,7 +21,8 @@ std::string logged_text(const Delivery& delivery) {
 void AgreedValues::on_delivery(core::Instant now, core::Member node, const Delivery& delivery,
                                std::vector<sim::Outside::Fact>& out) {
   ++judged_;
-  out.push_back({.record = {.kind = core::Kind::log, .node = node}, .more = {.text = logged_text(delivery)}});
+  out.push_back({.record = {.kind = core::Kind::log, .node = node, .seq = delivery.seq},
+                 .more = {.text = logged_text(delivery)}});
   const First& first = first_.try_emplace(delivery.seq, First{delivery.event, node, now}).first->second;
   if (first.value == delivery.event || violated_) return;
   violated_ = true;

@@ -20,4 +20,10 @@ Operation::Result result_without_answer(const Json& request) {
   return reads ? Operation::Result::failed : Operation::Result::unknown;
 }
 
+bool tells_state(const Operation& operation) {
+  if (operation.result != Operation::Result::failed) return operation.result == Operation::Result::ok;
+  const Json code = operation.answer.is_object() ? operation.answer.value("code", Json()) : Json();
+  return code == 20 || code == 21 || code == 22;
+}
+
 }  // namespace tools

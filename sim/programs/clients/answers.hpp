@@ -10,4 +10,7 @@ namespace tools {
 // Of an operation whose outcome is unclear: a read had no effect, so it has failed.
 [[nodiscard]] Operation::Result result_without_answer(const Json& request);
 
+// It has succeeded, or was refused for the state of the data, as a read of a key that does not exist.
+[[nodiscard]] bool tells_state(const Operation& operation);
+
 }  // namespace tools

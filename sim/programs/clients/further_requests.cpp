@@ -21,10 +21,24 @@ core::Duration head_start_in(const TestPlan& plan) {
   return std::min(core::Duration::s(1), core::Duration::s(8) / static_cast<std::int64_t>(plan.node_names.size()));
 }
 
+bool is_of(const std::string& type, const Json& request) {
+  return sim::owed_type(type_in(request), request.dump()) == type;
+}
+
+// The workload moves on to new keys, where a cas cannot succeed before a write.
+void aim_at_written_key(Json& request, const History& history) {
+  const auto write = std::ranges::find_if(history.rbegin(), history.rend(), [](const Operation& one) {
+    return one.result == Operation::Result::ok && type_in(one.request) == "write";
+  });
+  if (write != history.rend()) request["key"] = write->request["key"];
+}
+
 }  // namespace
 
-FurtherRequests::FurtherRequests(const TestPlan& plan, RequestGenerator& generator, std::uint64_t seed)
+FurtherRequests::FurtherRequests(const TestPlan& plan, RequestGenerator& generator, ReadBack& read_back,
+                                 std::uint64_t seed)
     : generator_{generator},
+      read_back_{read_back},
       repeats_{repeats_requests(plan)},
       head_start_{head_start_in(plan)},
       rng_{core::Rng::stream(seed, core::Purpose::client, {4})} {}
@@ -40,7 +54,9 @@ std::vector<sim::Question> FurtherRequests::in_turn(const sim::Questions& questi
 bool FurtherRequests::went_unanswered(const sim::Question& question, const History& history) const {
   if (!asked_.contains(question)) return false;
   const Operation& last = history[asked_.at(question).operation];
-  return last.answer.is_null() || last.result == Operation::Result::unknown;
+  constexpr int kConflict = 30;
+  return last.answer.is_null() || last.result == Operation::Result::unknown ||
+         last.answer.value("code", Json()) == kConflict;
 }
 
 bool FurtherRequests::must_wait(const sim::Question& question, core::Instant now, const History& history) const {
@@ -53,23 +69,28 @@ bool FurtherRequests::must_wait(const sim::Question& question, core::Instant now
 
 Json FurtherRequests::make(const sim::Question& question, std::uint32_t client, const History& history) {
   asked_.insert_or_assign(question, Asked{history.size(), went_unanswered(question, history)});
+  if (question.type == kReadBack) return read_back_.next();
   Json request = of_type(question.type, client, history);
   if (!question.key.empty()) request["key"] = Json::parse(question.key);
-  return request;
+  return read_back_.before(std::move(request));
 }
 
 // A new request, if the workload draws that type by itself. Some only follow another, as a commit follows a poll.
 Json FurtherRequests::of_type(const std::string& type, std::uint32_t client, const History& history) {
+  if (type == kAnyRequest) return generator_.harmless(client, rng_);
   if (type == "acquire") return generator_.harmless(client, rng_);  // a node may wait for a lock that is held
-  if (Json drawn = repeats_ ? Json() : draw(type, client); !drawn.is_null()) return drawn;
-  const auto is_of_type = [&](const Operation& one) { return type_in(one.request) == type; };
+  if (Json drawn = repeats_ ? Json() : draw(type, client); !drawn.is_null()) {
+    if (type == "cas") aim_at_written_key(drawn, history);
+    return drawn;
+  }
+  const auto is_of_type = [&](const Operation& one) { return is_of(type, one.request); };
   return std::ranges::find_if(history.rbegin(), history.rend(), is_of_type)->request;
 }
 
 Json FurtherRequests::draw(const std::string& type, std::uint32_t client) {
   constexpr int kTries = 64;
   for (int tries = 0; tries < kTries; ++tries)
-    if (Json request = generator_.next(client, rng_); type_in(request) == type) return request;
+    if (Json request = generator_.next(client, rng_); is_of(type, request)) return request;
   return nullptr;
 }
 

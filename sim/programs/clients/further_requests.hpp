@@ -1,4 +1,4 @@
-// The requests with which clients answer the judge's questions after their load.
+// The requests with which clients answer questions after their load.
 #pragma once
 
 #include <cstdint>
@@ -6,18 +6,23 @@
 #include <vector>
 
 #include "sim/judge/verdict/undecided.hpp"
+#include "sim/programs/clients/read_back.hpp"
 #include "sim/programs/clients/request_generator.hpp"
 
 namespace tools {
 
+// Types of question that no workload has.
+constexpr const char* kAnyRequest = "";
+constexpr const char* kReadBack = "read back";
+
 class FurtherRequests {
  public:
-  // REQUIRES: plan and generator outlive it.
-  FurtherRequests(const TestPlan& plan, RequestGenerator& generator, std::uint64_t seed);
+  // REQUIRES: all but the seed outlive it.
+  FurtherRequests(const TestPlan& plan, RequestGenerator& generator, ReadBack& read_back, std::uint64_t seed);
 
   // Those that were asked longest ago come first.
   [[nodiscard]] std::vector<sim::Question> in_turn(const sim::Questions& questions) const;
-  // Concurrent requests may abort each other even in a right system, so an unanswered question is repeated alone.
+  // Concurrent requests may abort each other even in a right system, so such a question is repeated alone.
   [[nodiscard]] bool must_wait(const sim::Question& question, core::Instant now, const History& history) const;
   // REQUIRES: the history has a request of that type, and gets the new one next.
   Json make(const sim::Question& question, std::uint32_t client, const History& history);
@@ -33,6 +38,7 @@ class FurtherRequests {
   Json draw(const std::string& type, std::uint32_t client);
 
   RequestGenerator& generator_;
+  ReadBack& read_back_;
   bool repeats_;
   core::Duration head_start_;  // of a request that is alone
   core::Rng rng_;

@@ -52,11 +52,11 @@ void quote_last_read(sim::Outside::Problem& problem, const History& history, con
   const auto last = std::ranges::find_if(history.rbegin(), history.rend(), is_read);
   if (last == history.rend() || last->result == Operation::Result::ok) return;
   const std::string answer = last->answer.is_null() ? "" : body_text(last->answer);
-  problem.detail +=
-      "; " + sim::last_failure_text(body_text(last->request), plan.node_names.at(last->node), last->begin, answer);
+  problem.detail += "; " + sim::last_failure_text(body_text(last->request), plan.node_names.at(last->node), last->begin,
+                                                  plan.request_timeout(), answer);
 }
 
-Unanswered unanswered_types(const History& history, const TestPlan& plan) {
+Unanswered unanswered_types(const History& history, std::size_t load, const TestPlan& plan) {
   struct OfType {
     const Operation* first;
     bool succeeded = false, refused = false;
@@ -69,15 +69,17 @@ Unanswered unanswered_types(const History& history, const TestPlan& plan) {
     if (sim::has_model(plan.workload, sim::DataModel::registers) && is_checked_refusal(each)) type.refused = true;
   }
   if (!any && !history.empty())
-    return {{nothing_answered("no operation succeeded, so the test says nothing", history.front())}, {}};
+    return {{nothing_answered("no operation succeeded, so the test says nothing", history.front())}, {}, {""}};
   Unanswered found;
   for (const auto& [name, type] : types) {
-    if (type.succeeded) continue;
+    if (type.succeeded || type.first >= history.data() + load) continue;
     const std::string what = "no \"" + name + "\" succeeded";
-    if (!plan.requests.empty() || plan.until_answered || (type.refused && !plan.each_type_succeeds))
+    if (!plan.requests.empty() || plan.until_answered || (type.refused && !plan.each_type_succeeds)) {
       found.notes.push_back(sim::untested(what));
-    else
-      found.problems.push_back(nothing_answered(what + ", so the test says nothing about it", *type.first));
+      continue;
+    }
+    found.problems.push_back(nothing_answered(what + ", so the test says nothing about it", *type.first));
+    found.types.push_back(name);
   }
   return found;
 }

@@ -21,7 +21,9 @@ void quote_last_read(sim::Outside::Problem& problem, const History& history, con
 struct Unanswered {
   std::vector<sim::Outside::Problem> problems;
   sim::Notes notes;
+  std::vector<std::string> types;  // of the problems; "": any request will do
 };
-Unanswered unanswered_types(const History& history, const TestPlan& plan);
+// `load`: only the types of so many first operations must succeed.
+Unanswered unanswered_types(const History& history, std::size_t load, const TestPlan& plan);
 
 }  // namespace tools

@@ -7,6 +7,7 @@
 #include "core/base/check.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/programs/clients/answers.hpp"
+#include "sim/programs/clients/final_reads.hpp"
 #include "sim/programs/clients/history_problems.hpp"
 #include "sim/scenario/workloads.hpp"
 
@@ -15,7 +16,6 @@ namespace {
 
 constexpr std::uint32_t kSetupClient = 0;
 constexpr core::Duration kReadinessPoll = core::Duration::ms(10);
-constexpr core::Duration kBetweenAttempts = core::Duration::ms(250);
 constexpr std::string_view kJudge = "judge";  // a service, see OrderedEvents and AgreedValues
 constexpr std::string_view kSilent = "has printed nothing at all: does it flush its stdout after each line?";
 
@@ -32,6 +32,10 @@ std::optional<std::uint32_t> client_number(std::string_view name) {
     number = number * 10 + static_cast<std::uint32_t>(digit - '0');
   }
   return number;
+}
+
+bool is_omission(const Contradiction& contradiction) {
+  return contradiction.operations.empty() || contradiction.rule == "not-available";
 }
 
 // `body`: null if there was no answer in time.
@@ -62,7 +66,6 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
       agreement_{plan_.node_names} {
   core::check(plan_.problem().empty(), "the test plan is usable");
   if (plan_.fresh_clients && plan_.has_final_reads()) replace_waiting_at_ = plan_.first_final_read();
-  if (plan_.until_answered && !plan_.has_final_reads()) next_attempt_ = plan_.last_operation();
   if (plan_.judges_order()) events_.emplace(plan_.node_names.size());
   for (std::uint32_t i = 0; i < plan_.concurrency; ++i)
     clients_.push_back({.number = i + 1, .node = static_cast<core::Member>(i % plan_.node_names.size())});
@@ -70,6 +73,7 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
 
 void MaelstromClients::on_start(core::Instant now, core::Member node, Output& out) {
   if (events_) events_->on_start(node);
+  read_back_.doubt(now, now);
   for (Client& client : clients_)
     if (client.node == node && client.busy && plan_.fresh_clients) replace(client);
   send_setup(now, node, setup_.on_start(node), out);
@@ -99,11 +103,10 @@ void MaelstromClients::on_line(core::Instant now, core::Member from, std::string
 void MaelstromClients::on_timers(core::Instant now, Output& out) {
   while (const auto request = requests_.expire(now)) on_timeout(now, *request, out);
   ask_due(now, out);
-  if (now >= next_attempt_) ask_for_any_answer(now, out);
 }
 
 core::Instant MaelstromClients::next_timer() const {
-  const core::Instant next = std::min({requests_.next_deadline(), next_ask(), next_attempt_});
+  const core::Instant next = std::min(requests_.next_deadline(), next_ask());
   return std::ranges::any_of(clients_, &Client::busy) ? std::min(next, replace_waiting_at_) : next;
 }
 
@@ -119,7 +122,7 @@ void MaelstromClients::ask_due(core::Instant now, Output& out) {
     next_operation_ = std::max(now, core::Instant{} + plan_.start);
     if (plan_.interval == core::Duration::forever() && plan_.requests.empty()) next_operation_ = plan_.last_operation();
   }
-  if (now >= plan_.last_operation()) next_operation_ = std::max(next_operation_, plan_.first_final_read());
+  if (now >= plan_.last_operation()) next_operation_ = std::max(next_operation_, reads_from_);
   if (now >= replace_waiting_at_) {
     replace_waiting_at_ = core::Instant::never();
     for (Client& client : clients_)
@@ -138,42 +141,16 @@ void MaelstromClients::resolve_roles(core::Instant now) {
   }
 }
 
-// The clients take turns, and so do their nodes.
-void MaelstromClients::ask_for_any_answer(core::Instant now, Output& out) {
-  next_attempt_ = now + kBetweenAttempts;
-  Client& client = clients_[attempts_ % clients_.size()];
-  ++attempts_;
-  if (begun_ && is_free(client)) start_operation(now, client, generator_->harmless(client.number, pace_), false, out);
-}
-
-// One request at a time for each node. Before the time is over, none may repair what the end of the run looks for.
-void MaelstromClients::ask(core::Instant now, const sim::Questions& questions, Output& out) {
-  const bool only_reads = !overtime_ && (plan_.has_final_reads() || plan_.judges_order());
-  if (!overtime_ && (!plan_.requests.empty() || (plan_.has_final_reads() && now >= plan_.first_final_read()))) return;
-  for (const sim::Question& question : further_.in_turn(questions)) {
-    Client& client = clients_[question.node];
-    const bool reads = question.type == sim::kFinalRead;
-    if (client.busy || !setup_.ready(client.node) || (only_reads && !reads)) continue;
-    if (overtime_ && further_.must_wait(question, now, history_)) return;
-    const bool last = overtime_ && reads && plan_.has_final_reads() && overtime_->judged == history_.size();
-    start_operation(now, client, further_.make(question, client.number, history_), last, out);
-    if (!last) continue;
-    overtime_->judged = history_.size();
-    overtime_->judges_again = true;
-  }
-}
-
 core::Instant MaelstromClients::next_ask() const {
-  if (overtime_) return core::Instant::never();
   if (!begun_) return next_operation_;
   if (std::ranges::none_of(clients_, [this](const Client& client) { return is_free(client); }))
     return core::Instant::never();
   const auto planned = next_planned();
   const core::Instant planned_at = planned == planned_.end() ? core::Instant::never() : planned->at;
   const core::Instant of_test = plan_.requests.empty() ? next_operation_ : std::max(next_operation_, planned_at);
-  if (of_test < plan_.last_operation()) return of_test;
-  const core::Instant next = std::max(next_operation_, plan_.first_final_read());
-  return plan_.has_final_reads() && next < plan_.last_final_read() ? next : core::Instant::never();
+  if (of_test < plan_.last_operation() && !overtime_) return of_test;
+  const core::Instant next = std::max(next_operation_, reads_from_);
+  return plan_.has_final_reads() && next < reads_until_ ? next : core::Instant::never();
 }
 
 std::vector<std::size_t> MaelstromClients::free_clients() const {
@@ -223,7 +200,7 @@ void MaelstromClients::ask_at_random(core::Instant now, std::vector<std::size_t>
     next_operation_ = next_operation_ + core::Duration{gap};
     const std::uint32_t client = clients_[i].number;
     Json request = may_write(now) ? generator_->next(client, rng) : generator_->next_read(client, rng);
-    if (!request.is_null()) start_operation(now, clients_[i], std::move(request), false, out);
+    if (!request.is_null()) start_operation(now, clients_[i], read_back_.before(std::move(request)), false, out);
   }
   for (const sim::RateChange& change : plan_.rate_at)  // a higher rate begins on time
     if (const core::Instant at = core::Instant{} + change.at; at > now && interval_at(at) < interval)
@@ -246,6 +223,8 @@ void MaelstromClients::ask_once(core::Instant now, Output& out) {
 
 void MaelstromClients::start_operation(core::Instant now, Client& client, Json request, bool last, Output& out) {
   client.busy = true;
+  is_checked_ = false;
+  if (last) ++open_final_reads_;
   const core::Instant deadline = now + plan_.request_timeout();
   const std::int64_t msg_id = send_request({client.number, client.node, history_.size(), deadline}, request, out);
   history_.push_back({.client = client.number,
@@ -317,7 +296,8 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   Operation& operation = history_[request.tag];
   operation.result = result;
   operation.answer = std::move(answer);
-  if (result == Operation::Result::ok) next_attempt_ = core::Instant::never();
+  is_checked_ = false;
+  if (operation.last) --open_final_reads_;
   Client& client = clients_[(request.client - 1) % plan_.concurrency];
   const bool waits = client.number == request.client;  // else it was replaced
   if (waits) client.busy = false;
@@ -328,8 +308,14 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   if (events_) events_->on_result(operation, out.facts);
   if (!plan_.keeps_answers && sim::workload_named(plan_.workload).reads_sets()) packer_.pack(history_, operation);
   Json next = generator_->on_result(operation);
-  if (waits && !next.is_null() && plan_.requests.empty() && may_write(now) && !overtime_)
+  const bool has_read_back = read_back_.on_result(operation);
+  if (overtime_) {
+    on_result_in_overtime(now, operation, has_read_back);
+    const bool reads_on = has_read_back && read_back_.any_unread() && overtime_->progress;
+    if (waits && reads_on && !client.busy) start_operation(now, client, read_back_.next(), false, out);
+  } else if (waits && !next.is_null() && plan_.requests.empty() && may_write(now)) {
     start_operation(now, client, std::move(next), false, out);
+  }
 }
 
 // --- Messages.
@@ -391,46 +377,46 @@ void MaelstromClients::report(core::Instant now, core::Member node, const std::s
     problems_.push_back({rule, plan_.node_names[node] + " (" + sim::in_seconds(now) + ") " + detail, node, now});
 }
 
-// If no final read was answered, overtime may still bring one.
-std::vector<sim::Outside::Problem> MaelstromClients::end_time(core::Instant now) {
+std::vector<sim::Outside::Problem> MaelstromClients::end(core::Instant now) {
   for (core::Member node = 0; node < has_printed_.size(); ++node)
     if (setup_.waits(node) && !has_printed_[node]) report(now, node, "no-init-answer", std::string(kSilent));
-  Overtime& overtime = overtime_.emplace(Overtime{});
-  overtime.judged = history_.size();
-  next_attempt_ = core::Instant::never();
-  if (!servers_ready_()) return std::exchange(problems_, {});
-  std::vector<Problem> found = judge_history();
-  const auto shows_all = [](const Operation& one) { return one.last && one.result == Operation::Result::ok; };
-  if (plan_.has_final_reads() && std::ranges::none_of(history_, shows_all))
-    overtime.judges_again = std::erase_if(found, [](const Problem& one) { return one.rule == "not-decided"; }) > 0;
-  for (Problem& problem : found) {
-    overtime.violated.insert(problem.rule);
+  if (!servers_ready_()) return take_problems();
+  std::vector<Problem> unanswered = unanswered_types(history_, before_overtime().size(), plan_).problems;
+  if (unanswered.empty() && events_ && !history_.empty() && !events_->any_delivered())
+    problems_.push_back({"nothing-delivered", "no node has told the service `judge` of an event that it delivers"});
+  report_history();
+  for (const Contradiction& contradiction : contradictions_) {
+    if (!is_omission(contradiction)) continue;
+    unanswered.push_back(problem_of(contradiction, history_));
+    reported_contradictions_.push_back(contradiction);
+  }
+  for (Problem& problem : unanswered) {
+    if (problem.rule == "not-decided" && plan_.has_final_reads()) quote_last_read(problem, history_, plan_);
     problems_.push_back(std::move(problem));
   }
-  return std::exchange(problems_, {});
+  return take_problems();
 }
 
-std::vector<sim::Outside::Problem> MaelstromClients::end(core::Instant /*now*/) {
-  history_.resize(overtime_->judged);
-  if (!overtime_->judges_again) return std::move(problems_);
-  for (Problem& problem : judge_history())
-    if (!overtime_->violated.contains(problem.rule)) problems_.push_back(std::move(problem));
-  return std::move(problems_);
+void MaelstromClients::check_history() {
+  if (std::exchange(is_checked_, true)) return;
+  const Check check = [this](const History& history) { return check_(plan_.workload, history); };
+  const bool has_faults = overtime_ && facts_ != nullptr && !facts_->faults.all().empty();
+  contradictions_ = has_faults ? check_by_parts(check, history_, overtime_->aftermath,
+                                                facts_->faults.all().front().from - plan_.time_to_spread())
+                               : check(history_);
 }
 
-// A run is named after its first problem, and a wrong answer says more than a missing one.
-std::vector<sim::Outside::Problem> MaelstromClients::judge_history() {
-  std::vector<Problem> wrong;
-  std::vector<Problem> unanswered = unanswered_types(history_, plan_).problems;
-  if (unanswered.empty() && events_ && !history_.empty() && !events_->any_delivered())
-    wrong.push_back({"nothing-delivered", "no node has told the service `judge` of an event that it delivers"});
-  for (const Contradiction& contradiction : check_(plan_.workload, history_))
-    (contradiction.operations.empty() || contradiction.rule == "not-available" ? unanswered : wrong)
-        .push_back(problem_of(contradiction, history_));
-  for (Problem& problem : unanswered)
-    if (problem.rule == "not-decided" && plan_.has_final_reads()) quote_last_read(problem, history_, plan_);
-  std::ranges::move(unanswered, std::back_inserter(wrong));
-  return wrong;
+// A run is named after its first problem, and a wrong answer says more than a missing one. So those come at the end.
+void MaelstromClients::report_history() {
+  check_history();
+  const std::size_t before = reported_contradictions_.size();
+  for (const Contradiction& contradiction : contradictions_) {
+    const auto earlier = std::span{reported_contradictions_}.first(before);
+    if (is_omission(contradiction) || std::ranges::count(earlier, contradiction.rule, &Contradiction::rule) > 0)
+      continue;
+    problems_.push_back(problem_of(contradiction, history_));
+    reported_contradictions_.push_back(contradiction);
+  }
 }
 
 }  // namespace tools

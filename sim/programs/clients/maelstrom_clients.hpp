@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,6 +27,7 @@
 #include "sim/programs/clients/open_requests.hpp"
 #include "sim/programs/clients/ordered_events.hpp"
 #include "sim/programs/clients/plan.hpp"
+#include "sim/programs/clients/read_back.hpp"
 #include "sim/programs/clients/request_generator.hpp"
 #include "sim/programs/clients/service.hpp"
 #include "sim/programs/clients/stats.hpp"
@@ -37,7 +39,7 @@ namespace tools {
 using HistoryChecker = std::function<std::vector<Contradiction>(const std::string& workload, const History&)>;
 
 // Clients wait until all nodes have answered `init`, at most 10 s. After the last final read, or after the time limit
-// and `until_answered` if the workload has none, next_timer() is never().
+// if the workload has none, next_timer() is never(). What they do in overtime is in in_overtime.cpp.
 class MaelstromClients final : public sim::Outside {
  public:
   // REQUIRES: plan.problem() is empty.
@@ -48,8 +50,10 @@ class MaelstromClients final : public sim::Outside {
   void on_timers(core::Instant now, Output& out) override;
   [[nodiscard]] core::Instant next_timer() const override;
   void ask(core::Instant now, const sim::Questions& questions, Output& out) override;
-  [[nodiscard]] std::vector<Problem> end_time(core::Instant now) override;
-  [[nodiscard]] std::vector<Problem> end(core::Instant now) override;  // REQUIRES: end_time() was called
+  void begin_overtime(core::Instant now, const sim::Aftermath& aftermath) override;
+  [[nodiscard]] bool has_questions(core::Instant now) override;
+  [[nodiscard]] std::vector<Problem> take_problems() override { return std::exchange(problems_, {}); }
+  [[nodiscard]] std::vector<Problem> end(core::Instant now) override;
 
   // They also wait until this returns true.
   void wait_for(std::function<bool()> ready) { servers_ready_ = std::move(ready); }
@@ -66,7 +70,13 @@ class MaelstromClients final : public sim::Outside {
 
   // Operations without a result yet are unknown.
   [[nodiscard]] const History& history() const { return history_; }
-  [[nodiscard]] OperationStats stats() const { return stats_of(history_); }
+  [[nodiscard]] std::span<const Operation> before_overtime() const {
+    return {history_.data(), overtime_ ? overtime_->operations_before : history_.size()};
+  }
+  [[nodiscard]] OperationStats stats() const { return stats_of(before_overtime()); }
+  [[nodiscard]] const std::vector<Contradiction>& contradictions() const { return reported_contradictions_; }
+  // Final reads have shown a loss for longer than is usual, and later ones have not.
+  [[nodiscard]] bool has_spread_slowly() const { return overtime_ && overtime_->was_late && contradictions_.empty(); }
   [[nodiscard]] const AgreedValues& agreement() const { return agreement_; }
   // Between nodes and Maelstrom's services, both ways.
   [[nodiscard]] std::uint64_t service_messages() const { return service_messages_; }
@@ -85,7 +95,6 @@ class MaelstromClients final : public sim::Outside {
   void ask_once(core::Instant now, Output& out);
   void ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out);
   void ask_planned(core::Instant now, Output& out);
-  void ask_for_any_answer(core::Instant now, Output& out);
   void resolve_roles(core::Instant now);
   [[nodiscard]] core::Instant next_ask() const;
   [[nodiscard]] bool may_write(core::Instant now) const { return now - core::Instant{} < plan_.stop_writes; }
@@ -112,7 +121,13 @@ class MaelstromClients final : public sim::Outside {
   [[nodiscard]] core::Duration short_delay() {
     return core::Duration::us(static_cast<std::int64_t>(delays_.below(1000)));
   }
-  [[nodiscard]] std::vector<Problem> judge_history();
+  [[nodiscard]] sim::Questions own_questions(core::Instant now);
+  [[nodiscard]] bool makes_final_reads(core::Instant now) const;
+  [[nodiscard]] core::Instant next_final_reads();
+  void begin_final_reads(core::Instant now, Output& out);
+  void on_result_in_overtime(core::Instant now, const Operation& operation, bool has_read_back);
+  void check_history();
+  void report_history();
   void report(core::Instant now, core::Member node, const std::string& rule, const std::string& detail);
   [[nodiscard]] core::Member member_of(std::string_view name) const;
 
@@ -128,8 +143,6 @@ class MaelstromClients final : public sim::Outside {
   OpenRequests requests_;                // their tags: of c0, NodeSetup::starts(); of others, an index in history_
   std::vector<PlannedRequest> planned_;  // of the plan, those that are not made yet
   const sim::RunFacts* facts_ = nullptr;
-  core::Instant next_attempt_ = core::Instant::never();  // for TestPlan::until_answered
-  std::size_t attempts_ = 0;
   std::vector<Client> clients_;
   History history_;
   ElementPacker packer_;
@@ -141,12 +154,25 @@ class MaelstromClients final : public sim::Outside {
   std::vector<bool> has_printed_;        // by node
   std::optional<OrderedEvents> events_;  // of the workloads that have events
   AgreedValues agreement_;               // in all others
-  FurtherRequests further_{plan_, *generator_, seed_};
-  // Only in overtime. The history is judged up to the first request that is no final read.
+  ReadBack read_back_{plan_};
+  FurtherRequests further_{plan_, *generator_, read_back_, seed_};
+
+  // The last round of final reads.
+  core::Instant reads_from_ = plan_.first_final_read(), reads_until_ = plan_.last_final_read();
+  std::size_t open_final_reads_ = 0;
+
+  std::vector<Contradiction> contradictions_;
+  bool is_checked_ = false;  // these are of the present history
+  std::vector<Contradiction> reported_contradictions_;
   struct Overtime {
-    std::size_t judged = 0;
-    bool judges_again = false;
-    std::set<std::string> violated;  // before it began
+    const sim::Aftermath& aftermath;
+    std::size_t operations_before = 0;
+    std::optional<core::Instant> progress{};  // the first request, or the last answer to one of their own questions
+    core::Instant doubted{};                  // the disturbance after which they read back
+    std::vector<std::string> unanswered{};    // see unanswered_types()
+    std::size_t replaced_reads = 0;           // final reads before this index give way to the round in progress
+    bool was_late = false;                    // they have shown a loss after the usual time
+    bool reads_are_over = false;              // a write has followed them
   };
   std::optional<Overtime> overtime_;
   std::vector<Problem> problems_;

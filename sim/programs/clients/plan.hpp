@@ -19,6 +19,8 @@ struct PlannedRequest {
   std::optional<sim::AskedRole> role{};  // the node that has it at `at` takes the place of `node`
 };
 
+constexpr core::Duration kUsualTimeToSpread = core::Duration::s(10);  // as in Maelstrom
+
 struct TestPlan {
   std::string workload = "broadcast";  // one of sim::workload_names()
   // Mean time between two operations, all clients together; > 0. Duration::forever(): no operations.
@@ -46,12 +48,15 @@ struct TestPlan {
   std::vector<sim::RateChange> rate_at{};
   bool until_answered = false;  // see the key of that name
   core::Duration stop_writes = core::Duration::forever();  // likewise
+  std::optional<core::Duration> overtime{};                // likewise
 
   // What makes the plan unusable, as a sentence; empty: nothing.
   [[nodiscard]] std::string problem() const;
   [[nodiscard]] bool has_final_reads() const;
   [[nodiscard]] bool judges_order() const;  // of the events that programs deliver
   [[nodiscard]] core::Duration request_timeout() const;
+  // How long the nodes may take, after the last fault and write, until final reads show everything.
+  [[nodiscard]] core::Duration time_to_spread() const { return overtime.value_or(kUsualTimeToSpread); }
   // Instants since the start of the run.
   [[nodiscard]] core::Instant last_operation() const { return core::Instant{} + time_limit; }
   [[nodiscard]] core::Instant first_final_read() const { return last_operation() + recovery; }

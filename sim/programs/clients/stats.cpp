@@ -34,7 +34,7 @@ void apply_read(const Operation& operation, const Json& read, Numbering& numbers
   }
 }
 
-std::vector<core::Duration> visibility_latencies(const History& history) {
+std::vector<core::Duration> visibility_latencies(std::span<const Operation> history) {
   Numbering numbers;
   std::vector<SetElement> elements;
   std::vector<std::uint32_t> of_adds;
@@ -76,7 +76,7 @@ LatencyStats latency_stats(std::vector<core::Duration> latencies) {
   return {latencies.size(), quantile(50), quantile(95), quantile(99), latencies.back()};
 }
 
-OperationStats stats_of(const History& history) {
+OperationStats stats_of(std::span<const Operation> history) {
   OperationStats stats;
   std::vector<core::Duration> answers;
   for (const Operation& operation : history) {

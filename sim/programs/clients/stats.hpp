@@ -1,6 +1,7 @@
 // Figures about a history: how operations ended and how long they took.
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "sim/judge/operations/operation.hpp"
@@ -12,6 +13,6 @@ using sim::LatencyStats;
 using sim::OperationStats;
 
 [[nodiscard]] LatencyStats latency_stats(std::vector<core::Duration> latencies);
-[[nodiscard]] OperationStats stats_of(const History& history);
+[[nodiscard]] OperationStats stats_of(std::span<const Operation> history);
 
 }  // namespace tools

@@ -155,11 +155,22 @@ class ServerComputers final : public Computers {
     site_.observer.on_due();
   }
 
+  [[nodiscard]] bool are_starting() const override {
+    return ready_at() == core::Instant::never() || site_.crash_loops.any_goes_on(now());
+  }
+
+  sim::Notes end_time() override {
+    core::Effects found;
+    site_.crash_loops.report(now(), found);
+    site_.readiness.end(found);
+    for (const core::Record& one : found.facts()) site_.run.parts.recorder.on(one);
+    return {};
+  }
+
   sim::Notes end() override {
     core::Effects found;
     for (const auto& [member, actor] : site_.running) actor->end(found);
-    site_.crash_loops.end(now(), found);
-    site_.readiness.end(found);
+    site_.crash_loops.report(now(), found);
     for (const core::Record& one : found.facts()) site_.run.parts.recorder.on(one);
     const std::string remark = site_.lan.localhost_remark();
     if (!remark.empty()) site_.run.output.warn(remark);

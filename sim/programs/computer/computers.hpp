@@ -32,7 +32,8 @@ using SetupResults = std::map<core::Member, std::shared_ptr<const SetupResult>>;
 class Computers : public sim::Hardware {
  public:
   virtual std::unique_ptr<sim::Actor> start(const sim::NodeStart& start) = 0;
-  virtual void on_uncounted_time(core::Duration /*time*/) {}  // see sim::Observer
+  virtual void on_uncounted_time(core::Duration /*time*/) {}         // see sim::Observer
+  [[nodiscard]] virtual bool are_starting() const { return false; }  // see sim::Nodes
   // The time is over: judges what a further request could repair. Returns notes for the verdict.
   virtual sim::Notes end_time() { return {}; }
   // The run is over: records what can be known only now. Likewise.

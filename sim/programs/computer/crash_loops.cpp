@@ -1,6 +1,7 @@
 #include "sim/programs/computer/crash_loops.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/servers.hpp"
@@ -37,14 +38,21 @@ void CrashLoops::on_server_end(core::Member node, std::size_t server, End last) 
   loop.last = std::move(last);
 }
 
-void CrashLoops::end(core::Instant now, core::Effects& out) const {
+bool CrashLoops::goes_on(const Loop& loop, core::Instant now) const {
   constexpr std::size_t kLeastEnds = 3;
   constexpr core::Duration kStartDelay = core::Duration::ms(200);
-  if (!judges_crash_loops(scenario_.expect)) return;
-  for (const auto& [server, loop] : loops_) {
-    const core::Duration period =
-        scenario_.servers->restart_after.value_or(core::Duration{}) + kStartDelay + loop.longest_uptime * 2;
-    if (loop.ends < kLeastEnds || now > loop.last.at + period) continue;
+  const core::Duration period =
+      scenario_.servers->restart_after.value_or(core::Duration{}) + kStartDelay + loop.longest_uptime * 2;
+  return judges_crash_loops(scenario_.expect) && loop.ends >= kLeastEnds && now <= loop.last.at + period;
+}
+
+bool CrashLoops::any_goes_on(core::Instant now) const {
+  return std::ranges::any_of(loops_, [&](const auto& server) { return goes_on(server.second, now); });
+}
+
+void CrashLoops::report(core::Instant now, core::Effects& out) {
+  for (auto& [server, loop] : loops_) {
+    if (!goes_on(loop, now) || std::exchange(loop.is_reported, true)) continue;
     out.fact({.kind = core::Kind::violation, .node = server.first},
              core::Details{.text = kCrashLoop,
                            .detail = "a server ended " + std::to_string(loop.ends) + " times in a row within " +

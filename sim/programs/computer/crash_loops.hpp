@@ -22,14 +22,18 @@ class CrashLoops {
   explicit CrashLoops(const sim::RunFacts& run) : run_{run}, scenario_{run.scenario} {}  // which outlives this
 
   void on_server_end(core::Member node, std::size_t server, End last);
-  void end(core::Instant now, core::Effects& out) const;  // of the run
+  [[nodiscard]] bool any_goes_on(core::Instant now) const;
+  void report(core::Instant now, core::Effects& out);  // each of these, once
 
  private:
   struct Loop {
     std::size_t ends = 0;  // while no fault was in force
     core::Duration longest_uptime;
     End last;
+    bool is_reported = false;
   };
+
+  [[nodiscard]] bool goes_on(const Loop& loop, core::Instant now) const;
 
   const sim::RunFacts& run_;
   const sim::Scenario& scenario_;

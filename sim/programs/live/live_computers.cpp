@@ -121,6 +121,10 @@ class LiveComputers final : public Computers, RealKernel, sim::Pacer {
     return struck;
   }
 
+  [[nodiscard]] bool are_starting() const override { return inner_->are_starting(); }
+  // For programs, that would only name their directories, which end() does.
+  sim::Notes end_time() override { return run_.scenario.servers ? inner_->end_time() : sim::Notes{}; }
+
   // `expect.command` finds the directories at rest, and by the names of their nodes.
   sim::Notes end() override {
     for (Member member = 0; member < nodes_.size(); ++member) {

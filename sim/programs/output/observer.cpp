@@ -37,7 +37,8 @@ Observer::Observer(const Scenario& scenario, Network* network)
       deliveries_{scenario.group.size()},
       line_rules_{scenario},
       numbers_{scenario},
-      knows_followers_{scenario.observe.knows_followers()} {
+      knows_followers_{scenario.observe.knows_followers()},
+      followed_(scenario.group.size(), core::kNobody) {
   if (deliver_.given() && !deliver_.has_group("event") && !deliver_.has_group("text"))
     throw tools::BadInput(deliver_.description() +
                           " does not capture what is delivered; add a group such as (?<event>.*)");
@@ -53,7 +54,7 @@ std::vector<RuleAccount> Observer::accounts() const {
   const std::size_t claims = claimed_.empty() || may_miscount ? 0 : leader_.matched_lines();
   if (leader_.given() && leader_.has_group("epoch"))
     rules.push_back({"epoch_leader", claims});
-  else if (leader_.given())
+  else if (leader_.given() && forbids_rivals())
     rules.push_back({"two-leaders", knows_followers_ ? claims : 0});
   if (deliver_.given() && deliver_.has_group("seq")) rules.push_back({"no_gap", deliver_.matched_lines()});
   if (deliver_.given() && deliver_.has_group("event")) rules.push_back({"integrity", deliver_.matched_lines()});
@@ -67,10 +68,13 @@ bool Observer::on_line(core::Instant now, Member node, const std::string& line, 
   ++lines_;
   line_rules_.on_line(node, line, out);
   const bool of_leader = leader_.matches(line, node), of_role = of_leader || follower_.matches(line, node);
-  if (of_leader && names_itself(node))
+  const Member named = of_leader ? leader_named_by(node) : core::kNobody;
+  if (named == node)
     on_leader(now, node, line, out);
   else if (of_role)
     on_follower(now, node, out);
+  if (of_leader && leader_.has_group("leader") && std::exchange(followed_[node], named) != named)
+    out.fact({.kind = core::Kind::leader, .node = node, .peer = named});
   const bool delivers = deliver_.matches(line, node);
   if (delivers) {
     const std::optional<std::string> event = deliver_.group("event");
@@ -99,15 +103,15 @@ std::optional<std::uint64_t> Observer::number_in(const Pattern& pattern, const c
   return std::nullopt;
 }
 
-bool Observer::names_itself(Member node) {
+Member Observer::leader_named_by(Member node) {
   const std::optional<std::string> text = leader_.group("leader");
-  if (!text) return true;
+  if (!text) return node;
   const Member named = numbers_.node_called(*text);
   if (numbers_.is_ambiguous(*text)) ambiguous_leader_ = *text;
   if (named != core::kNobody) named_.insert(named);
   const bool means_nobody = text->starts_with('-') || *text == "None" || *text == "null";
   if (named == core::kNobody && !means_nobody && unknown_leader_.empty()) unknown_leader_ = *text;
-  return named == node;
+  return named;
 }
 
 // Without epochs, leaderships are numbered as they begin. If nothing tells when one ends, the newest counts.
@@ -164,7 +168,7 @@ bool Observer::on_state(core::Instant now, Member node, State& state, const std:
 }
 
 std::optional<Observer::Rivals> Observer::rivals() const {
-  if (leaders_.size() < 2 || !knows_followers_ || leader_.has_group("epoch")) return std::nullopt;
+  if (leaders_.size() < 2 || !knows_followers_ || leader_.has_group("epoch") || !forbids_rivals()) return std::nullopt;
   for (const auto& [since, node] : running_.all()) {
     const Member oldest = running_.all().begin()->second;
     if (node != oldest && !leaders_.at(node).reported) return Rivals{oldest, node, since};
@@ -196,22 +200,24 @@ void Observer::on_timer(core::Instant now, core::Effects& out) {
   }
 }
 
-// Sentences that follow the violation; empty if nothing suggests that the protocol allows it.
+// Sentences that follow the violation, for protocols that allow it.
 std::string Observer::advice_on_rivals(Member first, Member second) const {
   const std::string said = lower(leaders_.at(second).line);
   const bool has_epoch = said.find("term") != std::string::npos || said.find("epoch") != std::string::npos;
   const std::string condition = ". If an old leader may linger, as in Raft, ";
   const std::string capture = "capture its term with (?<epoch>\\d+)";
   const Member old = leaders_.at(first).ousted ? first : second;
-  if (!leaders_.at(old).ousted) return has_epoch ? condition + capture : "";
+  const std::string no_quorum = ". If the election has no quorum, write `group: {quorum: none}`";
+  if (!leaders_.at(old).ousted) return has_epoch ? condition + capture : no_quorum;
   const std::string cause = ". The old leader " + name_of(old) + " had no majority when it was replaced";
-  if (scenario_.observe.implied_roles) return cause + condition + "call lead(epoch) in place of lead()";
+  if (scenario_.observe.implied_roles) return cause + condition + "call lead(epoch) in place of lead()" + no_quorum;
   return cause + condition + (has_epoch ? "" : "let each new leader print its term; then ") + capture +
-         " in `observe.leader`";
+         " in `observe.leader`" + (has_epoch ? "" : no_quorum);
 }
 
 void Observer::on_crash(core::Instant now, Member node) {
   leaders_.erase(node);
+  followed_[node] = core::kNobody;
   paused_.erase(node);
   running_.set(node, false, now);
   for (State& state : states_) state.holders.erase(node);
@@ -229,8 +235,10 @@ void Observer::on_pause(core::Instant now, Member node, bool paused) {
 Notes Observer::notes() const {
   Notes notes;
   if (cannot_judge_leaders())
-    notes.push_back(
-        untested("leaders are not judged: that takes (?<epoch>...), (?<leader>...) or a pattern for `follower`"));
+    notes.push_back(untested(
+        "whether two nodes lead at once: that takes (?<epoch>...), (?<leader>...) or a pattern for `follower`"));
+  if (follower_.given() && follower_.matched_lines() == 0 && claimed_.size() > 1 && !scenario_.observe.implied_roles)
+    notes.push_back(untested("`observe.follower` matched no line"));
   if (!ambiguous_leader_.empty())
     notes.push_back(untested("who leads: a line names the leader " + in_quotes(ambiguous_leader_) +
                              ", which is read as {number} but may mean {number0}; give each item of `nodes` the `id` "
@@ -248,7 +256,7 @@ Notes Observer::notes() const {
 }
 
 void Observer::end(core::Effects& out) const {
-  std::vector<const Pattern*> patterns{&leader_, &follower_, &deliver_};
+  std::vector<const Pattern*> patterns{&leader_, &deliver_};  // in a calm run, nobody steps down
   if (scenario_.observe.implied_roles) patterns = {&deliver_};
   for (const State& state : states_) patterns.insert(patterns.end(), {&state.from, &state.until});
   for (const Pattern* pattern : patterns)

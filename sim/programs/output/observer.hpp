@@ -66,7 +66,8 @@ class Observer {
   [[nodiscard]] bool cannot_judge_leaders() const {
     return leader_.given() && !knows_followers_ && !leader_.has_group("epoch");
   }
-  bool names_itself(Member node);  // in the line that `leader` has matched
+  [[nodiscard]] bool forbids_rivals() const { return scenario_.group.quorum != core::Quorum::none; }
+  Member leader_named_by(Member node);  // in the line that `leader` has matched
   void on_leader(core::Instant now, Member node, const std::string& line, core::Effects& out);
   [[nodiscard]] bool reaches_majority(Member node) const;  // by its links, now
   void oust_leaders_for(Member successor);
@@ -87,6 +88,7 @@ class Observer {
   LineRules line_rules_;
   NodeNumbers numbers_;
   bool knows_followers_;
+  std::vector<Member> followed_;  // by node: the leader that it has named last
   std::map<Member, Leader> leaders_;
   std::set<Member> paused_;
   RunningLeaders running_;

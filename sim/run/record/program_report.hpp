@@ -46,7 +46,7 @@ struct ClientRequest {
   core::Member node = core::kNobody;  // that was asked
   core::Instant begin, end;           // end: Instant::never() if there was no clear answer in time
   std::string body;                   // a JSON object
-  bool last = false;                  // one of the reads after the test, which show what the programs have kept
+  bool last = false;                  // clients make it by themselves after any load: a final read, or one in overtime
 };
 
 struct ProgramReport {

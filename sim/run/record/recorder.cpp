@@ -1,6 +1,7 @@
 #include "sim/run/record/recorder.hpp"
 
 #include <utility>
+#include "sim/judge/ending/recovery.hpp"
 #include "sim/judge/facts/run_facts.hpp"
 #include "sim/run/record/packet_size.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -72,6 +73,8 @@ void Recorder::tell_time() {
 
 void Recorder::on(core::Record& record) {
   record.at = timeline_.now();
+  if (record.kind == core::Kind::violation && sent_before_overtime_ && record.more->fact == kRegularEnd)
+    return judge_.recovery().on_regular_end(record);
   if (!names_.empty()) record.names = &names_;
   write(record);
   judge_.on(record, violations_);
@@ -176,20 +179,18 @@ TriggeredFault Recorder::take_triggered() {
 
 Outcome Recorder::end(std::uint64_t events, const std::vector<std::string>& fault_problems,
                       const std::vector<core::EventId>& planned) {
-  const std::optional<core::Details> complaint = command_ ? command_->judge() : std::nullopt;
-  if (complaint) on({.kind = core::Kind::violation, .node = 0, .more = &*complaint});
-  for (const core::Kind kind : {core::Kind::send, core::Kind::recv, core::Kind::store})
-    judge_.add_count(kind, unread_[static_cast<std::size_t>(kind)]);
+  run_command();
+  count_unread();
   judge_.end(timeline_.now(), violations_);
   write_violations();
   Outcome outcome;
   outcome.judgement = judge_.judgement(fault_problems, planned);
-  if (command_ && !complaint) outcome.judgement.rules.push_back({kCommandRule, 1});
+  if (command_held_.value_or(false)) outcome.judgement.rules.push_back({kCommandRule, 1});
   if (!command_ && !scenario_.expect.command.empty())
     outcome.judgement.notes.push_back(untested("expect.command, which cannot be started here; use `bellwether run`"));
   items_.add_note(outcome.judgement.notes);
-  if (count(core::Kind::fault) == 0) sent_.before_faults = sent_.by_type;
-  outcome.sent = sent_;
+  outcome.sent = sent_before_overtime_.value_or(sent_);
+  if (count(core::Kind::fault) == 0) outcome.sent.before_faults = outcome.sent.by_type;
   outcome.digest = hasher_.digest();
   outcome.counts = counts_;
   outcome.events = events;
@@ -197,16 +198,22 @@ Outcome Recorder::end(std::uint64_t events, const std::vector<std::string>& faul
   return outcome;
 }
 
-void Recorder::end_overtime() {
-  judge_.end_overtime(timeline_.now(), violations_);
-  write_violations();
+void Recorder::run_command() {
+  if (!command_ || command_held_) return;
+  const std::optional<core::Details> complaint = command_->judge();
+  command_held_ = !complaint;
+  if (complaint) on({.kind = core::Kind::violation, .node = 0, .more = &*complaint});
 }
 
-void Recorder::conclude(Outcome& outcome) {
-  judge_.conclude(outcome.judgement);
-  outcome.counts = counts_;
-  outcome.digest = hasher_.digest();
-  outcome.end = timeline_.now();
+void Recorder::count_unread() {
+  for (const core::Kind kind : {core::Kind::send, core::Kind::recv, core::Kind::store})
+    judge_.add_count(kind, std::exchange(unread_[static_cast<std::size_t>(kind)], 0));
+}
+
+void Recorder::begin_overtime(Duration steady) {
+  count_unread();
+  sent_before_overtime_ = sent_;
+  judge_.begin_overtime(timeline_.now(), steady);
 }
 
 }  // namespace sim

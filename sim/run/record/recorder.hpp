@@ -110,11 +110,11 @@ class Recorder final : public core::RecordSink {
   // Ends the run. `events`: see Outcome; `fault_problems`, `planned`: see Judge::judgement.
   Outcome end(std::uint64_t events, const std::vector<std::string>& fault_problems,
               const std::vector<core::EventId>& planned = {});
-  // For a test with clients: see Judge. Outcome::sent stays that of end().
-  [[nodiscard]] const Judge& judge() const { return judge_; }
-  void begin_overtime() { judge_.begin_overtime(timeline_.now()); }
-  void end_overtime();
-  void conclude(Outcome& outcome);
+  // For programs and servers: see Judge. Outcome::sent ends here.
+  void begin_overtime(Duration steady);
+  [[nodiscard]] Judge& judge() { return judge_; }
+  // Runs the scenario's `expect.command`, if it has one; else end() does.
+  void run_command();
 
  private:
   static constexpr std::uint64_t kTellTimeEvery = 1024;  // records of one kind
@@ -126,6 +126,7 @@ class Recorder final : public core::RecordSink {
 
     [[nodiscard]] bool is_over() const { return seen >= record.nth; }
   };
+  void count_unread();
   void choose_read_messages();
   void write(const core::Record& record);
   void write_violations();
@@ -157,6 +158,8 @@ class Recorder final : public core::RecordSink {
   std::vector<TriggeredFault> triggered_;
   std::vector<Violation> violations_;  // revealed by the present record
   SentTotals sent_;
+  std::optional<SentTotals> sent_before_overtime_;
+  std::optional<bool> command_held_;  // no value: it has not run
   StruckItems items_;
   StruckTypes types_;
   core::EventNames names_;

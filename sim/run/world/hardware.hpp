@@ -14,6 +14,7 @@ class Pacer {
   // Until that time, or until a real process has done something. Returns how far the timeline may go.
   virtual core::Instant wait_until(core::Instant next) = 0;
   virtual void take_input() = 0;  // schedules what they have done
+  [[nodiscard]] virtual Duration on_timeline(Duration real) const = 0;
 };
 
 class Hardware {

@@ -37,7 +37,7 @@ bool passes_with_instant_disks(Scenario scenario, std::uint64_t seed) {
 // in which the nodes must test the rule. Nodes that never report anything fail that run, too.
 std::string cause_of_missing_case(const Scenario& scenario, std::uint64_t seed) {
   // The times of a shrunk file fit its own seed. With another, a request may come before the leader does.
-  if (scenario.is_saved_failure && seed != scenario.seed && passes(scenario))
+  if (!scenario.saved_failure.empty() && seed != scenario.seed && passes(scenario))
     return "as this is not the file's own seed; the run with seed " + std::to_string(scenario.seed) + " passes";
   // A node that acted before its save had ended is fixed by waiting for the save. In the shrunk file of that bug, the
   // fixed node crashes while it waits.

@@ -52,10 +52,10 @@ class ProgramNodes final : public Nodes {
   [[nodiscard]] bool done() const override { return programs_->done(); }
   [[nodiscard]] std::string directory() const override { return programs_->directory(); }
   void ask(const Questions& questions) override { outside_.ask(questions); }
-  void end_time() override {
-    outside_.end_time();
-    programs_->end_time();
-  }
+  void begin_overtime(const Aftermath& aftermath) override { outside_.begin_overtime(aftermath); }
+  [[nodiscard]] bool are_starting() const override { return programs_->are_starting(); }
+  void end_time() override { programs_->end_time(); }
+  bool have_questions() override { return outside_.has_questions(); }
   void end() override {
     outside_.end();
     programs_->end();

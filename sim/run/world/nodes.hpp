@@ -44,10 +44,13 @@ class Nodes {
   [[nodiscard]] virtual std::string directory() const { return ""; }  // see CommandLauncher
   // Their test has nothing left to do, and the run may end before its time.
   [[nodiscard]] virtual bool done() const { return false; }
-  // Their clients make these requests, as far as they are free to.
+  // For the overtime, in this order. REQUIRES: the aftermath outlives the nodes.
+  virtual void begin_overtime(const Aftermath& /*aftermath*/) {}
+  [[nodiscard]] virtual bool are_starting() const { return false; }  // some server is not ready yet, or keeps ending
+  virtual void end_time() {}                                         // judges all that a further request could repair
+  virtual bool have_questions() { return false; }                    // their clients, besides those of the judge
+  // Their clients make these requests and their own, as far as they are free to.
   virtual void ask(const Questions& /*questions*/) {}
-  // The time is over: judges all that a further request could repair. Overtime may follow.
-  virtual void end_time() {}
   // The run is over: records what can be known only now.
   virtual void end() {}
   // All processes are gone.

@@ -51,10 +51,14 @@ class Outside {
   // next_timer() has come.
   virtual void on_timers(core::Instant now, Output& out) = 0;
   [[nodiscard]] virtual core::Instant next_timer() const = 0;  // never(): none
-  // Makes these requests, as far as clients are free to.
+  // The load is over. REQUIRES: the aftermath outlives this.
+  virtual void begin_overtime(core::Instant /*now*/, const Aftermath& /*aftermath*/) {}
+  // In overtime: it needs further answers to judge the run.
+  [[nodiscard]] virtual bool has_questions(core::Instant /*now*/) { return false; }
+  // Makes these requests, and in overtime its own, as far as clients are free to.
   virtual void ask(core::Instant /*now*/, const Questions& /*questions*/, Output& /*out*/) {}
-  // The run's time is over: what was wrong so far. From now on, only ask() makes requests.
-  [[nodiscard]] virtual std::vector<Problem> end_time(core::Instant /*now*/) { return {}; }
+  // What it has found wrong since the last call.
+  [[nodiscard]] virtual std::vector<Problem> take_problems() { return {}; }
   // The run is over: what else was wrong in it. To be called once.
   [[nodiscard]] virtual std::vector<Problem> end(core::Instant now) = 0;
 };

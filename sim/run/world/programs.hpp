@@ -20,6 +20,7 @@ class Programs {
   virtual Hardware& hardware() = 0;             // likewise
   [[nodiscard]] virtual bool done() const = 0;  // see Nodes
   [[nodiscard]] virtual std::string directory() const { return ""; }  // likewise
+  [[nodiscard]] virtual bool are_starting() const { return false; }   // likewise
   virtual void end_time() {}                                          // likewise
   // The run is over, and the outside has ended: records what can be known only now.
   virtual void end() = 0;

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/trace/record.hpp"
+#include "sim/judge/verdict/undecided.hpp"
 #include "sim/run/record/outcome.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -22,6 +23,10 @@ struct Shortcuts {
   // again. A failure has to be confirmed without.
   bool shared_starts = false;
   bool stores_nothing = false;  // of programs, even if the command has --store
+  // For their overtime. With less `steady`, nodes that flap slowly may pass. With a shorter limit, slow ones may fail,
+  // so a failure has to be confirmed without. With the limit 0 there is no overtime.
+  Duration steady = kSteadyAgreement;
+  Duration longest_overtime = Duration::forever();
 };
 
 // The same scenario and seed give the same records and the same digest. Each record also goes to each of `sinks`, in

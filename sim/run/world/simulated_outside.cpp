@@ -32,6 +32,17 @@ void SimulatedOutside::ask(const Questions& questions) {
   carry_out();
 }
 
+void SimulatedOutside::begin_overtime(const Aftermath& aftermath) {
+  outside_.begin_overtime(timeline_.now(), aftermath);
+  report(outside_.take_problems());
+}
+
+bool SimulatedOutside::has_questions() {
+  const bool has_any = outside_.has_questions(timeline_.now());
+  report(outside_.take_problems());
+  return has_any;
+}
+
 void SimulatedOutside::report(const std::vector<Outside::Problem>& problems) {
   for (const Outside::Problem& problem : problems) {
     const core::Details details{

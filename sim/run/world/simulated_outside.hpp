@@ -21,8 +21,9 @@ class SimulatedOutside final : public Devices {
   void on_timer(const Due& due) override;
   std::string take_report(const Due& due) override;
   void ask(const Questions& questions);
-  // Both write a `violation` record for each problem.
-  void end_time() { report(outside_.end_time(timeline_.now())); }
+  // These write a `violation` record for each problem that is known by then.
+  void begin_overtime(const Aftermath& aftermath);
+  bool has_questions();
   void end() { report(outside_.end(timeline_.now())); }
 
  private:

@@ -11,11 +11,11 @@ namespace sim {
 World::World(const Scenario& scenario, std::uint64_t seed, std::span<core::RecordSink* const> sinks,
              DecisionLog* decisions, const Shortcuts& shortcuts)
     : scenario_{scenario},
-      ends_at_rest_from_{scenario.test ? scenario.test->stop : shortcuts.ends_at_rest_from},
+      shortcuts_{shortcuts},
       network_{scenario, seed},
       recorder_{scenario, timeline_, sinks, shortcuts.digest},
-      nodes_{nodes_of(scenario, seed, {timeline_, network_, recorder_, shortcuts.shared_starts,
-                                       shortcuts.stores_nothing})},
+      nodes_{nodes_of(scenario, seed,
+                      {timeline_, network_, recorder_, shortcuts.shared_starts, shortcuts.stores_nothing})},
       cluster_{scenario, seed, timeline_, network_, recorder_, *nodes_, decisions},
       faults_{scenario, seed, timeline_, network_, cluster_, recorder_, decisions},
       load_clients_{scenario, timeline_, cluster_, recorder_},
@@ -35,7 +35,8 @@ Outcome World::run() try {
   if (clients_) clients_->schedule();
   cluster_.start_all();
   run_pending();
-  for (Duration end = ends_at_rest_from_;; end = end + scenario_.group.timing.heartbeat_interval) {
+  const Duration earliest_end = scenario_.test ? scenario_.test->stop : shortcuts_.ends_at_rest_from;
+  for (Duration end = earliest_end;; end = end + scenario_.group.timing.heartbeat_interval) {
     run_until(std::min(end, scenario_.duration));
     if (end >= scenario_.duration || runs_away()) break;
     if (node_traits(scenario_).serve_requests ? nodes_->done()
@@ -43,17 +44,12 @@ Outcome World::run() try {
       break;
     if (scenario_.expect.available_within) nodes_->ask(recorder_.judge().open_outages());
   }
-  runs_away() ? send_limit_->report(scenario_.group, recorder_) : nodes_->end_time();
-  const bool has_overtime = needs_overtime();
-  if (!has_overtime && !runs_away()) nodes_->end();
   const std::uint64_t events =
       recorder_.count(core::Kind::send) + recorder_.count(core::Kind::recv) + cluster_.timers_fired();
-  Outcome outcome = recorder_.end(events, faults_.problems(recorder_), workload_.planned_ids());
-  if (has_overtime) {
-    play_overtime(outcome.judgement);
-    nodes_->end();
-  }
-  if (has_clients(scenario_)) recorder_.conclude(outcome);
+  const std::vector<std::string> fault_problems = faults_.problems(recorder_);
+  if (scenario_.test && !runs_away()) play_overtime();
+  runs_away() ? send_limit_->report(scenario_.group, recorder_) : nodes_->end();
+  Outcome outcome = recorder_.end(events, fault_problems, workload_.planned_ids());
   cluster_.stop_all();
   nodes_->add_report(outcome);
   return outcome;

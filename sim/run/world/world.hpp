@@ -39,8 +39,9 @@ class World {
   [[nodiscard]] const SimulatedHost& host(Member member) const { return cluster_.host(member); }
 
  private:
-  [[nodiscard]] bool needs_overtime() const;
-  void play_overtime(const Judgement& so_far);
+  class Overtime;
+
+  void play_overtime();
   void run_until(Duration end);
   void run_events(core::Instant end);
   void dispatch(const Due& due);
@@ -49,7 +50,7 @@ class World {
   [[nodiscard]] bool runs_away() const { return send_limit_ && send_limit_->exceeded(); }
 
   const Scenario& scenario_;
-  Duration ends_at_rest_from_;
+  Shortcuts shortcuts_;
   Timeline timeline_;
   Network network_;
   std::optional<SendLimit> send_limit_;

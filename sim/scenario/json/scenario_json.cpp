@@ -111,7 +111,9 @@ Json workload(const KeyWriter& write) {
 
 Json expect(const KeyWriter& write) {
   const sim::Expect& expect = write.scenario.expect;
-  Json json{{"invariants", expect.all_invariants ? Json("all") : Json(expect.invariants)}};
+  Json json = Json::object();
+  if (write.with_defaults || !expect.all_invariants)
+    json["invariants"] = expect.all_invariants ? Json("all") : Json(expect.invariants);
   sim::Expect standard = format::default_expect(write.scenario.group.timing);
   // Without `settle` in the file, a test would get another default `stop`. So it is written, whatever its value.
   if (standard.settle != sim::shortest_settle(write.scenario.group.timing)) standard.settle = core::Duration::forever();

@@ -121,7 +121,7 @@ std::string scenario_yaml(const sim::Scenario& scenario, const std::string& comm
   const Json expect = take("expect");
   for (const auto& [key, value] : json.items()) text.map(key, value);
   text.gap();
-  text.line("expect:");
+  if (!expect.empty()) text.line("expect:");
   for (const auto& [key, value] : expect.items()) text.line("  " + key + ": " + flow_yaml(value));
   return text.text();
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/rules.hpp"
+#include "sim/scenario/settle.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/random/swarm_parts.hpp"
 
@@ -100,6 +101,7 @@ Expect general(const Scenario& scenario) {
   out.available_within = given.available_within;
   out.two_leaders_at_most = given.two_leaders_at_most;
   if (node_traits(scenario).have_roles) return out;  // `liveness` and `bully` ask for what follows
+  out.overtime = overtime_limit(given);
   out.delivered_all = given.delivered_all;
   if (const auto most = send_limit_of(scenario)) out.at_most = {{core::Kind::send, *most}};
   out.leader_within = given.leader_within;

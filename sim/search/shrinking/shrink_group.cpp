@@ -89,6 +89,7 @@ void expect_no_more(ShrinkSearch& search) {
   standard.command = search.best().expect.command;
   if (node_traits(search.best()).are_observed)
     standard = with_general_expectations(search.best()).expect;  // they judge a fix
+  standard.overtime = search.best().expect.overtime;
   change(search, [&](Scenario& scenario) { scenario.expect = standard; });
   reset_each_key(search, format::expect_keys, standard,
                  [](Scenario& scenario) { return std::array{&scenario.expect}; });
@@ -113,7 +114,9 @@ void simplify_group(ShrinkSearch& search) {
     format::timing_keys(settings.timing, key);
     format::group_keys(settings, key);
   };
-  reset_each_key(search, settings_keys, core::Config{}, all_settings);
+  core::Config standard;
+  if (search.best().test) standard.quorum = search.best().group.quorum;  // it says what the nodes promise
+  reset_each_key(search, settings_keys, standard, all_settings);
 }
 
 void simplify_network(ShrinkSearch& search) {

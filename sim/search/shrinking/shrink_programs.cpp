@@ -87,33 +87,13 @@ std::optional<Scenario> with_one_cut(const Scenario& scenario, const Observed& r
   return without_nodes(out, others);
 }
 
-bool disturbs(const Action& action) {
-  return !has_effect(
-      action, effect::kStart | effect::kEndOthers | effect::kUse | effect::kClock | effect::kDisk | effect::kDamage);
-}
-
-bool outlasts_test(const Scenario& scenario, const Fault& fault) {
-  const Duration stop = scenario.test->stop;
-  const auto* at = std::get_if<At>(&fault.trigger);
-  const auto* every = std::get_if<Every>(&fault.trigger);
-  const bool begins_late = (at != nullptr && at->at >= stop) || (every != nullptr && every->until >= stop);
-  return disturbs(fault.action) && (begins_late || in_force(scenario, fault, stop));
-}
-
-bool may_strike_late(const Scenario& scenario) {
-  const auto waits_for_record = [](const Fault& fault) {
-    return std::holds_alternative<When>(fault.trigger) && !is_use(fault.action);
-  };
-  return time_of_calm(scenario) >= scenario.test->stop && std::ranges::any_of(scenario.faults, waits_for_record);
-}
-
-std::size_t outages_after_test(const Scenario& scenario) {
-  constexpr FaultEffects kOutage =
-      effect::kStop | effect::kPause | effect::kCloseLinks | effect::kFailWrites | effect::kDelaySyncs;
+std::size_t outages_at_end(const Scenario& scenario) {
+  const bool has_calm = any_fault(scenario, effect::kCalm);
   std::size_t count = 0;
   for (const Fault& fault : scenario.faults) {
-    if (!has_effect(fault.action, kOutage)) continue;
-    const bool stays = std::holds_alternative<When>(fault.trigger) ? !fault.lasts && may_strike_late(scenario)
+    if (!takes_nodes_away(fault.action) && !has_effect(fault.action, effect::kFailWrites | effect::kDelaySyncs))
+      continue;
+    const bool stays = std::holds_alternative<When>(fault.trigger) ? !fault.lasts && !has_calm
                                                                    : in_force(scenario, fault, scenario.duration);
     if (stays) count += std::max<std::size_t>(1, nodes_of(fault.action).size());
   }
@@ -126,14 +106,10 @@ bool fails_before_end(ShrinkSearch& search) {
 
 }  // namespace
 
-Recovery recovery_in(const Scenario& scenario) {
+Harshness harshness_of(const Scenario& scenario) {
   if (!scenario.test) return {};
-  return {.time = scenario.duration - scenario.test->stop,
-          .disturbed = std::any_of(scenario.faults.begin(), scenario.faults.end(),
-                                   [&](const Fault& fault) { return outlasts_test(scenario, fault); }),
-          .open = may_strike_late(scenario),
-          .early = first_trouble(scenario) < scenario.test->ready_by,
-          .outages = outages_after_test(scenario),
+  return {.early = first_trouble(scenario) < scenario.test->ready_by,
+          .outages = outages_at_end(scenario),
           .nodes = scenario.group.size()};
 }
 

@@ -29,11 +29,9 @@ bool ShrinkSearch::saves_runs() const {
 std::optional<Scenario> ShrinkSearch::valid(std::optional<Scenario> candidate) const {
   if (candidate) candidate = completed(std::move(*candidate));
   if (!candidate) return std::nullopt;
-  const Recovery left = recovery_in(*candidate);
-  const bool enough = left.time >= recovery_.time && (recovery_.disturbed || !left.disturbed) &&
-                      (recovery_.open || !left.open) && (recovery_.early || !left.early);
-  const bool can_serve = left.outages == 0 || (left.outages <= recovery_.outages && left.nodes == recovery_.nodes);
-  return enough && can_serve ? std::move(candidate) : std::nullopt;
+  const Harshness left = harshness_of(*candidate);
+  const bool can_serve = left.outages == 0 || (left.outages <= harshness_.outages && left.nodes == harshness_.nodes);
+  return can_serve && (harshness_.early || !left.early) ? std::move(candidate) : std::nullopt;
 }
 
 bool ShrinkSearch::add_smaller(std::optional<Scenario> candidate, std::vector<Scenario>& batch) const {

@@ -12,16 +12,14 @@
 
 namespace sim {
 
-// What right programs need after a test. Without it they would fail, too, so no smaller scenario has less of it.
-struct Recovery {
-  Duration time;           // between the last random request and the end
-  bool disturbed = false;  // by faults that outlast the test
-  bool open = false;       // to faults that wait for a record, since no calm comes in time
-  bool early = false;      // a fault may strike before the servers are ready
-  std::size_t outages = 0;  // targets that still cannot serve or talk after the test
+// What programs need not survive unless their scenario asks for it. So no smaller scenario has more of it.
+struct Harshness {
+  bool early = false;       // a fault may strike before the servers are ready
+  std::size_t outages = 0;  // targets that still cannot serve or talk at the end
   std::size_t nodes = 0;    // beside an outage, fewer may have no quorum
 };
-Recovery recovery_in(const Scenario& scenario);  // nothing, if it tests no programs
+
+Harshness harshness_of(const Scenario& scenario);  // none, if it tests no programs
 
 class ShrinkSearch {
  public:
@@ -31,7 +29,7 @@ class ShrinkSearch {
   ShrinkSearch(Scenario failing, TestOracle& oracle, bool other_seeds)
       : best_{std::move(failing)},
         cost_{cost_of(best_)},
-        recovery_{recovery_in(best_)},
+        harshness_{harshness_of(best_)},
         oracle_{oracle},
         other_seeds_{other_seeds} {}
 
@@ -81,7 +79,7 @@ class ShrinkSearch {
 
   Scenario best_;
   ScenarioCost cost_;
-  Recovery recovery_;  // of the first scenario
+  Harshness harshness_;  // of the first scenario
   TestOracle& oracle_;
   bool other_seeds_;
   std::size_t tried_ = 0;

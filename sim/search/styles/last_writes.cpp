@@ -61,8 +61,4 @@ void end_some_writes_early(Scenario& out, Duration serves_by) {
   if (earliest <= end && end < end_of_writes(test)) test.stop_writes = end;
 }
 
-bool writes_end_early(const Scenario& scenario) {
-  return scenario.test->stop_writes && *scenario.test->stop_writes < time_of_calm(scenario);
-}
-
 }  // namespace sim

@@ -9,7 +9,4 @@ namespace sim {
 // `serves_by`: when the nodes have begun to serve.
 void end_some_writes_early(Scenario& out, Duration serves_by);
 
-// The clients write nothing after the faults, so the run cannot show whether the group takes writes again.
-bool writes_end_early(const Scenario& scenario);
-
 }  // namespace sim

@@ -266,7 +266,7 @@ Probe probe_programs(const Scenario& given, const FaultKinds& kinds) {
   RunFacts facts{run};
   Outcome outcome;
   const std::optional<Failure> found =
-      try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &facts});
+      try_out(run, run.seed, &outcome, std::array<core::RecordSink*, 2>{&reader, &facts}, {.longest_overtime = {}});
   Probe probe = reader.result(end_of_setups(given, outcome.programs), outcome.programs.ready_at - core::Instant{});
   if (found && found->signature != kRunaway && !found->rule().is(failure::kOmission))
     probe.finding = {*found, fair_run(plan, *found, given, kinds)};

@@ -14,6 +14,7 @@
 #include "sim/search/shrinking/shrink_edit.hpp"
 #include "sim/search/styles/draft.hpp"
 #include "sim/search/styles/last_writes.hpp"
+#include "sim/search/styles/lasting_faults.hpp"
 #include "sim/search/styles/link_troubles.hpp"
 #include "sim/search/styles/troubles.hpp"
 
@@ -170,7 +171,7 @@ void begin_draft(Draft& draft, const Style& style) {
     draft.add(At{}, DiskFault{DiskFault::What::lose_unsynced, everybody()});
 }
 
-// Only what is judged at the end needs time there.
+// Final reads and the loads of the file need time at the end. The overtime gives it to all else.
 void end_draft(Draft& draft) {
   const Scenario& given = draft.search.given;
   Scenario& out = draft.out;
@@ -178,10 +179,9 @@ void end_draft(Draft& draft) {
     const auto* at = std::get_if<At>(&fault.trigger);
     return at != nullptr && at->at > draft.until && !is_use(fault.action);
   });
-  draft.add(At{draft.until}, Calm{everybody()});
-  out.test->stop = draft.until + draft.random.span(draft.timeout * 26 / 10, draft.timeout * 3);
-  const bool judged_at_end = reads_at_end(out.test->test) || out.expect.delivered_all || out.expect.final_leader ||
-                             out.expect.leader_within || draft.has_fixed_load() || !out.expect.command.empty();
+  const Duration recovery = draft.random.span(draft.timeout * 26 / 10, draft.timeout * 3);
+  out.test->stop = end_faults(draft, recovery) + recovery;
+  const bool judged_at_end = reads_at_end(out.test->test) || draft.has_fixed_load();
   const Duration rest = given.file.empty() ? out.expect.settle : given.duration - given.test->stop;
   out.duration = out.test->stop + (judged_at_end ? rest : Duration::s(1));
   for (auto& [kind, most, type] : out.expect.at_most)
@@ -200,15 +200,6 @@ void add_duplicates(Draft& draft) {
   LinkPatch copies;
   copies.duplicate_ppm = 50'000 + draft.random.ppm(450'000);
   draft.add(At{}, LinkFault{everybody(), everybody(), copies});
-}
-
-// A monitor may demand progress at the end, so the nodes need time for it after the last fault.
-void leave_time_to_settle(Scenario& out) {
-  if (!out.test->monitor_judges_end) return;
-  const Duration given = out.duration;
-  out.duration = given + out.expect.settle;  // a fault at the very end may strike now
-  const Duration calm = std::max(out.test->stop, last_disturbance(out));
-  out.duration = std::max(given, calm + out.expect.settle);
 }
 
 }  // namespace
@@ -264,7 +255,6 @@ Scenario draw_run(const ProgramSearch& search, std::uint64_t seed) {
   }
   keep_allowed_link_troubles(draft);
   end_some_writes_early(out, search.probe.serves_by);
-  leave_time_to_settle(out);
   out.name = (out.file.empty() ? out.test->test : search.given.name) + "-" + std::to_string(seed);
   out.description = std::string{"Drawn in the style "} + style.name + ".";
   if (std::ranges::count(out.expect.tolerated, kMissedFault) == 0) out.expect.tolerated.emplace_back(kMissedFault);

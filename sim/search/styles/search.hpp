@@ -1,5 +1,5 @@
 // The search for failures of programs and servers: after a probe, the styles of a table take turns. Right programs pass
-// all runs, since each has only allowed kinds of fault, and ends them before the clients stop.
+// all runs, since each has only allowed kinds of fault, and ends all but those that last in the file.
 #pragma once
 
 #include "sim/search/random/swarm.hpp"

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/settle.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/random/swarm_parts.hpp"
 #include "sim/search/shrinking/shrink_edit.hpp"
@@ -144,6 +145,7 @@ Scenario shuffle(const Scenario& scenario, std::uint64_t seed) {
     out.faults.insert(out.faults.end(), operation.begin(), operation.end());
   }
   expect_no_output(out);
+  out.expect.overtime = overtime_limit(out.expect);
   out.test->stop = end + settle;
   out.test->stop_writes.reset();
   out.duration = out.test->stop + (scenario.duration - scenario.test->stop);

@@ -5,8 +5,10 @@
 
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/exponents.hpp"
+#include "sim/scenario/late_faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/reader.hpp"
+#include "sim/scenario/request_rates.hpp"
 #include "tools/base/exit_code.hpp"
 #include "tools/base/scenario_files.hpp"
 
@@ -22,6 +24,10 @@ constexpr std::string_view kExample = "- {scenario: broadcast.yaml, seeds: 1..10
 std::string unfit(const sim::Scenario& scenario) {
   if (!node_traits(scenario).serve_requests)
     return "tests no program; add a test to its workload, as in {test: broadcast}";
+  if (has_clients(scenario) && !makes_requests(scenario))
+    return "tests nothing, since its clients make no request; start them earlier, or give a longer duration";
+  if (has_clients(scenario) && stops_all_before_load(scenario))
+    return "tests nothing, since no node runs while its clients ask; end that fault with `for`";
   if (scenario.expect.violations.empty()) return "";
   return "passes only if the program is wrong; leave out `violations` under `expect`";
 }

@@ -76,13 +76,14 @@ class HostedNodes final : public ProgramComputers {
 
   sim::Notes end_time() override {
     sim::Notes notes;
-    monitor_.end(notes);
+    monitor_.end_time(notes);
     if (std::optional<sim::Note> note = note_on_silence(nodes_)) notes.push_back(std::move(*note));
     return notes;
   }
 
   sim::Notes end() override {
     sim::Notes notes = ProgramComputers::end();
+    monitor_.end(notes);
     for (core::Member member = 0; member < nodes_.nodes.size(); ++member)
       if (HostedObject* const object = nodes_.nodes[member].object) report_destructor(member, object->destroy());
     if (const std::vector<std::string> names = without_effect(run_.scenario); !names.empty())

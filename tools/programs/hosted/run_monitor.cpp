@@ -76,6 +76,11 @@ void RunMonitor::on_fact(core::Member node, const std::string& type, const std::
   step_all({HostedObject::Kind::fact, body, type, node});
 }
 
+void RunMonitor::end_time(sim::Notes& notes) {
+  for (Monitor& monitor : monitors_)
+    if (!monitor.ended && monitor.judges_end) end(monitor, notes);
+}
+
 void RunMonitor::end(sim::Notes& notes) {
   for (Monitor& monitor : monitors_)
     if (!monitor.ended) end(monitor, notes);

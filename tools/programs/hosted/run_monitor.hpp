@@ -22,6 +22,7 @@ class RunMonitor {
   void on_crash(core::Member node);
   // It is recorded at once, since a fault in the middle of the node's step must not part it from the node's saves.
   void on_fact(core::Member node, const std::string& type, const std::string& body);
+  void end_time(sim::Notes& notes);  // ends those that have an on_end(); the others also watch the overtime
   void end(sim::Notes& notes);
 
   [[nodiscard]] const std::vector<sim::RuleAccount>& accounts() const { return accounts_; }

@@ -73,7 +73,8 @@ std::string line_with(const std::string& text, const std::string& file) {
 
 std::optional<fs::path> folder_of_paths(const sim::Scenario& scenario) {
   fs::path own = fs::path{scenario.file}.parent_path();
-  const std::vector<NamedFile> files = scenario.is_saved_failure ? named_files(scenario) : std::vector<NamedFile>{};
+  const std::vector<NamedFile> files =
+      !scenario.saved_failure.empty() ? named_files(scenario) : std::vector<NamedFile>{};
   if (count_found(files, own) == std::ssize(files)) return own;
   std::ptrdiff_t depth = 0;  // of the folder that it was saved in, below the highest that it names
   for (const NamedFile& file : files) depth = std::max(depth, std::count(file.path.begin(), file.path.end(), ".."));

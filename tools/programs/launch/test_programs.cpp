@@ -13,6 +13,7 @@
 #include "sim/judge/facts/run_facts.hpp"
 #include "sim/judge/histories/check.hpp"
 #include "sim/judge/operations/wire.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/programs/actor/virtual_process.hpp"
 #include "sim/programs/clients/history_problems.hpp"
 #include "sim/programs/clients/maelstrom_clients.hpp"
@@ -52,7 +53,7 @@ namespace {
 namespace fs = std::filesystem;
 
 // One contradiction for all operations that had no success, if fewer than the `wanted` part have succeeded.
-void check_availability(const History& history, double wanted, std::vector<Contradiction>& found) {
+void check_availability(std::span<const Operation> history, double wanted, std::vector<Contradiction>& found) {
   std::vector<std::size_t> without;
   for (std::size_t i = 0; i < history.size(); ++i)
     if (history[i].result != Operation::Result::ok) without.push_back(i);
@@ -74,30 +75,32 @@ bool nodes_always_answer(const sim::Scenario& scenario) {
          scenario.test->stop + plan_of(scenario).request_timeout() <= scenario.duration;
 }
 
+// `of_load`: how many operations were made before the overtime.
 HistoryChecker checker_for(const sim::Scenario& scenario, const std::vector<std::string>& nodes, double availability,
-                           std::set<sim::Note>* notes) {
+                           std::set<sim::Note>* notes, const std::function<std::size_t()>& of_load) {
+  if (!has_clients(scenario)) return [](const std::string&, const History&) { return std::vector<Contradiction>{}; };
   const sim::TestLoad& test = *scenario.test;
   HistoryRules rules{.nodes = nodes};
   rules.set_models(test.consistency_model);
   // In Maelstrom, an echo without an answer is a wrong one.
   const bool total =
       test.total_availability || (sim::workload_named(test.test).always_available && nodes_always_answer(scenario));
-  return [rules, total, availability, notes](const std::string& workload, const History& history) {
+  return [=](const std::string& workload, const History& history) {
     std::vector<Contradiction> found = check_history(workload, history, rules, notes);
-    if (total) check_availability(history, 1, found);
-    if (availability < 1) check_availability(history, availability, found);
+    if (total) check_availability(std::span{history}.first(of_load()), 1, found);
+    if (availability < 1) check_availability(std::span{history}.first(of_load()), availability, found);
     return found;
   };
 }
 
-std::vector<sim::ClientRequest> requests_in(const History& history) {
+std::vector<sim::ClientRequest> requests_in(const History& history, std::size_t of_load) {
   std::vector<sim::ClientRequest> requests;
   for (const Operation& operation : history)
     requests.push_back({.node = operation.node,
                         .begin = operation.begin,
                         .end = operation.end,
                         .body = body_text(operation.request),
-                        .last = operation.last});
+                        .last = operation.last || requests.size() >= of_load});
   return requests;
 }
 
@@ -134,8 +137,7 @@ class TestPrograms final : public sim::Programs {
       : plan_{plan},
         has_workload_{has_clients(scenario)},
         expects_deliveries_{scenario.test->judges_agreement},
-        ends_with_reads_{options.ends_with_reads},
-        check_{checker_for(scenario, plan.node_names, options.availability, &checker_notes_)} {
+        ends_with_reads_{options.ends_with_reads} {
     output_.on_step = [] {
       if (interrupted()) throw CutShort{};
     };
@@ -158,10 +160,9 @@ class TestPrograms final : public sim::Programs {
       notes_.push_back(sim::untested("the monitor, since only a shared object can have one; build with -shared -fPIC"));
     if (options.breakpoint) stop_for_debugger_ = set_breakpoint(*options.breakpoint, run, *computers_);
     if (!has_clients(scenario) && scenario.servers) return;
-    clients_.emplace(plan, seed, [this](const std::string& workload, const History& history) {
-      if (has_workload_) contradictions_ = check_(workload, history);
-      return contradictions_;
-    });
+    clients_.emplace(plan, seed, checker_for(scenario, plan.node_names, options.availability, &checker_notes_, [this] {
+                       return of_load();
+                     }));
     clients_->wait_for([this] { return computers_->ready_at() != core::Instant::never(); });
     clients_->find_roles_in(parts.recorder.facts());
     // An adapter may wait for a server that waits for its peers.
@@ -191,6 +192,7 @@ class TestPrograms final : public sim::Programs {
   [[nodiscard]] bool done() const override { return ends_with_reads_ && clients_->has_read_all(); }
   [[nodiscard]] std::string directory() const override { return folder_.path(); }
 
+  [[nodiscard]] bool are_starting() const override { return computers_->are_starting(); }
   void end_time() override { std::ranges::copy(computers_->end_time(), std::back_inserter(notes_)); }
 
   void end() override {
@@ -205,12 +207,16 @@ class TestPrograms final : public sim::Programs {
   sim::ProgramReport report() override {
     const History none, &history = clients_ ? clients_->history() : none;
     end_store();
-    for (sim::Note& note : unanswered_types(history, plan_).notes) notes_.push_back(std::move(note));
+    for (sim::Note& note : unanswered_types(history, of_load(), plan_).notes) notes_.push_back(std::move(note));
+    if (clients_ && clients_->has_spread_slowly())
+      notes_.push_back({"slow recovery; final reads were incomplete " + sim::in_seconds(kUsualTimeToSpread) +
+                            " after the last fault and write, which fails a file without `expect.overtime`",
+                        sim::Note::Kind::slow_recovery});
     notes_.insert(notes_.end(), checker_notes_.begin(), checker_notes_.end());
-    return {.operations = stats_of(history),
+    return {.operations = stats_of(std::span{history}.first(of_load())),
             .service_messages = clients_ ? clients_->service_messages() : 0,
-            .requests = requests_in(history),
-            .contradictions = by_rule(contradictions_),
+            .requests = requests_in(history, of_load()),
+            .contradictions = by_rule(clients_ ? clients_->contradictions() : std::vector<Contradiction>{}),
             .warnings = warnings(),
             .notes = std::move(notes_),
             .rules = std::move(rules_),
@@ -220,6 +226,8 @@ class TestPrograms final : public sim::Programs {
   }
 
  private:
+  [[nodiscard]] std::size_t of_load() const { return clients_ ? clients_->before_overtime().size() : 0; }
+
   void end_store() {
     const std::unique_ptr<StoredRun> store = std::move(store_);
     if (!store) return;
@@ -237,7 +245,7 @@ class TestPrograms final : public sim::Programs {
 
   [[nodiscard]] sim::RuleAccount workload_account() const {
     const auto answered = std::ranges::count(clients_->history(), Operation::Result::ok, &Operation::result);
-    return {plan_.workload, static_cast<std::uint64_t>(answered), !contradictions_.empty()};
+    return {plan_.workload, static_cast<std::uint64_t>(answered), !clients_->contradictions().empty()};
   }
 
   TestPlan plan_;
@@ -246,8 +254,6 @@ class TestPrograms final : public sim::Programs {
   bool expects_deliveries_;
   bool ends_with_reads_;
   std::set<sim::Note> checker_notes_;
-  HistoryChecker check_;
-  std::vector<Contradiction> contradictions_;  // that it has found
   std::optional<MaelstromClients> clients_;
   NoClients no_clients_;
   RunFolder folder_{"programs"};  // has one for each node
@@ -282,7 +288,7 @@ class TestLauncher final : public sim::ProgramLauncher {
 
 // They may be the limits without which the bug does not show. The arguments of an interpreter name its script.
 void warn_if_arguments_are_dropped(const sim::Scenario& scenario, const std::string& program) {
-  if (!scenario.is_saved_failure || !scenario.test || scenario.servers || scenario.test->program.empty()) return;
+  if (scenario.saved_failure.empty() || !scenario.test || scenario.servers || scenario.test->program.empty()) return;
   const auto own = sim::parse_command(scenario.test->program.front()).value;
   const auto given = sim::parse_command(program).value;
   if (!own || !given || own->size() < 2 || given->size() != 1 || own->front().find('/') == std::string::npos) return;
@@ -354,6 +360,7 @@ TestPlan plan_of(const sim::Scenario& scenario) {
   plan.rate_at = test.rate_at;
   plan.until_answered = test.until_answered;
   plan.stop_writes = test.stop_writes.value_or(plan.stop_writes);
+  plan.overtime = scenario.expect.overtime;
   plan.lacks_cas = sim::lacks_cas(scenario);
   if (!has_clients(scenario) && !scenario.servers) {  // programs get `init` all the same
     plan.workload = "echo";

@@ -33,6 +33,13 @@ std::string problems_text(const Result& result, const Style& style) {
   return others == 0 ? text : text + "  and " + sim::counted(others, "other") + " of these kinds\n";
 }
 
+const char* summary_of(const sim::Judgement& judgement) {
+  if (judgement.passed) return "everything looks good";
+  const auto is_untested = [](const sim::Expectation& one) { return one.held || one.name == "judged"; };
+  return judgement.violations.empty() && std::ranges::all_of(judgement.expectations, is_untested) ? "not tested"
+                                                                                                  : "wrong";
+}
+
 }  // namespace
 
 Json json_of(const Result& result) {
@@ -53,7 +60,7 @@ Json json_of(const Result& result) {
 
 std::string text_of(const Result& result, const Style& style) {
   std::string text = style.mark(result.outcome.judgement.passed) + " seed " + std::to_string(result.job.seed) + ": " +
-                     (result.outcome.judgement.passed ? "everything looks good" : "wrong") + "\n";
+                     summary_of(result.outcome.judgement) + "\n";
   for (const sim::Note& note : result.outcome.judgement.notes) text += "  " + style.yellow("! " + note.text) + "\n";
   text += problems_text(result, style) + program_stats_text(result.outcome);
   if (result.repeatable == true) text += "  repeatable: a second run with this seed was the same\n";

@@ -10,7 +10,8 @@ constexpr std::int64_t kVeryLong = 5;  // times the least length of a long stall
 
 }  // namespace
 
-void StallWatch::Clients::begin(core::Instant at) {
+void StallWatch::Clients::begin(core::Instant at, core::Duration long_from) {
+  if (open == 0 && failed && at - *failed >= long_from * kVeryLong) idle = {*failed, at, true};
   if (open == 0) busy_since = at;
   ++open;
   if (!from) from = at;
@@ -28,11 +29,13 @@ void StallWatch::Clients::serve(core::Instant at) {
 
 void StallWatch::Clients::count_from(core::Instant at) {
   failed.reset();
+  idle.reset();
   from = open > 0 ? std::optional{at} : std::nullopt;
 }
 
 // If nobody has asked for a while after the last failure, and is then served at once, the service may long be back.
 Stall StallWatch::Clients::until_served(core::Instant at, core::Duration long_from) const {
+  if (idle && at - idle->to <= long_from) return {from.value_or(at), idle->from, true};  // a follower was asked first
   const bool was_idle = failed && busy_since - *failed >= long_from / 2 && at - busy_since <= long_from;
   return {from.value_or(at), was_idle ? *failed : at, true};
 }
@@ -42,8 +45,8 @@ Stall StallWatch::Clients::until_end(core::Instant at) const {
 }
 
 void StallWatch::on_begin(core::Member node, core::Instant at) {
-  all_.begin(at);
-  if (node < nodes_.size()) nodes_[node].begin(at);
+  all_.begin(at, long_from_);
+  if (node < nodes_.size()) nodes_[node].begin(at, long_from_);
 }
 
 void StallWatch::on_failed(core::Member node, core::Instant at) {

@@ -49,8 +49,9 @@ class StallWatch {
     core::Instant busy_since;             // `open` has been above 0 since then
     std::optional<core::Instant> from;    // of the present stall
     std::optional<core::Instant> failed;  // its last failure
+    std::optional<Stall> idle;            // the last long time within it in which nobody asked
 
-    void begin(core::Instant at);
+    void begin(core::Instant at, core::Duration long_from);
     void fail(core::Instant at);
     void serve(core::Instant at);
     void count_from(core::Instant at);

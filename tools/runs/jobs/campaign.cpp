@@ -40,7 +40,7 @@ Jobs::Jobs(const std::vector<sim::Scenario>& scenarios, const RunOptions& option
 }
 
 bool Jobs::adds_own_seed(const sim::Scenario& scenario) const {
-  return scenario.is_saved_failure && options_.mode == Mode::sim && !options_.seeds->contains(scenario.seed);
+  return !scenario.saved_failure.empty() && options_.mode == Mode::sim && !options_.seeds->contains(scenario.seed);
 }
 
 std::size_t Jobs::count_of(const sim::Scenario& scenario) const {

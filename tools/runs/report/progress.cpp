@@ -26,7 +26,7 @@ void RunProgress::on(const core::Record& record) {
 
 void RunProgress::on_time(core::Instant now) {
   if (!line_.due()) return;
-  if (now.ns > duration_.ns) return line_.show(sim::in_seconds(now) + " simulated; the clients wait for a recovery");
+  if (now.ns > duration_.ns) return line_.show(sim::in_seconds(now) + " simulated; the nodes have overtime to recover");
   const double percent = 100 * static_cast<double>(now.ns) / static_cast<double>(duration_.ns);
   line_.show(sim::in_seconds(now) + " of " + sim::show(duration_) + " simulated (" +
              std::to_string(static_cast<int>(percent)) + "%)");

@@ -1,28 +1,14 @@
 #include "tools/runs/report/recurrence.hpp"
 
-#include <filesystem>
-#include <fstream>
 #include <set>
 
 #include "sim/judge/verdict/names.hpp"
 
 namespace tools {
-namespace {
-
-// Such a file begins with "# Fails by RULE: ...".
-std::string finding_in(const std::string& file) {
-  constexpr std::string_view kBegin = "# Fails by ";
-  std::string line;
-  if (std::error_code unreadable; std::filesystem::is_regular_file(file, unreadable))
-    std::getline(std::ifstream{file}, line);
-  return line.starts_with(kBegin) ? line.substr(0, line.find(':')).substr(kBegin.size()) : "";
-}
-
-}  // namespace
 
 void Recurrence::add(const Result& result) {
   if (result.job.mode != Mode::live) return;
-  if (runs_ == 0) finding_ = finding_in(result.job.scenario->file);
+  if (runs_ == 0) finding_ = result.job.scenario->saved_failure;
   if (!finding_.empty()) failures_.try_emplace(finding_);
   of_programs_ = result.job.scenario->test.has_value();
   ++runs_;

@@ -256,6 +256,14 @@ std::vector<std::string> Timeline::legend(const std::vector<Slices>& shown, cons
   return out;
 }
 
+// A long overtime in which no node changes would leave little room for the rest.
+Instant Timeline::end_of_picture(Instant end, const std::vector<NodeHistory>& histories) const {
+  core::Duration busy = scenario_.duration;
+  for (const NodeHistory& history : histories)
+    if (!history.empty()) busy = std::max(busy, history.back().at - Instant{});
+  return busy.ns > 0 && end > Instant{} + busy * 2 ? Instant{} + busy * 3 / 2 : end;
+}
+
 std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless, const Style& style,
                            const std::vector<sim::Span>& without_quorum) const {
   if (end.ns <= 0) return "";
@@ -264,7 +272,7 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   std::size_t width = kNoLeader.size();
   for (const Member member : members) width = std::max(width, columns_of(short_name(member, scenario_)));
   const std::size_t columns = style.columns == 0 ? kColumns : std::clamp(style.columns, kColumns / 2, kColumns);
-  const TimeScale scale{end, columns - kIndent - width - kLabelGap};
+  const TimeScale scale{end_of_picture(end, all), columns - kIndent - width - kLabelGap};
   const FaultLanes::Drawing faults = faults_.draw(scale, style);
   const auto line = [&](std::string_view label, const Strip& strip) { return row_of(label, width, strip.text(style)); };
   const Strip load = load_row(scenario_, scale, style);
@@ -287,6 +295,7 @@ std::string Timeline::draw(Instant end, const std::vector<sim::Span>& leaderless
   std::vector<std::string> notes = legend(shown, style);
   if (!without_quorum.empty()) notes.push_back(no_quorum + " no quorum is connected");
   if (members.size() < all.size()) notes.push_back(sim::counted(all.size() - members.size(), "node") + " left out");
+  if (scale.end < end) notes.push_back("the last " + sim::in_seconds(end - scale.end) + " left out");
   if (faults.left_out > 0) notes.push_back(sim::counted(faults.left_out, "fault") + " left out");
   return out + line("", axis(scale, style)) + side_by_side(notes, width, scale.columns, style);
 }

@@ -44,6 +44,7 @@ class Timeline : public core::RecordSink {
   static State state_of(const sim::NodeSpan& span);
 
   void on_fault(const core::Details& fault);
+  [[nodiscard]] core::Instant end_of_picture(core::Instant end, const std::vector<NodeHistory>& histories) const;
   [[nodiscard]] std::vector<NodeHistory> histories() const;  // by member
   [[nodiscard]] std::vector<core::Member> rows_to_show(const std::vector<NodeHistory>& histories) const;
   [[nodiscard]] Slices slices_of(core::Member node, const NodeHistory& history, const TimeScale& scale) const;

@@ -12,8 +12,8 @@
 #include "sim/scenario/pattern_rules.hpp"
 #include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/workloads.hpp"
 #include "sim/search/shrinking/generalise.hpp"
-#include "tools/search/fuzz/excuses.hpp"
 
 namespace tools {
 namespace {
@@ -53,6 +53,11 @@ bool has_same_time(const sim::Scenario& given, const sim::Scenario& smaller) {
   return smaller.duration >= given.duration && (!has_clients(given) || smaller.test->stop >= given.test->stop);
 }
 
+// Without `expect.overtime`, that is all the time which the nodes have for what is judged at the end.
+core::Duration calm_end_of(const sim::Scenario& scenario) {
+  return scenario.duration - std::max(scenario.test->stop, last_disturbance(scenario));
+}
+
 // These nodes for a while, without faults, and with requests only until one succeeds.
 std::set<std::string> violated_when_calm(const sim::Scenario& given, const sim::Scenario& nodes) {
   sim::Scenario calm = sim::without_trouble(nodes);
@@ -62,7 +67,7 @@ std::set<std::string> violated_when_calm(const sim::Scenario& given, const sim::
   calm.test->stop_writes.reset();
   calm.test->start = {};
   calm.test->stop = core::Duration{1};
-  calm.test->until_answered = has_clients(calm);
+  calm.expect.overtime = given.expect.settle * 2;
   sim::Outcome outcome;
   sim::try_out(calm, calm.seed, &outcome);
   std::set<std::string> rules;
@@ -70,14 +75,8 @@ std::set<std::string> violated_when_calm(const sim::Scenario& given, const sim::
     const bool of_pattern = violation.invariant == sim::kPatternUnmatched;
     rules.insert(of_pattern ? sim::rule_of_pattern(violation.condition) : violation.invariant);
   }
-  rules.erase(sim::kFollowerUnmatched);
   for (const std::string& rule : given.expect.tolerated) rules.erase(rule);
   return rules;
-}
-
-core::Duration next_second(core::Duration time) {
-  constexpr core::Duration kSecond = core::Duration::s(1);
-  return kSecond * ((time + kSecond - core::Duration{1}).ns / kSecond.ns);
 }
 
 bool loses_messages(const sim::Scenario& scenario) {
@@ -103,6 +102,12 @@ bool adds_queues(const sim::Scenario& given, const sim::Scenario& smaller) {
          smaller.network.reorder_ppm < given.network.reorder_ppm;
 }
 
+bool may_miss(const sim::Fault& fault) {
+  const sim::LinkPatch* const patch = patch_of(fault.action);
+  return (patch != nullptr && !patch->types.empty()) || has_effect(fault.action, sim::effect::kOneFile) ||
+         (!is_use(fault.action) && depends_on_run(fault));
+}
+
 void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
   if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.subject)) return;
   if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
@@ -112,16 +117,10 @@ void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::
 
 bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
   if (adds_loss(given, smaller) || adds_queues(given, smaller)) return false;
-  const auto has_time_to_start = [](const sim::Scenario& one) {
-    return one.events.empty() && missing_time_to_start(one) <= core::Duration{};
-  };
-  if (sim::rule_named(signature).is(sim::failure::kMayBeUntested) && has_time_to_start(given) &&
-      !has_time_to_start(smaller))
-    return false;
+  if (given.test && !given.expect.overtime && calm_end_of(smaller) < calm_end_of(given)) return false;
   const auto is = [&](unsigned trait) { return sim::rule_named(signature).is(trait); };
   if (!node_traits(given).are_processes || !is(sim::failure::kOmission | sim::failure::kNeedsLoad)) return true;
   if (smaller.group.size() < given.group.size()) return false;
-  if (is(sim::failure::kMayBeUntested) && smaller.seed != given.seed) return false;
   if (is(sim::failure::kNeedsLoad) && !has_same_load(given, smaller)) return false;
   if (is(sim::failure::kNeedsWholeRun) && !has_same_time(given, smaller)) return false;
   return std::ranges::all_of(given.faults, [&](const sim::Fault& use) {
@@ -132,6 +131,12 @@ bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller,
     return !is_use(use.action) ||
            (has_same_fault(smaller, use) && std::ranges::all_of(smaller.faults, leaves_it_alone));
   });
+}
+
+bool needs_unwritten_requests(const sim::Scenario& scenario, const sim::Failure& failure) {
+  return has_clients(scenario) && !sim::workload_named(scenario.test->test).reads_at_end &&
+         failure.signature != sim::kNoRecovery && !failure.rule().is(sim::failure::kOmission) &&
+         failure.at > core::Instant{} + scenario.duration;
 }
 
 bool has_enough_nodes(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature) {
@@ -145,33 +150,10 @@ bool has_enough_nodes(const sim::Scenario& given, const sim::Scenario& smaller, 
   });
 }
 
-sim::Scenario with_time_to_serve(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario shrunk) {
-  if (failure.rule().is(sim::failure::kNeedsLoad)) return shrunk;
-  sim::TestLoad& test = *shrunk.test;
-  if (sim::reads_at_end(test.test)) {
-    test.until_answered = shrunk.events.empty();
-    return shrunk;
-  }
-  test.until_answered = has_clients(shrunk);
-  const core::Duration fails_at = failure.at - core::Instant{};
-  if (!shrunk.events.empty() && fails_at < shrunk.duration) test.stop = std::max(test.stop, next_second(fails_at));
-  const core::Duration calm = std::max(has_clients(shrunk) ? test.stop : core::Duration{}, last_disturbance(shrunk));
-  const core::Duration end = has_clients(shrunk) ? next_second(calm + std::min(given.expect.settle, given.duration))
-                                                 : std::min(next_second(calm + given.expect.settle), given.duration);
-  shrunk.duration = std::max(shrunk.duration, end);
-  return shrunk;
-}
-
 void tolerate_as_before(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario& shrunk) {
   sim::Expect& expect = shrunk.expect;
-  const auto may_miss = [](const sim::Fault& fault) {
-    const sim::LinkPatch* const patch = patch_of(fault.action);
-    return (patch != nullptr && !patch->types.empty()) || (!is_use(fault.action) && depends_on_run(fault));
-  };
   if (std::ranges::any_of(shrunk.faults, may_miss)) tolerate_beside(failure, sim::kMissedFault, expect);
   for (const std::string& rule : given.expect.tolerated) tolerate_beside(failure, rule, expect);
-  if (!given.observe.follower.empty() && !given.observe.implied_roles)
-    tolerate_beside(failure, sim::kFollowerUnmatched, expect);
 }
 
 void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim::Scenario& shrunk) {
@@ -181,17 +163,19 @@ void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim:
     if (one.invariant == sim::kPatternUnmatched) tolerate_beside(failure, sim::rule_of_pattern(one.condition), expect);
     if (one.invariant.starts_with(sim::kMonitorRuleAtEnd) && !failure.signature.starts_with(sim::kMonitorRuleAtEnd))
       tolerate_beside(failure, one.invariant, expect);
-    if (one.invariant == "nothing-answered" && !shrunk.test->until_answered && !sim::reads_at_end(shrunk.test->test) &&
-        !failure.rule().is(sim::failure::kNeedsLoad))
-      tolerate_beside(failure, one.invariant, expect);
-    if (one.invariant == "never-ready" && failure.at.ns < shrunk.test->ready_by.ns)
-      tolerate_beside(failure, one.invariant, expect);
   }
   for (const sim::Expectation& one : outcome.judgement.expectations) {
     const std::string name = one.account().name;
     const sim::Rule& rule = sim::rule_named(name);
     if (!one.held && name != failure.signature && rule.drop != nullptr) rule.drop(expect);
   }
+}
+
+void forget_missed_faults(const sim::Outcome& outcome, sim::Scenario& shrunk) {
+  const auto has_struck = [](const sim::Expectation& one) { return one.name == "faults" && one.held; };
+  if (shrunk.faults.empty() || (std::ranges::any_of(outcome.judgement.expectations, has_struck) &&
+                                std::ranges::none_of(shrunk.faults, may_miss)))
+    std::erase(shrunk.expect.tolerated, sim::kMissedFault);
 }
 
 void demand_test_of(const sim::Failure& failure, sim::Scenario& saved) {
@@ -206,7 +190,7 @@ void ServerActivity::demand_in(sim::Scenario& shrunk, const sim::Failure& failur
                           (first_.contains(core::Kind::deliver) && observes_deliveries(shrunk));
   if (!shrunk.test || must_answer || must_match || !shrunk.expect.at_least.empty()) return;
   for (const core::Kind kind : {core::Kind::send, core::Kind::log}) {
-    if (!first_.contains(kind) || first_.at(kind) >= failure.at) continue;
+    if (!first_.contains(kind) || first_.at(kind) >= std::min(failure.at, core::Instant{} + shrunk.duration)) continue;
     shrunk.expect.at_least = {{kind, 1}};
     return;
   }

@@ -11,20 +11,22 @@ namespace tools {
 // load and time that the rule needs, and no new fault gets in their way.
 bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature);
 
+// The evidence is a request that the clients have made in overtime. A file is clearer if it lists that request.
+bool needs_unwritten_requests(const sim::Scenario& scenario, const sim::Failure& failure);
+
 // Without faults, the nodes of the smaller scenario violate no rule that all nodes keep. Many a program elects nobody
 // if it is alone, for example. Takes one or two runs.
 bool has_enough_nodes(const sim::Scenario& given, const sim::Scenario& smaller, const std::string& signature);
 
-// Adds what the given scenario tolerates, that no leader has to step down, and that a fault may find no target.
+// Adds what the given scenario tolerates, and that a fault may find no target.
 void tolerate_as_before(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario& shrunk);
-
-// Right nodes may refuse all requests that are left, or elect their leader later. So after the failure, the run goes on
-// until they have had time to show that they work.
-sim::Scenario with_time_to_serve(const sim::Scenario& given, const sim::Failure& failure, sim::Scenario shrunk);
 
 // Gives up the patterns and expectations that the shrunk run has not met, but for its failure: it may be too short for
 // them. All others stay, so that a server that does nothing does not pass.
 void excuse_unmet(const sim::Outcome& outcome, const sim::Failure& failure, sim::Scenario& shrunk);
+
+// A file whose faults always find their targets need not tolerate that they do not.
+void forget_missed_faults(const sim::Outcome& outcome, sim::Scenario& shrunk);
 
 // Nodes that never give the failure's rule a case to judge must not pass.
 void demand_test_of(const sim::Failure& failure, sim::Scenario& saved);

@@ -199,7 +199,7 @@ void run_all(const Plan& plan, const Shard& shard, const FuzzOptions& options, c
     return place == 0 ? tests.run_first(drawn, seed, twice, *base) : tests.run(drawn, seed, twice);
   };
   work.use = [&](FuzzRun run) {
-    if (run.excused && is_excused_too_often(run, stats)) run.failure = run.excused;
+    if (is_excused_too_often(run, stats)) run.failure = run.excused;
     if (base != nullptr) run.values = base->values_of(*run.scenario);
     stats.add(run);
     // A wrong program fails again and again, and each run takes long.

@@ -125,6 +125,8 @@ core::Duration earliest_end(const sim::Scenario& scenario) {
 Drawn draw_plain(const sim::ProgramSearch* search, std::uint64_t seed) {
   Drawn drawn{scenario_of(search, seed)};
   if (search == nullptr && seed % kWholeOneIn != 1) drawn.ends_at_rest_from = earliest_end(drawn.scenario);
+  // Ten seconds of heartbeats would take longer than many a run, and nodes that flap do so by their own timeouts.
+  if (drawn.scenario.test && seed % kWholeOneIn != 1) drawn.steady = std::min(drawn.steady, search->probe.timeout);
   return drawn;
 }
 
@@ -143,8 +145,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
   FuzzRun run;
   run.seed = seed;
   run.scenario = std::make_shared<const sim::Scenario>(std::move(drawn.scenario));
-  const std::shared_ptr<const sim::Scenario> as_drawn = run.scenario;
-  const sim::Scenario& scenario = *as_drawn;
+  const sim::Scenario& scenario = *run.scenario;
   const bool of_processes = sim::node_traits(scenario).are_processes;
   run.repeated = of_processes ? twice : is_repeated(seed);
   Coverage coverage(scenario.group.size());
@@ -158,6 +159,7 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
       have_roles ? Sinks{&coverage, &faults, &interrupt} : Sinks{&of_programs, &reach, &faults, &interrupt};
   core::RecordSink* const interrupt_only[] = {&interrupt};
   sim::Shortcuts shortcuts{sim::WithDigest{run.repeated || of_processes}, drawn.ends_at_rest_from, drawn.shared_starts};
+  shortcuts.steady = drawn.steady;
   sim::Outcome outcome;
   try {
     run.failure = sim::try_out(scenario, scenario.seed, &outcome, sinks, shortcuts);
@@ -170,14 +172,12 @@ std::optional<FuzzRun> run_drawn(Drawn drawn, std::uint64_t seed, bool twice) {
     run.warnings.insert(outcome.programs.warnings.begin(), outcome.programs.warnings.end());
     shortcuts.shared_starts = false;  // copies of one start would agree even if two starts did not
     if (run.repeated) compare(scenario, shortcuts, outcome, run);
-    drawn.is_as_written ? excuse_missing_follower(outcome, run) : excuse_if_untested(scenario, outcome, run);
+    if (!drawn.is_as_written) excuse_if_untested(outcome, run);
     if (run.repeated && !run.confirmed && !run.failure)
       run.failure = {sim::kNotRepeatable, outcome.end, "a second run differed; `run --twice` shows where"};
-    const bool is_final =
-        run.failure && !(drawn.may_be_lengthened && run.failure->rule().is(sim::failure::kMayNeedTime));
-    if (is_final && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
+    if (run.failure && !run.repeated && of_processes && run.failure->signature != sim::kRunaway)
       compare(scenario, shortcuts, outcome, run);
-    if (is_final && outcome.count(core::Kind::loss) > 0)
+    if (run.failure && outcome.count(core::Kind::loss) > 0)
       if (const auto advice = advice_on_model(scenario, scenario.seed)) run.failure->detail += "\n  " + *advice;
   } catch (const CutShort&) {
     return std::nullopt;

@@ -22,8 +22,8 @@ struct Drawn {
   sim::Scenario scenario;
   core::Duration ends_at_rest_from = core::Duration::forever();  // see sim::Shortcuts
   bool shared_starts = false;                                    // likewise
-  bool may_be_lengthened = false;  // then a failure that more time may cure is not confirmed
-  bool is_as_written = false;      // it is the file itself, which fails as it does under `run`
+  core::Duration steady = sim::kSteadyAgreement;                 // likewise
+  bool is_as_written = false;  // it is the file itself, which fails as it does under `run`
 };
 
 struct FuzzRun {
@@ -34,7 +34,6 @@ struct FuzzRun {
   std::optional<sim::Failure> failure;
   std::optional<sim::Failure> excused;  // see excuses.hpp
   core::Duration simulated;
-  core::Duration start_needs;     // more load, if faults have kept the nodes from serving at all
   std::uint64_t events = 0;
   bool repeated = false;   // it was run a second time, to compare the digests
   bool confirmed = false;  // a second run, with fresh starts, was the same

@@ -64,7 +64,7 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
       on_smaller_(request.on_smaller),
       is_timed_(request.time && !request.limits_work),
       threads_(request.threads) {
-  share_starts(false);
+  take_shortcuts(false);
   if (request.time) {
     time_ = std::chrono::nanoseconds{request.time->ns};
     last_end_ = Clock::now() + time_;
@@ -80,11 +80,17 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
   needs_trouble_ = !timeless && !fails_without_trouble(scenario);
 }
 
-void ReplayOracle::share_starts(bool shares) {
-  shared_starts_ = shares;
+// A failure within the run's own time needs no steady leader after it.
+void ReplayOracle::take_shortcuts(bool takes) {
+  shortcuts_ = {};
+  if (takes) {
+    shortcuts_.shared_starts = given_.test->program_seed != 0;
+    shortcuts_.longest_overtime = given_.expect.settle + sim::kSteadyAgreement;
+    if (wanted_.at < core::Instant{} + given_.duration) shortcuts_.steady = {};
+  }
   passing_.clear();
   failing_.clear();
-  if (!shares) failing_.emplace(fingerprint(given_), wanted_);
+  if (!takes) failing_.emplace(fingerprint(given_), wanted_);
   smallest_ = given_;
   last_failure_ = wanted_;
 }
@@ -199,10 +205,7 @@ std::optional<core::Instant> ReplayOracle::time_of_failure(const sim::Scenario& 
 ShrinkResult ReplayOracle::result_so_far() const {
   ShrinkResult result{wanted_, {sim::with_new_names(smallest_), tried_}, last_failure_};
   if (!node_traits(given_).serve_requests) return result;
-  sim::Scenario& shrunk = result.shrunk.scenario;
-  tolerate_as_before(given_, wanted_, shrunk);
-  if (tried_ > 0 && !wanted_.rule().is(sim::failure::kOmission | sim::failure::kMayNeedTime))
-    shrunk = with_time_to_serve(given_, last_failure_, shrunk);  // nothing later undoes such a failure
+  tolerate_as_before(given_, wanted_, result.shrunk.scenario);
   return result;
 }
 
@@ -210,7 +213,7 @@ std::optional<sim::Failure> ReplayOracle::failure_in(const sim::Scenario& scenar
   EarlyExit early_exit(scenario.expect, [this] { return cancelled(); });
   core::RecordSink* const sinks[] = {&early_exit};
   try {
-    return sim::try_out(scenario, scenario.seed, nullptr, sinks, {.shared_starts = shared_starts_});
+    return sim::try_out(scenario, scenario.seed, nullptr, sinks, shortcuts_);
   } catch (const sim::Failure& violated) {
     return violated;
   } catch (const Cancelled&) {
@@ -232,6 +235,7 @@ std::optional<sim::Failure> ReplayOracle::wanted_failure_in(const sim::Scenario&
   std::optional<sim::Failure> failure = failure_in(scenario);
   if (!failure || !is_same(wanted_, *failure) || (needs_trouble_ && fails_without_trouble(scenario)))
     return std::nullopt;
+  if (needs_unwritten_requests(scenario, *failure) && !needs_unwritten_requests(given_, wanted_)) return std::nullopt;
   const bool has_fewer_programs = scenario.test && scenario.group.size() < smallest_.group.size();
   if (has_fewer_programs && !has_enough_nodes(given_, scenario, wanted_.signature)) return std::nullopt;
   return failure;

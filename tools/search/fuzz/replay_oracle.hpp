@@ -22,7 +22,7 @@ class ReplayOracle : public sim::TestOracle {
   // `wanted`: how the request's scenario fails.
   ReplayOracle(sim::Failure wanted, const ShrinkRequest& request);
 
-  void share_starts(bool shares);  // see sim::Shortcuts
+  void take_shortcuts(bool takes);  // of programs: shared starts and a short overtime
 
   std::optional<std::size_t> first_failing(const std::vector<sim::Scenario>& candidates) override;
   void progress(const std::string& pass, const sim::Scenario& smallest) override;
@@ -31,7 +31,10 @@ class ReplayOracle : public sim::TestOracle {
   std::optional<core::Instant> time_of_failure(const sim::Scenario& scenario) override;
 
   // The search gets most of the request's time. This grants the rest, for the runs that check its result.
-  void use_all_time() { end_ = last_end_; }
+  void use_all_time() {
+    end_ = last_end_;
+    shortcuts_.longest_overtime = core::Duration::forever();
+  }
   // In the wanted way.
   [[nodiscard]] bool fails(const sim::Scenario& scenario) const { return wanted_failure_in(scenario).has_value(); }
   // How many of the seeds 1 to kTriedSeeds fail by the wanted rule. nullopt: there was no time for all.
@@ -62,7 +65,7 @@ class ReplayOracle : public sim::TestOracle {
   Clock::duration longest_run_{};  // since the last smaller scenario was found
   std::optional<Clock::time_point> end_, last_end_;
   bool needs_trouble_ = false;  // the given scenario does not fail like this without faults and on a perfect network
-  bool shared_starts_ = false;
+  sim::Shortcuts shortcuts_;
   std::set<Fingerprint> passing_;
   std::map<Fingerprint, sim::Failure> failing_;
   std::optional<StatusLine> line_;  // nullopt: shows no progress

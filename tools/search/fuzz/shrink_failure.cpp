@@ -7,6 +7,7 @@
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
+#include "sim/scenario/settle.hpp"
 #include "sim/search/shrinking/concrete.hpp"
 #include "sim/search/shrinking/generalise.hpp"
 #include "sim/search/styles/probe.hpp"
@@ -65,7 +66,7 @@ sim::Scenario most_general(const sim::Scenario& shrunk, const sim::Failure& fail
   const sim::Scenario by_role = with_roles(shrunk).value_or(shrunk);
   if (!can_try_seeds(shrunk, bench)) return by_role;
   std::vector<sim::Scenario> forms{by_role, shrunk};
-  if (!failure.rule().is(sim::failure::kOmission | sim::failure::kMayNeedTime))
+  if (!failure.rule().is(sim::failure::kOmission))
     std::ranges::copy(with_more_time(by_role), std::back_inserter(forms));  // else right nodes might need more, too
   const sim::Scenario* best = &by_role;  // also if no time is left to compare them
   std::optional<unsigned> most;
@@ -83,13 +84,19 @@ std::vector<sim::Scenario> regression_tests(const sim::Scenario& given, const si
                                             const ReplayOracle& bench) {
   if (!node_traits(given).serve_requests) return {shrunk};
   const sim::Failure failure = bench.result_so_far().after;
-  std::vector<sim::Scenario> tests{with_time_to_serve(given, failure, most_general(shrunk, failure, bench)),
-                                   with_time_to_serve(given, failure, shrunk), shrunk};
+  std::vector<sim::Scenario> tests{most_general(shrunk, failure, bench), shrunk};
   for (sim::Scenario& test : tests) tolerate_as_before(given, failure, test);
   return tests;
 }
 
-// nullopt: with fresh starts, the result does not fail in the same way.
+// With it, right nodes pass however early the shrunk run ends. But the failure may be that the nodes are only late.
+void give_overtime(sim::Scenario& scenario, const sim::Failure& failure) {
+  scenario.expect.overtime = overtime_limit(scenario.expect);
+  const std::optional<sim::Failure> again = sim::try_out(scenario, scenario.seed);
+  if (!again || !is_same(failure, *again)) scenario.expect.overtime.reset();
+}
+
+// nullopt: without shortcuts, the result does not fail in the same way.
 std::optional<ShrinkResult> shrink_and_confirm(const sim::Scenario& scenario, const sim::Failure& before,
                                                ReplayOracle& bench) try {
   const sim::Shrunk shrunk = shrink_from_simplest(scenario, before, bench);
@@ -102,6 +109,7 @@ std::optional<ShrinkResult> shrink_and_confirm(const sim::Scenario& scenario, co
         sim::try_out(test, test.seed, &outcome, std::array<core::RecordSink*, 1>{&activity});
     if (!after || !is_same(before, *after)) continue;
     if (node_traits(scenario).are_observed) excuse_unmet(outcome, *after, test);
+    forget_missed_faults(outcome, test);
     activity.demand_in(test, *after);
     const std::optional<unsigned> seeds = can_try_seeds(test, bench) ? bench.failing_seeds(test) : std::nullopt;
     return ShrinkResult{before, {std::move(test), shrunk.tried, shrunk.one_minimal}, *after, seeds};
@@ -122,15 +130,16 @@ std::optional<ShrinkResult> shrink_failure(const ShrinkRequest& request) {
   if (!before) return std::nullopt;
   if (sim::awaits_readiness(scenario))
     scenario.test->ready_by = std::min(time_until_ready(scenario), first_trouble(scenario));
+  if (scenario.test && !scenario.expect.overtime) give_overtime(scenario, *before);
   ShrinkRequest own = request;
   own.scenario = &scenario;
   if (own.time) own.time->ns -= std::chrono::nanoseconds{std::chrono::steady_clock::now() - start}.count();
   ReplayOracle bench(*before, own);
   std::optional<ShrinkResult> result;
-  if (scenario.test && scenario.test->program_seed != 0) {
-    bench.share_starts(true);
+  if (scenario.test) {
+    bench.take_shortcuts(true);
     if (bench.first_failing({scenario})) result = shrink_and_confirm(scenario, *before, bench);
-    bench.share_starts(false);
+    bench.take_shortcuts(false);
   }
   if (!result) result = shrink_and_confirm(scenario, *before, bench);
   if (!result && node_traits(scenario).are_processes) throw BadInput(kCannotRepeat);

@@ -3,10 +3,6 @@
 #include <algorithm>
 
 #include "sim/run/world/send_limit.hpp"
-#include "sim/scenario/node_traits.hpp"
-#include "sim/scenario/rules.hpp"
-#include "sim/scenario/workloads.hpp"
-#include "sim/search/styles/last_writes.hpp"
 #include "tools/base/interrupt.hpp"
 
 namespace tools {
@@ -45,41 +41,6 @@ double message_rate_of(const sim::Scenario& scenario, bool shared_starts) {
       pair_seconds(scenario, end - half.reached) * kStorm * 2 < sim::kLeastSendLimit)
     return 0;
   return static_cast<double>(half.sent) / pair_seconds(scenario, end - core::Instant{});
-}
-
-// The clients only have to see whether the nodes serve by then.
-Drawn with_more_load(Drawn drawn, core::Duration by) {
-  constexpr core::Duration kThinLoad = core::Duration::ms(250);
-  sim::TestLoad& test = *drawn.scenario.test;
-  std::erase_if(test.rate_at, [&](const sim::RateChange& change) { return change.at >= test.stop; });
-  if (has_clients(drawn.scenario) && drawn.scenario.events.empty() && test.interval < kThinLoad)
-    test.rate_at.push_back({test.stop, kThinLoad});
-  test.stop = test.stop + by;
-  drawn.scenario.duration = drawn.scenario.duration + by;
-  return drawn;
-}
-
-// A further write could repair what was lost, so the clients only read, or wait.
-Drawn with_twice_the_time(Drawn drawn) {
-  sim::TestLoad& test = *drawn.scenario.test;
-  const core::Duration more = test.stop;
-  if (has_clients(drawn.scenario) && !sim::reads_at_end(test.test)) {
-    drawn.scenario.duration = drawn.scenario.duration + more;
-    return drawn;
-  }
-  if (has_clients(drawn.scenario) && drawn.scenario.events.empty()) test.stop_writes = end_of_writes(test);
-  return with_more_load(std::move(drawn), more);
-}
-
-// Whether all is delivered shows only after a long idle end, so two of three runs of programs are judged without it.
-std::optional<Drawn> without_idle_end(Drawn drawn, std::uint64_t seed) {
-  sim::Scenario& scenario = drawn.scenario;
-  if (node_traits(scenario).use_sockets || !node_traits(scenario).make_calls || !judges_order(*scenario.test) ||
-      core::mix64(seed) % 3 == 0 || sim::writes_end_early(scenario))
-    return std::nullopt;
-  scenario.duration = std::min(scenario.duration, scenario.test->stop + core::Duration::s(1));
-  scenario.expect.delivered_all = false;
-  return drawn;
 }
 
 }  // namespace
@@ -124,43 +85,12 @@ std::optional<FuzzRun> TestRuns::run_within_limit(const Drawn& drawn, std::uint6
   return std::nullopt;
 }
 
-// Retries that back off, as those of TCP, may stay silent for as long as the faults have lasted.
-std::optional<FuzzRun> TestRuns::run_until_repaired(Drawn drawn, std::uint64_t seed, bool twice) {
-  std::optional<FuzzRun> run = run_within_limit(drawn, seed, twice);
-  if (!run || !run->failure) return run;
-  const std::string rule = run->failure->signature;
-  if (!sim::rule_named(rule).is(sim::failure::kMayNeedTime)) return run;
-  drawn.may_be_lengthened = false;
-  run = run_within_limit(with_twice_the_time(drawn), seed, twice);
-  if (run && !run->failure && rule == "crash-loop" && has_clients(drawn.scenario))  // it may be writes that crash it
-    run = run_within_limit(with_more_load(drawn, drawn.scenario.test->stop), seed, twice);
-  if (run && !run->failure)
-    run->warnings.insert("slow recovery: some runs ended with " + rule + ", and passed with twice the time");
-  return run;
-}
-
-// If the nodes have not yet served at all, a longer load shows whether they ever do.
-std::optional<FuzzRun> TestRuns::run_long_enough(Drawn drawn, std::uint64_t seed, bool twice) {
-  constexpr core::Duration kTimeouts = core::Duration::s(16);  // of the requests before and after the outage
-  drawn.may_be_lengthened = true;
-  const std::optional<Drawn> brief = without_idle_end(drawn, seed);
-  std::optional<FuzzRun> run = brief ? run_within_limit(*brief, seed, twice) : std::nullopt;
-  if (!brief || (run && run->failure)) run = run_until_repaired(drawn, seed, twice);
-  const bool may_load_longer = drawn.scenario.events.empty() && !sim::writes_end_early(drawn.scenario);
-  if (!run || run->failure || run->start_needs <= core::Duration{} || !may_load_longer) return run;
-  std::set<std::string> warnings = std::move(run->warnings);
-  warnings.erase(kTooFewAnswers);
-  run = run_until_repaired(with_more_load(drawn, run->start_needs + kTimeouts), seed, twice);
-  if (run) run->warnings.merge(warnings);
-  return run;
-}
-
 std::optional<FuzzRun> TestRuns::run(Drawn drawn, std::uint64_t seed, bool twice) {
   drawn.shared_starts = drawn.shared_starts && drawn.scenario.test->program_seed != 0;
-  std::optional<FuzzRun> run = run_long_enough(drawn, seed, twice);
+  std::optional<FuzzRun> run = run_within_limit(drawn, seed, twice);
   if (run && run->failure && !run->confirmed && drawn.shared_starts) {
     drawn.shared_starts = false;
-    run = run_long_enough(drawn, seed, twice);
+    run = run_within_limit(drawn, seed, twice);
   }
   if (run) return run;
   const std::scoped_lock lock{mutex_};

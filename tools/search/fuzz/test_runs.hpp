@@ -1,5 +1,4 @@
-// The runs of a search in programs or servers, of which nobody knows beforehand how long they must be. One that sends
-// far more messages than its siblings is stopped. One that ends before the group has recovered is made longer.
+// The runs of a search in programs or servers. One that sends far more messages than its siblings is stopped.
 #pragma once
 
 #include <functional>
@@ -32,8 +31,6 @@ class TestRuns {
  private:
   enum class Siblings : bool { if_measured, measure };
 
-  std::optional<FuzzRun> run_long_enough(Drawn drawn, std::uint64_t seed, bool twice);
-  std::optional<FuzzRun> run_until_repaired(Drawn drawn, std::uint64_t seed, bool twice);
   std::uint64_t limit_for(const Drawn& drawn, Siblings siblings);
 
   Sibling sibling_;
