@@ -82,7 +82,7 @@ bool stops_all_before_load(const Scenario& scenario) {
     const Target& nodes = nodes_of(fault.action);
     const bool of_all =
         std::ranges::count(nodes, Atom::Who::all, &Atom::who) > 0 || nodes.size() >= scenario.group.size();
-    return of_all && !fault.lasts && in_force(scenario, fault, scenario.test->start) &&
+    return of_all && !fault.lasts && in_force(scenario, fault, scenario.test->start + Duration{1}) &&
            in_force(scenario, fault, scenario.duration);
   });
 }

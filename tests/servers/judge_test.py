@@ -177,7 +177,7 @@ class Servers(Lab):
             run = self.simulate(f"print('got a'), NAME == {silent!r} or print('got b')", code, nodes=2, duration="20s",
                                 observe={"deliver": "got (?<text>.)"}, expect={"delivered": "all"})
             self.assertEqual([rule["name"] for rule in run.result["rules"]],
-                             ["prefix_agreement", "expect delivered", "no-recovery"])
+                             ["prefix_agreement", "expect delivered"] + ["no-recovery"] * (not silent))
 
     def test_a_dead_thread_is_shown(self):
         run = self.simulate("import threading; threading.Timer(2, int, ['x']).start()")

@@ -89,7 +89,7 @@ class Search(Lab):
             serve(handle)
             """
         file = self.write(source, server="sleep 999", program="python3 -S server.py",
-                          env={"LATE": "21", "PYTHONPATH": str(SHIPPED)}, workload=[{"test": "g-set", "stop": "8s"}])
+                          env={"LATE": "60", "PYTHONPATH": str(SHIPPED)}, workload=[{"test": "g-set", "stop": "8s"}])
         search = ["fuzz", file, "--faults", "pause", "--runs", 1, "--keep", 2, "--no-shrink"]
         self.assertRegex(self.call(*search, code=1), "(?s)lost-add: 1 run\n    as written.*slow recovery")
         self.assertIn("lost-add: 2 runs", self.call(*search, "--set", "env.LATE=999", code=1))

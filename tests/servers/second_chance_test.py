@@ -1,4 +1,4 @@
-"""The search gives a failed run more time, but nothing that could repair it or keep it from failing again."""
+"""The runs of a search get overtime, but no request in it may repair a loss."""
 import json
 
 from lab import SHIPPED, Lab
@@ -108,11 +108,11 @@ class SecondChance(Lab):
 
     def test_a_late_repair_is_only_slow(self):
         report = self.search(self.file(GOSSIP, 2, CURE="16"), "--faults", "partition", code=0)
-        self.assertIn("slow recovery: some runs ended with lost-add", " ".join(report["warnings"]))
+        self.assertIn("slow recovery", " ".join(report["notes"]))
 
     def test_a_program_that_retries_slowly_is_only_slow(self):
-        report = self.search(self.retrying(every=16, gives_up=9999), "--faults", "partition", code=0)
-        self.assertIn("slow recovery: some runs ended with lost-add", " ".join(report["warnings"]))
+        report = self.search(self.retrying(every=40, gives_up=9999), "--faults", "partition", code=0)
+        self.assertIn("slow recovery", " ".join(report["notes"]))
 
     def test_a_program_that_gives_up_is_found_though_later_writes_would_repair_it(self):
         file = self.retrying(every=1, gives_up=20)

@@ -21,20 +21,23 @@ class Verdict(Lab):
         return run
 
     def test_deliveries(self):
-        self.judge(DELIVER, "#1 a,#2 b", "#1 a")
-        self.judge(DELIVER, "#0 a,#1 b", "#0 a")
+        self.judge(DELIVER, "#1 a,#2 b", "#1 a", ["no-recovery"])
+        self.judge(DELIVER, "#1 a,#2 b", "#1 a", expect={"tolerated": ["no-recovery"]})
+        self.judge(DELIVER, "#0 a,#1 b", "#0 a,#1 b")
+        self.judge(DELIVER, "#0 a,#1 b", "#0 a", ["no-recovery"])
         self.assertIn("'c' at number 2, where another node delivered 'b'",
                       self.judge(DELIVER, "#1 a,#2 b", "#1 a,#2 c", ["prefix_agreement"]).details)
         self.judge(DELIVER, "#1 a,#900000000000 b", "", ["no_gap"])
         self.judge(DELIVER, "#1 a,#2 a", "", ["integrity"])
         self.judge(DELIVER, "#one a", "", ["not-a-number"])
-        self.judge({"deliver": "(?<text>.+)"}, "a,a,b", "a,a")
+        self.judge({"deliver": "(?<text>.+)"}, "a,a,b", "a,a", ["no-recovery"])
+        self.judge({"deliver": "(?<text>.+)"}, "a,a,b", "a,a,b")
         self.judge({"deliver": "(?<text>.+)"}, "a,a,b", "a,b", ["prefix_agreement"])
 
     def test_a_restart_may_repeat_deliveries_but_not_skip_them(self):
         crash = [{"at": "1500ms", "crash": "n1", "for": "500ms"}]
         for observe in (DELIVER, {"deliver": " (?<event>.+)"}):
-            for then, violated in (("#1 a,#2 b", []), ("#3 c", []), (",,#4 d", ["no_gap"])):
+            for then, violated in (("#1 a,#2 b,#3 c,#4 d", []), ("#3 c,#4 d", []), (",,#4 d", ["no_gap"])):
                 self.judge(observe, "#1 a,#2 b," + then, "#1 a,#2 b,#3 c,#4 d", violated, faults=crash)
 
     def test_sample_of_advice_on_a_state_transfer(self):
@@ -95,7 +98,7 @@ class Verdict(Lab):
         self.assertRegex(details(isolate="n1", **{"for": "1500ms"}), remedy)
         self.assertRegex(details(link={"from": "n1", "loss": "100%"}), remedy)
         for fault in {"isolate": "n2"}, {"isolate": "n3"}, {"partition": "n1 | n2 | n3"}:
-            self.assertRegex(details(**fault), "n1 and n2 both lead .* may take 1.000 s$")
+            self.assertRegex(details(**fault), "n1 and n2 both lead .* may take 1.000 s. If the election has no quorum")
 
     def test_exclusive_states(self):
         self.judge(GREEN, "green,green,red", "red,,green")
