@@ -110,6 +110,7 @@ bool may_miss(const sim::Fault& fault) {
 
 void tolerate_beside(const sim::Failure& failure, const std::string& rule, sim::Expect& expect) {
   if (failure.signature == sim::kPatternUnmatched && rule == sim::rule_of_pattern(failure.subject)) return;
+  if (failure.signature == sim::kNoRecovery && rule == sim::kLeaderUnmatched) return;  // it would excuse the failure
   if (rule != failure.signature && std::ranges::count(expect.tolerated, rule) == 0) expect.tolerated.push_back(rule);
 }
 
