@@ -109,8 +109,8 @@ class Stores(Lab):
         self.assertIn("tests nothing", self.call("grade", "rubric.yml", "server.py", code=2))
         self.file("echo", "right", faults=[{"at": "0s", "crash": "all"}])
         self.assertIn("tests nothing", self.call("grade", "rubric.yml", "server.py", code=2))
-        self.assertIn("seed 1: not tested", self.call("maelstrom", "test", "-w", "echo", "--rate", 0, "--bin",
-                                                      sys.executable, "--", "-SB", "server.py", "echo", "right", code=1))
+        node = ["--bin", sys.executable, "--", "-SB", "server.py", "echo", "right"]
+        self.assertIn("seed 1: not tested", self.call("maelstrom", "test", "-w", "echo", "--rate", 0, *node, code=1))
 
 
 class Sets(Lab):
