@@ -13,6 +13,7 @@
 #include "tests/tools/programs.hpp"
 #include "tests/tools/text.hpp"
 #include "tools/programs/launch/test_programs.hpp"
+#include "tools/search/fuzz/fair_shrinking.hpp"
 #include "tools/search/fuzz/fuzz_run.hpp"
 #include "tools/search/fuzz/program_paths.hpp"
 
@@ -142,7 +143,10 @@ TEST_CASE("a smaller test leaves a right program the time that it needs", "[prog
   CHECK(small.test->program.size() == small.group.size());
   REQUIRE(small.faults[0].lasts);
   CHECK(std::get<sim::At>(small.faults[0].trigger).at + *small.faults[0].lasts <= small.test->stop);
-  CHECK(small.duration - small.test->stop >= given.duration - given.test->stop);
+  sim::Scenario with_overtime = given;  // only that makes up for an earlier end
+  with_overtime.expect.overtime = core::Duration::s(300);
+  CHECK(tools::gives_same_chance(with_overtime, small, "lost-broadcast"));
+  CHECK_FALSE(tools::gives_same_chance(given, small, "lost-broadcast"));
   check_valid(small);
 }
 
@@ -204,9 +208,7 @@ TEST_CASE("a load in which nothing could succeed is no finding, but a program th
     return scenarios.front();
   };
   const sim::Scenario right = test_of("python3 " + kPrograms + "raft.py");
-  const auto unlucky = sim::try_out(right, right.seed);  // its only writes come before there is a leader
-  REQUIRE(unlucky);
-  REQUIRE(unlucky->signature == "nothing-answered");
+  CHECK_FALSE(sim::try_out(right, right.seed));  // the only writes of its load come before there is a leader
   CHECK_FALSE(tools::run_drawn({right}, right.seed, false)->failure);
 
   const std::string refuses = folder.path / "refuses.py";
