@@ -22,7 +22,7 @@ class Recovery {
   void begin_overtime(core::Instant at, Duration steady);
   // From now on the clients ask what is undecided.
   void begin_questions(core::Instant at);
-  // The overtime ends, and what is open fails the run. `why`: words that follow a comma.
+  // The overtime ends, and what is open fails the run. `why`: words that follow "that is still so".
   void give_up(core::Instant at, const std::string& why);
   // A server has ended regularly in overtime, as a script does whose `sleep` is over. That ends the overtime, too.
   void on_regular_end(const core::Record& record);
