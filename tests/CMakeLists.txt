@@ -108,13 +108,6 @@ if(TARGET tools_tests)
   set_source_files_properties(../tools/bench/suites/live_group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
-# The tests of tools/ that the gate also runs with sanitizers: the commands that read what nodes answer, and some programs.
-set(sample submit tail admission_client peer_poller virtual_process program_calls program_actor)
-list(TRANSFORM sample REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/tools/\\0_test.cpp")
-test_program(tools_sample SOURCES ${sample} LINKS bellwether_tools_cli)
-set_target_properties(tools_sample_tests PROPERTIES EXCLUDE_FROM_ALL ON)
-add_dependencies(tools_sample_tests bellwether)
-
 # The fuzz targets. Every build replays their corpora; that of the preset `fuzzers` can search, too.
 option(LIBFUZZER "Link the fuzz targets with libFuzzer" OFF)
 file(GLOB sources CONFIGURE_DEPENDS fuzzers/*.cpp)

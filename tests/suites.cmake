@@ -58,9 +58,8 @@ suite(kernel programs 30 ${with_ptrace} ${python} -B ${tests}/kernel/run ${progr
 suite(stores programs 10 ${with_ptrace} ${tests}/disks/stores ${program} --stores sqlite-wal sqlite-delete --runs 2)
 suite(failed_calls programs 15 ${with_ptrace} ${tests}/disks/failed_calls/run ${program} --out ${PROJECT_BINARY_DIR}/failed-calls
   --sizes 1 --stories first-start --only "(sync of data/store.db-wal|history/).*I/O error \\(")
-if(CMAKE_CXX_FLAGS MATCHES sanitize)
-  suite(programs_sample rest 100 ${with_ptrace} $<TARGET_FILE:tools_sample_tests> [programs])
-endif()
+suite(programs_sample programs 40 ${with_ptrace} $<TARGET_FILE:tools_tests> --filenames-as-tags
+  "[#virtual_process_test],[#program_calls_test],[#program_actor_test]")
 suite(servers_sample programs 100 ${tests}/servers/run ${program}
   -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test
   -k node_timing_test -k own_files_test -k overtime_test -k test_sample_of)
