@@ -147,7 +147,8 @@ void thin_test(ShrinkSearch& search) {
   if (!search.best().events.empty()) return;
   if (search.saves_runs() && !has_clients(search.best()) && fails_before_end(search)) return stop_at_failure(search);
   search.begin("fewer requests");
-  const auto thinner = [&](std::size_t i) {
+  const auto thinner = [&](std::size_t i) -> std::optional<Scenario> {
+    if (i % 2 == 0 && !has_clients(search.best())) return std::nullopt;
     Scenario out = search.best();
     TestLoad& test = *out.test;
     const std::int64_t factor = std::int64_t{8} >> i / 2;  // 8, 4, 2

@@ -120,12 +120,16 @@ void shorten_gaps(ShrinkSearch& search) {
   search.begin("shorter gaps");
   std::vector<Duration> moments = distinct_moments(search.best());
   if (moments.size() > kMostTimes) return;
+  // What still fails in overtime seldom depends on a fraction of a second, and each try starts all programs.
+  const bool is_coarse =
+      search.best().expect.overtime && search.time_of_failure() > core::Instant{} + search.best().duration;
   Duration before;
   for (std::size_t i = 0; i < moments.size(); ++i) {
     const Duration gap = moments[i] - before;
     const auto shorter = [&](std::size_t step) -> std::optional<Scenario> {
       const Duration left = step == 0 ? Duration{} : kSteps[kSteps.size() - step];
       if (search.saves_runs() && (left < Duration::s(2) || left * 4 > gap)) return std::nullopt;
+      if (is_coarse && roughness(left) > 0) return std::nullopt;
       if (left >= gap || gap - left >= search.best().duration) return std::nullopt;
       return earlier(search.best(), moments[i], gap - left);
     };

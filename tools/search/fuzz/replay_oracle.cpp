@@ -76,6 +76,7 @@ ReplayOracle::ReplayOracle(sim::Failure wanted, const ShrinkRequest& request)
   const bool timeless = !scenario.steps.empty() ||
                         (sim::node_traits(scenario).are_processes &&
                          !(node_traits(scenario).are_observed && wanted_.rule().is(sim::failure::kOmission))) ||
+                        (wanted_.signature == sim::kNoRecovery && scenario.expect.overtime) ||
                         wanted_.signature == "check";
   needs_trouble_ = !timeless && !fails_without_trouble(scenario);
 }
