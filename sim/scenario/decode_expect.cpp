@@ -47,13 +47,8 @@ void decode_invariants(Fields& fields, Expect& expect, Context& context) {
 }
 
 void check_judged(const Fields& fields, Context& context) {
-  for (const std::string& rule : context.scenario.expect.judged) {
-    if (!context.programs)
-      return context.problems.add(fields.key("judged"), "judged: this is for programs and servers; use `invariants`");
-    if (!counts_cases(rule))
-      context.problems.add(fields.value("judged"),
-                           "judged: no verdict counts the cases of " + sim::quoted(rule) + "; leave it out");
-  }
+  if (!context.programs && !context.scenario.expect.judged.empty())
+    context.problems.add(fields.key("judged"), "judged: this is for programs and servers; use `invariants`");
 }
 
 // A node's name, highest, any or none.

@@ -189,6 +189,11 @@ class Availability(Nodes):
         self.verdict(0, 'REFUSAL if 7 < age < 9 else "serve"')
         self.verdict(1, 'REFUSAL if 7 < age < 11.5 else "serve"')
 
+    def test_overtime_does_not_excuse_a_run_without_a_judged_request(self):
+        file = self.file('"serve"', faults=[{"at": "0s", "partition": [["n1"], ["n2"], ["n3"]]}],
+                         expect={"available_within": "3s", "overtime": "1m"})
+        self.assertIn("✗ available_within: no node of a connected majority was asked", self.call("run", file, code=1))
+
     def test_it_is_decided_beside_a_node_that_stays_down(self):
         faults = [{"at": "7s", "crash": "n1"}]
         self.verdict(1, '"serve" if age < 7 else None', "10s", faults)

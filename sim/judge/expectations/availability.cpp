@@ -77,10 +77,7 @@ Expectation Availability::answer() const {
                      .reason = Reason::no_request,
                      .judged = outages_.judged(),
                      .skipped = outages_.skipped()};
-  if (answer.judged == 0) {
-    answer.held = scenario_.expect.overtime.has_value();  // drawn faults may excuse all requests
-    return answer;
-  }
+  if (answer.judged == 0) return answer;
   Duration longest;
   std::string last_failure;
   answer.detail = "no node failed two judged requests in a row";

@@ -34,10 +34,10 @@ bool has_tested_nothing(const TestedRules& rules) {
          std::ranges::any_of(rules, needs_case, &TestedRules::value_type::first);
 }
 
-// A saved failure lists under `judged` all that it must test. That of a crash lists nothing, and may have no request.
+// A saved failure lists under `judged` all that it must test. One of an earlier release may list nothing.
 void demand_any_test(const Scenario& scenario, Judgement& judgement) {
   if (!judgement.passed || judgement.violation_count > 0) return;
-  if (has_defaults_of_saved_failure(scenario) || scenario.expect.overtime || !scenario.expect.judged.empty()) return;
+  if (has_defaults_of_saved_failure(scenario) || !scenario.expect.judged.empty()) return;
   const TestedRules tested = tested_rules(scenario, judgement.rules);
   if (!has_tested_nothing(tested)) return;
   std::vector<std::string> rules;
