@@ -199,6 +199,7 @@ void Judge::Parts::on_message(const Record& record) {
   if (record.kind == Kind::send && record.node < scenario.group.size() && counts_types)
     ++measured.sent[std::string{type_of_message(record)}];
   measured.silences.on_message(record);
+  if (recovery) recovery->on_message(record);
   facts.known_losses.on_message(record);
   const bool arrived_late = facts.held_up.on(record);
   if (!facts.held_up.update() && !arrived_late) return;
@@ -481,7 +482,8 @@ void Judge::on(const Record& record, std::vector<Violation>& fresh) {
 bool Judge::needs_messages() const {
   const Expect& expect = parts_->scenario.expect;
   return !parts_->facts.held_up.empty() || parts_->progress.needs_messages() || expect.suspected_within ||
-         parts_->counts_types || parts_->facts.conditions.troubled_until() != Instant::never() ||
+         observes_suspicions(parts_->scenario) || parts_->counts_types ||
+         parts_->facts.conditions.troubled_until() != Instant::never() ||
          (parts_->voters_may_change && parts_->facts.electorate.forgetful().count() > 0);
 }
 
@@ -551,7 +553,8 @@ Undecided Judge::undecided(Instant now) const {
   const Expect& expect = parts_->scenario.expect;
   Undecided open = parts_->recovery->undecided(now);
   open.questions.merge(open_outages());
-  if (expect.overtime && !expect.judged.empty() && !parts_->is_calm(now)) open.needs_time = true;
+  if (expect.overtime && std::ranges::any_of(expect.judged, counts_cases) && !parts_->is_calm(now))
+    open.needs_time = true;
   return open;
 }
 
@@ -584,6 +587,7 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
                   std::all_of(result.expectations.begin(), result.expectations.end(),
                               [](const Expectation& expectation) { return expectation.held; });
   if (parts.recovery) parts.recovery->add_to(result);
+  result.detector = parts.measured.detector.report();
   if (!knows_leaders(parts.scenario)) return result;  // what follows is about leaders
   result.leader = parts.facts.leader();
   result.epoch =
@@ -606,7 +610,6 @@ Judgement Judge::judgement(const std::vector<std::string>& fault_problems,
   if (!node_traits(parts.scenario).have_roles) return result;
   explain_untested(parts.end_of_run(), result.rules);
   if (result.events.lost > 0) withhold_durability(result);
-  result.detector = parts.measured.detector.report();
   result.excuses = parts.progress.excuses();
   result.settled_at_end = parts.liveness.ended_settled();
   result.halted = parts.facts.electorate.halted().has_value();

@@ -29,6 +29,8 @@ void decode_observe(const yaml::Node& node, Context& context) {
   fields.finish();
   if (!observe.follower.empty() && observe.leader.empty())
     context.problems.add(fields.key("follower"), "follower: this ends a leadership; add a pattern for `leader`");
+  if (!observe.trust.empty() && observe.suspect.empty())
+    context.problems.add(fields.key("trust"), "trust: this ends a suspicion; add a pattern for `suspect`");
   if (!observe.deliver.empty() && context.scenario.test && judges_order(*context.scenario.test))
     context.problems.add(
         fields.key("deliver"),

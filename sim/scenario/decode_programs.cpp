@@ -63,8 +63,9 @@ void check_expect(const yaml::Node& root, const Scenario& scenario, Problems& pr
   const std::string_view no_events =
       scenario.servers ? "what servers deliver is not known; add `observe: {deliver: PATTERN}`" : kNoEvents;
   std::vector<Refused> refused{{"acked_within", kNoEvents}, {"completed", kNoEvents}, {"order", kNoEvents}};
-  for (const char* key : {"suspected_within", "false_suspicions"})
-    refused.push_back({key, "only built-in nodes record whom they suspect; leave this out"});
+  if (!may_tell_suspicions(scenario))
+    for (const char* key : {"suspected_within", "false_suspicions"})
+      refused.push_back({key, "whom the nodes suspect is not known; add `observe: {suspect: PATTERN}`"});
   if (!may_tell_leaders(scenario))
     for (const char* key : {"final_leader", "leader_at", "leader_within", "leader_changes", "two_leaders_at_most"})
       refused.push_back({key, no_leader});
@@ -184,6 +185,8 @@ void decode_test(Fields& fields, Context& context) {
   format::test_keys(load, KeyReader{fields, context});
   decode_stop(fields, load, context);
   check_stop_writes(fields, load, context.problems);
+  if (load.chain > 1 && !judges_order(load))
+    context.problems.add(fields.key("chain"), "chain: only the tests total-order and causal-order have causes");
   fields.finish();
   if (context.scenario.test)
     context.problems.add(fields.key("test"), "test: the workload has one already; write a file for each");

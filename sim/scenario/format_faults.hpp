@@ -121,7 +121,9 @@ inline constexpr auto run_keys = [](auto&& run, auto&& key) {
 inline constexpr auto input_keys = [](auto&& input, auto&& key) {
   key("node", input.who, Nodes{}, {.text = "The nodes that get it.", .examples = "n1, all", .needed = true});
   key("line", input.line, Line{},
-      {.text = "The text, which may have placeholders.", .examples = "put a 1", .needed = true});
+      {.text = "The text, which may have placeholders. With `{event}`, the line is an event that must be delivered.",
+       .examples = "put a 1",
+       .needed = true});
 };
 
 // The kind of value that follows the key of a fault.

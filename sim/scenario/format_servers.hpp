@@ -52,6 +52,12 @@ inline constexpr auto kObserveKeys = [](auto&& observe, auto&& key) {
   key("follower", observe.follower, Text{}, {"The node does not lead any more.", "became follower"});
   key("handover", observe.handover, Span{Duration{}},
       About{"How long two leaders without epochs may overlap."}.sparse());
+  key("suspect", observe.suspect, Text{},
+      About{"The node takes another one for dead. The pattern captures that `(?<peer>...)`.",
+            "'(?<peer>n.) has failed'"}
+          .sparse());
+  key("trust", observe.trust, Text{},
+      About{"The node does not suspect this `(?<peer>...)` any more.", "'(?<peer>n.) is back'"}.sparse());
   key("deliver", observe.deliver, Text{},
       {"The node delivers an event. The pattern captures its unique `(?<event>...)`, or a `(?<text>...)` that may "
        "recur, and may capture `(?<seq>...)`.",

@@ -57,6 +57,11 @@ inline constexpr auto test_keys = [](auto&& load, auto&& key) {
   key("burst", load.burst, Whole{1, 10'000},
       {"Up to so many requests reach one node at the same instant, if it has as many free clients. The rate stays.",
        "4"});
+  key("chain", load.chain, Whole{1, 1'000},
+      About{"For total-order and causal-order: so many events go to running nodes, 2 ms apart, and each depends on the "
+            "one before. So an event can overtake its cause.",
+            "3"}
+          .sparse());
   key("topology", load.topology, OneOf{kTopologies}, {"For broadcast: which nodes are said to be neighbours."});
   key("availability", load.total_availability, kTotal, {"Each operation must succeed, whatever the faults."});
   key("consistency_models", load.consistency_model, SomeOf{kConsistencyModels},

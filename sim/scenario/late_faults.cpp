@@ -52,7 +52,6 @@ Duration last_disturbance(const Scenario& scenario) {
 }
 
 bool takes_nodes_away(const Action& action) {
-  constexpr std::uint32_t kTotalLoss = 1'000'000;  // ppm
   const LinkPatch* const patch = patch_of(action);
   return has_effect(action, effect::kStop | effect::kPause | effect::kCloseLinks) ||
          (patch != nullptr && patch->loss_ppm == kTotalLoss && patch->types.empty());

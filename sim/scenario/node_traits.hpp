@@ -2,6 +2,8 @@
 // sim/run/world/nodes.hpp runs them.
 #pragma once
 
+#include <algorithm>
+
 #include "core/trace/record.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -82,8 +84,18 @@ inline bool knows_leaders(const Scenario& scenario) {
 inline bool knows_ends_of_terms(const Scenario& scenario) {
   return node_traits(scenario).have_roles || (observes_leaders(scenario) && scenario.observe.knows_followers());
 }
+inline bool observes_suspicions(const Scenario& scenario) {
+  return !scenario.observe.suspect.empty();
+}
+inline bool knows_suspicions(const Scenario& scenario) {
+  return node_traits(scenario).have_roles || observes_suspicions(scenario);
+}
 inline bool observes_deliveries(const Scenario& scenario) {
   return !scenario.observe.deliver.empty();
+}
+// Some `input` has {event}, and a pattern tells when such a line is delivered.
+inline bool types_events(const Scenario& scenario) {
+  return observes_deliveries(scenario) && std::ranges::any_of(scenario.faults, is_typed_event, &Fault::action);
 }
 
 }  // namespace sim

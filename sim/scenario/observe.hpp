@@ -20,10 +20,12 @@ struct Observe {
   std::vector<std::string> never{}, sometimes{};
   std::vector<std::string> files{};  // patterns of paths, as a shell has them
   bool implied_roles = false;  // `leader` and `follower` are not from the file, but those of <bellwether/node.hpp>
+  std::string suspect{}, trust{};
+  bool implied_suspicions = false;  // as `implied_roles`
 
   // Some rule is checked by the patterns.
   [[nodiscard]] bool judges() const {
-    return !leader.empty() || !deliver.empty() || !exclusive.empty() || !never.empty();
+    return !leader.empty() || !deliver.empty() || !suspect.empty() || !exclusive.empty() || !never.empty();
   }
   [[nodiscard]] bool names_leader() const { return leader.find("<leader>") != std::string::npos; }
   [[nodiscard]] bool has_epochs() const { return leader.find("<epoch>") != std::string::npos; }

@@ -7,6 +7,13 @@
 #include "sim/scenario/node_traits.hpp"
 
 namespace sim {
+namespace {
+
+bool may_be_compiled_nodes(const Scenario& scenario) {
+  return !scenario.servers && std::ranges::all_of(scenario.test->program, may_be_compiled_node);
+}
+
+}  // namespace
 
 bool names_built_in(const TestLoad& test) {
   return std::ranges::count(test.program, kBuiltInProgram) > 0;
@@ -21,8 +28,11 @@ bool may_be_compiled_node(const std::string& command) {
 }
 
 bool may_tell_leaders(const Scenario& scenario) {
-  return observes_leaders(scenario) || names_built_in(*scenario.test) ||
-         (!scenario.servers && std::ranges::all_of(scenario.test->program, may_be_compiled_node));
+  return observes_leaders(scenario) || names_built_in(*scenario.test) || may_be_compiled_nodes(scenario);
+}
+
+bool may_tell_suspicions(const Scenario& scenario) {
+  return observes_suspicions(scenario) || may_be_compiled_nodes(scenario);
 }
 
 bool asks_for_leaders(const Scenario& scenario) {

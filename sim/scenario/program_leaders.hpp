@@ -15,6 +15,7 @@ bool may_be_compiled_node(const std::string& command);
 
 // By `observe`, or perhaps by themselves. REQUIRES: the scenario has a test.
 bool may_tell_leaders(const Scenario& scenario);
+bool may_tell_suspicions(const Scenario& scenario);  // likewise
 
 // Some fault, request or expectation is about the leader.
 bool asks_for_leaders(const Scenario& scenario);

@@ -99,7 +99,8 @@ Limit program_limit(const Scenario& scenario, Kind kind) {
     return none_if(contains(said, kind) && kind != Kind::log, "the nodes are no programs");
   if ((kind == Kind::role && may_tell_leaders(scenario)) || (kind == Kind::deliver && observes_deliveries(scenario)))
     return {};
-  if (kind == Kind::fate) return {};
+  if ((kind == Kind::suspect || kind == Kind::trust) && may_tell_suspicions(scenario)) return {};
+  if (kind == Kind::fate || (kind == Kind::submit && types_events(scenario))) return {};
   const bool possible =
       contains(always, kind) || contains(said, kind) || (judges_order(*scenario.test) && contains(events, kind));
   return none_if(!possible, "the nodes are programs");

@@ -32,6 +32,8 @@ struct Latency {
   friend bool operator==(const Latency&, const Latency&) = default;
 };
 
+constexpr std::uint32_t kTotalLoss = 1'000'000;  // ppm
+
 // One direction of one link. Probabilities in parts per million.
 struct LinkModel {
   Latency latency;
@@ -179,6 +181,7 @@ struct InputLine {
   Target who;
   std::string line{};
 };
+constexpr std::string_view kEventPlaceholder = "{event}";  // in such a line: it makes an event of it
 struct HealAll {};
 // Ends all faults for `who`: crashed nodes restart, paused nodes resume, their clocks and disks work, and the links
 // between them are open and as at the start. Everything else stays as it is: no later fault of the file strikes, and
@@ -188,6 +191,11 @@ struct Calm {
 };
 using Action = std::variant<Crash, Restart, Pause, Isolate, Partition, ShapedPartition, Cut, LinkFault, ClockFault,
                             DiskFault, HealAll, Calm, Remove, RollingRestart, Liar, RunCommand, InputLine>;
+
+inline bool is_typed_event(const Action& action) {
+  const auto* input = std::get_if<InputLine>(&action);
+  return input != nullptr && input->line.find(kEventPlaceholder) != std::string::npos;
+}
 // `run` or `input`: what users and operators do, which is no trouble for the nodes.
 bool is_use(const Action& action);
 
@@ -318,6 +326,7 @@ struct TestLoad {
   bool bounds_drift = false;              // the file gives `timing.clock_drift_max`, so searches keep to it
   bool saves_later = false;               // they call save_later(); set with `launcher`
   bool is_built_in = false;               // `program: built-in`: the built-in nodes serve the test
+  std::uint32_t chain = 1;                // so many events in a row depend each on the one before
 };
 
 // The node that a request is for, whichever that is in a run: see RunFacts::node_in().

@@ -18,7 +18,7 @@ std::span<const Rule> test_rules() {
       {"never-ready", "Each node ends its `setup`, and prints a line like `observe.ready`.", kOmission},
       {"never", "No line of output matches `observe.never`.", kShownByLine},
       {"not-printed", "The command of a `run` prints a line that matches its `prints`.", kOmission},
-      {kPatternUnmatched, "Each pattern under `observe` matches some line; `follower` need not.",
+      {kPatternUnmatched, "Each pattern under `observe` matches some line; `follower`, `suspect` and `trust` need not.",
        kOmission | kNeedsWholeRun | kNeedsLoad | kOfNoNode},
       {"not-a-number", "What a pattern captures as `epoch` or `seq` is a whole number.", kShownByLine},
       {"two-leaders",
@@ -48,8 +48,9 @@ std::span<const Rule> test_rules() {
       {"malformed-answer", "An answer has the type and the fields that its request asks for."},
       {"nothing-answered", "Some operation of each type succeeds.", kOmission | kNeedsLoad},
       {kNoRecovery,
-       "After the faults, the connected majority has one leader whom all name, delivers all that any of its nodes has, "
-       "and serves its clients. The run goes on until that holds, for up to 5 min. Requests may fail for "
+       "After the faults, the connected majority has one leader whom all name, suspects just the absent nodes, "
+       "delivers all that any of its nodes has, and serves its clients. The run goes on until that holds, for up to 5 "
+       "min. Requests may fail for "
        "`expect.settle` plus the length of the faults.",
        kOmission | kHasCases},
       {"wrong-delivery",

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/downtime.hpp"
 #include "sim/scenario/faults.hpp"
@@ -37,12 +38,21 @@ void warn_of_test(const DecodedFile& file, const yaml::Node& item, Problems& war
 }
 
 // `in_code`: other braces are usual there.
-void warn_of_placeholders(const yaml::Node& node, bool in_code, Problems& warnings) {
-  std::string remark = misspelt_placeholder(node.text);
-  if (remark.empty() && !in_code) remark = unknown_placeholder(node.text);
+void warn_of_text(const std::string& text, const yaml::Node& node, bool in_code, Problems& warnings) {
+  std::string remark = misspelt_placeholder(text);
+  if (remark.empty() && !in_code) remark = unknown_placeholder(text);
   if (!remark.empty()) warnings.add(node, remark);
-  for (std::size_t i = 0; i < node.items.size(); ++i)
-    warn_of_placeholders(node.items[i], in_code || (node.map() && node.keys[i].text == "files"), warnings);
+}
+
+void warn_of_placeholders(const yaml::Node& node, bool in_code, Problems& warnings) {
+  warn_of_text(node.text, node, in_code, warnings);
+  for (std::size_t i = 0; i < node.items.size(); ++i) {
+    const std::string key = node.map() ? node.keys[i].text : "";
+    if (key == "line")
+      warn_of_text(replaced(node.items[i].text, kEventPlaceholder, ""), node.items[i], in_code, warnings);
+    else
+      warn_of_placeholders(node.items[i], in_code || key == "files", warnings);
+  }
 }
 
 void warn_of_word_list(const yaml::Node& owner, Problems& warnings) {

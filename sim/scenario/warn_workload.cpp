@@ -1,7 +1,10 @@
 // Warnings about the workload: what is never submitted, and changes of the membership without an effect.
 #include <algorithm>
+#include <numeric>
+#include <set>
 
 #include "sim/scenario/downtime.hpp"
+#include "sim/scenario/suggest.hpp"
 #include "sim/scenario/warnings.hpp"
 
 namespace sim {
@@ -67,6 +70,21 @@ const MembershipChange* change_before(const Scenario& scenario, const Membership
   return last;
 }
 
+void warn_of_causes(const DecodedFile& file, Problems& warnings) {
+  std::vector<std::size_t> by_time(file.scenario.events.size());
+  std::iota(by_time.begin(), by_time.end(), 0);
+  std::ranges::stable_sort(by_time, {}, [&](std::size_t i) { return file.scenario.events[i].at; });
+  std::set<std::string> submitted;
+  for (const std::size_t i : by_time) {
+    const yaml::Node& request = value_in(*file.items.events[i], "request");
+    const yaml::Node& causes = value_in(request, "depends_on");
+    for (const yaml::Node& cause : causes.items)
+      if (causes.list() && !submitted.contains(cause.text))
+        warnings.add(cause, "depends_on: no earlier request submits " + quoted(cause.text) + ", so it is left out");
+    submitted.insert(value_in(request, "event").text);
+  }
+}
+
 void warn_of_change(const DecodedFile& file, const MembershipChange& change, const yaml::Node& item,
                     Problems& warnings) {
   const Scenario& scenario = file.scenario;
@@ -105,6 +123,7 @@ void warn_of_workload(const DecodedFile& file, Problems& warnings) {
   each(scenario.events, file.items.events, warn_of_event);
   each(scenario.membership, file.items.membership, warn_of_change);
   warn_of_dispatch(file, warnings);
+  if (scenario.test && judges_order(*scenario.test)) warn_of_causes(file, warnings);
 }
 
 }  // namespace sim

@@ -1,6 +1,7 @@
 // One description of each workload by which clients test programs: its requests, their answers, and how it is judged.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -61,6 +62,16 @@ struct TestWorkload {
 };
 
 constexpr std::string_view kFinalRead = "read";  // the type of request, where one shows all that a node has
+
+// The errors that tell the state of the data: no such key, it exists, it has another value.
+inline constexpr std::array kErrorsAboutData{20, 21, 22};
+
+// The type under which the service of a request is owed. Reads must not stand in for transactions that write.
+// `body`: as compact JSON.
+inline std::string owed_type(const std::string& type, std::string_view body) {
+  const auto has = [&](std::string_view step) { return body.find(step) != std::string_view::npos; };
+  return type == "txn" && !has("[\"append\",") && !has("[\"w\",") ? "read-only txn" : type;
+}
 
 std::span<const std::string_view> workload_names();
 // Any other name has no model and no requests.

@@ -97,6 +97,13 @@ class CrashLoops(Lab):
         self.restarted("echo >>starts; [ $(wc -l <starts) = 6 ]; sleep 99")
         self.restarted("echo a >>log; sleep 99", faults=[{"at": "0s", "disk": {"node": "n1", "fault": "full"}}])
 
+    def test_a_node_that_keeps_ending_on_a_damaged_disk_need_not_recover(self):
+        script = "[ -e data ] || echo good >data; sync; grep -q good data; echo leader n1; sleep 999"
+        damage = [{"at": "2s", "disk": {"node": "n3", "fault": "cut_file", "file": "data"}},
+                  {"at": "3s", "crash": "n3", "for": "1s"}]
+        run = self.restarted(script, nodes=3, faults=damage, observe={"leader": r"leader (?<leader>\w+)"})
+        self.assertIn("started again", run.warnings)
+
     def test_files_that_let_servers_end_keep_their_verdict(self):
         self.restarted("false", expect={"tolerated": ["server-ended"]})
         self.restarted("false", expect={"violations": ["crash-loop"]})
@@ -115,6 +122,10 @@ class Deliveries(Lab):
         file = self.delivering("[ {number0} = 0 ] && echo got a", **keys)
         self.assertRegex(self.call("run", file, code=1), "n2 lacks 1 of 1 event.*needs a command of its own")
 
+    def test_overtime_does_not_let_an_empty_test_pass(self):
+        file = self.delivering("true", expect={"tolerated": ["pattern-unmatched.deliver"], "overtime": "1m"})
+        self.assertIn("nothing was tested", self.call("run", file, code=1))
+
     def test_their_order_needs_events_and_no_leader(self):
         self.assertIn("(needs events that are delivered)", self.call("run", self.delivering("true"), code=1))
 
@@ -125,6 +136,15 @@ class ShrunkFiles(Lab):
         self.call("shrink", file, "-o", "small.yaml", code=1)
         self.call("run", "small.yaml", "--set", "server=sleep 99", code=1)
         self.call("run", "small.yaml", "--set", "server=sh -c 'echo up; sleep 99'")
+
+    def test_that_of_a_crash_need_test_nothing_else_and_needs_no_heading(self):
+        file = self.write(server="sh -c 'sleep 1; false'", observe={"deliver": "got (?<event>.*)"})
+        self.call("shrink", file, "-o", "small.yaml", code=1)
+        small = self.directory / "small.yaml"
+        digest = self.replay(small, code=1).result["digest"]
+        small.write_text(small.read_text().replace("# Fails by", "# Failed by"))
+        self.assertEqual(self.replay(small, code=1).result["digest"], digest)
+        self.call("run", small, "--set", "server=sleep 999")
 
     def test_they_keep_the_rules_that_their_run_has_met(self):
         def shrink(delivery):

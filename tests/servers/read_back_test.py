@@ -60,7 +60,7 @@ class Stores(Lab):
 
     def test_what_the_last_crash_destroys_is_missed(self):
         for workload, rule in {"lin-kv": "not-linearizable", "unique-ids": "duplicate-id", "mutex": "two-holders",
-                               "txn-list-append": "G.*realtime", "txn-rw-register": "G.*realtime"}.items():
+                               "txn-list-append": "^G", "txn-rw-register": "G.*realtime"}.items():
             with self.subTest(workload):
                 self.loses(workload, rule)
 

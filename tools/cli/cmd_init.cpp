@@ -46,13 +46,19 @@ observe:                        # regular expressions for its output
   never: ['{exception}', PANIC] # {exception} is any that it prints
   # files: [server.log]
   # ready: 'listening on'
-  # leader: 'leader of term (?<epoch>\d+)'     # or 'the coordinator is (?<leader>\w+)'
-  # deliver: 'applied (?<seq>\d+): (?<text>.*)'
+  # leader: 'leader of term (?<epoch>\d+)'     # an election; or 'the coordinator is (?<leader>\w+)'
+  # suspect: '(?<peer>\w+) has failed'         # a failure detector
+  # trust: '(?<peer>\w+) is back'
+  # deliver: 'applied (?<seq>\d+): (?<text>.*)'   # a sequencer
 
 faults:                         # `bellwether fuzz FILE` adds others
-  # - {at: 0s, input: {node: all, line: '{number}'}}
+  # - {at: 0s, input: {node: all, line: '{number}'}}                       # answers a prompt
+  # - {every: 2s, until: 20s, input: {node: all, line: 'hello {event}'}}   # lines that all must deliver
   # - {at: 8s, run: {node: n1, command: ./client get a, prints: '^1$'}}
-  # - {at: 10s, crash: leader, for: 8s}
+  # Try these one at a time. With a pattern for `leader`, that word can stand for n3.
+  # - {at: 10s, crash: n3}                     # for good
+  # - {at: 10s, crash: n3, for: 10s}           # it restarts
+  # - {at: 10s, isolate: n3, for: 10s}         # a partition that heals
 )";
 
 // A single word is a whole command line. Braces need no quotes, since no shell reads it.

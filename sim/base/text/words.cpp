@@ -1,9 +1,15 @@
 #include "sim/base/text/words.hpp"
 
+#include <algorithm>
+
 namespace sim {
 
 std::string counted(std::uint64_t count, const std::string& noun) {
   return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+bool is_listed(const std::vector<std::string>& names, std::string_view name) {
+  return std::ranges::find(names, name) != names.end();
 }
 
 std::string lower(std::string_view text) {

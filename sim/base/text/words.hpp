@@ -11,6 +11,8 @@ namespace sim {
 // "1 event", "2 events".
 std::string counted(std::uint64_t count, const std::string& noun);
 
+bool is_listed(const std::vector<std::string>& names, std::string_view name);
+
 std::string lower(std::string_view text);  // of ASCII letters
 
 // Without blanks and tabs around it.

@@ -4,6 +4,7 @@
 
 #include "sim/base/text/words.hpp"
 #include "sim/judge/facts/parts.hpp"
+#include "sim/scenario/node_traits.hpp"
 
 namespace sim {
 
@@ -13,7 +14,8 @@ Debts::Debts(const GroupFacts& run, const Names& names)
     : run_{run},
       names_{names},
       nodes_(run.scenario.group.size()),
-      knows_events_{judges_order(*run.scenario.test) || run.scenario.observe.names_events()},
+      knows_events_{judges_order(*run.scenario.test) || run.scenario.observe.names_events() ||
+                    types_events(run.scenario)},
       may_skip_{std::ranges::count(run.scenario.expect.tolerated, "no_gap") > 0 ||
                 std::ranges::count(run.scenario.expect.violations, "no_gap") > 0} {}
 
@@ -23,7 +25,7 @@ void Debts::on(const core::Record& record) {
   if (record.kind == Kind::start || record.kind == Kind::restart) {
     node.shown.clear();
     node.highest_shown = 0;
-  } else if (record.kind == Kind::ack) {
+  } else if (record.kind == Kind::ack || (record.kind == Kind::submit && is_observed(record.id))) {
     node.shown.insert(run_.history.find(record.id));
   } else if (record.kind == Kind::deliver) {
     on_delivery(record);
@@ -55,6 +57,12 @@ std::string Debts::if_silent(Member node) const {
   return " (a node that is not meant to deliver needs a command of its own)";
 }
 
+std::string Debts::text_of(const EventFacts& event) const {
+  if (!is_observed(event.id) || event.seq != 0) return names_.of(event.id);
+  return names_.of(event.id) + ", which was typed at " + names_.of(event.by) + " at " + in_seconds(event.submitted) +
+         " and is delivered nowhere";
+}
+
 std::string Debts::lacking_events(const BitSet& side) const {
   BitSet owed;
   side.each([&](std::size_t member) { owed.add(nodes_[member].shown); });
@@ -67,7 +75,7 @@ std::string Debts::lacking_events(const BitSet& side) const {
     if (deliveries_ > 0 && !is_expected_among(deliverers_, member, run_.scenario)) return false;
     return lacking.any([&](std::size_t first) {
       text = names_.of(member) + " lacks " + std::to_string(lacking.count()) + " of " + counted(all, "event") +
-             ", the first " + names_.of(run_.history.facts(static_cast<EventIndex>(first)).id) + if_silent(member);
+             ", the first " + text_of(run_.history.facts(static_cast<EventIndex>(first))) + if_silent(member);
       return true;
     });
   });

@@ -1,5 +1,6 @@
 // The part of `no-recovery` about deliveries: each node of a side has, in some life, delivered every event that one of
-// them has delivered or acknowledged since its last start. What only an absent node has is forgiven.
+// them has delivered, acknowledged or been given by `input` since its last start. What only an absent node has is
+// forgiven.
 #pragma once
 
 #include <string>
@@ -15,7 +16,7 @@ class Debts {
  public:
   Debts(const GroupFacts& run, const Names& names);
 
-  // Uses start, restart, deliver and ack records, and the lines of deliveries that `agreement` judges.
+  // Uses start, restart, submit, deliver and ack records, and the lines of deliveries that `agreement` judges.
   void on(const core::Record& record);
   // Later deliveries are not owed, or nodes that make their own load would never be done.
   void freeze() { is_frozen_ = true; }
@@ -32,6 +33,7 @@ class Debts {
 
   void on_delivery(const core::Record& record);
   [[nodiscard]] std::string if_silent(Member node) const;
+  [[nodiscard]] std::string text_of(const EventFacts& event) const;
   [[nodiscard]] std::string lacking_events(const BitSet& side) const;
   [[nodiscard]] std::string lacking_numbers(const BitSet& side) const;
 

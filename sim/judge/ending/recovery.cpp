@@ -17,11 +17,8 @@ using core::Kind;
 namespace {
 
 constexpr std::string_view kLeader = "leader";
+constexpr std::string_view kSuspicions = "suspicions";
 constexpr std::string_view kService = "service";
-
-bool lists(const std::vector<std::string>& rules, std::string_view rule) {
-  return std::ranges::count(rules, rule) > 0;
-}
 
 // A leader that only renews its epoch has not changed.
 bool changes_leader(const Terms& terms) {
@@ -35,13 +32,15 @@ bool changes_leader(const Terms& terms) {
 Recovery::Recovery(const GroupFacts& run, const Names& names)
     : run_{run},
       scenario_{run.scenario},
-      is_tolerated_{lists(scenario_.expect.tolerated, kNoRecovery)},
-      debts_{run, names},
+      is_tolerated_{is_listed(scenario_.expect.tolerated, kNoRecovery)},
+      names_{names},
       changed_(scenario_.group.size()),
       last_lines_(observes_leaders(scenario_) ? scenario_.group.size() : 0) {}
 
 void Recovery::on(const core::Record& record) {
   debts_.on(record);
+  suspects_.on(record);
+  lost_causes_.on(record);
   if (record.kind == Kind::leader || (record.kind == Kind::role && changes_leader(run_.terms)))
     changed_[record.node] = record.at;
   if (last_lines_.empty()) return;
@@ -92,14 +91,15 @@ void Recovery::find_sides(Instant at) {
 
 bool Recovery::applies() const {
   return has_clients(scenario_) || observes_leaders(scenario_) || observes_deliveries(scenario_) ||
-         scenario_.test->judges_agreement || debts_.deliveries() > 0;
+         observes_suspicions(scenario_) || scenario_.test->judges_agreement || debts_.deliveries() > 0;
 }
 
 // A file may say that no line need tell of a leader.
 bool Recovery::elects() const {
   const Expect& expect = scenario_.expect;
-  const bool may_have_none = lists(expect.tolerated, kLeaderUnmatched) || lists(expect.tolerated, kPatternUnmatched) ||
-                             lists(expect.violations, kPatternUnmatched);
+  const bool may_have_none = is_listed(expect.tolerated, kLeaderUnmatched) ||
+                             is_listed(expect.tolerated, kPatternUnmatched) ||
+                             is_listed(expect.violations, kPatternUnmatched);
   return observes_leaders(scenario_) && !(may_have_none && run_.terms.all().empty());
 }
 
@@ -122,6 +122,7 @@ Recovery::Open Recovery::open_leadership(const BitSet& side, Instant now, Durati
 Recovery::Open Recovery::open_part(Instant now, Duration steady) const {
   for (const BitSet& side : sides_) {
     if (Open open = elects() ? open_leadership(side, now, steady) : Open{}; !open.text.empty()) return open;
+    if (std::string text = suspects_.open_in(side, now - steady); !text.empty()) return {kSuspicions, std::move(text)};
     if (std::string text = debts_.open_in(side); !text.empty()) return {"deliveries", std::move(text)};
   }
   return {};
@@ -140,7 +141,8 @@ Undecided Recovery::undecided(Instant now) const {
   const auto is_owed = [&](const BitSet& side) { return !debts_.open_in(side).empty(); };
   if (judges_order(*scenario_.test) && std::ranges::any_of(sides_, is_owed))
     return {.questions = {}, .needs_time = true};
-  return {.questions = service_.questions(), .needs_time = !open_part(now, steady_).text.empty()};
+  const bool watches = observes_suspicions(scenario_) && now - aftermath_.since < steady_;
+  return {.questions = service_.questions(), .needs_time = watches || !open_part(now, steady_).text.empty()};
 }
 
 bool Recovery::is_over() const {
@@ -174,7 +176,12 @@ std::optional<core::Details> Recovery::take_missing_leader() {
 void Recovery::end(Instant at, Findings& findings) {
   if (findings.count(kNoRecovery) > 0) return;
   if (failure_.text.empty() && !is_tolerated_) failure_ = overdue_service();
-  if (!failure_.text.empty()) findings.add({kNoRecovery, at, text_of_failure(), std::string{failure_.part}});
+  if (failure_.text.empty()) return;
+  const std::string lost = failure_.part == kService ? lost_causes_.first_for(aftermath_.judged, names_) : "";
+  if (lost.empty())
+    findings.add({kNoRecovery, at, text_of_failure(), std::string{failure_.part}});
+  else
+    left_open_ = lost;
 }
 
 std::string Recovery::text_of_failure() const {
@@ -185,7 +192,7 @@ std::string Recovery::advice() const {
   BitSet away;
   for (Member node = 0; node < scenario_.group.size(); ++node)
     if (!aftermath_.judged.has(node) && !run_.removed.has(node)) away.insert(node);
-  if (sides_.empty() || (away.count() == 0 && sides_.size() == 1)) return "";
+  if (failure_.part == kSuspicions || sides_.empty() || (away.count() == 0 && sides_.size() == 1)) return "";
   const std::string cause = sides_.size() > 1 ? "in a partition" : "without " + Names{scenario_.group}.of(away);
   return ". If the nodes stop by design " + cause + ", write `expect: {tolerated: [no-recovery]}`";
 }
@@ -222,9 +229,9 @@ std::string Recovery::why_no_side() const {
 std::string Recovery::why_untested(Instant end) const {
   if (is_tolerated_) return "the file tolerates it";
   if (overtime_ && sides_.empty()) return why_no_side();
-  if (!elects() && debts_.deliveries() == 0 && !service_.has_served())
+  if (!elects() && !observes_suspicions(scenario_) && debts_.deliveries() == 0 && !service_.has_served())
     return has_clients(scenario_) ? "no request was served" : "nothing was delivered";
-  if (is_cut_short_) return left_open_;
+  if (is_cut_short_ || !left_open_.empty()) return left_open_;
   return !overtime_ || undecided(end).any() ? "the run was ended before it was decided" : "";
 }
 
@@ -233,7 +240,8 @@ void Recovery::add_to(Judgement& judgement) const {
   if (!applies() || std::ranges::count(judgement.rules, kNoRecovery, &RuleAccount::name) > 0) return;
   const std::string why = why_untested(judgement.ended);
   if (!why.empty() && !judgement.passed) return;
-  const std::uint64_t cases = service_.outages().judged() + debts_.deliveries() + (elects() ? sides_.size() : 0);
+  const std::uint64_t cases = service_.outages().judged() + debts_.deliveries() +
+                              (elects() || observes_suspicions(scenario_) ? sides_.size() : 0);
   judgement.rules.push_back({.name = kNoRecovery,
                              .judged = why.empty() ? cases : 0,
                              .skipped = service_.outages().skipped(),

@@ -1,9 +1,12 @@
 // Checks `no-recovery`, for programs and servers. After the faults, each side with a quorum has one leader whom all
-// name, has delivered what it owes, and serves its clients. The run goes on until that holds.
+// name, suspects just the absent nodes, has delivered what it owes, and serves its clients. The run goes on until that
+// holds.
 #pragma once
 
 #include "sim/judge/ending/debts.hpp"
+#include "sim/judge/ending/lost_causes.hpp"
 #include "sim/judge/ending/service.hpp"
+#include "sim/judge/ending/suspects.hpp"
 #include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/findings.hpp"
 
@@ -16,9 +19,10 @@ class Recovery {
 
   void on(const core::Record& record);                                  // of a node
   void on_request(const core::Record& record) { service_.on(record); }  // or an answer
+  void on_message(const core::Record& record) { suspects_.on_message(record); }
   void on_disturbance(const core::Record& record);
 
-  // `steady`: for how long the nodes must have agreed on their leader.
+  // `steady`: for how long the nodes must have agreed on their leader, and kept their suspicions.
   void begin_overtime(core::Instant at, Duration steady);
   // From now on the clients ask what is undecided.
   void begin_questions(core::Instant at);
@@ -66,7 +70,10 @@ class Recovery {
   const Scenario& scenario_;
   const bool is_tolerated_;
   Service service_{run_};
-  Debts debts_;
+  const Names& names_;
+  Debts debts_{run_, names_};
+  Suspects suspects_{run_};
+  LostCauses lost_causes_{run_};
 
   BitSet present_;                      // the live nodes; those that keep ending by themselves stay in it
   BitSet given_up_;                     // nodes that have ended in overtime, for which a fault may be the cause
@@ -81,7 +88,7 @@ class Recovery {
   Aftermath aftermath_;
   Open failure_;
   bool is_cut_short_ = false;  // by a regular end
-  std::string left_open_;      // then: why the rule is not tested; "": it held
+  std::string left_open_;      // why the rule is not tested, for that reason or a lost cause
 };
 
 }  // namespace sim

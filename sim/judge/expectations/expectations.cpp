@@ -121,10 +121,26 @@ void add_observed_progress(Expectation& answer, const EndedRun& run, const BitSe
   }
 }
 
-// Nobody submits the events of servers. Nor need a server that restarts print again what it has delivered.
+// The lines that were typed by then, and that nobody has delivered. A crash may lose those of its node.
+std::vector<core::EventId> lost_lines(const GroupFacts& run, const BitSet& live, core::Instant latest) {
+  std::vector<core::EventId> lost;
+  run.history.accepted(latest, live).each([&](std::size_t index) {
+    const EventFacts& event = run.history.facts(static_cast<EventIndex>(index));
+    if (event.seq == 0 && event.submitted >= run.nodes.crashed_at(event.by)) lost.push_back(event.id);
+  });
+  return lost;
+}
+
+// A server that restarts need not print again what it has delivered.
 Expectation observed_at_all(const EndedRun& run, core::Instant latest) {
   const BitSet live = delivering_nodes(run.facts);
   if (live.count() == 0) return {"delivered", false, "no node is live at the end", Reason::no_live_node};
+  if (const std::vector<core::EventId> lost = lost_lines(run.facts, live, latest); !lost.empty())
+    return {.name = "delivered",
+            .detail = "nobody has delivered " + counted(lost.size(), "typed line") + ", the first " +
+                      run.names.of(lost.front()),
+            .reason = Reason::undelivered,
+            .evidence = {.events = {lost.front()}}};
   core::Seq furthest = 0;
   live.each(
       [&](std::size_t node) { furthest = std::max(furthest, run.facts.history.reached(static_cast<Member>(node))); });
@@ -284,7 +300,8 @@ Expectation order(const EndedRun& run) {
 }  // namespace
 
 std::vector<std::string> rules_without_case(const Expect& expect, const Judgement& judgement) {
-  std::vector<std::string> untested = expect.judged;
+  std::vector<std::string> untested;
+  std::ranges::copy_if(expect.judged, std::back_inserter(untested), counts_cases);  // each run tests the others
   for (const RuleAccount& rule : judgement.rules)
     if (rule.status() != RuleAccount::Status::untested) std::erase(untested, rule.name);
   return untested;

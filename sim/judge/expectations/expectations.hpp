@@ -25,11 +25,7 @@ namespace sim {
 struct Measured {
   // REQUIRES: both outlive it.
   Measured(const GroupFacts& run, const ProgressChecker& progress)
-      : detector{run},
-        leader_times{run},
-        ack_times{run, progress},
-        availability{run},
-        silences{run.scenario, run.connectivity} {}
+      : detector{run}, leader_times{run}, ack_times{run, progress}, availability{run}, silences{run} {}
 
   DetectorMeter detector;
   LeaderTimes leader_times;

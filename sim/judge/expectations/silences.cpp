@@ -4,13 +4,13 @@
 
 namespace sim {
 
-Silences::Silences(const Scenario& scenario, const Connectivity& connectivity)
-    : scenario_{scenario},
-      connectivity_{connectivity},
-      nodes_(scenario.expect.suspected_within ? scenario.group.size() : 0) {}
+Silences::Silences(const GroupFacts& run)
+    : run_{run}, nodes_(run.scenario.expect.suspected_within ? run.scenario.group.size() : 0) {}
 
+// A built-in node trusts whom it hears. Others may go on suspecting.
 void Silences::on_message(const core::Record& record) {
-  if (record.kind != core::Kind::recv || record.node >= nodes_.size() || record.peer == record.node) return;
+  if (nodes_.empty() || !run_.is_sign_of_life(record)) return;
+  if (run_.scenario.test && run_.known_losses.suspected_by(record.node).has(record.peer)) return;
   measure({record.peer, record.node}, record.at, false);
   nodes_[record.node].heard[record.peer] = record.at;
 }
@@ -28,7 +28,7 @@ void Silences::on_detector(const core::Record& record) {
 void Silences::on_disturbance(const core::Record& record) {
   for (Member member = 0; member < nodes_.size(); ++member) {
     Node& node = nodes_[member];
-    if (node.live == connectivity_.live(member)) continue;
+    if (node.live == run_.connectivity.live(member)) continue;
     measure_all(member, record.at);
     node.live = !node.live;
     for (auto& [peer, heard] : node.heard) heard = record.at;
@@ -55,7 +55,7 @@ Expectation Silences::answer(Duration limit) const {
   const bool held = longest_.length <= limit;
   if (held && suspicions_ == 0)
     return {.name = "suspected_within", .held = true, .detail = "no node was silent for so long", .judged = 0};
-  const Names names{scenario_.group};
+  const Names names{run_.scenario.group};
   return {.name = "suspected_within",
           .held = held,
           .detail = names.of(longest_.link.to) + " heard nothing from " + names.of(longest_.link.from) + " for " +

@@ -5,15 +5,15 @@
 #include <map>
 #include <vector>
 
-#include "sim/judge/facts/connectivity.hpp"
+#include "sim/judge/facts/group_facts.hpp"
 #include "sim/judge/verdict/verdict.hpp"
 
 namespace sim {
 
 class Silences {
  public:
-  // REQUIRES: both outlive it, and the connectivity processes each record first.
-  Silences(const Scenario& scenario, const Connectivity& connectivity);
+  // REQUIRES: the facts outlive it, and their connectivity processes each record first.
+  explicit Silences(const GroupFacts& run);
 
   void on_message(const core::Record& record);
   void on_detector(const core::Record& record);  // suspect, trust
@@ -37,8 +37,7 @@ class Silences {
   void measure(core::Link link, core::Instant until, bool suspected);
   void measure_all(Member node, core::Instant until);
 
-  const Scenario& scenario_;
-  const Connectivity& connectivity_;
+  const GroupFacts& run_;
   std::vector<Node> nodes_;  // empty: the scenario does not ask for it
   Silence longest_;
   std::uint64_t suspicions_ = 0;

@@ -11,7 +11,6 @@ namespace sim {
 namespace {
 
 constexpr std::uint64_t kLongest = UINT64_MAX;   // the random word that gives the longest latency
-constexpr std::uint32_t kTotalLoss = 1'000'000;  // ppm
 
 // Null unless it degrades links.
 const LinkPatch* patch_of(const FaultSpan& span) {

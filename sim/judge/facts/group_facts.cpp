@@ -25,6 +25,12 @@ Member GroupFacts::leader_of(const Component& component, const BitSet& troubled)
   return best;
 }
 
+bool GroupFacts::is_sign_of_life(const core::Record& record) const {
+  if (record.kind != core::Kind::recv || record.peer == record.node) return false;
+  if (record.node >= scenario.group.size() || record.peer >= scenario.group.size()) return false;
+  return !scenario.servers || type_of_message(record) == "UDP" || type_of_message(record) == "TCP";
+}
+
 void GroupFacts::note_removals(const core::Record& disturbance) {
   if (disturbance.kind == core::Kind::restart) removed.erase(disturbance.node);
   if (disturbance.kind != core::Kind::fault || !faults.all().back().type->has(effect::kRemove)) return;

@@ -21,6 +21,9 @@ struct GroupFacts final : RunFacts {
   // count.
   [[nodiscard]] Member leader_of(const Component& component, const BitSet& troubled = {}) const;
 
+  // The record shows its node that the sender runs. A kernel accepts, closes and resets connections by itself.
+  [[nodiscard]] bool is_sign_of_life(const core::Record& record) const;
+
   void note_removals(const core::Record& disturbance);
 
   KnownLosses known_losses;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/rng.hpp"
+#include "sim/judge/verdict/names.hpp"
 
 namespace sim {
 
@@ -108,6 +109,7 @@ void History::submit(const core::Record& record, EventIndex event) {
   EventFacts& facts = facts_[event];
   facts.by = record.node;
   facts.submitted = record.at;
+  if (is_observed(record.id)) facts.origin = record.node;  // it was typed there
   if (record.event != nullptr) facts.causes = fingerprint(record.event->depends_on);
 }
 

@@ -20,6 +20,7 @@ class KnownLosses {
   void on_detector(const core::Record& record);  // suspect, trust
   void on_message(const core::Record& record);   // uses the send and recv of RECOVER
 
+  [[nodiscard]] const BitSet& suspected_by(core::Member node) const { return nodes_[node].suspected; }
   // Those of the forgetful members that the node suspects, or that have told it of their loss.
   [[nodiscard]] BitSet known_to(core::Member node, const BitSet& forgetful) const;
 

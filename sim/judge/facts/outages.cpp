@@ -7,6 +7,7 @@
 #include "sim/base/text/excerpt.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/link_kinds.hpp"
+#include "sim/scenario/workloads.hpp"
 
 namespace sim {
 namespace {
@@ -40,10 +41,9 @@ bool sets_up(core::EventId request) {
 }
 
 bool is_served(const core::Record& record) {
-  constexpr std::array kAboutData{20, 21, 22};  // no such key, it exists, another value
   if (record.kind != core::Kind::answer || record.more == nullptr || sets_up(record.id)) return false;
   const std::optional<int> code = error_code(record);
-  return code ? std::ranges::find(kAboutData, *code) != kAboutData.end() : !record.more->fact.empty();
+  return code ? std::ranges::count(kErrorsAboutData, *code) > 0 : !record.more->fact.empty();
 }
 
 std::string last_failure_text(const std::string& request, const std::string& node, core::Instant at, Duration waited,

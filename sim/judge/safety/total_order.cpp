@@ -27,11 +27,29 @@ std::string advice_on_state_transfer(const Scenario& scenario) {
 }  // namespace
 
 void OrderChecker::on_submit(const Record& record, EventIndex event) {
+  name_if_observed(record);
+  if (scenario_->test && record.event != nullptr && can_overtake(record.event->depends_on)) hasty_.insert(event);
   if (!history_->facts(event).was_submitted()) return;
   if (without_leader_.has(record.node))
     reused_.try_emplace(record.node, record, event);
   else
     report_reuse(record, event, record.at);
+}
+
+void OrderChecker::name_if_observed(const Record& record) {
+  if (!is_observed(record.id) || record.event == nullptr) return;
+  names_.call(record.id, record.event->type);
+  if (!record.event->payload.empty()) long_texts_.try_emplace(record.id, record.event->payload);
+}
+
+// A cause that has its place in the one order needs no buffer.
+bool OrderChecker::can_overtake(const std::vector<core::EventId>& causes) const {
+  return std::ranges::any_of(causes, [&](core::EventId id) {
+    const EventIndex cause = history_->find(id);
+    for (core::Member node = 0; history_->orders_may_differ() && node < history_->members(); ++node)
+      if (!history_->holds(node, cause)) return true;
+    return history_->facts(cause).seq == 0;
+  });
 }
 
 void OrderChecker::on_restart(const Record& record) {
@@ -54,14 +72,12 @@ void OrderChecker::report_reuse(const Record& record, EventIndex event, core::In
 }
 
 void OrderChecker::on_deliver(const Record& record, EventIndex event) {
-  if (record.id.origin == observed_event(0).origin && record.event != nullptr) {
-    names_.call(record.id, record.event->type);
-    if (!record.event->payload.empty()) long_texts_.try_emplace(record.id, record.event->payload);
-  }
+  name_if_observed(record);
   check_agreement(record, event);
   check_gap(record);
   check_position(record, event);
-  if (!record.id.internal()) check_fifo(record, event);
+  if (!record.id.internal() || (keeps_typed_order_ && history_->facts(event).was_submitted()))
+    check_fifo(record, event);
   check_causes(record, event);
 }
 
@@ -187,7 +203,7 @@ void OrderChecker::check_causes(const Record& record, EventIndex event) {
     });
   }
   for (const core::EventId cause : causes) {
-    findings_->exercised(Invariant::causal);
+    if (!scenario_->test || hasty_.has(event)) findings_->exercised(Invariant::causal);
     if (history_->holds(record.node, cause)) continue;
     findings_->violated(Invariant::causal, record.at, [&] {
       return names_.of(record.node) + " delivers " + names_.of(record.id) + " before " + names_.of(cause) +

@@ -20,7 +20,8 @@ class OrderChecker {
         history_{&history},
         findings_{&findings},
         names_{scenario.group},
-        rolls_back_{has_disk_fault(scenario, DiskFault::What::rollback)} {}
+        rolls_back_{has_disk_fault(scenario, DiskFault::What::rollback)},
+        keeps_typed_order_{is_listed(scenario.expect.judged, "fifo")} {}
 
   [[nodiscard]] const Names& names() const { return names_; }  // they call observed events by their texts
 
@@ -38,6 +39,8 @@ class OrderChecker {
   void on_unknown_state(const core::Record& record, core::Seq unknown);
 
  private:
+  void name_if_observed(const core::Record& record);
+  [[nodiscard]] bool can_overtake(const std::vector<core::EventId>& causes) const;
   void report_reuse(const core::Record& record, EventIndex event, core::Instant at);
   void check_agreement(const core::Record& record, EventIndex event);
   [[nodiscard]] std::string difference(core::EventId one, core::EventId other) const;
@@ -52,6 +55,8 @@ class OrderChecker {
   Findings* findings_;
   Names names_;
   bool rolls_back_;        // some fault puts an old copy of a disk back
+  bool keeps_typed_order_;  // a right chat may send a lost line again after a later one, so the file must ask for it
+  BitSet hasty_;            // events of a test that could overtake a cause
   BitSet without_leader_;  // since a restart that may have been with an old disk
   std::map<core::Member, std::pair<core::Record, EventIndex>> reused_;  // by these: the first such `submit`
   std::map<core::EventId, std::string> long_texts_;                     // of observed events whose names are cut

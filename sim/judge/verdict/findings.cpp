@@ -2,16 +2,13 @@
 
 #include <algorithm>
 
+#include "sim/base/text/words.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/servers.hpp"
 
 namespace sim {
 
 namespace {
-
-bool contains(const std::vector<std::string>& names, std::string_view name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 bool is_judged_by_test(const Rule& rule, const Scenario& scenario) {
   return scenario.test && judges_order(*scenario.test) && rule.is_judged(judged::kByDeliveries) &&
@@ -27,8 +24,8 @@ Findings::Findings(const Scenario& scenario) {
     const bool observed = (observes_deliveries(scenario) && rule.is_judged(judged::kByDeliveries)) ||
                           (observes_leaders(scenario) && rule.is_judged(judged::kByLeaders));
     if (!node_traits(scenario).have_roles && !is_judged_by_test(rule, scenario) && !observed) continue;
-    judged_[i] = expect.all_invariants || contains(expect.invariants, rule.name) ||
-                 contains(expect.violations, rule.name) || contains(expect.tolerated, rule.name) ||
+    judged_[i] = expect.all_invariants || is_listed(expect.invariants, rule.name) ||
+                 is_listed(expect.violations, rule.name) || is_listed(expect.tolerated, rule.name) ||
                  rule.is_judged(judged::kUnasked);
   }
 }
@@ -78,7 +75,7 @@ std::vector<RuleAccount> Findings::accounts(const Scenario& scenario) const {
 
 bool Findings::only_allowed(const Expect& expect) const {
   return std::ranges::all_of(counts_, [&](const auto& entry) {
-    return contains(expect.violations, entry.first) || contains(expect.tolerated, entry.first);
+    return is_listed(expect.violations, entry.first) || is_listed(expect.tolerated, entry.first);
   });
 }
 

@@ -30,6 +30,9 @@ class Names {
 constexpr core::EventId observed_event(std::uint64_t number) {
   return core::EventId::made_in(0, number);
 }
+constexpr bool is_observed(core::EventId id) {
+  return id.origin == observed_event(0).origin;
+}
 
 // "12.345 s": seconds, cut off after the milliseconds.
 std::string in_seconds(core::Duration span);

@@ -4,7 +4,6 @@
 #include <compare>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/ids.hpp"
@@ -12,13 +11,6 @@
 #include "sim/judge/verdict/bit_set.hpp"
 
 namespace sim {
-
-// The type under which the service of a request is owed. Reads must not stand in for transactions that write.
-// `body`: as compact JSON.
-inline std::string owed_type(const std::string& type, std::string_view body) {
-  const auto has = [&](std::string_view step) { return body.find(step) != std::string_view::npos; };
-  return type == "txn" && !has("[\"append\",") && !has("[\"w\",") ? "read-only txn" : type;
-}
 
 // Does this node answer a request of this type?
 struct Question {

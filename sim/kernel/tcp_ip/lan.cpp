@@ -10,6 +10,10 @@ std::size_t wire_size(const Packet& packet) {
   return kHeaders + packet.bytes.size();
 }
 
+std::string closed_port(const Packet& datagram) {
+  return "nobody listens on port " + std::to_string(datagram.to.port);
+}
+
 }  // namespace
 
 Lan::Lan(Subnet subnet, std::uint64_t seed, Timeline& timeline, Network& network, core::RecordSink& records)
@@ -41,6 +45,7 @@ void Lan::on_due(const Due& due) {
     arrive(std::move(flight.mapped()));
   else if (hosts_[due.node()].due == due.at)
     hosts_[due.node()].due = core::Instant::never();
+  for (Packet& datagram : own.take_strays()) record_stray(std::move(datagram));
   for (Packet& packet : own.take_packets()) transmit(std::move(packet));
   flush(due.node());
 }
@@ -95,12 +100,25 @@ void Lan::arrive(Flight flight) {
   if (!network_.open(from, to)) return record(core::Kind::drop, flight, "closed");
   if (!hosts_[to].powered) return record(core::Kind::drop, flight, "down");
   hosts_[to].heard[from] = timeline_.now();
-  record(core::Kind::recv, flight);
+  const bool is_simulated_datagram = receiver_ == nullptr && flight.packet.type == Packet::Type::datagram;
+  if (is_simulated_datagram && stacks_[to].takers_of(flight.packet).empty())
+    record(core::Kind::drop, flight, closed_port(flight.packet));
+  else
+    record(core::Kind::recv, flight);
   if (receiver_ != nullptr) return receiver_->on_packet(flight.packet);
   stacks_[to].on_packet(std::move(flight.packet));
 }
 
-void Lan::record(core::Kind kind, Flight& flight, const char* reason) {
+// It has not left its computer, so its number in the trace comes from an event that does nothing.
+void Lan::record_stray(Packet datagram) {
+  const std::uint64_t number = timeline_.push({timeline_.now(), Due::Kind::kernel, datagram.sender});
+  std::optional<core::Details> details = details_of(datagram);
+  Flight flight{std::move(datagram), std::move(details), number};
+  record(core::Kind::send, flight);
+  record(core::Kind::drop, flight, closed_port(flight.packet));
+}
+
+void Lan::record(core::Kind kind, Flight& flight, const std::string& reason) {
   if (!flight.details) return;
   flight.details->text = reason;
   const bool sent = kind == core::Kind::send;

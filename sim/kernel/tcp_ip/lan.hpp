@@ -61,7 +61,8 @@ class Lan {
   void miss_neighbour(const Packet& packet);
   void launch(Flight flight, core::Instant arrival);
   void arrive(Flight flight);
-  void record(core::Kind kind, Flight& flight, const char* reason = "");
+  void record(core::Kind kind, Flight& flight, const std::string& reason = "");
+  void record_stray(Packet datagram);
 
   Subnet subnet_;
   Timeline& timeline_;

@@ -53,8 +53,11 @@ class Stack {
   [[nodiscard]] Ip address() const;
   [[nodiscard]] std::size_t size() const { return sockets_.size(); }
   [[nodiscard]] const std::map<SocketId, Socket>& sockets() const { return sockets_; }
-  [[nodiscard]] bool has_packets() const { return !outgoing_.empty(); }
+  [[nodiscard]] bool has_packets() const { return !outgoing_.empty() || !strays_.empty(); }
   std::vector<Packet> take_packets() { return std::exchange(outgoing_, {}); }
+  // Datagrams for a port of the shared localhost that no node has opened yet.
+  std::vector<Packet> take_strays() { return std::exchange(strays_, {}); }
+  [[nodiscard]] std::vector<Socket*> takers_of(const Packet& datagram) const;
   // The sockets that have got input or become ready since the last call.
   std::set<SocketId> take_changed() { return std::exchange(changed_, {}); }
   // What programs have tried that cannot work here. Each follows the name of the node.
@@ -98,7 +101,7 @@ class Stack {
   std::map<ConnectionKey, Socket*> connections_;
   std::set<std::pair<core::Instant, SocketId>> timers_;
   std::deque<Packet> arriving_;
-  std::vector<Packet> outgoing_;
+  std::vector<Packet> outgoing_, strays_;
   std::set<SocketId> changed_;
   std::vector<std::string> remarks_;
   std::set<std::uint16_t> missed_, served_;

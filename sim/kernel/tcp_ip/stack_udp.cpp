@@ -40,6 +40,7 @@ long Stack::send_datagram(Socket& socket, Endpoint to, std::string bytes, IpFiel
   } else if (const std::optional<core::Member> receiver = route(Protocol::udp, to)) {
     if (*receiver != self_ && is_loopback(packet.from.ip) && !subnet_.shared_localhost) return -EINVAL;
     packet.receiver = *receiver;
+    if (subnet_.shared_localhost && *receiver == self_ && takers_of(packet).empty()) strays_.push_back(packet);
     send(std::move(packet));
   }
   deliver_own();
@@ -54,20 +55,25 @@ void Stack::send_to_all(const Socket& socket, Packet packet) {
     if (packet.receiver == self_ ? !multicast || socket.options.multicast_loop : !stays) send(packet);
 }
 
+std::vector<Socket*> Stack::takers_of(const Packet& datagram) const {
+  const Ip to = datagram.to.ip;
+  const auto has_joined = [&](const auto& one) { return one.second.options.groups.contains(to); };
+  std::vector<Socket*> takers = bound_to(Protocol::udp, datagram.to.port);
+  std::erase_if(takers, [&](const Socket* one) {
+    if (!one->takes(to) || (one->peer.port != 0 && one->peer != datagram.from)) return true;
+    return is_multicast(to) && !one->options.groups.contains(to) &&
+           !(one->options.multicast_all && std::ranges::any_of(sockets_, has_joined));
+  });
+  return takers;
+}
+
 void Stack::on_datagram(Packet packet) {
-  const Ip to = packet.to.ip;
-  std::vector<Socket*> takers = bound_to(Protocol::udp, packet.to.port);
-  std::erase_if(
-      takers, [&](const Socket* one) { return !one->takes(to) || (one->peer.port != 0 && one->peer != packet.from); });
-  if (!is_multicast(to) && !is_broadcast(to)) {
+  const std::vector<Socket*> takers = takers_of(packet);
+  if (!is_multicast(packet.to.ip) && !is_broadcast(packet.to.ip)) {
     Socket* const best = best_of(takers, packet);
     return best != nullptr ? queue_datagram(*best, std::move(packet)) : send(packet.reply(Packet::Type::unreachable));
   }
-  const auto has_joined = [&](const auto& one) { return one.second.options.groups.contains(to); };
-  for (Socket* one : takers)
-    if (is_broadcast(to) || one->options.groups.contains(to) ||
-        (one->options.multicast_all && std::ranges::any_of(sockets_, has_joined)))
-      queue_datagram(*one, packet);
+  for (Socket* one : takers) queue_datagram(*one, packet);
 }
 
 // Only a connected socket learns of it.

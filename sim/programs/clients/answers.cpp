@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <iterator>
 
+#include "sim/scenario/workloads.hpp"
+
 namespace tools {
 
 Operation::Result result_of(const Json& request, const Json& answer) {
@@ -23,7 +25,7 @@ Operation::Result result_without_answer(const Json& request) {
 bool tells_state(const Operation& operation) {
   if (operation.result != Operation::Result::failed) return operation.result == Operation::Result::ok;
   const Json code = operation.answer.is_object() ? operation.answer.value("code", Json()) : Json();
-  return code == 20 || code == 21 || code == 22;
+  return std::ranges::any_of(sim::kErrorsAboutData, [&](int about_data) { return code == about_data; });
 }
 
 }  // namespace tools

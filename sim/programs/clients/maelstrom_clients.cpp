@@ -38,6 +38,12 @@ bool is_omission(const Contradiction& contradiction) {
   return contradiction.operations.empty() || contradiction.rule == "not-available";
 }
 
+void read_names(PlannedRequest& submit) {
+  const Json body = Json::parse(submit.body);
+  submit.event = body["event"].get<std::string>();
+  for (const Json& cause : body["depends_on"]) submit.causes.push_back(cause.get<std::string>());
+}
+
 // `body`: null if there was no answer in time.
 sim::Outside::Fact fact_of(core::Kind kind, const OpenRequests::Request& request, const Json& body) {
   const auto number = static_cast<std::uint64_t>(request.msg_id);
@@ -66,7 +72,10 @@ MaelstromClients::MaelstromClients(TestPlan plan, std::uint64_t seed, HistoryChe
       agreement_{plan_.node_names} {
   core::check(plan_.problem().empty(), "the test plan is usable");
   if (plan_.fresh_clients && plan_.has_final_reads()) replace_waiting_at_ = plan_.first_final_read();
-  if (plan_.judges_order()) events_.emplace(plan_.node_names.size());
+  if (plan_.judges_order()) {
+    events_.emplace(plan_.node_names.size());
+    std::ranges::for_each(planned_, read_names);
+  }
   for (std::uint32_t i = 0; i < plan_.concurrency; ++i)
     clients_.push_back({.number = i + 1, .node = static_cast<core::Member>(i % plan_.node_names.size())});
 }
@@ -164,6 +173,8 @@ std::vector<PlannedRequest>::const_iterator MaelstromClients::next_planned() con
   if (planned_.empty()) return planned_.end();
   const std::vector<std::size_t> free = free_clients();
   return std::find_if(planned_.begin(), planned_.end(), [&](const PlannedRequest& request) {
+    const auto is_cause = [&](const PlannedRequest& one) { return sim::is_listed(request.causes, one.event); };
+    if (!request.causes.empty() && std::any_of(planned_.data(), &request, is_cause)) return false;
     if (request.role) return true;  // its node is known only at its time
     return std::any_of(free.begin(), free.end(), [&](std::size_t i) { return clients_[i].node == request.node; });
   });
@@ -178,16 +189,21 @@ void MaelstromClients::ask_planned(core::Instant now, Output& out) {
     if (client.node != request.node) continue;
     const Json written = Json::parse(mark_long_integers(request.body));
     Json body = generator_->planned(client.number, written);
-    if (events_) events_->name_next(written["event"]);
+    if (events_) events_->name_next(request.event);
     return start_operation(now, client, std::move(body), false, out);
   }
 }
 
 // Jepsen draws the time between operations from a uniform distribution, and a random free client for each.
 void MaelstromClients::ask_at_random(core::Instant now, std::vector<std::size_t> free, Output& out) {
+  const bool chains = plan_.chain > 1;
+  if (chains && facts_ != nullptr)
+    std::erase_if(free, [&](std::size_t i) { return !facts_->nodes.runs(clients_[i].node); });
+  next_operation_ = now + kReadinessPoll;
+  if (free.empty()) return;
   const std::size_t first = free[pace_.below(free.size())];
   std::erase_if(free, [&](std::size_t i) { return i == first || clients_[i].node != clients_[first].node; });
-  free.resize(plan_.burst == 1 ? 0 : std::min<std::size_t>(free.size(), pace_.below(plan_.burst)));
+  free.resize(plan_.burst == 1 || chains ? 0 : std::min<std::size_t>(free.size(), pace_.below(plan_.burst)));
   free.push_back(first);
   const auto interval_at = [&](core::Instant at) {
     return sim::interval_at(at - core::Instant{}, plan_.interval, plan_.rate_at);
@@ -196,10 +212,10 @@ void MaelstromClients::ask_at_random(core::Instant now, std::vector<std::size_t>
   next_operation_ = now;
   for (const std::size_t i : free) {
     core::Rng rng = core::Rng::stream(seed_, core::Purpose::workload, {history_.size()});
-    const auto gap = static_cast<std::int64_t>(pace_.below(2 * static_cast<std::uint64_t>(interval.ns)));
-    next_operation_ = next_operation_ + core::Duration{gap};
+    const core::Duration gap{static_cast<std::int64_t>(pace_.below(2 * static_cast<std::uint64_t>(interval.ns)))};
     const std::uint32_t client = clients_[i].number;
     Json request = may_write(now) ? generator_->next(client, rng) : generator_->next_read(client, rng);
+    next_operation_ = next_operation_ + (chains && !request.is_null() ? chain_.add(request, gap) : gap);
     if (!request.is_null()) start_operation(now, clients_[i], read_back_.before(std::move(request)), false, out);
   }
   for (const sim::RateChange& change : plan_.rate_at)  // a higher rate begins on time
@@ -306,6 +322,7 @@ void MaelstromClients::finish_operation(core::Instant now, const OpenRequests::R
   else if (waits)
     replace(client);
   if (events_) events_->on_result(operation, out.facts);
+  chain_.on_result(operation);
   if (!plan_.keeps_answers && sim::workload_named(plan_.workload).reads_sets()) packer_.pack(history_, operation);
   Json next = generator_->on_result(operation);
   const bool has_read_back = read_back_.on_result(operation);

@@ -22,6 +22,7 @@
 #include "sim/judge/operations/packed_elements.hpp"
 #include "sim/judge/operations/wire.hpp"
 #include "sim/programs/clients/agreed_values.hpp"
+#include "sim/programs/clients/chain.hpp"
 #include "sim/programs/clients/further_requests.hpp"
 #include "sim/programs/clients/node_setup.hpp"
 #include "sim/programs/clients/open_requests.hpp"
@@ -102,7 +103,7 @@ class MaelstromClients final : public sim::Outside {
     return !client.busy && !client.done && setup_.ready(client.node);
   }
   [[nodiscard]] std::vector<std::size_t> free_clients() const;
-  // The first request in planned_ whose node has a free client.
+  // The first request in planned_ whose node has a free client, and whose causes are sent.
   [[nodiscard]] std::vector<PlannedRequest>::const_iterator next_planned() const;
   void start_operation(core::Instant now, Client& client, Json request, bool last, Output& out);
 
@@ -154,6 +155,7 @@ class MaelstromClients final : public sim::Outside {
   std::vector<bool> has_printed_;        // by node
   std::optional<OrderedEvents> events_;  // of the workloads that have events
   AgreedValues agreement_;               // in all others
+  Chain chain_{plan_.chain};
   ReadBack read_back_{plan_};
   FurtherRequests further_{plan_, *generator_, read_back_, seed_};
 

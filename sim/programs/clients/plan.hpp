@@ -17,6 +17,8 @@ struct PlannedRequest {
   core::Instant at;  // or later, as soon as a client of the node is free
   std::string body;  // a JSON object
   std::optional<sim::AskedRole> role{};  // the node that has it at `at` takes the place of `node`
+  std::string event{};                   // that it submits, by its name in the plan
+  std::vector<std::string> causes{};     // likewise
 };
 
 constexpr core::Duration kUsualTimeToSpread = core::Duration::s(10);  // as in Maelstrom
@@ -49,6 +51,7 @@ struct TestPlan {
   bool until_answered = false;  // see the key of that name
   core::Duration stop_writes = core::Duration::forever();  // likewise
   std::optional<core::Duration> overtime{};                // likewise
+  std::uint32_t chain = 1;                                 // likewise
 
   // What makes the plan unusable, as a sentence; empty: nothing.
   [[nodiscard]] std::string problem() const;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <deque>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -149,13 +148,11 @@ class EventRequests final : public RequestGenerator {
 
   Json next_read(std::uint32_t /*client*/, core::Rng& /*rng*/) override { return nullptr; }
 
-  // In a plan, events have any names, and each may depend on others of the plan. Those that were not acknowledged are
-  // left out: to wait for them could take for ever.
+  // In a plan, events have any names, and each may depend on those that come before it.
   Json planned(std::uint32_t client, Json body) override {
     Json causes = Json::array();
     for (const Json& cause : body["depends_on"])
-      if (const auto known = names_.find(cause.get<std::string>());
-          known != names_.end() && all_acknowledged_.contains(known->second))
+      if (const auto known = names_.find(cause.get<std::string>()); known != names_.end())
         causes.push_back(known->second);
     std::string name = next_name(client);
     names_[body["event"].get<std::string>()] = name;
@@ -164,7 +161,6 @@ class EventRequests final : public RequestGenerator {
 
   Json on_result(const Operation& operation) override {
     if (operation.result != Operation::Result::ok) return nullptr;
-    all_acknowledged_.insert(operation.name());
     acknowledged_.push_back(operation.name());
     if (acknowledged_.size() > kRemembered) acknowledged_.pop_front();
     return nullptr;
@@ -179,7 +175,6 @@ class EventRequests final : public RequestGenerator {
 
   static constexpr std::size_t kRemembered = 8;
   std::deque<std::string> acknowledged_;  // the newest ones
-  std::set<std::string> all_acknowledged_;
   std::map<std::uint32_t, std::uint64_t> submitted_;  // by client
   std::map<std::string, std::string> names_;          // of planned events, by their names in the plan
 };

@@ -42,7 +42,9 @@ void ServerActor::operate(core::Instant now, std::uint32_t fault, core::Effects&
   if (const auto* run = std::get_if<sim::RunCommand>(&action))
     commands_.start(now, *run, node_.self);
   else if (const auto* input = std::get_if<sim::InputLine>(&action))
-    supervisor_.give_input(expanded_for(site_.run.scenario, node_.self, input->line));
+    supervisor_.give_input(
+        site_.observer.on_input(node_.self, expanded_for(site_.run.scenario, node_.self, input->line), out),
+        site_.now() == core::Instant{} && !is_typed_event(action));
   else
     supervisor_.terminate();
   on_timers(now, out);

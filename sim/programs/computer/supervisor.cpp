@@ -47,8 +47,8 @@ core::Instant Supervisor::next_timer() const {
   return next;
 }
 
-void Supervisor::give_input(const std::string& line) {
-  (node_.site.now() == core::Instant{} ? node_.site.first_input[node_.self] : input_).push_back(line);
+void Supervisor::give_input(const std::string& line, bool at_each_start) {
+  (at_each_start ? node_.site.first_input[node_.self] : input_).push_back(line);
 }
 
 Supervisor::Server Supervisor::start_server(std::size_t index, core::Instant now) {

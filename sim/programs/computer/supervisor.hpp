@@ -17,7 +17,7 @@ class Supervisor {
   void start_due(core::Instant now);
   void after_run(core::Instant now, core::Effects& out);  // throws BadInput if the set-up fails by itself
 
-  void give_input(const std::string& line);  // in start_due(), once the first server runs
+  void give_input(const std::string& line, bool at_each_start);  // in start_due(), once the first server runs
   void terminate();
   void end(core::Effects& out);  // of the run
 

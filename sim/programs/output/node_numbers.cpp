@@ -49,7 +49,8 @@ NodeNumbers::NodeNumbers(const Scenario& scenario) {
   for (Member node = 0; node < scenario.group.size(); ++node) {
     const core::MemberInfo& member = scenario.group.members[node];
     const std::string stem = member.name.substr(0, member.name.find_last_not_of("0123456789") + 1);
-    const bool captures_name = know_names && scenario.observe.leader.find(stem + "(?<leader>") != std::string::npos;
+    const bool captures_name = know_names && (scenario.observe.leader.find(stem + "(?<leader>") != std::string::npos ||
+                                              scenario.observe.suspect.find(stem + "(?<peer>") != std::string::npos);
     std::string number = stem == member.name ? std::to_string(node + 1) : member.name.substr(stem.size());
     if (member.id.high == 0) {
       number = std::to_string(member.id.low);

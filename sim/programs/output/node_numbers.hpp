@@ -1,4 +1,4 @@
-// Which node a server means by the text that `(?<leader>...)` captures.
+// Which node a server means by the text that `(?<leader>...)` or `(?<peer>...)` captures.
 #pragma once
 
 #include <map>

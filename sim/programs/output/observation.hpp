@@ -14,6 +14,9 @@ class Observation {
       : observer_{scenario, &network}, timeline_{timeline}, recorder_{recorder} {}
 
   bool on_line(Member node, const std::string& line, core::Effects& out);  // see Observer
+  std::string on_input(Member node, const std::string& line, core::Effects& out) {
+    return observer_.on_input(timeline_.now(), node, line, out);
+  }
   void on_uncounted_time(Duration time);
   void on_crash(Member node);
   void on_pause(Member node, bool paused);

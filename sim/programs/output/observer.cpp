@@ -8,6 +8,7 @@
 #include "sim/base/text/words.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/judge/verdict/verdict.hpp"
+#include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 
 namespace sim {
@@ -22,7 +23,6 @@ std::string in_quotes(const std::string& line) {
 }
 
 bool carries_messages(Network& network, Member from, Member to) {
-  constexpr std::uint32_t kTotalLoss = 1'000'000;  // ppm
   return network.open(from, to) && network.model(from, to).model.loss_ppm < kTotalLoss;
 }
 
@@ -57,7 +57,10 @@ std::vector<RuleAccount> Observer::accounts() const {
   else if (leader_.given() && forbids_rivals())
     rules.push_back({"two-leaders", knows_followers_ ? claims : 0});
   if (deliver_.given() && deliver_.has_group("seq")) rules.push_back({"no_gap", deliver_.matched_lines()});
-  if (deliver_.given() && deliver_.has_group("event")) rules.push_back({"integrity", deliver_.matched_lines()});
+  if (deliver_.given() && (deliver_.has_group("event") || types_events(scenario_)))
+    rules.push_back({"integrity", deliver_.has_group("event") ? deliver_.matched_lines() : deliveries_.of_typed()});
+  if (types_events(scenario_) && is_listed(scenario_.expect.judged, "fifo"))
+    rules.push_back({"fifo", deliveries_.of_typed()});
   if (!states_.empty()) rules.push_back({"exclusive"});
   for (const State& state : states_) rules.back().judged += state.from.matched_lines();
   line_rules_.add_accounts(rules);
@@ -83,7 +86,17 @@ bool Observer::on_line(core::Instant now, Member node, const std::string& line, 
   }
   bool enters = false;
   for (State& state : states_) enters |= on_state(now, node, state, line, out);
-  return of_role || delivers || enters;
+  const bool of_peer = suspicions_.on_line(node, line, out);
+  const bool is_read = of_role || of_peer || delivers || enters;
+  const bool awaits_suspicion = suspicions_.pattern().given() && suspicions_.pattern().matched_lines() == 0;
+  if (!is_read && (awaits_suspicion || !unmatched_patterns().empty())) common_lines_.add(line);
+  return is_read;
+}
+
+std::string Observer::on_input(core::Instant now, Member node, const std::string& line, core::Effects& out) {
+  if (line.find(kEventPlaceholder) != std::string::npos) return deliveries_.on_typed(node, line, deliver_.given(), out);
+  if (now > core::Instant{}) ++plain_inputs_;
+  return line;
 }
 
 std::optional<std::uint64_t> Observer::number_in(const Pattern& pattern, const char* group, Member node,
@@ -222,6 +235,7 @@ void Observer::on_crash(core::Instant now, Member node) {
   running_.set(node, false, now);
   for (State& state : states_) state.holders.erase(node);
   deliveries_.on_crash(node);
+  suspicions_.on_crash(node);
 }
 
 // A paused node stays in its exclusive states, as the holder of a lock does.
@@ -234,6 +248,21 @@ void Observer::on_pause(core::Instant now, Member node, bool paused) {
 
 Notes Observer::notes() const {
   Notes notes;
+  add_notes_on_leaders(notes);
+  suspicions_.add_notes(notes);
+  const Pattern& suspect = suspicions_.pattern();
+  if (suspect.given() && suspect.matched_lines() == 0)
+    notes.push_back(untested(scenario_.observe.implied_suspicions
+                                 ? "no node has called suspect()"
+                                 : "`observe.suspect` matched no line" + common_lines_.text()));
+  if (deliver_.given() && !types_events(scenario_) && deliveries_.events() * 4 < plain_inputs_ * 3)
+    notes.push_back(untested("whether typed lines are delivered: " + std::to_string(plain_inputs_) +
+                             " were typed, and " + counted(deliveries_.events(), "event") +
+                             " delivered; put {event} into each line that must be"));
+  return notes;
+}
+
+void Observer::add_notes_on_leaders(Notes& notes) const {
   if (cannot_judge_leaders())
     notes.push_back(untested(
         "whether two nodes lead at once: that takes (?<epoch>...), (?<leader>...) or a pattern for `follower`"));
@@ -252,22 +281,33 @@ Notes Observer::notes() const {
       notes.push_back(
           untested("others name " + name_of(node) +
                    " as the leader, but none of its own lines does; if it says so in other words, add them after a |"));
-  return notes;
+}
+
+std::vector<const Pattern*> Observer::unmatched_patterns() const {
+  std::vector<const Pattern*> unmatched;
+  const auto demand = [&](const Pattern& pattern) {
+    if (pattern.given() && pattern.matched_lines() == 0) unmatched.push_back(&pattern);
+  };
+  if (!scenario_.observe.implied_roles) demand(leader_);  // in a calm run, nobody steps down or is suspected
+  demand(deliver_);
+  for (const State& state : states_) {
+    demand(state.from);
+    demand(state.until);
+  }
+  return unmatched;
 }
 
 void Observer::end(core::Effects& out) const {
-  std::vector<const Pattern*> patterns{&leader_, &deliver_};  // in a calm run, nobody steps down
-  if (scenario_.observe.implied_roles) patterns = {&deliver_};
-  for (const State& state : states_) patterns.insert(patterns.end(), {&state.from, &state.until});
-  for (const Pattern* pattern : patterns)
-    if (pattern->given() && pattern->matched_lines() == 0 &&
-        std::ranges::count(scenario_.expect.tolerated, rule_of_pattern(pattern->description())) == 0)
+  std::string examples = common_lines_.text();
+  for (const Pattern* pattern : unmatched_patterns())
+    if (!is_listed(scenario_.expect.tolerated, rule_of_pattern(pattern->description())))
       report(
           0,
           {.text = "pattern-unmatched",
            .detail = pattern->description() + " matches nothing in " + counted(lines_, "line") +
                      " of output, so it has judged nothing; --store DIR keeps the output, " +
-                     (scenario_.servers ? "and `observe.files` adds log files" : "of which patterns read only stderr"),
+                     (scenario_.servers ? "and `observe.files` adds log files" : "of which patterns read only stderr") +
+                     std::exchange(examples, {}),
            .fact = pattern->description()},
           out);
 }

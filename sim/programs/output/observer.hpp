@@ -10,10 +10,12 @@
 #include "sim/judge/facts/running_leaders.hpp"
 #include "sim/judge/verdict/note.hpp"
 #include "sim/judge/verdict/rule_account.hpp"
+#include "sim/programs/output/common_lines.hpp"
 #include "sim/programs/output/deliveries.hpp"
 #include "sim/programs/output/line_rules.hpp"
 #include "sim/programs/output/node_numbers.hpp"
 #include "sim/programs/output/pattern.hpp"
+#include "sim/programs/output/suspicions.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace sim {
@@ -24,8 +26,10 @@ class Observer {
   explicit Observer(const Scenario& scenario, Network* network = nullptr);
 
   // Times are true ones, not those of the node's clock.
-  // True: the line has said something about the node's role, deliveries or states.
+  // True: the line has said something about the node's role, suspicions, deliveries or states.
   bool on_line(core::Instant now, Member node, const std::string& line, core::Effects& out);
+  // Returns the line that an `input` types at the node, with a token in place of {event}.
+  std::string on_input(core::Instant now, Member node, const std::string& line, core::Effects& out);
   // When two leaders will have overlapped for too long, unless something changes; never(): none do.
   [[nodiscard]] core::Instant next_timer() const;
   void on_timer(core::Instant now, core::Effects& out);
@@ -67,6 +71,8 @@ class Observer {
     return leader_.given() && !knows_followers_ && !leader_.has_group("epoch");
   }
   [[nodiscard]] bool forbids_rivals() const { return scenario_.group.quorum != core::Quorum::none; }
+  [[nodiscard]] std::vector<const Pattern*> unmatched_patterns() const;  // of those that must match
+  void add_notes_on_leaders(Notes& notes) const;
   Member leader_named_by(Member node);  // in the line that `leader` has matched
   void on_leader(core::Instant now, Member node, const std::string& line, core::Effects& out);
   [[nodiscard]] bool reaches_majority(Member node) const;  // by its links, now
@@ -87,6 +93,8 @@ class Observer {
   ObservedDeliveries deliveries_;
   LineRules line_rules_;
   NodeNumbers numbers_;
+  ObservedSuspicions suspicions_{scenario_, numbers_};
+  CommonLines common_lines_;  // while a pattern lacks a match
   bool knows_followers_;
   std::vector<Member> followed_;  // by node: the leader that it has named last
   std::map<Member, Leader> leaders_;
@@ -97,6 +105,7 @@ class Observer {
   std::string ambiguous_leader_;      // the last such number
   std::set<Member> named_, claimed_;  // as the leader, by any line and by their own
   std::uint64_t lines_ = 0;
+  std::uint64_t plain_inputs_ = 0;  // typed lines that are no events
 };
 
 }  // namespace sim

@@ -67,7 +67,9 @@ Json without_empty_span(Json item, const auto& load, const sim::Scenario& scenar
 Json test(const sim::TestLoad& load, const KeyWriter& write) {
   sim::TestLoad standard;
   const sim::LoadEnd end = sim::default_load_end(write.scenario);
-  standard.stop = end.late_faults == core::Duration{} ? end.stop(load.start) : core::Duration::forever();
+  // Without `expect.overtime`, the heading of a saved failure would change the default.
+  const bool has_default = end.late_faults == core::Duration{} && write.scenario.expect.overtime;
+  standard.stop = has_default ? end.stop(load.start) : core::Duration::forever();
   return without_empty_span(write.keys(format::test_keys, load, standard), load, write.scenario);
 }
 
@@ -125,6 +127,7 @@ Json expect(const KeyWriter& write) {
 // A saved file has no implied patterns, since its program may change.
 Json observe_json(sim::Observe observe, const KeyWriter& write) {
   if (observe.implied_roles && !write.with_defaults) observe.leader = observe.follower = "";
+  if (observe.implied_suspicions && !write.with_defaults) observe.suspect = observe.trust = "";
   Json json = write.keys(format::kObserveKeys, observe);
   for (const sim::Observe::Exclusive& state : observe.exclusive)
     json["exclusive"][state.name] = write.keys(format::kExclusiveKeys, state);

@@ -28,10 +28,10 @@ constexpr std::array<Pass, 18> kAll{expect_no_more,        cut_duration,     lea
                                     round_times,           cut_duration};
 
 // For tests of programs, whose runs take long. The last kOfTimes passes remove nothing.
-constexpr std::array<Pass, 13> kForPrograms{expect_no_more,  leave_out_idle_faults, list_requests,    leave_out_parts,
-                                            thin_test,       leave_out_nodes,       simplify_network, simplify_group,
-                                            inject_at_times, simplify_faults,       join_faults,      shorten_gaps,
-                                            round_times};
+constexpr std::array<Pass, 14> kForPrograms{
+    expect_no_more,  leave_out_idle_faults, list_requests,    leave_out_causes, leave_out_parts,
+    thin_test,       leave_out_nodes,       simplify_network, simplify_group,   inject_at_times,
+    simplify_faults, join_faults,           shorten_gaps,     round_times};
 constexpr std::size_t kOfTimes = 2;
 
 void run_passes(ShrinkSearch& search, std::span<const Pass> passes) {

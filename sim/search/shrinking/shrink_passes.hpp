@@ -27,6 +27,7 @@ void simplify_events(ShrinkSearch& search);  // sizes, causes
 void stop_at_failure(ShrinkSearch& search);  // clients ask nothing after the wrong answer
 void keep_last_faults(ShrinkSearch& search);  // before the failure, with many other changes at once
 void list_requests(ShrinkSearch& search);    // to programs: single ones in place of random ones
+void leave_out_causes(ShrinkSearch& search);  // of all events of a test
 void thin_test(ShrinkSearch& search);        // fewer random requests to programs
 void simplify_races(ShrinkSearch& search);   // no bursts of requests, the usual switches of threads
 void narrow_switches(ShrinkSearch& search);  // of threads; last, since each change of a time draws other switches

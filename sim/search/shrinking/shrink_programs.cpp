@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "core/json/json.hpp"
 #include "sim/run/world/replay.hpp"
 #include "sim/scenario/faults.hpp"
 #include "sim/scenario/late_faults.hpp"
@@ -55,6 +56,7 @@ Scenario with_requests(Scenario scenario, const Observed& run, const std::vector
   scenario.test->interval = TestLoad{}.interval;
   scenario.test->rate_at.clear();
   scenario.test->stop_writes.reset();
+  scenario.test->chain = 1;
   return scenario;
 }
 
@@ -141,6 +143,20 @@ void list_requests(ShrinkSearch& search) {
     search.adopt_one_of({all});
   else
     search.adopt_equal(all);  // the run may have more requests than its rate suggests
+}
+
+// A cause that was acknowledged in this run may still be on its way in that of a fixed program, which may have no
+// buffer.
+void leave_out_causes(ShrinkSearch& search) {
+  if (!judges_order(*search.best().test)) return;
+  Scenario out = search.best();
+  bool had_any = std::exchange(out.test->chain, 1) > 1;
+  for (PlannedEvent& event : out.events) {
+    core::Json body = core::Json::parse(event.request);
+    had_any = !std::exchange(body["depends_on"], core::Json::array()).empty() || had_any;
+    event.request = body.dump_lossy();
+  }
+  if (had_any) search.adopt_equal(out);
 }
 
 void thin_test(ShrinkSearch& search) {

@@ -25,7 +25,8 @@ bool Draft::has_fixed_load() const {
 bool may_disturb_first_start(const ProgramSearch& search) {
   const auto may_form_group = [&](const Fault& fault) {
     const auto* at = std::get_if<At>(&fault.trigger);
-    if (!is_use(fault.action) || std::holds_alternative<Every>(fault.trigger)) return false;
+    if (!is_use(fault.action) || is_typed_event(fault.action) || std::holds_alternative<Every>(fault.trigger))
+      return false;
     if (at == nullptr) return true;
     const bool repeats_at_restart = at->at == Duration{} && std::holds_alternative<InputLine>(fault.action);
     return !repeats_at_restart && (!has_clients(search.given) || at->at <= search.probe.serves_by + Duration::s(1));

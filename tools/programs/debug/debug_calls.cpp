@@ -65,7 +65,7 @@ const CallHistory::Entry* CallHistory::maker_of(RecordIndex record) const {
     case Kind::role:
       return by_way_of(Kind::log);
     case Kind::deliver:
-      return made.id.origin == sim::observed_event(0).origin ? by_way_of(Kind::log) : of_message(record);
+      return sim::is_observed(made.id) ? by_way_of(Kind::log) : of_message(record);
     case Kind::recv:
     case Kind::drop:
       return maker_of(graph_.sent(record));

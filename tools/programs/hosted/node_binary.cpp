@@ -45,6 +45,14 @@ void read_notes(const std::string& bytes, sim::TestLoad& test) {
   if (has_note(bytes, "Node::deliver") && !judges_order(test)) test.judges_agreement = true;
 }
 
+// For the lines that its Node::suspect() and Node::trust() log.
+void imply_suspicions(const std::string& bytes, sim::Observe& observe) {
+  if (!observe.suspect.empty() || !has_note(bytes, "Node::suspect")) return;
+  observe.suspect = "^I suspect (?<peer>.+)$";
+  observe.trust = has_note(bytes, "Node::trust") ? "^I trust (?<peer>.+)$" : "";
+  observe.implied_suspicions = true;
+}
+
 const LoadedNode& load_with_runtime(const std::string& path, const std::string& scenario_file) {
   const std::string runtime = has_sanitizer_runtime() ? "" : sanitizer_runtime_of(path);
   if (runtime.empty()) return load_node(path);
@@ -71,6 +79,7 @@ std::vector<std::string> inspect_programs(sim::Scenario& scenario) {
     }
     const std::string bytes = bytes_of_program(path);
     read_notes(bytes, *scenario.test);
+    imply_suspicions(bytes, observe);
     if (observes_leaders(scenario)) continue;
     observe.leader = leader_pattern_of(path, bytes);
     observe.implied_roles = observes_leaders(scenario);
@@ -80,6 +89,10 @@ std::vector<std::string> inspect_programs(sim::Scenario& scenario) {
     throw BadInput(
         "a fault, request or expectation is about the leader, but which program leads is not known; add "
         "`observe: {leader: PATTERN}`, or call lead() in a node from <bellwether/node.hpp>");
+  if (!observes_suspicions(scenario) && (scenario.expect.suspected_within || scenario.expect.false_suspicions))
+    throw BadInput(
+        "an expectation is about suspicions, but whom the programs suspect is not known; add "
+        "`observe: {suspect: PATTERN}`, or call suspect() in a node from <bellwether/node.hpp>");
   if (scenario.disk_latency && !scenario.test->in_process && !simulates_files(scenario))
     warnings.emplace_back("disk: this has no effect on programs, unless a fault concerns their files; leave it out");
   sim::check_patterns(scenario);

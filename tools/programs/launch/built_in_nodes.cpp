@@ -69,6 +69,8 @@ void fit_to_built_in_nodes(sim::Scenario& scenario) {
   for (const std::string& type : types_in(scenario))
     if (std::ranges::count(known, type) == 0)
       throw BadInput(built_in + "send no message of the type " + sim::quoted(type) + sim::hint(type, known));
+  if (scenario.expect.suspected_within || scenario.expect.false_suspicions)
+    throw BadInput(built_in + "tell no suspicions in the place of a program; leave out that expectation");
   test.is_built_in = true;
   scenario.observe = {};
   scenario.observe.leader = "^I lead$";

@@ -123,9 +123,12 @@ class ServerCommands {
     });
   }
 
-  // For a command that runs outside the simulation.
+  // For a command that runs outside the simulation, and so has no copies.
   [[nodiscard]] std::string with_real_paths(const std::string& given) const {
-    return with_words(command(given, 0), [&](const std::string& word, bool /*program*/) {
+    return with_words(command(given, 0), [&](const std::string& word, bool program) -> std::string {
+      const bool is_path = !program || word.find('/') != std::string::npos;
+      if (std::error_code any_text; is_path && fs::is_regular_file(here_ / word, any_text))
+        return (here_ / word).lexically_normal();
       const fs::path real = sim::replaced(word, sim::kHerePlaceholder, here_.native());
       return word.starts_with(sim::kHerePlaceholder) ? real.lexically_normal().native() : real.native();
     });

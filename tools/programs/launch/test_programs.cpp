@@ -358,6 +358,7 @@ TestPlan plan_of(const sim::Scenario& scenario) {
     plan.requests.insert(std::ranges::upper_bound(plan.requests, request.at, {}, &PlannedRequest::at), request);
   }
   plan.rate_at = test.rate_at;
+  plan.chain = test.chain;
   plan.until_answered = test.until_answered;
   plan.stop_writes = test.stop_writes.value_or(plan.stop_writes);
   plan.overtime = scenario.expect.overtime;

@@ -16,7 +16,7 @@ RecordIndex message_with_event(const CausalGraph& graph, RecordIndex delivery, R
   constexpr std::size_t kShortest = 4;  // with its quotes
   const Record& found = graph.at(delivery);
   if (found.kind != Kind::deliver || found.event == nullptr || found.event->type.size() < kShortest ||
-      found.id.origin != sim::observed_event(0).origin)
+      !sim::is_observed(found.id))
     return kNoRecord;
   const std::string text = found.event->type.substr(1, found.event->type.size() - 2);
   const auto has_event = [&](const Record& r) {

@@ -6,6 +6,7 @@
 #include "sim/hardware/network/latency_table.hpp"
 #include "sim/judge/facts/load_requests.hpp"
 #include "sim/judge/facts/outages.hpp"
+#include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/workloads.hpp"
 
@@ -68,6 +69,7 @@ void WaitMeter::on_event(const Record& record) {
   if (record.kind == Kind::submit && has_load_clients_ && record.event != nullptr &&
       sim::is_copy_of_request(*record.event))
     return;
+  if (record.kind == Kind::submit && sim::is_observed(record.id)) return;  // nobody answers a typed line
   if (record.kind == Kind::submit) return on_request(record);
   if (record.kind == Kind::snapshot) return on_snapshot(record);
   if (record.id.number != 0) return on_answer(record);

@@ -148,7 +148,7 @@ Value byte_rate(const Result& result) {
 }
 
 Value taken_back(const Result& result) {
-  return result.times ? count_if(is_built_in(result), result.times->taken_back) : std::nullopt;
+  return result.times ? count_if(knows_suspicions(*result.job.scenario), result.times->taken_back) : std::nullopt;
 }
 
 Value most_bytes(const Result& result) {
@@ -204,9 +204,10 @@ constexpr std::string_view kBytes = "The sizes of the messages that a node has s
 constexpr std::array kFigureKinds{
     FigureKind{"detection_p50_ms", "detection time", "median", "ms", kDetection,
                [](const Result& result) { return in_ms(judged(result).detector.p50); }},
-    FigureKind{
-        "false_suspicions", "false suspicions", "", "", "Suspicions of a node that runs and is not cut off.",
-        [](const Result& result) { return count_if(is_built_in(result), judged(result).detector.false_suspicions); }},
+    FigureKind{"false_suspicions", "false suspicions", "", "", "Suspicions of a node that runs and is not cut off.",
+               [](const Result& result) {
+                 return count_if(knows_suspicions(*result.job.scenario), judged(result).detector.false_suspicions);
+               }},
     FigureKind{"suspicions_taken_back", "suspicions taken back", "", "",
                "Suspicions of a node that had not crashed and was heard again: after a pause, a cut, or by mistake.",
                taken_back},

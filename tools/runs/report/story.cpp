@@ -79,8 +79,6 @@ void add_waits(const Result& result, std::vector<Figure>& figures) {
 
 void add_traffic(const sim::Outcome& outcome, std::vector<Figure>& figures) {
   const auto count = [&](Kind kind) { return std::to_string(outcome.count(kind)); };
-  const sim::DetectorReport& detector = outcome.judgement.detector;
-  figures.push_back({"failure detector", detector_text(detector), detector.false_suspicions == 0});
   figures.push_back({"messages",
                      count(Kind::send) + " sent, " + count(Kind::recv) + " received, " + count(Kind::drop) + " lost",
                      true});
@@ -184,6 +182,8 @@ std::vector<Figure> figures_of(const Result& result) {
   add_two_leaders(result, figures);
   if (are_built_in || outcome.judgement.events.lost > 0) add_counts(outcome, figures);
   if (result.waits) add_waits(result, figures);
+  if (const sim::DetectorReport& detector = outcome.judgement.detector; knows_suspicions(scenario))
+    figures.push_back({"failure detector", detector_text(detector), are_built_in && detector.false_suspicions == 0});
   if (are_built_in) add_traffic(outcome, figures);
   add_from_table(result, figures);
   if (are_built_in) add_judged_times(outcome, figures);

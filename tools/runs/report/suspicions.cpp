@@ -73,8 +73,7 @@ void Suspicions::on_suspect(const core::Record& record) {
   if (!peer.present) return;
   const bool fixed = scenario_.group.timing.detector == core::DetectorKind::fixed;
   const bool low = record.phi_milli < std::min(scenario_.group.timing.phi_threshold_milli / 2, 300U);
-  add(low && scenario_.steps.empty() && (!fixed || peer.reset.has(record.node)) ? Change::broken_connection
-                                                                                : Change::silence,
+  add(low && has_timing() && (!fixed || peer.reset.has(record.node)) ? Change::broken_connection : Change::silence,
       record);
   peer.reset.erase(record.node);
   peer.silent_to.insert(record.node);
@@ -108,7 +107,7 @@ StoryLine Suspicions::line_of(Change change, const std::vector<core::Record>& re
     text += " again";
   else if (change == Change::broken_connection)
     text += ": the connection broke";
-  else if (scenario_.steps.empty())
+  else if (has_timing())
     text += group.timing.detector == core::DetectorKind::phi
                 ? " at " + phi_text(records, group.timing.phi_threshold_milli)
                 : " after " + sim::show(group.timing.fixed_timeout) + " of silence";
@@ -119,7 +118,7 @@ StoryLine Suspicions::line_of(Change change, const std::vector<core::Record>& re
   const bool of_leader = std::ranges::any_of(peers, [&](core::Member peer) { return leaders_.has(peer); });
   const bool has_first_mistake = std::ranges::any_of(
       records, [&](const core::Record& one) { return one.kind == core::Kind::suspect && one.at == first_mistake_; });
-  const bool minor = change != Change::silence || !of_leader;
+  const bool minor = !scenario_.test && (change != Change::silence || !of_leader);
   return {first.at, first.kind, first.node, text, minor, has_first_mistake ? Stays::always : Stays::no};
 }
 

@@ -39,6 +39,8 @@ class Suspicions {
   void on_node(const core::Record& record);
   void on_suspect(const core::Record& record);
   void add(Change change, const core::Record& record);
+  // The file's `timing` has decided the suspicions.
+  [[nodiscard]] bool has_timing() const { return scenario_.steps.empty() && !scenario_.test; }
   void flush();
   [[nodiscard]] StoryLine line_of(Change change, const std::vector<core::Record>& records) const;
 

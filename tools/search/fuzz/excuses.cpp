@@ -19,9 +19,10 @@ bool struck_too_early(const sim::Scenario& scenario, const sim::Failure& failure
   return test.ready_by > core::Duration{} && trouble >= test.ready_by && core::Instant{} + trouble < report.ready_at;
 }
 
-// Faults can lose all that a pattern waits for, or leave too many operations with an open result.
+// Faults can lose all that a pattern waits for, excuse all requests, or leave too many with an open result.
 bool says_nothing(const sim::Scenario& scenario, const sim::Failure& failure, const sim::Outcome& outcome) {
-  return failure.signature == sim::kPatternUnmatched ||
+  const bool owes = std::ranges::count(outcome.judgement.violations, sim::kNoRecovery, &sim::Violation::invariant) > 0;
+  return (failure.signature == sim::kPatternUnmatched && !owes) || failure.reason == sim::Reason::no_request ||
          (failure.signature == "not-decided" && !sim::reads_at_end(scenario.test->test)) ||
          struck_too_early(scenario, failure, outcome.programs);
 }

@@ -10,6 +10,7 @@
 #include "sim/scenario/monitor_rules.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
+#include "sim/scenario/request_rates.hpp"
 #include "sim/scenario/rules.hpp"
 #include "sim/scenario/servers.hpp"
 #include "sim/scenario/workloads.hpp"
@@ -90,10 +91,11 @@ bool loses_messages(const sim::Scenario& scenario) {
          std::ranges::count(scenario.messages, sim::MessageFate::What::drop, &sim::MessageFate::what) > 0;
 }
 
-// A cut is simpler than a delay, but a protocol may rely on its messages. Servers have TCP or must expect loss.
+// A cut is simpler than a delay or a loss, but a protocol may rely on its messages, and a search may leave cuts out.
 bool adds_loss(const sim::Scenario& given, const sim::Scenario& smaller) {
-  const sim::NodeTraits nodes = node_traits(given);
-  return nodes.are_processes && !nodes.use_sockets && !loses_messages(given) && loses_messages(smaller);
+  const auto cuts = [](const sim::Scenario& scenario) { return any_fault(scenario, sim::effect::kCloseLinks); };
+  return node_traits(given).are_processes &&
+         ((!loses_messages(given) && loses_messages(smaller)) || (!cuts(given) && cuts(smaller)));
 }
 
 // Links that keep their order are simpler, but then each very late message holds up all that follow.
@@ -129,7 +131,7 @@ bool gives_same_chance(const sim::Scenario& given, const sim::Scenario& smaller,
       return is_before(use, fault) ||
              std::ranges::any_of(given.faults, [&](const sim::Fault& old) { return is_rounded(old, fault, given); });
     };
-    return !is_use(use.action) ||
+    return !is_use(use.action) || is_typed_event(use.action) ||
            (has_same_fault(smaller, use) && std::ranges::all_of(smaller.faults, leaves_it_alone));
   });
 }
@@ -181,8 +183,15 @@ void forget_missed_faults(const sim::Outcome& outcome, sim::Scenario& shrunk) {
 
 void demand_test_of(const sim::Failure& failure, sim::Scenario& saved) {
   std::vector<std::string>& rules = saved.expect.judged;
-  if (!node_traits(saved).serve_requests || !sim::counts_cases(failure.signature)) return;
-  if (std::ranges::count(rules, failure.signature) == 0) rules.push_back(failure.signature);
+  if (!node_traits(saved).serve_requests || std::ranges::count(rules, failure.signature) > 0) return;
+  // After an early crash, correct nodes may give no other rule a case.
+  const auto excuses_pattern = [](const std::string& rule) { return rule.starts_with(sim::kPatternUnmatched); };
+  const bool may_be_empty = has_clients(saved)
+                                ? !makes_requests(saved)
+                                : !saved.servers || std::ranges::any_of(saved.expect.tolerated, excuses_pattern);
+  const bool is_only_test =
+      may_be_empty && std::ranges::count(sim::test_rules(), failure.signature, &sim::Rule::name) > 0;
+  if (sim::counts_cases(failure.signature) || is_only_test) rules.push_back(failure.signature);
 }
 
 void ServerActivity::demand_in(sim::Scenario& shrunk, const sim::Failure& failure) const {

@@ -6,6 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/json/json.hpp"
+#include "sim/base/text/words.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/json/scenario_json.hpp"
 #include "sim/scenario/node_traits.hpp"
@@ -18,10 +19,6 @@ namespace tools {
 namespace {
 
 struct Cancelled {};
-
-bool listed(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 void absorb(core::Hasher& hasher, const auto& value, const auto&... more) {
   if constexpr (requires { hasher.text(value); })
@@ -40,8 +37,8 @@ class EarlyExit : public core::RecordSink {
   void on(const core::Record& record) override {
     constexpr std::uint64_t kAskEvery = 1'024;
     if (++records_ % kAskEvery == 0) on_time(record.at);
-    if (record.kind != core::Kind::violation || listed(expect_.violations, record.more->text)) return;
-    if (!listed(expect_.tolerated, record.more->text))
+    if (record.kind != core::Kind::violation || sim::is_listed(expect_.violations, record.more->text)) return;
+    if (!sim::is_listed(expect_.tolerated, record.more->text))
       throw sim::failure_by(
           {record.more->text, std::min(record.at, record.more->happened), record.more->detail, record.more->fact});
   }
@@ -54,6 +51,21 @@ class EarlyExit : public core::RecordSink {
   const sim::Expect& expect_;
   std::function<bool()> cancelled_;
   std::uint64_t records_ = 0;
+};
+
+// Ends a run in which an event depends on one that is not acknowledged yet. Only a causal buffer copes with that.
+class EarlyCauses : public core::RecordSink {
+ public:
+  void on(const core::Record& record) override {
+    if (record.kind == core::Kind::ack) acknowledged_.insert(record.id);
+    if (record.kind != core::Kind::submit) return;
+    for (const core::EventId cause : record.event->depends_on)
+      if (!acknowledged_.contains(cause)) throw Cancelled{};
+  }
+  [[nodiscard]] bool needs_messages() const override { return false; }
+
+ private:
+  std::set<core::EventId> acknowledged_;
 };
 
 }  // namespace
@@ -212,7 +224,10 @@ ShrinkResult ReplayOracle::result_so_far() const {
 
 std::optional<sim::Failure> ReplayOracle::failure_in(const sim::Scenario& scenario) const {
   EarlyExit early_exit(scenario.expect, [this] { return cancelled(); });
-  core::RecordSink* const sinks[] = {&early_exit};
+  EarlyCauses early_causes;
+  std::vector<core::RecordSink*> sinks{&early_exit};
+  if (given_.test && given_.test->chain == 1 && given_.events.empty() && wanted_.signature == "causal")
+    sinks.push_back(&early_causes);
   try {
     return sim::try_out(scenario, scenario.seed, nullptr, sinks, shortcuts_);
   } catch (const sim::Failure& violated) {
