@@ -33,7 +33,7 @@ class Cell:
             failed = {failure["signature"] for failure in report["failures"]}
             failed |= {NOTHING_TESTED} if report.get("nothing_tested") else set()
         else:
-            rules = report.get("results", [report])[0]["rules"]
+            rules = [rule for result in report.get("results", [report]) for rule in result["rules"]]
             failed = {rule["name"] for rule in rules if rule["status"] == "failed"}
         assert bool(failed) == (done.returncode == 1), f"{self.name}: {report}"
         if words[0] == "fuzz" and report["failures"]:
