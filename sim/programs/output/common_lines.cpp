@@ -27,6 +27,7 @@ void CommonLines::add(const std::string& line) {
 std::string CommonLines::text() const {
   constexpr std::size_t kShown = 10;
   std::vector<Kind> sorted;
+  sorted.reserve(kinds_.size());
   for (const auto& [shape, kind] : kinds_) sorted.push_back(kind);
   std::ranges::stable_sort(sorted, std::greater{}, &Kind::count);
   std::string text;
