@@ -62,7 +62,7 @@ suite(programs_sample programs 40 ${with_ptrace} $<TARGET_FILE:tools_tests> --fi
   "[#virtual_process_test],[#program_calls_test],[#program_actor_test]")
 suite(servers_sample programs 100 ${tests}/servers/run ${program}
   -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test
-  -k node_timing_test -k own_files_test -k overtime_test -k test_sample_of)
+  -k node_timing_test -k own_files_test -k overtime_test -k textbook_test -k test_sample_of)
 
 # Real nodes.
 # Deadlines, counts and the final leader are judged where the same file is simulated.

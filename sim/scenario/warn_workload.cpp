@@ -1,6 +1,5 @@
 // Warnings about the workload: what is never submitted, and changes of the membership without an effect.
 #include <algorithm>
-#include <numeric>
 #include <set>
 
 #include "sim/scenario/downtime.hpp"
@@ -71,11 +70,10 @@ const MembershipChange* change_before(const Scenario& scenario, const Membership
 }
 
 void warn_of_causes(const DecodedFile& file, Problems& warnings) {
-  std::vector<std::size_t> by_time(file.scenario.events.size());
-  std::iota(by_time.begin(), by_time.end(), 0);
-  std::ranges::stable_sort(by_time, {}, [&](std::size_t i) { return file.scenario.events[i].at; });
+  std::set<std::pair<Duration, std::size_t>> by_time;
+  for (const PlannedEvent& event : file.scenario.events) by_time.emplace(event.at, by_time.size());
   std::set<std::string> submitted;
-  for (const std::size_t i : by_time) {
+  for (const auto& [at, i] : by_time) {
     const yaml::Node& request = value_in(*file.items.events[i], "request");
     const yaml::Node& causes = value_in(request, "depends_on");
     for (const yaml::Node& cause : causes.items)

@@ -1,9 +1,10 @@
 """Detectors, causal buffers and typed lines of users, and the way from `init` to a regression test."""
 import json
+import subprocess
 import sys
 
 from judge_test import status
-from lab import Lab
+from lab import BELLWETHER, Lab
 
 # Heartbeats each second. `%s` decides whether `peer` is suspected after `silence` seconds.
 DETECTOR = """
@@ -148,9 +149,13 @@ class Causes(Lab):
         self.assertIn("no-recovery", self.order(f"{BUFFER} and {stalls}", 1, requests, [cut, crash]).violated)
 
     def test_what_cannot_be_sent_is_pointed_out(self):
+        (self.directory / "node.sh").touch()
         keys = {"server": None, "program": "sh node.sh", "nodes": 3}
         self.assertIn("have causes", self.call("validate", self.write(workload=[{"test": "echo", "chain": 3}], **keys),
                                                code=2))
+        workload = [{"test": "total-order"}, *self.written(("reply", ["question"], "n1", "1s"))]
+        done = subprocess.run([BELLWETHER, "validate", self.write(workload=workload, **keys)], capture_output=True)
+        self.assertIn(b"no earlier request submits 'question'", done.stderr + done.stdout)
 
 
 class TypedLines(Lab):

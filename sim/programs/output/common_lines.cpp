@@ -1,9 +1,7 @@
 #include "sim/programs/output/common_lines.hpp"
 
-#include <algorithm>
 #include <functional>
 #include <ranges>
-#include <vector>
 
 #include "sim/base/text/excerpt.hpp"
 #include "sim/base/text/words.hpp"
@@ -26,13 +24,11 @@ void CommonLines::add(const std::string& line) {
 
 std::string CommonLines::text() const {
   constexpr std::size_t kShown = 10;
-  std::vector<Kind> sorted;
-  sorted.reserve(kinds_.size());
-  for (const auto& [shape, kind] : kinds_) sorted.push_back(kind);
-  std::ranges::stable_sort(sorted, std::greater{}, &Kind::count);
+  std::multimap<std::uint64_t, std::string, std::greater<>> by_count;
+  for (const auto& [shape, kind] : kinds_) by_count.emplace(kind.count, kind.example);
   std::string text;
-  for (const Kind& kind : sorted | std::views::take(kShown))
-    text += "\n  " + counted(kind.count, "line") + " like: " + kind.example;
+  for (const auto& [count, example] : by_count | std::views::take(kShown))
+    text += "\n  " + counted(count, "line") + " like: " + example;
   return text;
 }
 
