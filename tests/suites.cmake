@@ -45,6 +45,7 @@ suite(planted programs 100 ${with_ptrace} ${tests}/planted/run ${program} --quic
 suite(findings programs 20 ${with_ptrace} ${python} ${tests}/tools/findings.py ${program})
 suite(shrunk_sample programs 15 ${with_ptrace} ${tests}/planted/run ${program} --shrink raft-votes-twice)
 suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
+suite(wrong_commits programs 5 ${with_ptrace} ${tests}/wrong/run ${program} --only "forgets-commits fuzz --program")
 if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # a node cannot bring a second sanitizer into the simulator's process
   set(sanitized_nodes Sanitizers)
 endif()

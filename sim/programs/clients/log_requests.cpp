@@ -103,6 +103,7 @@ Json LogRequests::final_read(std::uint32_t client, std::uint32_t count) {
   Offsets& position = positions_[client];
   if (count == 0) {
     position.clear();
+    listed_[client] = 0;  // each round replaces the one before
     for (const auto& [key, offset] : newest_) position[key] = 0;
   }
   std::vector<std::pair<std::string, std::int64_t>> behind;
