@@ -49,7 +49,7 @@ FLAWS = {
         "never-catches-up": ("run", STALLS, 'send(sequencer, f"since {shown}")', "pass"),
         "holds-nothing-back": ("run", "no_gap", "number == shown + 1", "number > shown"),
         "forgets-the-order": ("run", f"prefix_agreement|integrity|{STALLS}", "if disk.exists()", "if False"),
-        "shows-repetitions": ("fuzz", "integrity|no_gap", "number == shown + 1", "number <= shown + 1"),
+        "shows-repetitions": ("run", "integrity|no_gap", "number == shown + 1", "number <= shown + 1"),
     },
 }
 
