@@ -113,8 +113,8 @@ class Detectors(Lab):
 
 
 class Causes(Lab):
-    def order(self, may_order, code=0, requests=(), faults=None, **load):
-        (self.directory / "node.py").write_text(SEQUENCER % may_order)
+    def order(self, may_order, code=0, requests=(), faults=None, source=SEQUENCER, **load):
+        (self.directory / "node.py").write_text(source % may_order)
         workload = [{"test": "total-order", "stop": "6s"} | load, *requests]
         return self.simulate(code=code, nodes=3, server=None, program=f"{sys.executable} -S node.py",
                              workload=workload, faults=faults, duration="20s")
@@ -147,6 +147,15 @@ class Causes(Lab):
         stalls = 'item["depends_on"] != [order and order[-1]]'
         crash = {"at": "4s", "crash": "n1", "for": "1s"}
         self.assertIn("no-recovery", self.order(f"{BUFFER} and {stalls}", 1, requests, [cut, crash]).violated)
+
+    def test_refused_causes_excuse_no_stall(self):
+        refusal = """    elif body["type"] == "submit" and time.time() > 1700000003:
+        time.sleep(0.01)
+        send(sender, type="error", code=11, in_reply_to=body["msg_id"])
+"""
+        submit = '    elif body["type"] == "submit":'
+        run = self.order(BUFFER, 1, source=SEQUENCER.replace(submit, refusal + submit), chain=3)
+        self.assertIn("no-recovery", run.violated)
 
     def test_what_cannot_be_sent_is_pointed_out(self):
         (self.directory / "node.sh").touch()

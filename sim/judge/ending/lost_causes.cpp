@@ -15,11 +15,10 @@ std::string LostCauses::first_for(const BitSet& nodes, const Names& names) const
   std::string text;
   early_causes_.any([&](std::size_t index) {
     const EventFacts& cause = run_.history.facts(static_cast<EventIndex>(index));
-    if (cause.seq != 0 || cause.acked != 0) return false;
+    if (cause.seq != 0 || cause.acked != 0 || cause.refused) return false;
     const bool has_died = unreceived_.has(index) || run_.nodes.crashed_at(cause.by) >= cause.submitted;
-    if (!cause.refused && !has_died && nodes.has(cause.by)) return false;
-    text = "events wait for " + names.of(cause.id) +
-           (cause.refused ? ", which was refused by " : ", which was lost with ") + names.of(cause.by);
+    if (!has_died && nodes.has(cause.by)) return false;
+    text = "events wait for " + names.of(cause.id) + ", which was lost with " + names.of(cause.by);
     return true;
   });
   return text;

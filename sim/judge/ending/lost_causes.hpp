@@ -1,5 +1,5 @@
-// A cause that is still on its way can die with its node, or be refused. A right causal buffer then waits for ever, and
-// may hold up the later events of its node.
+// A cause that is still on its way can die with its node. A right causal buffer then waits for ever, and may hold up
+// the later events of its node. A refusal is the nodes' own doing, and excuses nothing.
 #pragma once
 
 #include <string>
