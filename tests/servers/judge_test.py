@@ -159,7 +159,7 @@ class Servers(Lab):
         """, nodes=3, duration="40s", observe=LEADERS, faults=[{"at": "5s", "crash": "leader"}], expect=expect)
 
     def test_a_group_without_an_heir_fails(self):
-        self.assertIn("nobody leads n1 and n2", self.replay(self.election(None), code=1).details)
+        self.assertIn("no leader among n1 and n2", self.replay(self.election(None), code=1).details)
         self.assertEqual(self.replay(self.election(None, tolerated=["no-recovery"])).result["longest_leaderless_s"], 35)
 
     def test_expected_leaders(self):

@@ -77,7 +77,7 @@ class Elections(Lab):
         return run
 
     def test_sample_of_elections(self):
-        run = self.fails("nobody leads n1 and n2; n1 names n3; that is still so after 300.000 s", "once")
+        run = self.fails("no leader among n1 and n2; n1 names n3; that is still so after 300.000 s", "once")
         self.assertIn("stop by design without n3, write `expect: {tolerated: [no-recovery]}`", run.details)
         self.assertRegex(run.details, r"\n  n2 last printed at .*: the leader is n3")
         self.assertEqual(self.holds().result["virtual_s"], 20)
@@ -93,12 +93,12 @@ class Elections(Lab):
     def test_without_a_quorum_each_side_is_asked(self):
         alone = [{"at": "5s", "isolate": "n1"}]
         self.holds("once", faults=alone)
-        self.fails("nobody leads n1", "once", faults=alone, **BULLY)
+        self.fails("no leader among n1", "once", faults=alone, **BULLY)
         self.holds(faults=alone, **BULLY)
 
     def test_a_link_that_loses_everything_stays_cut(self):
         silent = [{"at": "5s", "link": {"from": "n3", "to": "all", "both": True, "loss": "100%"}}]
-        self.fails("nobody leads n1 and n2", "once", faults=silent)
+        self.fails("no leader among n1 and n2", "once", faults=silent)
         self.holds(faults=silent, **BULLY)
 
     def test_a_leader_that_keeps_changing_fails(self):

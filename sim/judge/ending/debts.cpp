@@ -52,6 +52,15 @@ std::string Debts::open_in(const BitSet& side) const {
   return may_skip_ ? "" : lacking_numbers(side);
 }
 
+BitSet Debts::bystanders(const BitSet& nodes) const {
+  BitSet found;
+  nodes.each([&](std::size_t node) {
+    if (deliveries_ > 0 && !is_expected_among(deliverers_, static_cast<Member>(node), run_.scenario))
+      found.insert(node);
+  });
+  return found;
+}
+
 std::string Debts::if_silent(Member node) const {
   if (deliveries_ == 0 || deliverers_.has(node)) return "";
   return " (a node that is not meant to deliver needs a command of its own)";
@@ -68,16 +77,19 @@ std::string Debts::lacking_events(const BitSet& side) const {
   side.each([&](std::size_t member) { owed.add(nodes_[member].shown); });
   const std::size_t all = owed.count();
   if (may_skip_) side.each([&](std::size_t member) { owed = owed.minus(nodes_[member].delivered); });
+  Member last = core::kNobody;  // the furthest behind
+  BitSet lacking;
+  side.minus(bystanders(side)).each([&](std::size_t member) {
+    BitSet own = owed.minus(nodes_[member].delivered);
+    if (own.count() <= lacking.count()) return;
+    last = static_cast<Member>(member);
+    lacking = std::move(own);
+  });
   std::string text;
-  side.any([&](std::size_t index) {
-    const auto member = static_cast<Member>(index);
-    const BitSet lacking = owed.minus(nodes_[member].delivered);
-    if (deliveries_ > 0 && !is_expected_among(deliverers_, member, run_.scenario)) return false;
-    return lacking.any([&](std::size_t first) {
-      text = names_.of(member) + " lacks " + std::to_string(lacking.count()) + " of " + counted(all, "event") +
-             ", the first " + text_of(run_.history.facts(static_cast<EventIndex>(first))) + if_silent(member);
-      return true;
-    });
+  lacking.any([&](std::size_t first) {
+    text = names_.of(last) + " lacks " + std::to_string(lacking.count()) + " of " + counted(all, "event") +
+           ", the first " + text_of(run_.history.facts(static_cast<EventIndex>(first))) + if_silent(last);
+    return true;
   });
   return text;
 }
@@ -91,9 +103,9 @@ std::string Debts::lacking_numbers(const BitSet& side) const {
     owed = nodes_[member].highest_shown;
   });
   std::string text;
-  side.any([&](std::size_t index) {
+  side.minus(bystanders(side)).any([&](std::size_t index) {
     const auto member = static_cast<Member>(index);
-    if (nodes_[member].reached < owed && is_expected_among(deliverers_, member, run_.scenario))
+    if (nodes_[member].reached < owed)
       text = names_.of(member) + " has delivered " + std::to_string(nodes_[member].reached) + " of the " +
              counted(owed, "event") + " that " + names_.of(furthest) + " has" + if_silent(member);
     return !text.empty();

@@ -21,8 +21,10 @@ class Debts {
   // Later deliveries are not owed, or nodes that make their own load would never be done.
   void freeze() { is_frozen_ = true; }
 
-  // The first node of the side that lacks something, in words; "": none does.
+  // A node of the side that lacks something, in words; "": none does.
   [[nodiscard]] std::string open_in(const BitSet& side) const;
+  // Those that owe nothing, as a separate sequencer: they have a command of their own, and have never delivered.
+  [[nodiscard]] BitSet bystanders(const BitSet& nodes) const;
   [[nodiscard]] std::uint64_t deliveries() const { return deliveries_; }
 
  private:

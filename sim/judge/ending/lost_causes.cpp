@@ -1,27 +1,38 @@
 #include "sim/judge/ending/lost_causes.hpp"
 
+#include <algorithm>
+
 namespace sim {
 
 void LostCauses::on(const core::Record& record) {
   if (record.kind != core::Kind::submit || record.event == nullptr) return;
-  if (run_.nodes.state(record.node) == NodeState::down) unreceived_.insert(run_.history.find(record.id));
-  for (const core::EventId id : record.event->depends_on) {
-    const EventIndex cause = run_.history.find(id);
-    if (run_.history.facts(cause).seq == 0 && run_.history.facts(cause).acked == 0) early_causes_.insert(cause);
-  }
+  submitted_.push_back({run_.history.find(record.id), {}, run_.nodes.state(record.node) != NodeState::down});
+  for (const core::EventId cause : record.event->depends_on)
+    submitted_.back().causes.push_back(run_.history.find(cause));
 }
 
-std::string LostCauses::first_for(const BitSet& nodes, const Names& names) const {
-  std::string text;
-  early_causes_.any([&](std::size_t index) {
-    const EventFacts& cause = run_.history.facts(static_cast<EventIndex>(index));
-    if (cause.seq != 0 || cause.acked != 0 || cause.refused) return false;
-    const bool has_died = unreceived_.has(index) || run_.nodes.crashed_at(cause.by) >= cause.submitted;
-    if (!has_died && nodes.has(cause.by)) return false;
-    text = "events wait for " + names.of(cause.id) + ", which was lost with " + names.of(cause.by);
-    return true;
-  });
-  return text;
+LostCauses::Waiting LostCauses::waiting(const BitSet& present) const {
+  Waiting waiting;
+  BitSet out_of_reach;  // the lost events, and those that wait
+  const auto is_out_of_reach = [&](EventIndex cause) { return out_of_reach.has(cause); };
+  for (const auto& [event, causes, was_received] : submitted_) {
+    const EventFacts& facts = run_.history.facts(event);
+    if (facts.seq != 0 || facts.acked != 0) waiting.nodes.erase(facts.by);
+    if (facts.seq != 0 || facts.acked != 0 || facts.refused) continue;
+    if (const auto cause = std::ranges::find_if(causes, is_out_of_reach); cause != causes.end() && was_received) {
+      waiting.nodes.insert(facts.by);
+      if (waiting.first_lost == 0) waiting.first_lost = *cause;
+    }
+    const bool is_lost = !was_received || run_.nodes.crashed_at(facts.by) >= facts.submitted || !present.has(facts.by);
+    if (is_lost || waiting.nodes.has(facts.by)) out_of_reach.insert(event);
+  }
+  return waiting;
+}
+
+std::string LostCauses::text_of(const Waiting& waiting, const Names& names) const {
+  const EventFacts& cause = run_.history.facts(waiting.first_lost);
+  return "all nodes wait for a lost cause; the first is " + names.of(cause.id) + ", which was lost with " +
+         names.of(cause.by);
 }
 
 }  // namespace sim

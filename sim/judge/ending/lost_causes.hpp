@@ -1,5 +1,5 @@
 // A cause that is still on its way can die with its node. A right causal buffer then waits for ever, and may hold up
-// the later events of its node. A refusal is the nodes' own doing, and excuses nothing.
+// the later events of its node. All other nodes must serve. A refusal is the nodes' own doing, and excuses nothing.
 #pragma once
 
 #include <string>
@@ -13,17 +13,28 @@ namespace sim {
 // REQUIRES: the facts outlive it, and know each record first.
 class LostCauses {
  public:
+  struct Waiting {
+    BitSet nodes;  // an event waits there, and none that came after it has been delivered
+    EventIndex first_lost = 0;
+  };
+
   explicit LostCauses(const GroupFacts& run) : run_{run} {}
 
   void on(const core::Record& record);  // uses submit records
 
-  // The first that these nodes cannot get, in words; "": there is none.
-  [[nodiscard]] std::string first_for(const BitSet& nodes, const Names& names) const;
+  // `present`: the nodes that can still pass their events on.
+  [[nodiscard]] Waiting waiting(const BitSet& present) const;
+  [[nodiscard]] std::string text_of(const Waiting& waiting, const Names& names) const;
 
  private:
+  struct Submitted {
+    EventIndex event;
+    std::vector<EventIndex> causes;
+    bool was_received;  // its node was not down
+  };
+
   const GroupFacts& run_;
-  BitSet early_causes_;  // that were neither delivered nor acknowledged when an event came to depend on them
-  BitSet unreceived_;    // events for a node that was down
+  std::vector<Submitted> submitted_;
 };
 
 }  // namespace sim

@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::string_view kLeader = "leader";
 constexpr std::string_view kSuspicions = "suspicions";
+constexpr std::string_view kDeliveries = "deliveries";
 constexpr std::string_view kService = "service";
 
 // A leader that only renews its epoch has not changed.
@@ -35,7 +36,7 @@ Recovery::Recovery(const GroupFacts& run, const Names& names)
       is_tolerated_{is_listed(scenario_.expect.tolerated, kNoRecovery)},
       names_{names},
       changed_(scenario_.group.size()),
-      last_lines_(observes_leaders(scenario_) ? scenario_.group.size() : 0) {}
+      last_lines_(observes_leaders(scenario_) || observes_deliveries(scenario_) ? scenario_.group.size() : 0) {}
 
 void Recovery::on(const core::Record& record) {
   debts_.on(record);
@@ -84,7 +85,7 @@ void Recovery::find_sides(Instant at) {
     sides_.push_back(part.members);
     aftermath_.judged.add(part.members);
   }
-  service_.demand_of(aftermath_.judged, at);
+  service_.demand_of(aftermath_.judged.minus(lost_causes_.waiting(aftermath_.judged).nodes), at);
   aftermath_.owes_service = !is_tolerated_ && !sides_.empty();
   aftermath_.allowed = aftermath_.owes_service ? service_.limit() : scenario_.expect.settle;
 }
@@ -123,7 +124,7 @@ Recovery::Open Recovery::open_part(Instant now, Duration steady) const {
   for (const BitSet& side : sides_) {
     if (Open open = elects() ? open_leadership(side, now, steady) : Open{}; !open.text.empty()) return open;
     if (std::string text = suspects_.open_in(side, now - steady); !text.empty()) return {kSuspicions, std::move(text)};
-    if (std::string text = debts_.open_in(side); !text.empty()) return {"deliveries", std::move(text)};
+    if (std::string text = debts_.open_in(side); !text.empty()) return {kDeliveries, std::move(text)};
   }
   return {};
 }
@@ -177,15 +178,16 @@ void Recovery::end(Instant at, Findings& findings) {
   if (findings.count(kNoRecovery) > 0) return;
   if (failure_.text.empty() && !is_tolerated_) failure_ = overdue_service();
   if (failure_.text.empty()) return;
-  const std::string lost = failure_.part == kService ? lost_causes_.first_for(aftermath_.judged, names_) : "";
-  if (lost.empty())
-    findings.add({kNoRecovery, at, text_of_failure(), std::string{failure_.part}});
+  const LostCauses::Waiting waiting = lost_causes_.waiting(aftermath_.judged);
+  if (failure_.part == kService && waiting.first_lost != 0 && aftermath_.judged.minus(waiting.nodes).count() == 0)
+    left_open_ = lost_causes_.text_of(waiting, names_);
   else
-    left_open_ = lost;
+    findings.add({kNoRecovery, at, text_of_failure(), std::string{failure_.part}});
 }
 
 std::string Recovery::text_of_failure() const {
-  return failure_.text + advice() + (failure_.part == kLeader ? last_lines() : "");
+  const bool quotes_nodes = failure_.part == kLeader || (failure_.part == kDeliveries && !last_lines_.empty());
+  return failure_.text + advice() + (quotes_nodes ? last_lines() : "");
 }
 
 std::string Recovery::advice() const {
@@ -247,6 +249,9 @@ void Recovery::add_to(Judgement& judgement) const {
                              .skipped = service_.outages().skipped(),
                              .why = why,
                              .is_about_end = true});
+  if (const BitSet silent = debts_.bystanders(aftermath_.judged); silent.count() > 0 && !has_clients(scenario_))
+    judgement.notes.push_back(untested("the deliveries of " + names_.of(silent) +
+                                       "; a node with a command of its own need not deliver at all"));
   if (!why.empty() || !elects() || aftermath_.since == Instant{}) return;
   const Duration took = steady_since(aftermath_.judged) - aftermath_.since;
   if (took > service_.limit() && !scenario_.expect.leader_within)

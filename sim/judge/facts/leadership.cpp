@@ -44,12 +44,12 @@ Leadership leadership_among(const BitSet& nodes, const GroupFacts& run) {
   }
   const bool is_fenced = run.scenario.observe.has_epochs() && run.scenario.group.quorum == core::Quorum::majority;
   if (newest != core::kNobody && is_fenced && terms.epoch_of(newest) != terms.highest_epoch())
-    return {.problem = "nobody leads " + names.of(nodes) + "; " + names.of(newest) + " has led epoch " +
+    return {.problem = "no leader among " + names.of(nodes) + "; " + names.of(newest) + " has led epoch " +
                        std::to_string(terms.epoch_of(newest)) + ", which epoch " +
                        std::to_string(terms.highest_epoch()) + " has replaced"};
   const std::string dissent = first_dissent(nodes, newest, run);
   if (newest == core::kNobody)
-    return {.problem = "nobody leads " + names.of(nodes) + (dissent.empty() ? "" : "; " + dissent)};
+    return {.problem = "no leader among " + names.of(nodes) + (dissent.empty() ? "" : "; " + dissent)};
   if (claimants.count() > 1 && tells_ends_of_terms(run))
     return {newest, names.of(claimants) + (claimants.count() == 2 ? " both lead" : " all lead")};
   return {newest, dissent.empty() ? "" : dissent + ", but " + names.of(newest) + " leads"};

@@ -1,10 +1,12 @@
 #include "tools/runs/figures/run_times.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "sim/judge/facts/node_spans.hpp"
+#include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/bit_set.hpp"
 
 namespace tools {
@@ -44,7 +46,13 @@ class DeliveryTimes {
     }
   }
 
-  [[nodiscard]] std::size_t open() const { return open_.size(); }
+  [[nodiscard]] std::size_t open(const sim::Scenario& scenario) const {
+    const auto must_deliver = [&](std::size_t node) {
+      return deliverers_.count() == 0 || is_expected_among(deliverers_, static_cast<core::Member>(node), scenario);
+    };
+    return static_cast<std::size_t>(
+        std::ranges::count_if(open_, [&](const auto& event) { return event.second.awaited.any(must_deliver); }));
+  }
 
  private:
   struct Open {
@@ -56,6 +64,7 @@ class DeliveryTimes {
   using Events = std::map<core::EventId, Open>;
 
   void on_deliver(const Record& record) {
+    deliverers_.insert(record.node);
     const auto event = open_.find(record.id);
     if (event == open_.end()) return;
     event->second.seq = record.seq;
@@ -88,7 +97,7 @@ class DeliveryTimes {
   }
 
   Distribution& times_;
-  sim::BitSet running_;
+  sim::BitSet running_, deliverers_;
   Events open_;
   bool had_leader_ = false;
 };
@@ -122,7 +131,8 @@ core::Duration uptime_of(const sim::NodeSpans& nodes, core::Instant end) {
 class TimesSink : public core::RecordSink {
  public:
   explicit TimesSink(const sim::Scenario& scenario)
-      : until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()},
+      : scenario_{scenario},
+        until_{has_clients(scenario) ? core::Instant{} + scenario.duration : core::Instant::never()},
         nodes_{scenario.group.size()} {}
 
   [[nodiscard]] bool needs_messages() const override { return false; }
@@ -137,11 +147,12 @@ class TimesSink : public core::RecordSink {
 
   RunTimes end(core::Instant at) {
     times_.uptime = uptime_of(nodes_, std::min(at, until_));
-    times_.undelivered = deliveries_.open();
+    times_.undelivered = deliveries_.open(scenario_);
     return std::move(times_);
   }
 
  private:
+  const sim::Scenario& scenario_;
   core::Instant until_;
   RunTimes times_;
   sim::NodeSpans nodes_;
