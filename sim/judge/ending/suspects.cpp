@@ -1,5 +1,6 @@
 #include "sim/judge/ending/suspects.hpp"
 
+#include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/node_traits.hpp"
 
@@ -22,7 +23,24 @@ void Suspects::on(const core::Record& record) {
 }
 
 void Suspects::on_message(const core::Record& record) {
-  if (!nodes_.empty() && run_.is_sign_of_life(record)) nodes_[record.node].heard.insert(record.peer);
+  if (nodes_.empty() || !run_.is_sign_of_life(record)) return;
+  nodes_[record.node].heard.insert(record.peer);
+  nodes_[record.node].is_in_touch = nodes_[record.peer].is_in_touch = true;
+}
+
+std::string Suspects::first_out_of_touch(const BitSet& side) const {
+  BitSet in_touch;
+  for (Member node = 0; node < nodes_.size(); ++node)
+    if (nodes_[node].is_in_touch) in_touch.insert(node);
+  std::string text;
+  side.minus(in_touch).any([&](std::size_t index) {
+    const auto node = static_cast<Member>(index);
+    if (side.count() == 1 || (in_touch.count() > 0 && !is_expected_among(in_touch, node, run_.scenario))) return false;
+    text = Names{run_.scenario.group}.of(node) +
+           " has exchanged no message with another node since its start, so it watches nobody";
+    return true;
+  });
+  return text;
 }
 
 std::string Suspects::mistake_of(Member node, const BitSet& side) const {
@@ -45,6 +63,7 @@ std::string Suspects::open_in(const BitSet& side, core::Instant steady_since) co
   std::string text;
   if (nodes_.empty()) return text;
   side.any([&](std::size_t node) { return !(text = mistake_of(static_cast<Member>(node), side)).empty(); });
+  if (text.empty()) text = first_out_of_touch(side);
   side.each([&](std::size_t index) {
     const Node& node = nodes_[index];
     if (!text.empty() || node.changes == 0 || node.last_change.at <= steady_since) return;

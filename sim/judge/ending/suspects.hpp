@@ -1,5 +1,6 @@
 // The part of `no-recovery` about failure detectors: no node of a side suspects another one, and each suspects every
-// absent node that it has heard since its own start. A paused node may be seen either way.
+// absent node that it has heard since its own start. A paused node may be seen either way. A node that is in touch with
+// no other one would keep that without watching anybody, and so it fails.
 #pragma once
 
 #include <string>
@@ -23,10 +24,12 @@ class Suspects {
  private:
   struct Node {
     BitSet heard;
+    bool is_in_touch = false;    // it has heard a node, or has been heard
     core::Record last_change{};  // of its opinions
     std::uint64_t changes = 0;
   };
 
+  [[nodiscard]] std::string first_out_of_touch(const BitSet& side) const;
   [[nodiscard]] std::string mistake_of(Member node, const BitSet& side) const;
 
   const GroupFacts& run_;
