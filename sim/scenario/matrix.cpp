@@ -39,6 +39,17 @@ std::string_view first_step(const yaml::Node& parent, std::string_view path) {
   return step;
 }
 
+// A list adds all of its items. A key without a value counts as an empty list.
+bool append(yaml::Node& list, const yaml::Node& value) {
+  if (list.scalar() || !list.keys.empty()) return false;
+  list.kind = yaml::Node::Kind::list;
+  if (value.list())
+    list.items.insert(list.items.end(), value.items.begin(), value.items.end());
+  else if (value.kind != yaml::Node::Kind::null)
+    list.items.push_back(value);
+  return true;
+}
+
 }  // namespace
 
 Matrix::Matrix(const yaml::Node& root, Problems& problems) : problems_{problems} {
@@ -113,12 +124,17 @@ std::vector<std::string> Matrix::apply(std::size_t variant, yaml::Node& root) co
   return assignments;
 }
 
-// Maps on the way are made, items of lists are not. `null` removes a key or an item.
+// Maps on the way are made, items of lists only by `+`. `null` removes a key or an item.
 void Matrix::assign(yaml::Node& parent, std::string_view rest, const Axis& axis, const yaml::Node& value) const {
   const yaml::Node& path = axis.path;
   const bool names_file = path.text == "files." + std::string{rest};
   const std::string_view step = names_file ? rest : first_step(parent, rest);
   const bool last = step.size() == rest.size();
+  if (rest == "+") {
+    if (!append(parent, value))
+      problems_.add(path, quoted(path.text) + ": `+` adds to a list, but this is " + kind_in_words(parent));
+    return;
+  }
   const bool removes = last && value.kind == yaml::Node::Kind::null;
   if (removes && parent.map()) {
     if (!take_key(parent, step) && !axis.listed)
@@ -131,9 +147,10 @@ void Matrix::assign(yaml::Node& parent, std::string_view rest, const Axis& axis,
     parent.items.push_back(node_at(path, yaml::Node::Kind::map));
   }
   if (index >= parent.items.size())
-    return problems_.add(
-        path, quoted(path.text) + ": there is no " + quoted(step) + " in " + kind_in_words(parent) +
-                  (parent.list() ? " of " + std::to_string(parent.items.size()) + "; items count from 0" : ""));
+    return problems_.add(path, quoted(path.text) + ": there is no " + quoted(step) + " in " + kind_in_words(parent) +
+                                   (parent.list() ? " of " + std::to_string(parent.items.size()) +
+                                                        "; items count from 0, and `+` adds one"
+                                                  : ""));
   yaml::Node& item = parent.items[static_cast<std::size_t>(index)];
   if (removes)
     parent.items.erase(parent.items.begin() + static_cast<std::ptrdiff_t>(index));

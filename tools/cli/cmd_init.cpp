@@ -59,6 +59,7 @@ faults:                         # `bellwether fuzz FILE` adds others
   # - {at: 10s, crash: n3}                     # for good
   # - {at: 10s, crash: n3, for: 10s}           # it restarts
   # - {at: 10s, isolate: n3, for: 10s}         # a partition that heals
+  # - {at: 10s, isolate: n3}                   # it falls silent, and no connection is reset
 )";
 
 // A single word is a whole command line. Braces need no quotes, since no shell reads it.

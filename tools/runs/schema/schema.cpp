@@ -272,7 +272,7 @@ Json include() {
 Json matrix() {
   return value(
       "One variant of the scenario for each combination of these values. A path has dots between its keys, and "
-      "items of lists count from 0: `faults.0.at`.",
+      "items of lists count from 0: `faults.0.at`. `faults.+` adds each value, or its items, to that list.",
       {{"type", "object"}, {"additionalProperties", {{"type", "array"}, {"minItems", 1}}}},
       "{nodes: [3, 5], timing.heartbeat_interval: [100ms, 500ms]}");
 }
