@@ -12,6 +12,7 @@ namespace fs = std::filesystem;
 class CopyList {
  public:
   void add(const fs::path& source, const fs::path& name) {
+    if (!added_.emplace(source.lexically_normal(), name.lexically_normal()).second) return;
     if (fs::is_regular_file(source)) bytes_ += fs::file_size(source);
     if (fs::is_regular_file(source) || fs::is_directory(source)) files.emplace_back(name.lexically_normal(), source);
     if (files.size() > kMostCopiedFiles || bytes_ > kMostCopiedBytes)
@@ -28,7 +29,8 @@ class CopyList {
 
  private:
   std::uintmax_t bytes_ = 0;
-  std::set<fs::path> parents_;  // a link may lead back to one
+  std::set<std::pair<fs::path, fs::path>> added_;  // as by `copy: [., main.py]`
+  std::set<fs::path> parents_;                     // a link may lead back to one
 };
 
 }  // namespace

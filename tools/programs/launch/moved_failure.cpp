@@ -36,21 +36,6 @@ void add_files(const std::string& command, const sim::Scenario& scenario, std::v
   }
 }
 
-// With `copy: .`, the first server's own script or program shows which folder is meant.
-void add_copied_program(const sim::Servers& servers, std::vector<NamedFile>& files) {
-  const sim::ServerSetup& node = servers.nodes.front();
-  if (node.commands.empty() || !node.setup.empty()) return;
-  const auto words = sim::parse_command(node.commands.front()).value.value_or(std::vector<std::string>{});
-  const auto program = std::ranges::find_if(words, [&](const std::string& word) {
-    const fs::path ending = fs::path{word}.extension();
-    const bool is_code = std::ranges::count(sim::kScriptEndings, ending) > 0 || ending == ".jar" ||
-                         (&word == words.data() && word.find('/') != std::string::npos);
-    const auto is_it = [&](const auto& file) { return fs::path{file.first} == fs::path{word}.lexically_normal(); };
-    return is_code && word.find_first_of("{ =") == std::string::npos && std::ranges::none_of(node.files, is_it);
-  });
-  if (program != words.end()) files.push_back(file_from_here(servers.here, *program));
-}
-
 std::vector<NamedFile> named_files(sim::Scenario scenario) {
   std::vector<NamedFile> files;
   if (scenario.servers) {
@@ -59,10 +44,7 @@ std::vector<NamedFile> named_files(sim::Scenario scenario) {
                  [&](const std::string& command, core::Member /*member*/) { add_files(command, scenario, files); });
     add_files(servers.tested, scenario, files);
     for (const std::string& copy : servers.nodes.front().copy)
-      if (copy == ".")
-        add_copied_program(servers, files);
-      else if (copy.find('{') == std::string::npos)
-        files.push_back(file_from_here(servers.here, copy));
+      if (copy != "." && copy.find('{') == std::string::npos) files.push_back(file_from_here(servers.here, copy));
   } else if (scenario.test) {
     for (const std::string& command : scenario.test->program) add_files(command, scenario, files);
   }

@@ -1,9 +1,11 @@
 #include "tools/search/fuzz/program_paths.hpp"
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "sim/base/text/words.hpp"
+#include "sim/programs/computer/copied_files.hpp"
 #include "sim/scenario/command_words.hpp"
 #include "sim/scenario/placeholders.hpp"
 #include "sim/scenario/servers.hpp"
@@ -58,6 +60,26 @@ std::string server_command_from(const fs::path& file, const std::string& command
   });
 }
 
+// `copy: .` fits any folder. So a saved failure also names one of its entries, at best one that the command has.
+void name_landmark(sim::Servers& servers) {
+  const sim::ServerSetup first = servers.nodes.front();
+  if (first.copy != std::vector<std::string>{"."} || first.commands.empty()) return;
+  const auto fit = [&](const fs::path& entry) {
+    const auto is_named = [&](const fs::path& name) { return first.commands.front().find(name) != std::string::npos; };
+    const std::string name = entry.filename();
+    if (name.starts_with('.') || name.find('{') != std::string::npos || entry.extension() == ".yaml") return 0;
+    if (program::is_left_out_of_copies(entry) || !fs::exists(entry)) return 0;
+    return is_named(name) ? 3 : is_named(entry.stem()) ? 2 : fs::is_regular_file(entry) ? 1 : 0;
+  };
+  const std::set<fs::path> entries{fs::directory_iterator{servers.here}, {}};
+  const auto best = std::ranges::max_element(entries, {}, [&](const fs::path& entry) {
+    return std::pair{fit(entry), entry.native().size()};  // a short name is part of the command by chance
+  });
+  if (best == entries.end() || fit(*best) == 0) return;
+  for (sim::ServerSetup& node : servers.nodes)
+    if (node.copy == first.copy) node.copy.push_back(best->filename());
+}
+
 }  // namespace
 
 std::string command_from(const fs::path& file, const std::string& command) {
@@ -77,6 +99,7 @@ void name_commands_from(const fs::path& file, sim::Scenario& scenario) {
     command = server_command_from(file, command, servers.here);
   });
   if (!servers.tested.empty()) servers.tested = server_command_from(file, servers.tested, servers.here);
+  name_landmark(servers);
   servers.here = path_from(fs::absolute(file).lexically_normal().parent_path(), servers.here, false);
   if (servers.here == ".") servers.here.clear();
   scenario.servers = std::make_shared<const sim::Servers>(std::move(servers));
