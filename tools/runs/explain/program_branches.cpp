@@ -11,6 +11,7 @@
 #include "tools/runs/explain/carrying_messages.hpp"
 #include "tools/runs/explain/completion.hpp"
 #include "tools/runs/explain/deciding_messages.hpp"
+#include "tools/runs/explain/final_state.hpp"
 #include "tools/runs/explain/printed_exceptions.hpp"
 #include "tools/runs/explain/step_text.hpp"
 #include "tools/runs/trace/fault_text.hpp"
@@ -251,6 +252,8 @@ std::vector<Branch> program_branches(const CausalGraph& graph, RecordIndex viola
   if (!node_traits(scenario).use_sockets && violation != kNoRecord && graph.at(violation).more->requests.empty())
     branches.push_back(finder.last_messages(evidence, branches.back().records.empty() ? kManyMessages : kFewMessages));
   add_causes(branches, finder, graph, evidence);
+  if (violation != kNoRecord && graph.at(violation).more->text == sim::kNoRecovery)
+    std::ranges::copy(final_state(graph, violation, scenario), std::back_inserter(branches));
   const bool has_line = !evidence.empty() && graph.at(evidence.back()).kind != Kind::answer;
   if (node_traits(scenario).are_observed && (!has_line || graph.at(evidence.back()).at < at))
     branches.push_back(finder.last_lines(has_line ? evidence.back() : 0));
