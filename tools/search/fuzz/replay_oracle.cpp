@@ -108,14 +108,17 @@ void ReplayOracle::take_shortcuts(bool takes) {
   last_failure_ = wanted_;
 }
 
-// Enough to try all seeds, if that leaves at least half of the time to the search.
+// Enough for a run with its whole overtime, and to try all seeds; but at least half of the time is for the search.
 void ReplayOracle::keep_time_for_checks() {
   constexpr int kLeastShare = 8;
   constexpr unsigned kRunsForSeeds = 2 * kTriedSeeds;  // a run that passes is longer than one that fails
   if (!last_end_) return;
   const Clock::duration for_seeds = longest_run_ * kRunsForSeeds;
   const bool affordable = is_timed_ && for_seeds <= time_ / 2;
-  end_ = *last_end_ - std::max(time_ / kLeastShare, affordable ? for_seeds : Clock::duration{});
+  const core::Duration whole = core::Duration{wanted_.at.ns};
+  const core::Duration tried = core::Duration{last_failure_.at.ns} + core::Duration::s(1);
+  const Clock::duration for_whole = std::min<Clock::duration>(longest_run_ * (whole.ns / tried.ns), time_ / 2);
+  end_ = *last_end_ - std::max({time_ / kLeastShare, for_whole, affordable ? for_seeds : Clock::duration{}});
 }
 
 bool ReplayOracle::cancelled() const {
@@ -181,10 +184,10 @@ std::optional<std::size_t> ReplayOracle::first_failing(const std::vector<sim::Sc
   tried_ += std::min(passed + 1, candidates.size());
   for (const Clock::duration one : took) longest_run_ = std::max(longest_run_, one);
   if (passed < candidates.size()) longest_run_ = took[passed];
+  if (passed < candidates.size()) last_failure_ = failures[passed].value_or(wanted_);
   keep_time_for_checks();
   if (passed == candidates.size()) return std::nullopt;
   smallest_ = candidates[passed];
-  last_failure_ = failures[passed].value_or(wanted_);
   failing_.emplace(prints[passed], last_failure_);
   if (on_smaller_ && node_traits(given_).make_calls) on_smaller_(result_so_far());
   return passed;

@@ -92,6 +92,8 @@ std::vector<sim::Scenario> regression_tests(const sim::Scenario& given, const si
 // With it, right nodes pass however early the shrunk run ends. But the failure may be that the nodes are only late.
 void give_overtime(sim::Scenario& scenario, const sim::Failure& failure) {
   scenario.expect.overtime = overtime_limit(scenario.expect);
+  const bool has_had_it = failure.at >= core::Instant{} + scenario.duration + *scenario.expect.overtime;
+  if (failure.signature == sim::kNoRecovery && has_had_it) return;
   const std::optional<sim::Failure> again = sim::try_out(scenario, scenario.seed);
   if (!again || !is_same(failure, *again)) scenario.expect.overtime.reset();
 }
