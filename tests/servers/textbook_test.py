@@ -89,6 +89,20 @@ class Detectors(Lab):
             for fault in {"at": "4s", "pause": "n3"}, {"at": "1ms", "crash": "n3"}:
                 self.detect(suspects, faults=[fault])
 
+    def test_a_node_that_is_in_touch_with_nobody_fails(self):
+        keys = {"nodes": 3, "observe": SUSPICIONS}
+        self.assertIn("n1 has exchanged no message", self.simulate("time.sleep(999)", 1, faults=GONE, **keys).details)
+        without_n3 = DETECTOR.replace(', "n3") if peer != NAME', ') if peer != NAME != "n3"') % "silence > 2.5"
+        self.assertIn("n3 has exchanged no message", self.simulate(without_n3, 1, **keys).details)
+        self.simulate(without_n3, **keys | {"nodes": ["n1", "n2", {"name": "n3", "server": "sleep 999"}]})
+
+    def test_explain_shows_lasting_suspicions_and_silent_links(self):
+        shuns = DETECTOR.replace("udp.sendto(", "time.time() - heard[peer] > 2.5 or udp.sendto(") % "silence > 2.5"
+        file = self.write(shuns, nodes=3, observe=SUSPICIONS, faults=[{"at": "2s", "isolate": "n3", "for": "5s"}],
+                          expect={"overtime": "20s"})
+        self.assertRegex(self.call("explain", file, code=1),
+                         r"reported last(.|\n)*n1 suspects n3(.|\n)*fallen silent(.|\n)*n1 sends UDP to n3")
+
     def test_a_detector_that_keeps_erring_fails(self):
         self.assertIn("n1 ", self.detect("silence > 2.5 or int(time.time()) % 7 == 0", 1).details)
 
@@ -104,6 +118,11 @@ class Detectors(Lab):
         self.assertEqual(status(run, "expect suspected_within"), "failed")
         run = self.detect("silence > 2.5 or int(time.time()) == 1700000002", 1, expect={"false_suspicions": 0})
         self.assertEqual(status(run, "expect false_suspicions"), "failed")
+
+    def test_a_calm_run_has_no_line_to_write_a_pattern_from(self):
+        notes = json.dumps(self.detect("False", faults=[]).result["notes"])
+        self.assertIn("matched no line", notes)
+        self.assertNotIn("lines like", notes)
 
     def test_wrong_patterns_are_pointed_out(self):
         self.assertIn("(?<peer>", self.call("run", self.write(observe={"suspect": "is down"}), code=2))
@@ -142,8 +161,12 @@ class Causes(Lab):
     def test_only_a_cause_that_died_with_its_node_excuses_a_stall(self):
         requests = self.written(("a", [], "n2", "1s"), ("b", [], "n1", "2s"), ("c", ["b"], "n2", "2010ms"))
         cut = {"at": "1900ms", "cut": {"from": "n1", "to": "n3"}, "for": "1s"}
-        run = self.order(BUFFER, 0, requests, [cut, {"at": "2100ms", "crash": "n1", "for": "1s"}])
-        self.assertEqual(status(run, "no-recovery"), "not tested")
+        loss = [cut, {"at": "2100ms", "crash": "n1", "for": "1s"}]
+        self.assertEqual(status(self.order(BUFFER, 0, requests, loss), "no-recovery"), "held")
+        stops = f"{BUFFER} and time.time() < 1700000004"
+        self.assertIn("no-recovery", self.order(stops, 1, requests, loss).violated)
+        at_all_nodes = requests + self.written(("d", ["b"], "n3", "2010ms"), ("e", ["b"], "n1", "3500ms"))
+        self.assertEqual(status(self.order(BUFFER, 0, at_all_nodes, loss), "no-recovery"), "not tested")
         stalls = 'item["depends_on"] != [order and order[-1]]'
         crash = {"at": "4s", "crash": "n1", "for": "1s"}
         self.assertIn("no-recovery", self.order(f"{BUFFER} and {stalls}", 1, requests, [cut, crash]).violated)
@@ -156,6 +179,15 @@ class Causes(Lab):
         submit = '    elif body["type"] == "submit":'
         run = self.order(BUFFER, 1, source=SEQUENCER.replace(submit, refusal + submit), chain=3)
         self.assertIn("no-recovery", run.violated)
+
+    def test_shrinking_makes_no_cause_early(self):
+        """Only a buffer copes with an early cause, and this sequencer has none. Its bug is another one."""
+        twice = SEQUENCER.replace('event=event, seq=shown', 'event=event if shown != 4 else body["events"][0], seq=shown')
+        (self.directory / "node.py").write_text(twice % "True")
+        file = self.write(nodes=3, server=None, program=f"{sys.executable} -S node.py", duration="8s",
+                          workload=[{"test": "total-order", "stop": "2s"}])
+        self.call("shrink", file, "-o", "small.yaml", code=1)
+        self.assertNotRegex((self.directory / "small.yaml").read_text(), r'depends_on\W*: ?\[[^]]')
 
     def test_what_cannot_be_sent_is_pointed_out(self):
         (self.directory / "node.sh").touch()
@@ -192,6 +224,24 @@ class TypedLines(Lab):
         run = self.chat('"e0004" in line or print("says:", lines[-1])', 1, faults=crash, line="/say {event}")
         self.assertIn("no-recovery", run.violated)
 
+    def test_the_verdict_names_who_lacks_most_and_quotes_the_nodes(self):
+        source = 'for n, line in enumerate(sys.stdin): print("says: " + line if n < 3 - int(NAME[1]) else "stuck")'
+        typing = {"every": "1s", "from": "0s", "until": "2s", "input": {"node": "all", "line": "{event}"}}
+        run = self.simulate(source, 1, nodes=2, observe={"deliver": "says: (?<text>.*)"}, faults=[typing],
+                            expect={"tolerated": ["prefix_agreement"]})
+        self.assertRegex(run.details, r"n2 lacks 5 of 6 events(.|\n)*n2 last printed at .*: stuck")
+
+    def test_a_node_that_need_not_deliver_gets_a_note(self):
+        run = self.chat('print("says:", lines[-1])', nodes=["n1", {"name": "n2", "server": "sleep 999"}])
+        self.assertIn("the deliveries of n2", json.dumps(run.result["notes"]))
+
+    def test_a_matrix_adds_its_faults_to_them(self):
+        typing = {"at": "1s", "input": {"node": "n1", "line": "{event}"}}
+        file = self.write('for line in sys.stdin: print("says:", line)', observe={"deliver": "says: (?<text>.*)"},
+                          faults=[typing], matrix={"faults.+": [[], {"at": "2s", "pause": "n1", "for": "1s"}]})
+        self.assertRegex(self.call("run", file), r"faults.\+=\{.*pause(.|\n)*2 passed")
+        self.assertIn("adds to a list", self.call("run", file, "--set", "duration.+=1s", code=2))
+
     def test_their_order_is_judged_on_request(self):
         swaps = 'len(lines) % 2 or print("says:", lines[-1], "\\nsays:", lines[-2])'
         self.chat(swaps)
@@ -204,9 +254,9 @@ class TypedLines(Lab):
 
 
 class Steps(Lab):
-    def copying(self, **keys):
+    def copying(self, server="sh node.sh", **keys):
         (self.directory / "node.sh").write_text("sleep 1; echo wrong; sleep 99\n")
-        return self.write(server="sh node.sh", copy=".", **keys)
+        return self.write(server=server, copy=".", **keys)
 
     def test_a_rule_of_ones_own_lies_beside_the_copies(self):
         (self.directory / "check.py").write_text("raise SystemExit(1)\n")
@@ -214,10 +264,25 @@ class Steps(Lab):
         self.assertEqual(run.violated, {"command"})
 
     def test_a_finding_with_copies_can_be_moved(self):
-        self.call("fuzz", self.copying(observe={"never": "wrong"}), "--out", "found", code=1)
         (self.directory / "tests/found").mkdir(parents=True)
-        moved = min((self.directory / "found").glob("*.yaml")).rename(self.directory / "tests/found/moved.yaml")
-        self.assertEqual(self.replay(moved, code=1).violated, {"never"})
+        (self.directory / "main.py").write_text("import time\nprint('wrong', flush=True)\ntime.sleep(99)\n")
+        for number, server in enumerate(("sh node.sh", f"{sys.executable} -S -B -m main")):
+            file = self.copying(server, observe={"never": "wrong"})
+            self.call("fuzz", file, "--out", f"found{number}", code=1)
+            self.call("shrink", file, "-o", "small.yaml", code=1)
+            for saved in min(self.directory.glob(f"found{number}/*.yaml")), self.directory / "small.yaml":
+                moved = saved.rename(self.directory / "tests/found/moved.yaml")
+                self.assertEqual(self.replay(moved, code=1).violated, {"never"})
+
+    def test_a_failure_as_written_counts_as_a_run(self):
+        self.assertRegex(self.call("fuzz", self.copying(observe={"never": "wrong"}), code=1), r"(?m)^1 run as written$")
+
+    def test_a_rule_that_each_run_tests_still_fails_under_judged(self):
+        keys = {"observe": {"exclusive": {"busy": {"from": "in", "until": "out"}}},
+                "expect": {"judged": ["server-ended"], "tolerated": ["pattern-unmatched"]}}
+        self.simulate("time.sleep(99)", **keys)
+        self.assertEqual(self.simulate("time.sleep(1); sys.exit(1)", 1, **keys).violated - {"pattern-unmatched"},
+                         {"server-ended"})
 
     def test_an_unmatched_pattern_shows_the_commonest_lines(self):
         run = self.simulate('print("ready")\nfor n in range(3): print(f"12:0{n} chief is n{n}")', 1,

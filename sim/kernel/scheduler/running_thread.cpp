@@ -287,7 +287,7 @@ bool Scheduler::on_watchdog(Thread& thread) {
     const std::string place = thread.name() + ", thread " + name_of_thread(thread.id) + ", at " + code_place(thread.id);
     machine_.warnings->add(
         {"computes without ever waiting: its threads share the processor by real time, so two runs can differ, and "
-         "the run may end before the computation does",
+         "the run may end before the computation does. An idle loop needs a sleep",
          true,
          {machine_.name},
          place,

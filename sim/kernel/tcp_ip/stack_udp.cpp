@@ -33,7 +33,8 @@ long Stack::send_datagram(Socket& socket, Endpoint to, std::string bytes, IpFiel
     const Subnet::NameAnswer answer = subnet_.look_up(packet.bytes);
     if (!answer.unknown.empty())
       remarks_.push_back("looks up the name " + tools::cut(answer.unknown, 100) +
-                         ", which is no node; nothing else can be reached, so use a node's {name}");
+                         ", which is no node; nothing else can be reached, so use a node's {name}, or list "
+                         "such names under `nodes`");
     queue_datagram(socket, {.from = to, .to = packet.from, .bytes = answer.bytes});
   } else if (is_multicast(to.ip) || is_broadcast(to.ip)) {
     send_to_all(socket, std::move(packet));

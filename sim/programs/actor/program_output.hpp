@@ -70,8 +70,8 @@ struct ProgramOutput {
         line.find(": can't open file '") != std::string_view::npos ||
         line.starts_with("Error: Could not find or load main class"))
       warn(
-          "a script, module or class was not found; each node starts in an empty directory, so give its path from "
-          "{here}, or for a server add `copy: .`");
+          "a script, module or class was not found; see that it is built. A node starts in an empty directory, unless "
+          "a server has `copy: .`; otherwise give the path from {here}");
   }
   // Its last few lines. If it said more in its last moment, also how that began: Python names an error in the last
   // line, Go and Node.js in the first ones.

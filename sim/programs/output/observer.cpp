@@ -8,6 +8,7 @@
 #include "sim/base/text/words.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/judge/verdict/verdict.hpp"
+#include "sim/scenario/faults.hpp"
 #include "sim/scenario/node_traits.hpp"
 #include "sim/scenario/pattern_rules.hpp"
 
@@ -38,6 +39,7 @@ Observer::Observer(const Scenario& scenario, Network* network)
       line_rules_{scenario},
       numbers_{scenario},
       knows_followers_{scenario.observe.knows_followers()},
+      silences_nodes_{any_fault(scenario, effect::kMayStop | effect::kPause | effect::kCloseLinks)},
       followed_(scenario.group.size(), core::kNobody) {
   if (deliver_.given() && !deliver_.has_group("event") && !deliver_.has_group("text"))
     throw tools::BadInput(deliver_.description() +
@@ -88,7 +90,8 @@ bool Observer::on_line(core::Instant now, Member node, const std::string& line, 
   for (State& state : states_) enters |= on_state(now, node, state, line, out);
   const bool of_peer = suspicions_.on_line(node, line, out);
   const bool is_read = of_role || of_peer || delivers || enters;
-  const bool awaits_suspicion = suspicions_.pattern().given() && suspicions_.pattern().matched_lines() == 0;
+  const bool awaits_suspicion =
+      suspicions_.pattern().given() && suspicions_.pattern().matched_lines() == 0 && silences_nodes_;
   if (!is_read && (awaits_suspicion || !unmatched_patterns().empty())) common_lines_.add(line);
   return is_read;
 }

@@ -96,6 +96,7 @@ class Observer {
   ObservedSuspicions suspicions_{scenario_, numbers_};
   CommonLines common_lines_;  // while a pattern lacks a match
   bool knows_followers_;
+  bool silences_nodes_;           // by a fault; otherwise no line need tell of a suspicion
   std::vector<Member> followed_;  // by node: the leader that it has named last
   std::map<Member, Leader> leaders_;
   std::set<Member> paused_;

@@ -25,10 +25,13 @@ void SlowRunReport::on_sample(core::Instant now, const std::string& thread, std:
   const auto most = [](const Samples& of) { return *std::ranges::max_element(of, {}, &Samples::value_type::second); };
   const auto [busiest, count] = most(threads_);
   if (Terminal::of(STDERR_FILENO).escapes) std::cerr << "\r\033[K";  // the line of progress
+  const std::string commonest = most(calls_[busiest]).first;
+  const bool polls_clock = commonest == "time" || commonest == "clock_gettime" || commonest == "gettimeofday";
   print_text(std::cerr, "slow run: " + sim::in_seconds(now) + " simulated in " + sim::in_seconds(real) +
                             "; the thread " + inert_text(busiest) + " makes most system calls (" +
-                            std::to_string(100 * count / samples_) + "%), above all " + most(calls_[busiest]).first +
-                            "(); `run --calls NODE` lists them\n");
+                            std::to_string(100 * count / samples_) + "%), above all " + commonest +
+                            "(); `run --calls NODE` lists them" +
+                            (polls_clock ? ". A loop that watches the clock needs a sleep\n" : "\n"));
 }
 
 }  // namespace tools

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "sim/base/text/words.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "tools/base/inert_text.hpp"
 
@@ -42,7 +43,8 @@ std::string findings(const Result& result, const Style& style, const std::string
     const std::size_t nth = ++of_each[violation.invariant];
     if (nth > kShownOfEach || (shown >= kShown && (nth > 1 || judgement.events.lost == 0))) continue;
     ++shown;
-    out += indent + violation_line(violation, declared(result.job.scenario->expect, violation.invariant), style) + "\n";
+    const bool is_declared = declared(result.job.scenario->expect, violation.invariant);
+    out += indent + sim::replaced(violation_line(violation, is_declared, style), "\n", "\n" + indent) + "\n";
   }
   // The number of lost events says more than that of the violations. Each violated rule has had a line then.
   if (judgement.violation_count > shown + repeats && (details || judgement.events.lost == 0))

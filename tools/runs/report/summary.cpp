@@ -4,6 +4,7 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/base/text/words.hpp"
 #include "sim/judge/facts/running_leaders.hpp"
 #include "sim/judge/verdict/names.hpp"
 #include "sim/scenario/servers.hpp"
@@ -164,9 +165,11 @@ void Summary::print_file(const std::string& name) {
   if (const std::string deaths = file_.detector.text(); !deaths.empty()) text << "; " << deaths;
   if (file_.least_judged && details_) text << "; progress judged at least " << judged_share_text(*file_.least_judged);
   text << '\n' << sometimes_text(file_.tested, file_.passed + file_.failed, "    ", style_);
-  for (const auto& [topic, remark] : file_.remarks)
-    text << "    " << style_.yellow("! " + inert_text(remark.first)) << " (" << sim::counted(remark.runs, "run")
-         << ")\n";
+  for (const auto& [topic, remark] : file_.remarks) {
+    const std::string said = inert_text(remark.first), head = said.substr(0, said.find('\n'));
+    text << "    " << style_.yellow("! " + head) << " (" << sim::counted(remark.runs, "run") << ")"
+         << sim::replaced(said.substr(head.size()), "\n", "\n    ") << '\n';
+  }
   for (const std::string& failure : file_.failures) text << failure;
   if (file_.failed > file_.failures.size()) {
     text << "    … " << file_.failed - file_.failures.size() << " more: seeds";

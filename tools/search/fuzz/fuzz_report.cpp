@@ -13,6 +13,7 @@
 #include "tools/runs/report/rule_accounts.hpp"
 #include "tools/runs/report/sometimes.hpp"
 #include "tools/search/fuzz/reach.hpp"
+#include "tools/search/fuzz/saved_failures.hpp"
 
 namespace tools {
 namespace {
@@ -80,6 +81,8 @@ std::string overview(const CampaignStats& stats) {
     if (runs == 0 && !rule.starts_with(sim::kSometimes))
       rules.push_back({.name = rule, .why = stats.why_untested.contains(rule) ? stats.why_untested.at(rule) : ""});
   const std::string untested = rules.empty() ? "" : "tested in no run: " + with_causes(rules) + "\n";
+  if (stats.runs == 0 && stats.as_written > 0)
+    return sim::counted(stats.as_written, "run") + " as written\n" + untested;
   return sim::counted(stats.runs, "run") + ": " + sim::in_seconds(stats.simulated) + " of virtual time, " +
          sim::counted(faults, "fault") + "\n" + untested;
 }
@@ -127,6 +130,10 @@ std::string failure_text(const Campaign& campaign, const std::string& signature,
     out += variant_text(run);
     if (run.saved) out += "      file: " + path_of(campaign, *run.saved) + " (" + run.saved->size + ")\n";
     out += "      repeat: " + repeat_run(campaign, key, run) + "\n";
+    if (run.saved && campaign.plan.shrink && run.scenario && can_shrink(*run.scenario, signature) &&
+        run.saved->size.find("1-minimal") == std::string::npos)
+      out += "      shrink: " + shell_word(campaign.program) + " shrink " + shell_word(path_of(campaign, *run.saved)) +
+             " -o small.yaml --time 10m\n";
     if (!run.saved || !run.scenario || !can_be_confirmed_live(*run.scenario)) continue;
     sim::Scenario saved;
     saved.file = path_of(campaign, *run.saved);
@@ -195,7 +202,8 @@ std::string fuzz_text(const Campaign& campaign, const Style& style, bool details
     out += style.yellow(missing) + "\n";
   if (const std::string missing = values_not_drawn(stats); !missing.empty() && stats.failures.empty())
     out += style.yellow(missing) + "\n";
-  for (const auto& [note, runs] : stats.notes) out += style.yellow(note) + " (" + sim::counted(runs, "run") + ")\n";
+  for (const auto& [note, runs] : stats.notes)
+    out += style.yellow(note.substr(0, note.find('\n'))) + " (" + sim::counted(runs, "run") + ")\n";
   if (!campaign.complete) out += "interrupted; what was done until then is above\n";
   if (stats.has_judged_nothing()) return out + style.mark(false) + " nothing was tested\n";
   return out + style.mark(stats.failures.empty()) + " " +

@@ -76,11 +76,6 @@ bool is_as_drawn(const SavedFailure& saved, const SaveOptions& options) try {
   return false;
 }
 
-bool can_shrink(const sim::Scenario& scenario, const std::string& signature) {
-  return signature != kNotDeterministic && signature != sim::kNotRepeatable && signature != sim::kRunaway &&
-         !is_unmet_demand(scenario, signature);
-}
-
 void shrink_one(FailureGroup::Run& run, std::uint64_t seed, const SaveOptions& options, const fs::path& wanted) {
   const bool replaces = run.saved && is_as_drawn(*run.saved, options);
   const fs::path path = replaces ? fs::path(options.folder) / run.saved->file : free_name(wanted);
@@ -88,6 +83,11 @@ void shrink_one(FailureGroup::Run& run, std::uint64_t seed, const SaveOptions& o
 }
 
 }  // namespace
+
+bool can_shrink(const sim::Scenario& scenario, const std::string& signature) {
+  return signature != kNotDeterministic && signature != sim::kNotRepeatable && signature != sim::kRunaway &&
+         !is_unmet_demand(scenario, signature);
+}
 
 void make_folder(const std::string& folder) {
   std::error_code error;

@@ -16,6 +16,8 @@ struct SaveOptions {
   std::optional<std::chrono::steady_clock::time_point> deadline{};  // of shrinking
 };
 
+bool can_shrink(const sim::Scenario& scenario, const std::string& signature);
+
 void make_folder(const std::string& folder);  // if it does not exist; throws BadInput
 
 // "bully-seed-17.yaml", "bully-as-written.yaml". Different for each failing run, so shards can share a folder. If an

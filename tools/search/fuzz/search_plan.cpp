@@ -113,6 +113,7 @@ Variants plan_searches(const std::vector<sim::Scenario>& variants, const FuzzOpt
                        std::set<std::string>& warnings) {
   const bool draws_faults = node_traits(variants.front()).serve_requests && !options.shuffle;
   std::vector<sim::ProgramSearch> searches;
+  sim::FaultKinds drawn;  // for any variant
   for (const sim::Scenario& given : variants) {
     sim::ProgramSearch search{.given = given,
                               .kinds = allowed_kinds(given, options),
@@ -122,13 +123,15 @@ Variants plan_searches(const std::vector<sim::Scenario>& variants, const FuzzOpt
     if (const std::vector<std::string> dropped = sim::expectations_not_varied(given);
         !dropped.empty() && !options.shuffle)
       warnings.insert(only_as_written(list_text(dropped) + " of `expect`"));
-    if (draws_faults) {
-      if (const std::string note = kinds_left_out(given, search.kinds); !note.empty()) warnings.insert(note);
+    if (draws_faults)
       for (const std::string& advice : advice_on_kinds(given, search.kinds)) warnings.insert(advice);
-    }
+    drawn.insert(search.kinds.begin(), search.kinds.end());
     searches.push_back(std::move(search));
   }
-  if (draws_faults) calibrate_all(searches, options, warnings);
+  if (draws_faults) {
+    if (const std::string note = kinds_left_out(variants.front(), drawn); !note.empty()) warnings.insert(note);
+    calibrate_all(searches, options, warnings);
+  }
   return Variants{std::move(searches)};
 }
 
