@@ -33,6 +33,12 @@ bool passes_with_instant_disks(Scenario scenario, std::uint64_t seed) {
   return passes(scenario);
 }
 
+bool passes_with_whole_load(Scenario scenario, std::uint64_t seed) {
+  scenario.seed = seed;
+  scenario.events.clear();
+  return passes(scenario);
+}
+
 // What keeps correct nodes from a case in this run; empty if nothing does. Each cause is proved by a run without it,
 // in which the nodes must test the rule. Nodes that never report anything fail that run, too.
 std::string cause_of_missing_case(const Scenario& scenario, std::uint64_t seed) {
@@ -43,6 +49,9 @@ std::string cause_of_missing_case(const Scenario& scenario, std::uint64_t seed) 
   // fixed node crashes while it waits.
   if (delays_saves(scenario) && passes_with_instant_disks(scenario, seed))
     return "as the nodes were waiting for their saves; if saves take no time, the run tests that and passes";
+  // A bug may make a case of a request that correct nodes do not even accept, and shrinking keeps only that one.
+  if (!scenario.saved_failure.empty() && !scenario.events.empty() && passes_with_whole_load(scenario, seed))
+    return "as the listed requests give it no case; with the whole load of its test, the run tests that and passes";
   return {};
 }
 
