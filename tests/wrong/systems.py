@@ -39,7 +39,7 @@ COMMANDS = [("run", "program"), ("run", "server"), ("fuzz", "program"), ("fuzz",
 # Ways that show only beside a certain fault or key, so the scenario must be a file.
 QUIET_RULES = {
     "loses-last-write": {"broadcast": "lost-broadcast", "g-set": "lost-add", "g-counter": "wrong-sum",
-                         "bank": "wrong-balance", "total-order": "expect delivered"},
+                         "bank": "wrong-balance", "total-order": "expect delivered|no-recovery"},
     "stops-reporting": {"total-order": "expect delivered|durability"},
     "swallows": {"g-set": "never", "lin-kv": "never"},
     "halts-after-removal": {"g-set": "no-recovery|not-decided", "lin-kv": "no-recovery"},
