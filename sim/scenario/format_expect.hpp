@@ -45,7 +45,9 @@ inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
             "2s, 0s"}
           .sparse());
   key("suspected_within", expect.suspected_within, Span{},
-      {"A node that is silent for so long is suspected by every running node that heard it before.", "3s"});
+      {"A node that is silent for so long is suspected by every running node that heard it before. For programs and "
+       "servers, the time counts only while it is down, paused or out of reach.",
+       "3s"});
   key("false_suspicions", expect.false_suspicions, Whole{},
       {"At most so many times a node suspects a peer that runs, and whose link to it is not cut.", "0"});
   key("acked_within", expect.acked_within, Span{},

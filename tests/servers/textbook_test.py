@@ -124,6 +124,16 @@ class Detectors(Lab):
         self.assertIn("matched no line", notes)
         self.assertNotIn("lines like", notes)
 
+    def test_speed_counts_from_the_fault(self):
+        rarely = DETECTOR.replace("time.sleep(1)", "time.sleep(3)") % "silence > 2.5"
+        keys = {"nodes": 3, "observe": SUSPICIONS, "faults": [{"at": "5900ms", "crash": "n3"}], "duration": "20s"}
+        self.simulate(rarely, expect={"suspected_within": "3.5s"}, **keys)
+        self.simulate(rarely, 1, expect={"suspected_within": "2.5s"}, **keys)
+
+    def test_a_suspicion_that_is_taken_back_gets_no_advice(self):
+        details = self.detect("2.5 < silence < 5", 1, expect={"overtime": "15s"}).details
+        self.assertIn("n3, which is down: it has taken that back", details)
+
     def test_wrong_patterns_are_pointed_out(self):
         self.assertIn("(?<peer>", self.call("run", self.write(observe={"suspect": "is down"}), code=2))
         self.assertIn("add a pattern for `suspect`", self.call("run", self.write(observe={"trust": "x"}), code=2))

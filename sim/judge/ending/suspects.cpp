@@ -18,6 +18,7 @@ void Suspects::on(const core::Record& record) {
   Node& node = nodes_[record.node];
   if (record.kind == Kind::start || record.kind == Kind::restart) node = {};
   if (!knows_trust_ || (record.kind != Kind::suspect && record.kind != Kind::trust)) return;
+  node.ever_suspected.insert(record.peer);
   node.last_change = record;
   ++node.changes;
 }
@@ -54,7 +55,9 @@ std::string Suspects::mistake_of(Member node, const BitSet& side) const {
     if ((is_down || is_cut_off) && nodes_[node].heard.has(peer) && !suspected.has(peer) && !run_.removed.has(peer))
       return names.of(node) + " does not suspect " + names.of(peer) +
              (is_down ? ", which is down" : ", which is cut off") +
-             " (if a node watches only its leader or a neighbour, leave `suspect` out)";
+             (nodes_[node].ever_suspected.has(peer)
+                  ? ": it has taken that back, and has changed its mind " + counted(nodes_[node].changes, "time")
+                  : " (if a node watches only its leader or a neighbour, leave `suspect` out)");
   }
   return "";
 }

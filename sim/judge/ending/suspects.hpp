@@ -23,7 +23,7 @@ class Suspects {
 
  private:
   struct Node {
-    BitSet heard;
+    BitSet heard, ever_suspected;
     bool is_in_touch = false;    // it has heard a node, or has been heard
     core::Record last_change{};  // of its opinions
     std::uint64_t changes = 0;

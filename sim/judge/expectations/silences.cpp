@@ -1,5 +1,6 @@
 #include "sim/judge/expectations/silences.hpp"
 
+#include "sim/judge/facts/parts.hpp"
 #include "sim/judge/verdict/names.hpp"
 
 namespace sim {
@@ -34,6 +35,20 @@ void Silences::on_disturbance(const core::Record& record) {
     for (auto& [peer, heard] : node.heard) heard = record.at;
   }
   if (record.kind == core::Kind::crash && record.node < nodes_.size()) nodes_[record.node].heard.clear();
+  if (run_.scenario.test && !nodes_.empty()) update_reach(record.at);
+}
+
+void Silences::update_reach(core::Instant at) {
+  for (const GroupPart& part : divide(run_.connectivity.live_nodes(), run_).parts)
+    part.members.each([&](std::size_t member) {
+      Node& node = nodes_[member];
+      for (auto& [peer, heard] : node.heard) {
+        if (node.in_reach.has(peer) == part.members.has(peer)) continue;
+        measure({peer, static_cast<Member>(member)}, at, false);
+        heard = at;
+      }
+      node.in_reach = part.members;
+    });
 }
 
 void Silences::end(core::Instant at) {
@@ -43,7 +58,8 @@ void Silences::end(core::Instant at) {
 void Silences::measure(core::Link link, core::Instant until, bool suspected) {
   const Node& node = nodes_[link.to];
   const auto heard = node.heard.find(link.from);
-  if (node.live && heard != node.heard.end() && until - heard->second > longest_.length)
+  if (!node.live || node.in_reach.has(link.from)) return;
+  if (heard != node.heard.end() && until - heard->second > longest_.length)
     longest_ = {link, heard->second, until - heard->second, suspected};
 }
 

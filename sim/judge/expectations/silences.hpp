@@ -1,5 +1,6 @@
-// For `expect.suspected_within`: how long a node has heard nothing from a peer without suspecting it. It does not
-// matter why the peer is silent. The time counts only while the node itself is live.
+// For `expect.suspected_within`: how long a node has heard nothing from a peer without suspecting it. The time counts
+// only while the node itself is live. For built-in nodes, it does not matter why the peer is silent. Other nodes may
+// gossip, or ping in turns, so for them it counts only while the peer is down or out of reach.
 #pragma once
 
 #include <map>
@@ -25,6 +26,7 @@ class Silences {
  private:
   struct Node {
     bool live = false;
+    BitSet in_reach;                        // directly or through others; empty for built-in nodes
     std::map<Member, core::Instant> heard;  // when last, of the peers that it trusts
   };
   struct Silence {
@@ -35,6 +37,7 @@ class Silences {
   };
 
   void measure(core::Link link, core::Instant until, bool suspected);
+  void update_reach(core::Instant at);
   void measure_all(Member node, core::Instant until);
 
   const GroupFacts& run_;
