@@ -244,6 +244,7 @@ class TypedLines(Lab):
     def test_a_node_that_need_not_deliver_gets_a_note(self):
         run = self.chat('print("says:", lines[-1])', nodes=["n1", {"name": "n2", "server": "sleep 999"}])
         self.assertIn("the deliveries of n2", json.dumps(run.result["notes"]))
+        self.assertEqual(run.result["figures"]["undelivered"], 0)
 
     def test_a_matrix_adds_its_faults_to_them(self):
         typing = {"at": "1s", "input": {"node": "n1", "line": "{event}"}}

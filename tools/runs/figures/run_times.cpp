@@ -48,7 +48,8 @@ class DeliveryTimes {
 
   [[nodiscard]] std::size_t open(const sim::Scenario& scenario) const {
     const auto must_deliver = [&](std::size_t node) {
-      return deliverers_.count() == 0 || is_expected_among(deliverers_, static_cast<core::Member>(node), scenario);
+      return !scenario.test || deliverers_.count() == 0 ||
+             is_expected_among(deliverers_, static_cast<core::Member>(node), scenario);
     };
     return static_cast<std::size_t>(
         std::ranges::count_if(open_, [&](const auto& event) { return event.second.awaited.any(must_deliver); }));
