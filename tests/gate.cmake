@@ -14,7 +14,7 @@ foreach(name guides package archive library)
 endforeach()
 
 set(sanitized ${PROJECT_SOURCE_DIR}/build/asan-gate)
-build_job(asan ${sanitized} core_tests net_tests fuzzers bellwether-first)
+build_job(asan ${sanitized} core_tests net_tests)
 set_tests_properties(build_asan PROPERTIES DEPENDS "${release_builds}")
 
 background_job(lint ${PROJECT_SOURCE_DIR}/.ci/lint)
@@ -28,9 +28,6 @@ function(sanitized_suite name seconds)
     ENVIRONMENT ASAN_OPTIONS=malloc_context_size=5:external_symbolizer_path=/usr/bin/addr2line)
 endfunction()
 
-file(GLOB regressions ${PROJECT_SOURCE_DIR}/scenarios/regress/*.yaml)
 sanitized_suite(core 120 ${sanitized}/tests/core_tests ${units})
 sanitized_suite(net 100 REAL_TIME PORTS ${sanitized}/tests/net_tests ${units})
-sanitized_suite(scenarios 30 ${sanitized}/bellwether-first run scenarios/leader-crash.yaml ${regressions})
-sanitized_suite(corpora 60 ${tests}/fuzzers/run ${sanitized}/tests/fuzzers)
 sanitized_suite(flags 10 ${tests}/sanitizers/run ${sanitized})

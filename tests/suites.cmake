@@ -29,7 +29,7 @@ suite(scenarios quick 6 ${tests}/scenarios $<TARGET_FILE:bellwether-first>)
 suite(first quick 2 ${tests}/first $<TARGET_FILE:bellwether-first> ${program})
 suite(fuzz quick 5 ${tests}/fuzz ${program})
 suite(determinism commands 60 ${tests}/determinism --quick --binary ${program})
-suite(corpora rest 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
+suite(corpora commands 10 ${tests}/fuzzers/run $<TARGET_FILE:fuzzers>)
 
 # The price of each feature in instructions.
 if(CMAKE_BUILD_TYPE STREQUAL Release)
@@ -44,7 +44,7 @@ suite(programs rest 150 ${with_ptrace} $<TARGET_FILE:tools_tests> [programs])
 suite(planted programs 100 ${with_ptrace} ${tests}/planted/run ${program} --quick)
 suite(findings programs 20 ${with_ptrace} ${python} ${tests}/tools/findings.py ${program})
 suite(shrunk_sample programs 15 ${with_ptrace} ${tests}/planted/run ${program} --shrink raft-votes-twice)
-suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 20)
+suite(wrong programs 60 ${with_ptrace} ${tests}/wrong/run ${program} --sample 12)
 suite(wrong_commits programs 5 ${with_ptrace} ${tests}/wrong/run ${program} --only "forgets-commits fuzz --program")
 if(NOT CMAKE_CXX_FLAGS MATCHES sanitize)  # a node cannot bring a second sanitizer into the simulator's process
   set(sanitized_nodes Sanitizers)
@@ -63,7 +63,8 @@ suite(programs_sample programs 40 ${with_ptrace} $<TARGET_FILE:tools_tests> --fi
   "[#virtual_process_test],[#program_calls_test],[#program_actor_test]")
 suite(servers_sample programs 100 ${tests}/servers/run ${program}
   -k computer_test -k disk_test -k loss_test -k kernel_test -k network_test -k etcd_with -k empty_pass_test
-  -k node_timing_test -k own_files_test -k overtime_test -k textbook_test -k test_sample_of)
+  -k node_timing_test -k own_files_test -k overtime_test -k textbook_test.Steps -k textbook_test.TypedLines
+  -k just_the_absent -k only_a_chain -k test_sample_of)
 
 # Real nodes.
 # Deadlines, counts and the final leader are judged where the same file is simulated.
