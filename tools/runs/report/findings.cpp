@@ -31,6 +31,7 @@ std::string violation_line(const sim::Violation& violation, bool is_declared, co
 
 std::string findings(const Result& result, const Style& style, const std::string& indent, bool details) {
   const sim::Judgement& judgement = result.outcome.judgement;
+  const std::string next_line = "\n" + (indent.size() > 2 ? indent : "");  // of a detail, which has two blanks itself
   std::string out;
   std::map<std::string, std::size_t> of_each;
   std::set<std::string> told;
@@ -44,7 +45,7 @@ std::string findings(const Result& result, const Style& style, const std::string
     if (nth > kShownOfEach || (shown >= kShown && (nth > 1 || judgement.events.lost == 0))) continue;
     ++shown;
     const bool is_declared = declared(result.job.scenario->expect, violation.invariant);
-    out += indent + sim::replaced(violation_line(violation, is_declared, style), "\n", "\n" + indent) + "\n";
+    out += indent + sim::replaced(violation_line(violation, is_declared, style), "\n", next_line) + "\n";
   }
   // The number of lost events says more than that of the violations. Each violated rule has had a line then.
   if (judgement.violation_count > shown + repeats && (details || judgement.events.lost == 0))
