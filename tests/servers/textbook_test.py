@@ -192,7 +192,7 @@ class Causes(Lab):
 
     def test_shrinking_makes_no_cause_early(self):
         """Only a buffer copes with an early cause, and this sequencer has none. Its bug is another one."""
-        twice = SEQUENCER.replace('event=event, seq=shown', 'event=event if shown != 4 else body["events"][0], seq=shown')
+        twice = SEQUENCER.replace("event=event,", 'event=event if shown != 4 else body["events"][0],')
         (self.directory / "node.py").write_text(twice % "True")
         file = self.write(nodes=3, server=None, program=f"{sys.executable} -S node.py", duration="8s",
                           workload=[{"test": "total-order", "stop": "2s"}])
