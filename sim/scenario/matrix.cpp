@@ -77,7 +77,9 @@ void Matrix::set(const std::string& assignment, Composer& composer) {
   const std::optional<yaml::Node> value = composer.parse({"--set " + path, assignment.substr(equals + 1)});
   if (!value) return;
   const auto same = std::ranges::find_if(axes_, [&](const Axis& axis) { return axis.path.text == path; });
-  if (same == axes_.end()) return axes_.push_back({node_at(*value, yaml::Node::Kind::scalar, path), {*value}, false});
+  const bool adds_again = path.ends_with(".+") && !set_paths_.insert(path).second;
+  if (same == axes_.end() || adds_again)
+    return axes_.push_back({node_at(*value, yaml::Node::Kind::scalar, path), {*value}, false});
   if (same->chosen_from.empty()) same->chosen_from = same->values;
   if (std::ranges::count(same->chosen_from, flow_text(*value), flow_text) == 0) same->chosen_from.clear();
   same->values = {*value};

@@ -1,6 +1,7 @@
 // The variants of a scenario file: one for each combination of the values that its `matrix` lists.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,7 +14,7 @@ class Matrix {
   // Reads the key `matrix` of a file, if it has one. What is wrong goes to `problems`, here and later.
   Matrix(const yaml::Node& root, Problems& problems);
 
-  // "PATH=VALUE": the only value for this path.
+  // "PATH=VALUE": the only value for this path. If that ends with `+`, each further call adds its value, too.
   void set(const std::string& assignment, Composer& composer);
 
   // With all listed values again where set() has chosen one of them.
@@ -38,6 +39,7 @@ class Matrix {
 
   Problems& problems_;
   std::vector<Axis> axes_;
+  std::set<std::string> set_paths_;
 };
 
 }  // namespace sim

@@ -251,6 +251,8 @@ class TypedLines(Lab):
         file = self.write('for line in sys.stdin: print("says:", line)', observe={"deliver": "says: (?<text>.*)"},
                           faults=[typing], matrix={"faults.+": [[], {"at": "2s", "pause": "n1", "for": "1s"}]})
         self.assertRegex(self.call("run", file), r"faults.\+=\{.*pause(.|\n)*2 passed")
+        both = ["--set", "faults.+={at: 2s, pause: n1, for: 1s}", "--set", "faults.+={at: 4s, crash: n1, for: 1s}"]
+        self.assertRegex(self.call("run", file, *both), r"n1 is paused(.|\n)*n1 crashes")
         self.assertIn("adds to a list", self.call("run", file, "--set", "duration.+=1s", code=2))
 
     def test_their_order_is_judged_on_request(self):
