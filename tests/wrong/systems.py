@@ -39,7 +39,7 @@ COMMANDS = [("run", "program"), ("run", "server"), ("fuzz", "program"), ("fuzz",
 # Ways that show only beside a certain fault or key, so the scenario must be a file.
 QUIET_RULES = {
     "loses-last-write": {"broadcast": "lost-broadcast", "g-set": "lost-add", "g-counter": "wrong-sum",
-                         "bank": "wrong-balance", "total-order": "expect delivered|no-recovery"},
+                         "bank": "wrong-balance", "total-order": "expect delivered"},
     "stops-reporting": {"total-order": "expect delivered|durability"},
     "swallows": {"g-set": "never", "lin-kv": "never"},
     "halts-after-removal": {"g-set": "no-recovery|not-decided", "lin-kv": "no-recovery"},
@@ -66,6 +66,8 @@ class SystemCell(Cell):
         self.wanted = wanted
         if way == "stops" and command.startswith("fuzz"):
             self.wanted += "|not-decided|not-available"  # these need no longer run
+        if (workload, way, command) == ("total-order", "loses-last-write", "saved"):
+            self.wanted += "|no-recovery"  # it fails first, and shrinking drops the expectation
         if way in MUTE and workload == "echo":
             self.wanted += "|not-available"  # likewise
 
