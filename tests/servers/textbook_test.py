@@ -120,15 +120,18 @@ class Detectors(Lab):
         self.assertEqual(status(run, "expect false_suspicions"), "failed")
 
     def test_a_calm_run_has_no_line_to_write_a_pattern_from(self):
-        notes = json.dumps(self.detect("False", faults=[]).result["notes"])
+        run = self.detect("False", observe={"suspect": SUSPICIONS["suspect"]}, faults=[])
+        notes = json.dumps(run.result["notes"])
         self.assertIn("matched no line", notes)
         self.assertNotIn("lines like", notes)
 
     def test_speed_counts_from_the_fault(self):
         rarely = DETECTOR.replace("time.sleep(1)", "time.sleep(3)") % "silence > 2.5"
-        keys = {"nodes": 3, "observe": SUSPICIONS, "faults": [{"at": "5900ms", "crash": "n3"}], "duration": "20s"}
-        self.simulate(rarely, expect={"suspected_within": "3.5s"}, **keys)
-        self.simulate(rarely, 1, expect={"suspected_within": "2.5s"}, **keys)
+        for fault in "crash", "isolate":
+            keys = {"nodes": 3, "observe": SUSPICIONS, "faults": [{"at": "5900ms", fault: "n3"}], "duration": "20s"}
+            self.simulate(rarely, expect={"suspected_within": "3.5s"}, **keys)
+            late = self.simulate(rarely, 1, expect={"suspected_within": "2.5s"}, **keys)
+            self.assertEqual(status(late, "expect suspected_within"), "failed")
 
     def test_a_suspicion_that_is_taken_back_gets_no_advice(self):
         details = self.detect("2.5 < silence < 5", 1, expect={"overtime": "15s"}).details
