@@ -1,6 +1,6 @@
 // The part of `no-recovery` about failure detectors: no node of a side suspects another one, and each suspects every
-// absent node that it has heard since its own start. A paused node may be seen either way. A node that is in touch with
-// no other one would keep that without watching anybody, and so it fails.
+// absent node that it has heard since its own start. A paused node may be seen either way. Each node must also have
+// exchanged a message with another; otherwise one that never joins the group would owe no suspicion, and pass.
 #pragma once
 
 #include <string>

@@ -7,7 +7,7 @@
 
 namespace tools {
 
-// `end`: of the records that count.
+// It looks at the records before `end`.
 std::vector<Branch> final_state(const CausalGraph& graph, RecordIndex end, const sim::Scenario& scenario);
 
 }  // namespace tools

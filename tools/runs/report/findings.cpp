@@ -31,7 +31,8 @@ std::string violation_line(const sim::Violation& violation, bool is_declared, co
 
 std::string findings(const Result& result, const Style& style, const std::string& indent, bool details) {
   const sim::Judgement& judgement = result.outcome.judgement;
-  const std::string next_line = "\n" + (indent.size() > 2 ? indent : "");  // of a detail, which has two blanks itself
+  // The further lines of a detail begin with two blanks, which is enough for a single run.
+  const std::string next_line = "\n" + (indent.size() > 2 ? indent : "");
   std::string out;
   std::map<std::string, std::size_t> of_each;
   std::set<std::string> told;
