@@ -248,7 +248,16 @@ class Kernel(Lab):
         """, duration="3s")
         run = self.replay(file)
         self.assertEqual(len(run.lines()), 5)
-        self.assertRegex(run.warnings, r"^n1 computes without ever waiting.* in python")
+        self.assertRegex(run.warnings, r"^n1 idles in a loop without a sleep.* in python")
+
+    def test_a_loop_on_the_clock_takes_few_calls_and_ends_in_time(self):
+        file = self.write("""
+            began = time.time()
+            while time.time() - began < 5: pass
+            print(round(time.time() - began, 1))
+        """, duration="6s")
+        self.assertEqual(self.replay(file).lines(), ["5.0"])
+        self.assertLess(self.call("run", file, "--calls", "n1").count("clock_gettime"), 2500)
 
     def test_a_stop_interrupts_some_waits(self):
         self.check("""

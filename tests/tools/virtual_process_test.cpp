@@ -237,7 +237,7 @@ time.sleep(0.25)
     CHECK(lines[i].at - ms(200 + 100 * static_cast<std::int64_t>(i)) < Duration::ms(10));
 }
 
-TEST_CASE("a thread that spins for ever is interrupted, and its author is warned", "[programs]") {
+TEST_CASE("a thread that waits in a loop lets the others run, and its author is warned", "[programs]") {
   if (!can_run("python3")) return;
   const Program program("python3", R"(
 import threading, time
@@ -253,16 +253,17 @@ print("done", flush=True)
   tools::VirtualProcess process(program.options());
   CHECK(texts(Program::run(process, ms(1'000))) == std::vector<std::string>{"done"});
   REQUIRE(process.warnings().size() == 1);
-  CHECK(process.warnings()[0].starts_with("n1 computes without ever waiting"));
+  CHECK(process.warnings()[0].starts_with("n1 idles in a loop without a sleep"));
 }
 
-TEST_CASE("a program that spins for ever does not hold up the run", "[programs]") {
+TEST_CASE("a program that computes for ever does not hold up the run", "[programs]") {
   if (!can_run("python3")) return;
-  const Program program("python3", "while True: pass");
+  const Program program("python3", "n = 0\nwhile True: n += 1");
   tools::VirtualProcess process(program.options());
   int runs = 0;
   for (Instant now; now < ms(60'000); now = process.next_wakeup(), ++runs) process.run(now);
   CHECK(runs < 30);
+  CHECK(process.warnings().at(0).starts_with("n1 computes without ever waiting"));
 }
 
 TEST_CASE("a line without its end is told, but not the silence of a program that has ended", "[programs]") {

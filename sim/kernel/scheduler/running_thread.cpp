@@ -13,7 +13,6 @@
 
 #include "sim/kernel/calls/handlers.hpp"
 #include "sim/kernel/scheduler/scheduler.hpp"
-#include "sim/kernel/scheduler/spin_loop.hpp"
 #include "sim/kernel/state/robust_futexes.hpp"
 #include "sim/kernel/state/signal_sending.hpp"
 #include "sim/kernel/state/signals.hpp"
@@ -39,10 +38,7 @@ std::vector<std::string> frames_at_crash(pid_t thread, const siginfo_t& signal) 
   return own_frames(stack);
 }
 
-constexpr int kMaxStops = 100;                              // of a thread that never waits, until others go first
-constexpr core::Duration kPause = core::Duration::ms(100);  // for a thread that the watchdog has stopped; it doubles
-constexpr int kMaxDoublings = 8;
-constexpr int kSpinningMs = 8;             // the watchdog's patience with such a thread
+constexpr int kMaxStops = 100;             // of a thread that never waits, until others go first
 constexpr int kCallEdge = SIGTRAP | 0x80;  // the begin or end of a call, under PTRACE_SYSCALL
 constexpr int kMaxTimeless = 10'000;  // calls in a row; a thread that makes more waits for a file, and time has to pass
 
@@ -53,6 +49,11 @@ bool has_changed_call(const Thread& thread) {
 // Its next call may be a lookup that the kernel would answer from the real files.
 bool would_miss_copies(const Machine& machine, const Process& process) {
   return !process.lookups_seen && machine.layers.view != nullptr && machine.layers.view->has_copies();
+}
+
+bool reads_clock(const Thread& thread) {
+  const RegisterValue call = thread.stopped.orig_rax;
+  return call == SYS_clock_gettime || call == SYS_gettimeofday || call == SYS_time;
 }
 
 bool is_at_call_begin(pid_t thread) {
@@ -103,6 +104,7 @@ long interrupted_result(const CallRow& row) {
 
 void Scheduler::run(Thread& thread) {
   signal_ = 0;
+  ++machine_.runs;
   thread.charged = machine_.clock.now();
   if (thread.process->stopped && thread.next == Resume::handle_again) thread.next = Resume::restart;
   for (bool goes_on = resume(thread); goes_on;) goes_on = run_to_stop(thread);
@@ -118,7 +120,7 @@ bool Scheduler::run_to_stop(Thread& thread) {
   // Of a server, the host sees all calls that can end a wait.
   if (!machine_.is_server() || thread.row == nullptr || !thread.row->has(kQuiet)) ++machine_.changes;
   if (log_) log_->on_resume({machine_, thread});
-  watchdog_.watch(thread.process->id, thread.id, std::chrono::milliseconds{thread.patience_ms});
+  watch(thread);
   const bool completes = thread.on_return || has_changed_call(thread);
   const bool misses_copies = would_miss_copies(machine_, *thread.process);
   const auto how = completes || misses_copies || switch_put_off_ || log_ || loads_ ? PTRACE_SYSCALL : PTRACE_CONT;
@@ -132,6 +134,7 @@ bool Scheduler::run_to_stop(Thread& thread) {
   watchdog_.rest();
   if (!lives) return false;
   thread.charge(machine_.clock.now());
+  if (WSTOPSIG(status) != SIGSTOP) thread.computed_ms = 0;
   const int event = status >> 16;
   if (event == PTRACE_EVENT_SECCOMP) {
     begin_call(thread, machine_.clock.now());
@@ -190,6 +193,7 @@ bool Scheduler::on_call(Thread& thread) {
   if (machine_.debugger != nullptr)
     if (auto outcome = machine_.debugger->on_call({machine_, thread})) return apply(thread, std::move(*outcome));
   if (thread.call.orig_rax != SYS_nanosleep && thread.call.orig_rax != SYS_clock_gettime) thread.naps = 0;
+  if (!reads_clock(thread)) thread.only_looks_since = core::Instant::never();
   if (must_watch_lookups({machine_, thread})) return apply(thread, watch_lookups({machine_, thread}));
   if (thread.row->has(kTimed)) {
     thread.timeless_calls = 0;
@@ -199,6 +203,7 @@ bool Scheduler::on_call(Thread& thread) {
     return apply(thread, handle_call({machine_, thread}));
   }
   if (!machine_.clock.allows(VirtualClock::kStopCost)) {
+    if (reads_clock(thread)) thread.only_looks_since = std::min(thread.only_looks_since, machine_.clock.now());
     machine_.threads.pause(thread, Resume::handle_again);
     return false;
   }
@@ -272,37 +277,6 @@ void Scheduler::deliver(Thread& thread, int signal) {
   info = shown_signal(machine_, info);
   ptrace(PTRACE_SETSIGINFO, thread.id, nullptr, &info);
   signal_ = signal;
-}
-
-bool Scheduler::on_watchdog(Thread& thread) {
-  const Watchdog::Reason reason = watchdog_.take_reason();
-  if (reason == Watchdog::Reason::none) return true;
-  const Call call{machine_, thread};
-  // The host does not see writes to stderr, so a thread that logs much looks like one that computes.
-  const bool is_first = thread.patience_ms == Thread::kFirstPatienceMs;
-  if (reason == Watchdog::Reason::computes && is_first && call.program().streams.is_busy_logging()) return true;
-  watchdog_.hurry();
-  if (reason == Watchdog::Reason::computes) {
-    if (static_cast<long>(read_registers(thread.id).orig_rax) < 0) step_to_loop_head(thread.id);
-    const std::string place = thread.name() + ", thread " + name_of_thread(thread.id) + ", at " + code_place(thread.id);
-    machine_.warnings->add(
-        {"computes without ever waiting: its threads share the processor by real time, so two runs can differ, and "
-         "the run may end before the computation does. An idle loop needs a sleep",
-         true,
-         {machine_.name},
-         place,
-         machine_.clock.now()});
-    thread.patience_ms = kSpinningMs;
-  } else {
-    call.warn_gravely("waits in " + std::string{row_of(read_registers(thread.id).orig_rax).name} +
-                      "() for something that is not simulated: this run is not repeatable");
-  }
-  const core::Duration pause = kPause * (std::int64_t{1} << std::min(thread.interruptions, kMaxDoublings));
-  return apply(thread, Wait{.what = SpinWait{thread.process->calls},
-                            .until = machine_.clock.now() + pause,
-                            .at_end = Resume::go_on,
-                            .when_ready = Resume::go_on,
-                            .interruptible = false});
 }
 
 bool Scheduler::wait_for(Thread& thread, int& status) {

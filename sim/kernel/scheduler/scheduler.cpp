@@ -39,6 +39,16 @@ class StayOnProcessor {
 // From run to run of all programs of this thread, until one of them ends.
 thread_local std::optional<StayOnProcessor> host_stays;
 
+// Threads that do nothing but read the clock wait for some time. They may miss it by a small share of their wait.
+core::Duration pause_of_clock_watchers(const Machine& machine) {
+  constexpr std::int64_t kShare = 50;
+  constexpr core::Duration kLongest = core::Duration::ms(20);
+  core::Instant since;
+  for (const Thread* const one : machine.threads.paused()) since = std::max(since, one->only_looks_since);
+  const core::Instant now = machine.clock.now();
+  return std::min(core::Duration{(now - std::min(since, now)).ns / kShare}, kLongest);
+}
+
 }  // namespace
 
 Scheduler::~Scheduler() {
@@ -66,7 +76,9 @@ void Scheduler::run() {
   }
   if (Thread* const busy = machine_.threads.first_paused()) {
     busy->charged = machine_.clock.now();
-    resume_at_ = machine_.clock.now() + busy->process->program->idle.after_clock();
+    const core::Duration pause =
+        std::max(busy->process->program->idle.after_clock(), pause_of_clock_watchers(machine_));
+    resume_at_ = machine_.clock.now() + pause;
   }
   machine_.woken = is_held();
 }

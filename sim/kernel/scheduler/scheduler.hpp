@@ -59,7 +59,12 @@ class Scheduler {
   bool on_event(Thread& thread, int event);
   bool on_signal(Thread& thread, int signal);
   void deliver(Thread& thread, int signal);
+
+  // In busy_threads.cpp.
+  void watch(const Thread& thread);
   bool on_watchdog(Thread& thread);
+  bool park(Thread& thread, IdleWait loop);
+  bool preempt(Thread& thread);
 
   // In thread_switches.cpp.
   std::uint64_t priority_of(Thread& thread);

@@ -2,6 +2,7 @@
 
 #include "sim/kernel/calls/handlers.hpp"
 #include "sim/kernel/disk/disk_layer.hpp"
+#include "sim/kernel/scheduler/spin_loop.hpp"
 #include "sim/kernel/sockets/socket_layer.hpp"
 #include "sim/kernel/state/signals.hpp"
 
@@ -34,6 +35,7 @@ struct AwaitedText {
 
   std::string operator()(const TurnWait& /*wait*/) const { return "its turn"; }
   std::string operator()(const SpinWait& /*wait*/) const { return "its turn"; }
+  std::string operator()(const IdleWait& /*wait*/) const { return "another thread to end its loop"; }
   std::string operator()(const SleepWait& /*wait*/) const { return "the clock"; }
   std::string operator()(const FutexWait& wait) const { return "the futex " + hex_text(wait.address); }
   std::string operator()(const FileWait& wait) const {
@@ -79,6 +81,9 @@ bool wait_is_over(const Call& call) {
   if (call.process().stopped) return false;
   if (const auto* const spin = call.thread.awaits<SpinWait>())
     return spin->calls != call.process().calls || has_deliverable_signal(call.thread.id);
+  if (auto* const idle = call.thread.awaits<IdleWait>())
+    return has_deliverable_signal(call.thread.id) ||
+           (std::exchange(idle->runs, call.machine.runs) != call.machine.runs && !still_idles(call.thread.id, *idle));
   if (std::exchange(call.thread.looked, call.machine.changes) == call.machine.changes) return false;
   return std::visit([&](const auto& what) { return has_come(call, what); }, call.thread.wait->what);
 }

@@ -42,6 +42,7 @@ struct Machine {
   std::map<FileKey, std::shared_ptr<File>> files{};             // those that the host has made
   // Counts all that may have ended a wait for a file, a child or a signal. Until it grows, no wait is looked at again.
   std::uint64_t changes = 0;
+  std::uint64_t runs = 0;          // of any thread, which may have written to memory
   bool signals_sent = false;       // a waiting thread may have to take one
   bool files_closed = false;       // since a layer has last looked
   bool has_fifo = false;           // a process has made one

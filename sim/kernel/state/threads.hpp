@@ -82,18 +82,21 @@ struct Thread {
   std::size_t transferred = 0;                       // bytes, by a call that waits to transfer more
   Resume next = Resume::go_on;
   long answer = 0;
-  std::optional<Wait> wait;    // empty: it runs or could run
-  Address end_word = 0;        // becomes 0 when the thread ends: pthread_join() waits for that; 0: unknown
-  std::uint64_t priority = 0;  // see ThreadOrder; 0: not drawn yet
-  int stops = 0;               // since it last waited or let others go first
-  int naps = 0;                // very short sleeps in a row
-  int timeless_calls = 0;      // in a row
-  int interruptions = 0;       // by the watchdog, since its last system call
+  std::optional<Wait> wait;            // empty: it runs or could run
+  Address end_word = 0;                // becomes 0 when the thread ends: pthread_join() waits for that; 0: unknown
+  std::uint64_t priority = 0;          // see ThreadOrder; 0: not drawn yet
+  int stops = 0;                       // since it last waited or let others go first
+  int naps = 0;                        // very short sleeps in a row
+  int timeless_calls = 0;              // in a row
+  int interruptions = 0;               // by the watchdog, since its last system call
   int patience_ms = kFirstPatienceMs;  // of the watchdog
-  core::Instant began;         // its present call
-  core::Duration used;         // processor time
-  core::Instant charged;       // until when its running is counted in that
-  std::uint64_t looked = 0;    // Machine::changes when its wait was last looked at
+  int computed_ms = 0;                 // since its last stop for another reason than the watchdog
+  bool has_idled = false;              // see IdleWait
+  core::Instant only_looks_since = core::Instant::never();  // it has made no call since then but to read the clock
+  core::Instant began;                                      // its present call
+  core::Duration used;                                      // processor time
+  core::Instant charged;                                    // until when its running is counted in that
+  std::uint64_t looked = 0;                                 // Machine::changes when its wait was last looked at
 
   // It has run until now.
   void charge(core::Instant now) {
@@ -142,6 +145,7 @@ class ThreadTable {
   void pause(Thread& thread, Resume how);
   [[nodiscard]] Thread* take_paused();  // null: none
   [[nodiscard]] Thread* first_paused() const { return paused_.empty() ? nullptr : paused_.front(); }
+  [[nodiscard]] const std::deque<Thread*>& paused() const { return paused_; }
   // The thread that waits for the earliest time; null if none waits for a time.
   [[nodiscard]] Thread* first_due() const;
 

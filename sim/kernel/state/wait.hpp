@@ -72,6 +72,10 @@ struct ContinueWait {};     // its process is stopped
 struct SpinWait {           // it has computed for long, and may spin until another thread does something
   std::uint64_t calls = 0;  // see Process
 };
+struct IdleWait {                     // it is in a loop that only another thread can end
+  std::vector<std::uint64_t> states;  // hashes of its registers after each step of a turn
+  std::uint64_t runs = 0;             // Machine::runs at its last turn
+};
 struct SyncWait {
   enum class Of : std::uint8_t { files, names, all };
   struct Part {
@@ -87,7 +91,7 @@ struct SyncWait {
 };
 
 using Awaited = std::variant<TurnWait, SleepWait, FutexWait, FileWait, PollWait, EpollWait, ChildWait, VforkWait,
-                             SignalWait, FifoWait, RetryWait, IpcWait, ContinueWait, SpinWait, SyncWait>;
+                             SignalWait, FifoWait, RetryWait, IpcWait, ContinueWait, SpinWait, IdleWait, SyncWait>;
 
 struct Wait {
   Awaited what{};  // it has not come when the wait begins

@@ -55,7 +55,7 @@ void Watchdog::loop(const std::stop_token& stop) {
   pthread_sigmask(SIG_SETMASK, &all, nullptr);
   Observation last;
   std::unique_lock lock(mutex_);
-  while (!wake_.wait_for(lock, stop, stopped_before_ ? kTickAgain : kTick, [&] { return stop.stop_requested(); })) {
+  while (!wake_.wait_for(lock, stop, looks_often_ ? kTickAgain : kTick, [&] { return stop.stop_requested(); })) {
     const pid_t process = process_.load(), thread = thread_.load();
     if (thread != 0 && most_memory != 0 && resident_bytes(thread) > most_memory) {
       killed_ = process;

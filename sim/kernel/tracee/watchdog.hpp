@@ -27,8 +27,9 @@ class Watchdog {
   void rest() { thread_.store(0, std::memory_order_relaxed); }
   // Why it has stopped the thread by SIGSTOP, if it has.
   Reason take_reason() { return stopped_run_ == run_ ? reason_.exchange(Reason::none) : Reason::none; }
+  void look_often() { looks_often_ = true; }
   // A stop has made the run unrepeatable, so the next ones may come sooner.
-  void hurry() { stopped_before_ = true; }
+  void hurry() { stopped_before_ = looks_often_ = true; }
   [[nodiscard]] bool has_killed(pid_t process) const { return killed_ == process; }
 
  private:
@@ -46,7 +47,7 @@ class Watchdog {
   std::atomic<std::int64_t> patience_ms_ = 0;
   std::atomic<std::uint64_t> run_ = 0, stopped_run_ = 0;  // counts calls of watch()
   std::atomic<Reason> reason_ = Reason::none;
-  std::atomic<bool> stopped_before_ = false;
+  std::atomic<bool> stopped_before_ = false, looks_often_ = false;
   std::mutex mutex_;
   std::condition_variable_any wake_;
   std::jthread loop_thread_;  // the last member: it uses the others

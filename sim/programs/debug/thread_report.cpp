@@ -35,6 +35,7 @@ struct ProcessView {
 std::string state_of(Machine& machine, Thread& thread, const Culprit& culprit) {
   if (&thread == culprit.thread) return culprit.does;
   if (thread.awaits<SpinWait>() != nullptr) return "computes without waiting";
+  if (thread.awaits<IdleWait>() != nullptr) return "idles in a loop";
   if (!thread.wait || thread.row == nullptr || thread.awaits<TurnWait>() != nullptr) return "is running";
   return wait_text({machine, thread}) + ", in " + std::string{thread.row->name} + "() since " +
          sim::in_seconds(thread.began);
