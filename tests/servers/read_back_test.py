@@ -52,7 +52,7 @@ class Stores(Lab):
 
     def loses(self, workload, rule, seeds=8, **keys):
         for violated in self.failures(self.file(workload, "forgets", **keys), seeds):
-            self.assertRegex(" ".join(violated), rule)
+            self.assertRegex(" ".join(sorted(violated)), rule)
         self.call("run", self.file(workload, "right", **keys), "--seeds", f"1..{seeds}")
 
     def test_sample_of_losses(self):
