@@ -8,9 +8,9 @@ namespace {
 // At a first start, all logs are empty.
 bool any_has_restarted(const Electorate& group, bool has_followed) {
   if (group.config.quorum == Quorum::none) return false;
-  return (!has_followed && group.log.entries().size() > 0) || group.voters().any_of([&](Member peer) {
-    const PeerView& view = group.peers.view(peer);
-    return group.peers.links().hears(peer) && !view.has_followed && view.last.seq > 0;
+  if (!has_followed && group.log.entries().size() > 0) return true;
+  return group.peers.any_has_restarted() && group.voters().any_of([&](Member peer) {
+    return group.peers.links().hears(peer) && group.peers.view(peer).has_restarted();
   });
 }
 

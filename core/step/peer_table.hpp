@@ -27,6 +27,10 @@ struct PeerView {
   // When the peer sent its newest heartbeat and its newest message of any type, by its own clock. Both are zero
   // again once the peer is suspected: its clock may begin anew when it restarts.
   Instant heartbeat_sent{}, message_sent{};
+
+  [[nodiscard]] bool has_restarted() const {
+    return !has_followed && last.seq > 0;
+  }  // at a first start, logs are empty
   static void fields(auto& m, auto&& visit) {
     visit("leader", m.leader), visit("sees_quorum", m.sees_quorum), visit("not_a_candidate", m.not_a_candidate);
     visit("asks_to_leave", m.asks_to_leave), visit("reserved", m.reserved), visit("rate", m.rate);
@@ -59,6 +63,7 @@ class PeerTable {
   void prefetch(Member peer) const { links_.prefetch(peer), prefetch_all_of(views_[peer]); }
   [[nodiscard]] const FailureDetector& links() const { return links_; }
   [[nodiscard]] const PeerView& view(Member peer) const { return views_[peer]; }
+  [[nodiscard]] bool any_has_restarted() const { return restarted_ > 0; }  // by its view
   // What differs in the settings of the peer; empty: nothing, as far as is known.
   [[nodiscard]] std::string other_settings(Member peer) const;
   // Voters that hear this node and are heard by it make a quorum. Without that it neither claims nor goes on leading.
@@ -74,17 +79,19 @@ class PeerTable {
   }
 
   static void fields(auto& m, auto&& visit) {
-    visit("links", m.links_), visit("views", m.views_);
+    visit("links", m.links_), visit("views", m.views_), visit("restarted", m.restarted_);
     visit("config_mismatches", m.config_mismatches_), visit("logged_mismatch", m.logged_mismatch_);
   }
 
  private:
   [[nodiscard]] bool has_other_settings(const Context& c, const Message& message);
+  void set_log(PeerView& peer, bool has_followed, Point last);
   void log_suspicion(const Context& c, Member peer, Duration silence);
   [[nodiscard]] double phi_after(const Config& config, Member peer, Duration silence) const;
 
   FailureDetector links_;
   std::vector<PeerView> views_;
+  std::uint64_t restarted_ = 0;                    // views that say so
   std::set<Member> config_mismatches_;             // peers with other settings: only SETTINGS counts from them
   std::map<Member, std::string> logged_mismatch_;  // what differs, as last logged
 };

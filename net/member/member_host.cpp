@@ -13,7 +13,7 @@
 namespace bellwether {
 namespace {
 
-// A reader waits for so long until the member has caught up.
+// A reader waits for so long until the member has caught up, beyond any wait for missing voters.
 constexpr std::chrono::seconds kReadPatience{10};
 constexpr std::chrono::milliseconds kReadCheck{5};
 
@@ -205,13 +205,15 @@ bool MemberHost::is_readable() {
 
 void MemberHost::inspect(const std::function<void(const Application&)>& reader) {
   bool has_read = false;
+  auto end = std::chrono::steady_clock::now() + kReadPatience;
   const auto try_to_read = [&] {
     if (life_ == nullptr) throw std::runtime_error("bellwether: the member has stopped");
+    if (engine() != nullptr && engine()->node().parts().doubt.waits())
+      end = std::chrono::steady_clock::now() + kReadPatience;
     if (!is_readable()) return;
     has_read = true;
     reader(static_cast<const core::UserApplication*>(engine()->node().application(core::UserPlan::kName))->instance());
   };
-  const auto end = std::chrono::steady_clock::now() + kReadPatience;
   while (true) {
     call(try_to_read);
     if (has_read) return;
