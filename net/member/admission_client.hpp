@@ -27,6 +27,7 @@ class AdmissionClient {
   void ask(const net::Membership& membership, const std::map<core::Id128, net::Peer>& heard = {});
   // A member has agreed to the last change of address.
   [[nodiscard]] bool agreed() const { return agreed_; }
+  [[nodiscard]] const std::string& refusal() const { return refusal_; }  // in the last answer; empty: none
   // True once after a member has agreed: the list of members is about to change.
   bool take_news() { return std::exchange(has_news_, false); }
   void address_changed() { agreed_ = false; }
@@ -37,6 +38,7 @@ class AdmissionClient {
   const net::Peer& self_;
   ThrottledLog& log_;
   net::Credentials* credentials_;
+  std::string refusal_;
   std::size_t requests_ = 0;
   core::Instant asked_{};
   bool agreed_ = true, has_news_ = false;

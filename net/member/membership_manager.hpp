@@ -42,6 +42,7 @@ class MembershipManager {
   [[nodiscard]] std::string progress() const { return bootstrap_.progress(net::machine_time()); }
   // Why waiting does not help; empty: it may help.
   [[nodiscard]] const std::string& problem() const { return bootstrap_.problem(); }
+  [[nodiscard]] const std::string& refusal() const { return admission_.refusal(); }  // to admit it
   // Another node's announcement, as a request. Returns the answer.
   std::string on_request(const net::Json& announcement);
 

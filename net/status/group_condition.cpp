@@ -75,6 +75,13 @@ bool is_outsider(const StatusAnswers& answers, const std::string& name, const Ro
   return std::ranges::count_if(roll.voters, is_alike) < roll.quorum;
 }
 
+// A newcomer may be called like a member.
+bool has_only_its_name(const Json& status, const Json& of_member) {
+  const Json& peers = of_member["peers"];
+  return !is_member(status) &&
+         std::none_of(peers.begin(), peers.end(), [&](const Json& peer) { return peer["id"] == status["node"]["id"]; });
+}
+
 Roll roll_of(const StatusAnswers& answers) {
   const Json& newest = *std::ranges::max_element(
       answers, {}, [](const Json& one) { return one.contains("diverged") ? Json() : one["commit"]; });
@@ -83,9 +90,13 @@ Roll roll_of(const StatusAnswers& answers) {
   roll.quorum = static_cast<int>(std::min(newest.value("quorum", (roll.voters.size() / 2) + 1), roll.voters.size()));
   std::set<std::string> running;
   std::set<std::string> unable;
+  const auto hears_quorum = [](const Json& one) { return one["hears_quorum"] == Json(true); };
+  const bool has_quorum = first_that(answers, hears_quorum) != nullptr;  // otherwise each voter that runs may make one
   for (const Json& status : answers) {
     const std::string name = name_in(status);
+    if (has_only_its_name(status, newest)) continue;
     running.insert(name);
+    if (has_quorum && !hears_quorum(status)) unable.insert(name);
     if (status["role"] == "recovering") roll.forgetful.insert(name);
     if (!is_member(status) || roll.forgetful.contains(name) || is_stuck(status) || is_outsider(answers, name, roll))
       unable.insert(name);
@@ -159,7 +170,9 @@ Names advice_for(const StatusAnswers& answers, const Roll& roll) {
 std::string verdict_of_newcomers(const StatusAnswers& answers) {
   const Json* const joining = first_that(answers, [](const Json& one) { return one["state"] == "joining"; });
   if (joining == nullptr) return "the group cannot serve: it is not founded yet";
-  return "the node " + name_in(*joining) + " cannot serve: it is not a member yet, and asks to be admitted";
+  const std::string trouble = text_or_empty(*joining, "trouble");
+  return "the node " + name_in(*joining) + " cannot serve: it is not a member yet" +
+         (trouble.empty() ? ", and asks to be admitted" : "; " + trouble);
 }
 
 }  // namespace

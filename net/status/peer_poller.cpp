@@ -15,6 +15,15 @@ namespace {
 // A member that is frozen or cut off fails its request only after seconds. Its last answer is not current for so long.
 constexpr core::Duration kOverdue = core::Duration::s(1);
 
+// Empty: the answer is that of this member. One that has lost its state knows no id of its group.
+std::string objection_to(const Json& status, const std::string& id, const std::string& group_id) {
+  if (!status.is_object() || status.value("type", Json()) != "STATUS") return "what answers there is no node";
+  if (!group_id.empty() && status.contains("group_id") && status["group_id"] != group_id)
+    return "a node of another group has its address";
+  const Json node = status.value("node", Json());
+  return node.is_object() && net::text_or_empty(node, "id") == id ? "" : "another node has its address";
+}
+
 }  // namespace
 
 Json summary_of(const Json& status) {
@@ -25,7 +34,8 @@ Json summary_of(const Json& status) {
   return summary;
 }
 
-void PeerPoller::poll(const net::Membership& membership, core::Member self, const core::MemberSet& former) {
+void PeerPoller::poll(const net::Membership& membership, const std::string& group_id, core::Member self,
+                      const core::MemberSet& former) {
   for (std::size_t i = 0; i < membership.peers().size(); ++i) {
     const auto member = static_cast<core::Member>(i);
     const net::Address& at = membership.peers()[i].address;
@@ -33,6 +43,8 @@ void PeerPoller::poll(const net::Membership& membership, core::Member self, cons
     if (former.has(member)) one.status = nullptr, one.problem.clear();
     if (member == self || former.has(member) || at.host.empty() || std::exchange(one.pending, true)) continue;
     one.asked = net::machine_time();
+    one.id = net::text_of(membership.peers()[i].identity.id);
+    one.group_id = group_id;
     net::LineCall::begin(
         io_, net::tcp_endpoint(at), R"({"type":"STATUS"})",
         lifetime_.guard([this, member](const net::LineCall::Answer& answer) { on_result(member, answer); }),
@@ -45,7 +57,8 @@ void PeerPoller::on_result(core::Member member, const net::LineCall::Answer& ans
   const core::Instant now = net::machine_time();
   Json status = net::parse_received(answer.line);
   one.pending = false;
-  if (status.is_object() && status.value("type", Json()) == "STATUS") {
+  const std::string problem = answer.error.empty() ? objection_to(status, one.id, one.group_id) : answer.error;
+  if (problem.empty()) {
     one.status = std::move(status);
     one.problem.clear();
     one.round_trip = now - one.asked;
@@ -53,7 +66,7 @@ void PeerPoller::on_result(core::Member member, const net::LineCall::Answer& ans
   } else {
     if (one.problem.empty()) one.since = one.asked;
     one.status = nullptr;
-    one.problem = answer.error.empty() ? "what answers there is no node" : answer.error;
+    one.problem = problem;
   }
   on_answer_();
 }

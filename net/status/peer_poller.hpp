@@ -21,8 +21,10 @@ class PeerPoller {
   PeerPoller(boost::asio::io_context& io, std::function<void()> on_answer, net::Credentials* credentials = nullptr)
       : io_{io}, on_answer_{std::move(on_answer)}, credentials_{credentials} {}
 
-  // Asks all members with a known address, but those that have not answered the last request yet.
-  void poll(const net::Membership& membership, core::Member self, const core::MemberSet& former = {});
+  // Asks all members with a known address, but those that have not answered the last request yet. An answer counts
+  // only from that very member, in the group with this id; an empty id fits any group.
+  void poll(const net::Membership& membership, const std::string& group_id, core::Member self,
+            const core::MemberSet& former = {});
   // Its last answer: {"said":{...},"since_ms":12,"took_us":340,"trouble":null}. If it does not answer, `said` is null,
   // `trouble` has the reason, and `since_ms` tells for how long. Null as a whole: there is no result yet.
   [[nodiscard]] net::Json about(core::Member member, core::Instant now) const;
@@ -34,8 +36,9 @@ class PeerPoller {
     bool pending = false;        // a request has no result yet
     core::Instant asked, since;  // since: of its last answer, or of the first request that failed after it
     core::Duration round_trip;
-    net::Json status;     // null: it does not answer
-    std::string problem;  // why it does not answer
+    std::string id, group_id;  // of whom it has asked
+    net::Json status;          // null: it does not answer
+    std::string problem;       // why it does not answer
   };
 
   void on_result(core::Member member, const net::LineCall::Answer& answer);

@@ -51,6 +51,17 @@ TEST_CASE("group condition: a stalled voter is no spare one", "[status]") {
   CHECK(group.advice == Names{"the group stops if one more voter fails"});
 }
 
+TEST_CASE("group condition: a voter that hears no quorum is no spare one", "[status]") {
+  CHECK(condition({without_leader("n1", false), answer("n2"), answer("n3")}).may_fail == 0);
+}
+
+TEST_CASE("group condition: a newcomer does not answer for the member of its name, and says why it is refused",
+          "[status]") {
+  const Json newcomer{{"node", {{"name", "n1"}, {"id", "9"}}}, {"state", "joining"}, {"trouble", "its name is taken"}};
+  CHECK(condition({newcomer, answer("n2"), answer("n3")}).down == Names{"n1"});
+  CHECK(condition({newcomer}).verdict == "the node n1 cannot serve: it is not a member yet; its name is taken");
+}
+
 TEST_CASE("group condition: a voter with other settings is no spare one before it has heard all", "[status]") {
   const auto ignoring = [](const std::string& peer) {
     return Json{{"peers", Json::array({{{"name", peer}, {"other_settings", "a setting differs"}}})}};

@@ -133,12 +133,15 @@ void print_sentences(const std::vector<Json>& status, const GroupCondition& grou
   std::cout << '\n';
 }
 
-void show(Answers& answers, bool as_json) {
+void show(Answers& answers, const NodeList& nodes, bool as_json) {
   std::sort(answers.status.begin(), answers.status.end(),
             [](const Json& a, const Json& b) { return cell_text(a["node"]["name"]) < cell_text(b["node"]["name"]); });
   Json all{{"nodes", answers.status}, {"silent", answers.silent}};
   if (!answers.status.empty()) {
-    const GroupCondition group = condition_of({answers.status.begin(), answers.status.end()});
+    StatusAnswers own;
+    for (const Json& one : answers.status)
+      if (!nodes.is_of_other_group(one)) own.emplace_back(one);
+    const GroupCondition group = condition_of(own);
     all.update({{"may_fail", group.may_fail}, {"can_serve", group.can_serve}});
     if (!as_json) {
       print_table(answers.status, group);
@@ -157,7 +160,7 @@ ExitCode show_status(const StatusOptions& options) {
   for (const Json& one : answers.status) nodes.learn(one);
   ask(options.contact, nodes, answers);
   try {
-    show(answers, options.json);
+    show(answers, nodes, options.json);
   } catch (const Json::Error&) {
     throw BadInput("bellwether: the answer is not that of a node of this version");
   }

@@ -23,11 +23,11 @@ export async function checkSecret(): Promise<void> {
   allowed.value = secret() !== null && (await post('check-secret'));
 }
 
-function kill(node: string): void {
+async function kill(node: string): Promise<void> {
   if (victim.value !== null) return;
   victim.value = node;
   setTimeout(() => (victim.value = null), SECOND_CLICK);
-  void post(`kill-leader?node=${node}`);
+  if (!(await post(`kill-leader?node=${node}`))) victim.value = null;
 }
 
 export function CityButtons(): JSX.Element {
@@ -37,7 +37,7 @@ export function CityButtons(): JSX.Element {
     <>
       {allowed.value && (
         <p class="controls">
-          <button disabled={target === null} onClick={() => kill(target!)}>
+          <button disabled={target === null} onClick={() => void kill(target!)}>
             {victim.value === null ? 'Kill the leader' : `${victim.value} is killed`}
             {target !== null && ` (${target})`}
           </button>

@@ -63,6 +63,7 @@ function Card({ member, node, leader }: { member: Member; node: NodeStatus; lead
         {state}
         {!member.voter && <span class="quiet"> · no vote</span>}
       </p>
+      {gone && member.trouble !== null && <p class="remark bad">{member.trouble}</p>}
       {member.remarks.map(({ text, trouble }) => (
         <p key={text} class={`remark ${trouble ? 'bad' : ''}`}>
           {text}
