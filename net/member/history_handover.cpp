@@ -95,6 +95,8 @@ HandoverVerdict HistoryHandover::judge(core::Member leaver, const Request& reque
   const core::MemberSet& voters = runtime_.engine.node().voters();
   HeldEvents own{.name = runtime_.named.members[leaver].name};
   const bool answers = statuses.contains(leaver) && read_held_events(statuses.at(leaver), own);
+  if (answers && statuses.at(leaver).contains("diverged"))
+    return {.waits_for = own.name + " runs, and " + net::text_or_empty(statuses.at(leaver), "trouble")};
   std::vector<HeldEvents> others;
   for (const auto& [member, status] : statuses) {
     if (member == leaver) continue;

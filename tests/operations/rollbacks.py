@@ -86,10 +86,22 @@ def case_an_empty_directory_ends_the_divergence(lab):
     lab.start(3)
     until(lambda: lab.status(3).get("diverged"))
     until(lambda: lab.is_healthy(1) and lab.is_healthy(2))
+    done = lab.call(f"remove n3 --to {lab.at(1)}")
+    assert done.returncode == 1 and "which the others have lost" in done.stderr, done
     lab.stop(3)
     shell("rm -r n3")
     lab.start(3)
     until(lambda: lab.is_healthy(3) and lab.events(3).get(seq) == "other")
+
+
+def case_a_reader_of_lost_events_is_told(lab):
+    lose_a_write(lab)
+    lab.submit(2, 10)
+    lab.start(3)
+    until(lambda: lab.status(3).get("diverged"))
+    assert lab.call(f"tail --to {lab.at(3)} --cursor cursor --count {lab.status(3)['delivered']}").returncode == 0
+    done = lab.call(f"tail --to {lab.at(1)} --cursor cursor")
+    assert done.returncode == 1 and "of another history" in done.stderr, done
 
 
 def case_the_others_stay_healthy_beside_a_longer_lost_log(lab):

@@ -150,6 +150,7 @@ std::string Consumer::greet() {
   if (const std::string why = nodes_.learn(status); !why.empty())
     return nodes_.is_of_other_group(status) ? other_history(why) : why;
   member_ = net::text_or_empty(status, "member");
+  has_diverged_ = status.contains("diverged");
   if (voters_.empty() || status.value("leader", Json()).is_string()) {
     voters_.clear();
     for (const Json& voter : status.value("voters", Json::array()))
@@ -179,7 +180,7 @@ std::string Consumer::compare_previous() {
       return other_history("ends with event " + answer["end"].dump() + ", but " + std::to_string(cursor_.next - 1) +
                            " was read");
   }
-  differs_since_.reset();
+  if (!has_diverged_) differs_since_.reset();
   return "";
 }
 

@@ -49,6 +49,7 @@ class Consumer {
   LineSocket socket_;
   Cursor cursor_;
   std::string group_id_;                      // of the present node
+  bool has_diverged_ = false;                 // that node: its history is not the group's
   std::size_t turn_ = 0;                      // counts the nodes that were tried
   std::optional<std::size_t> differs_since_;  // the turn in which one had another history; none has fitted since
   std::uint64_t left_;
