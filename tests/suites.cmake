@@ -100,6 +100,7 @@ set_tests_properties(pages_playground pages_report pages_diagram pages_sample PR
 
 # What a user types, reads and installs.
 suite(answers commands 3 ${python} ${tests}/tools/answers.py ${program})
+suite(regress_with_clients commands 10 ${python} ${tests}/tools/regress_with_clients.py ${program})
 suite(untested commands 3 ${python} ${tests}/tools/untested.py ${program})
 suite(stories commands 4 ${python} ${tests}/tools/stories.py ${program})
 suite(studies commands 4 ${python} ${tests}/tools/studies.py ${program})

@@ -1,15 +1,6 @@
 #include "core/client/answers.hpp"
 
-#include "core/base/digest.hpp"
-
 namespace core {
-
-std::uint64_t content_sum(const std::string& type, const std::string& payload) {
-  Hasher hasher;
-  hasher.text(type);
-  hasher.text(payload);
-  return hasher.digest().high;
-}
 
 bool is_same(const AskedEvent& asked, const Event& event) {
   if (asked.content != 0) return asked.content == content_sum(event.type, event.payload);
@@ -33,9 +24,9 @@ ClientAnswer answer_to(const AskedEvent& asked, Seq seq, std::string_view reason
             .reason = first->reason,
             .is_repetition = is_in_order && first->event != asked.id};
   }
-  // A snapshot does not say why it rejects an event, so the reason alone does not show that a copy may be ordered.
-  answer.is_uncertain =
-      reason == kUncertain || (reason == kRejectedWhileAway && !table.repeats(asked.client, asked.number));
+  // A snapshot does not say why it rejects an event, so that may be a repetition, too.
+  if (reason == kRejectedWhileAway && table.repeats(asked.client, asked.number)) answer.reason = kRepeated;
+  answer.is_uncertain = reason == kUncertain || reason == kRejectedWhileAway || reason == kRepeated;
   return answer;
 }
 

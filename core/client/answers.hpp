@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/client/reply.hpp"
 #include "core/node/node.hpp"
 
 namespace core {
@@ -26,9 +27,13 @@ struct ClientAnswer {
   std::string_view reason{};   // empty unless it is rejected
   bool is_uncertain = false;   // another copy may be ordered all the same
   bool is_repetition = false;  // `event` is an earlier copy, which is ordered
+
+  [[nodiscard]] Reply reply() const {
+    if (!is_uncertain) return Reply::decided;
+    return reason == kRepeated ? Reply::repeated : Reply::uncertain;
+  }
 };
 
-std::uint64_t content_sum(const std::string& type, const std::string& payload);
 bool is_same(const AskedEvent& asked, const Event& event);
 
 // To be called before the event is submitted. If the node knows of an earlier copy, no position is free of one.

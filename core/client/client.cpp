@@ -12,15 +12,28 @@ using Step = Client::Step;
 using StepKind = Step::Kind;
 
 constexpr std::size_t kMostOpenRequests = 1'000, kMostOpenBytes = 4 << 20;
-constexpr Duration kConnectInterval = Duration::ms(50);
+constexpr Duration kConnectInterval = Duration::ms(50), kLongestConnectInterval = Duration::ms(250);
 constexpr Duration kStatusInterval = Duration::s(1);
-constexpr Duration kStatusTimeout = Duration::s(2);
+constexpr Duration kOverdue = Duration::ms(200);  // after this silence with pending requests, it asks for the status
+constexpr Duration kLeastStatusTimeout = Duration::ms(750), kStatusTimeout = Duration::s(2);
+constexpr Duration kTimeOfByte = Duration::us(8);   // on a link of 1 Mbit/s
 constexpr Duration kElectionTime = Duration::s(5);  // with default timers, and some to spare
-constexpr std::int64_t kTroubledShare = 6;          // a node in trouble gets a sixth of the timeout
+
+Duration doubled(Duration time, std::size_t times) {
+  constexpr std::size_t kMost = 4;
+  return time * (std::int64_t{1} << std::min(times, kMost));
+}
+
+// The longer a wait has lasted, the less often the client looks whether it is over.
+Duration interval_after(Duration waited, Duration least, Duration most) {
+  constexpr std::int64_t kShare = 16;
+  return std::clamp(waited / kShare, least, most);
+}
 
 }  // namespace
 
 void Client::add(Submission&& event) {
+  if (is_idle()) search_began_.reset();
   bytes_ += event.payload.size();
   queued_.push_back({std::move(event)});
 }
@@ -50,24 +63,45 @@ Step Client::next(Instant now, std::size_t nodes) {
 }
 
 Step Client::look(Instant now, std::size_t nodes) {
-  if (now - last_success_ > options_.give_up_after || timeouts_ >= nodes) return {StepKind::give_up};
+  const Duration searched = now - search_began_.value_or(now);
+  const bool has_searched_enough = (searched - kElectionTime) / static_cast<std::int64_t>(nodes) > options_.timeout;
+  if (now - last_success_ > options_.give_up_after || timeouts_ >= nodes || has_searched_enough)
+    return {StepKind::give_up};
   if (now < next_connect_) return {StepKind::wait, next_connect_};
-  next_connect_ = now + kConnectInterval;
-  session_ = {.status_due = now + kStatusInterval, .owes_status = now};
-  return {StepKind::connect};
+  next_connect_ = now + interval_after(searched, kConnectInterval, kLongestConnectInterval);
+  session_ = {.asked = now, .owes_status = now};
+  ++strangers_;
+  return {StepKind::connect, now + status_timeout(nodes)};
+}
+
+// It grows where a shorter time has not helped. The question waits behind the oldest request.
+Duration Client::status_timeout(std::size_t nodes) const {
+  const Duration least = nodes == 1 ? kStatusTimeout : kLeastStatusTimeout + round_trip_ * 4;
+  if (!session_.is_node) return std::min(doubled(least, (strangers_ - 1) / nodes), std::max(least, kStatusTimeout));
+  if (pending_.empty()) return std::max(least, kStatusTimeout);
+  const Duration sending = kTimeOfByte * static_cast<std::int64_t>(pending_.front().event.payload.size());
+  return std::min(doubled(least, desertions_), std::max(least, kElectionTime)) + doubled(sending, desertions_);
+}
+
+// A node knows no leader for a moment in each election. Its requests are then ordered soonest where they are.
+bool Client::has_lasting_trouble() const {
+  if (session_.trouble == Trouble::mute) return true;
+  const Duration least = std::max(kOverdue, quickest_answer_.value_or(Duration{}) * 4);
+  return session_.troubled_since && (session_.asked - *session_.troubled_since >= doubled(least, desertions_) ||
+                                     session_.asked - session_.last_answer >= kElectionTime);
 }
 
 // Leaves the node, or says until when it may stay silent.
 Step Client::watch_node(Instant now, std::size_t nodes) {
-  const Instant status_ends = session_.owes_status ? *session_.owes_status + kStatusTimeout : Instant::never();
+  const Instant status_ends = session_.owes_status ? *session_.owes_status + status_timeout(nodes) : Instant::never();
   if (now >= status_ends) {
     if (!session_.is_node) return {StepKind::leave_stranger};
     session_.trouble = Trouble::mute;
   }
-  Instant until = now < status_ends ? status_ends : Instant::never();
+  const Instant until = now < status_ends ? status_ends : Instant::never();
   if (pending_.empty()) {
     if (session_.closing) return {StepKind::close};
-    if (session_.trouble == Trouble::mute && looks_for_serving_node(now, nodes)) return {StepKind::leave_troubled};
+    if (session_.trouble != Trouble::none && looks_for_serving_node(now, nodes)) return {StepKind::leave_troubled};
     if (session_.is_node && queued_.empty()) last_success_ = now;
     return {StepKind::wait, until};
   }
@@ -76,21 +110,22 @@ Step Client::watch_node(Instant now, std::size_t nodes) {
     last_success_ = now;  // the next node gets the full time to be reached
     return {StepKind::leave_silent};
   }
-  if (session_.trouble != Trouble::none) {
-    const Instant early = session_.last_answer + options_.timeout / kTroubledShare;
-    if (now < early)
-      until = std::min(until, early);
-    else if (looks_for_serving_node(now, nodes))
-      return {StepKind::leave_troubled};
+  if (has_lasting_trouble() && looks_for_serving_node(now, nodes)) {
+    ++desertions_;
+    return {StepKind::leave_troubled};
   }
   return {StepKind::wait, std::min(until, session_.last_answer + options_.timeout)};
 }
 
 Step Client::watch_status(Instant now) {
   if (session_.owes_status) return {StepKind::wait, Instant::never()};
-  if (now < session_.status_due) return {StepKind::wait, session_.status_due};
-  session_.status_due = now + kStatusInterval;
-  session_.owes_status = now;
+  Instant due = session_.asked + kStatusInterval;
+  if (!pending_.empty()) {
+    const Instant quiet = std::max(session_.last_answer, session_.asked);
+    due = std::min(due, quiet + interval_after(quiet - session_.last_answer, kOverdue, kStatusInterval));
+  }
+  if (now < due) return {StepKind::wait, due};
+  session_.owes_status = session_.asked = now;
   return {StepKind::ask_status};
 }
 
@@ -99,6 +134,7 @@ void Client::send(Instant now) {
   Request& request = queued_.front();
   if (pending_.empty()) session_.last_answer = pending_since_ = now;
   if (is_only_copy(request)) request.event.since = pending_.empty() ? position_ : pending_.back().event.since;
+  request.sent = now;
   pending_.push_back(std::move(request));
   queued_.pop_front();
 }
@@ -109,11 +145,13 @@ bool Client::must_drain(Instant now) const {
   return position_ - pending_.back().event.since.value_or(position_) > kRememberedClients;
 }
 
-// Whether to leave a node that does not serve. If no other is found in the time of an election, requests wait at any.
+// Whether to leave a node that does not serve. One that only lags will do if no other is found in the time of an
+// election. One in trouble gets no requests, which would keep the client there.
 bool Client::looks_for_serving_node(Instant now, std::size_t nodes) {
-  if (!options_.waits_at_any_node) return nodes > 1 || pending_.empty();
-  if (!search_ends_) search_ends_ = now + kElectionTime;
-  if (nodes == 1 || now > *search_ends_) return false;
+  if (!options_.outlasts_outages) return nodes > 1 || pending_.empty();
+  if (nodes == 1) return false;
+  if (!search_began_) search_began_ = now;
+  if (now > *search_began_ + kElectionTime && (session_.trouble == Trouble::none || is_idle())) return false;
   last_success_ = now;
   return true;
 }
@@ -129,12 +167,17 @@ void Client::on_closed() {
 }
 
 void Client::on_status(Instant now, const NodeReport& report, std::size_t nodes) {
-  session_.is_node = true;
+  if (!std::exchange(session_.is_node, true)) round_trip_ = now - session_.asked;
+  strangers_ = 0;
   session_.owes_status.reset();
   session_.trouble = report.trouble;
+  if (report.trouble == Trouble::none)
+    session_.troubled_since.reset();
+  else if (!session_.troubled_since)
+    session_.troubled_since = session_.asked;
   position_ = std::max(position_, report.delivered);
   if (!pending_.empty()) return;
-  if (report.serves && queued_.empty()) search_ends_.reset();
+  if (report.serves && queued_.empty()) search_began_.reset();
   if (!report.serves && looks_for_serving_node(now, nodes)) session_.closing = true;
 }
 
@@ -145,9 +188,11 @@ std::optional<Client::Request> Client::on_reply(Instant now, std::uint64_t numbe
   session_.last_answer = now;
   if (session_.owes_status) session_.owes_status = now;
   if (session_.trouble == Trouble::mute) session_.trouble = Trouble::none;
+  session_.troubled_since.reset();
   timeouts_ = 0;
   const bool is_too_old = reply == Reply::uncertain && is_only_copy(*request);
-  if (reply == Reply::decided || (reply == Reply::uncertain && !is_too_old)) {
+  if (reply == Reply::decided || reply == Reply::repeated || (reply == Reply::uncertain && !is_too_old)) {
+    quickest_answer_ = std::min(now - request->sent, quickest_answer_.value_or(Duration::forever()));
     position_ = std::max(position_, seq);
     bytes_ -= request->event.payload.size();
     on_success(now);
@@ -166,8 +211,8 @@ std::optional<Client::Request> Client::on_reply(Instant now, std::uint64_t numbe
 void Client::on_success(Instant now) {
   session_.last_answer = last_success_ = now;
   if (session_.owes_status) session_.owes_status = now;
-  timeouts_ = 0;
-  search_ends_.reset();
+  timeouts_ = desertions_ = 0;
+  search_began_.reset();
 }
 
 }  // namespace core

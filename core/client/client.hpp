@@ -19,11 +19,12 @@ class Client {
     Duration timeout = Duration::s(30);        // a node that owes an answer for so long counts as dead
     Duration give_up_after = Duration::s(15);  // without a node that takes requests
     bool is_new = true;                        // no earlier client had its name, so it can send `since`
-    bool waits_at_any_node = true;             // if it finds none that serves; else it goes on looking
+    bool outlasts_outages = true;              // a node that answers puts off `give_up_after`, even if it cannot serve
   };
   struct Request {
     Submission event;
     bool was_submitted = false;  // it may be ordered, by way of an earlier connection
+    Instant sent{};              // for the last time
 
     [[nodiscard]] std::uint64_t number() const { return event.client_number; }
   };
@@ -31,7 +32,7 @@ class Client {
   struct Step {
     enum class Kind : std::uint8_t {
       wait,        // for an input, at most until `until`
-      connect,     // to the next node, and ask for its status; then on_connected(), if that succeeds
+      connect,     // to the next node, and ask for its status; then on_connected(), if that succeeds by `until`
       send,        // pending().back()
       ask_status,  // the answer goes to on_status()
       close,       // this and the next three: close the connection; then on_closed()
@@ -80,9 +81,10 @@ class Client {
  private:
   // The connection to the present node.
   struct Session {
-    Instant last_answer{};  // to a request; or since requests are pending
-    Instant status_due{};
+    Instant last_answer{};                 // to a request; or since requests are pending
+    Instant asked{};                       // for its status
     std::optional<Instant> owes_status{};  // since it was asked for it, or has last answered anything
+    std::optional<Instant> troubled_since{};
     bool is_open = false;
     bool is_node = false;  // it has told its status
     bool closing = false;  // it gets no more requests
@@ -94,19 +96,25 @@ class Client {
   Step look(Instant now, std::size_t nodes);
   Step watch_node(Instant now, std::size_t nodes);
   Step watch_status(Instant now);
+  [[nodiscard]] Duration status_timeout(std::size_t nodes) const;
+  [[nodiscard]] bool has_lasting_trouble() const;
   void send(Instant now);
   bool looks_for_serving_node(Instant now, std::size_t nodes);
 
   Options options_;
   Session session_;
-  std::deque<Request> queued_;   // not submitted at the present node; by number
-  std::deque<Request> pending_;  // submitted there, but not answered; likewise
-  std::size_t bytes_ = 0;        // of the payloads of both
-  std::size_t timeouts_ = 0;     // of how many nodes in a row
+  std::deque<Request> queued_;               // not submitted at the present node; by number
+  std::deque<Request> pending_;              // submitted there, but not answered; likewise
+  std::size_t bytes_ = 0;                    // of the payloads of both
+  std::size_t timeouts_ = 0;                 // of how many nodes in a row
+  std::size_t strangers_ = 0;                // likewise: they have not told their status in time
+  std::size_t desertions_ = 0;               // of nodes with pending requests, since the last outcome
+  Duration round_trip_;                      // with connecting, to the last node that has answered
+  std::optional<Duration> quickest_answer_;  // from a request to its outcome
   Instant last_success_, next_connect_;
-  Instant pending_since_;  // without a break
-  std::optional<Instant> search_ends_;
-  Seq position_ = 0;  // the group has delivered at least this far
+  Instant pending_since_;                // without a break
+  std::optional<Instant> search_began_;  // for a node that serves
+  Seq position_ = 0;                     // the group has delivered at least this far
   bool stopped_ = false;
 };
 

@@ -8,9 +8,11 @@ namespace core {
 void Progress::watch(Instant now, Seq delivered) {
   const NodeParts& parts = node_.parts();
   catch_up_.watch(node_, delivered);
+  if (parts.doubt.waits()) last_purposeful_wait_ = now;
   const bool has_moved = std::exchange(delivered_, delivered) != delivered;
   const bool waits = known_end_of(node_) > delivered || !parts.events.empty();
   const std::uint64_t received = parts.sync.receiver().offset();
+  const bool is_stuck = own_events_are_stuck(now);
   if (parts.participation.divergence()) {
     stall_ = Stall::diverged;
   } else if (std::exchange(received_, received) < received && received > kPieceBytes) {
@@ -18,12 +20,23 @@ void Progress::watch(Instant now, Seq delivered) {
     stall_ = Stall::transfer;
   } else if (has_moved || !waits) {
     waits_since_.reset();
-    stall_ = Stall::none;
+    stall_ = is_stuck ? Stall::own_events : Stall::none;
   } else if (!waits_since_) {
     waits_since_ = now;
   } else if (stall_ == Stall::none && now - *waits_since_ > patience() && node_.leader() != kNobody) {
     stall_ = Stall::waiting;
   }
+}
+
+// An event may be held for its causes. Without a quorum that hears the node, only a relay can help, and does so soon.
+bool Progress::own_events_are_stuck(Instant now) {
+  const auto& pending = node_.parts().events.outbox().pending();
+  const EventId oldest = pending.empty() || node_.leader() == kNobody ? EventId{} : pending.front()->id;
+  if (std::exchange(oldest_own_, oldest) != oldest || oldest.number == 0) oldest_own_since_ = now;
+  const Duration silence = node_.parts().peers.links().regular_bound();
+  if (now - oldest_own_since_ <= silence) return false;
+  return now - oldest_own_since_ > silence + patience() ||
+         (!node_.heartbeat().sees_quorum && pending.front()->depends_on.empty());
 }
 
 Progress::Lack Progress::lack(Seq delivered) const {

@@ -1,5 +1,5 @@
 // Whether a member serves its clients. It is stalled if it has a leader and delivers nothing, though events wait: its
-// disk hangs, or entries do not reach it.
+// disk hangs, or entries do not reach it. So it is if it delivers only the events of others.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ class Progress {
  public:
   static constexpr Duration kInterval = Duration::ms(100);  // between two calls of watch()
 
-  enum class Stall : std::uint8_t { none, diverged, transfer, waiting };
+  enum class Stall : std::uint8_t { none, diverged, transfer, waiting, own_events };
   // Why the group could not count on the member if another one stopped now.
   enum class Lack : std::uint8_t { none, diverged, other_voters, snapshot, state, vote, entries };
 
@@ -31,8 +31,12 @@ class Progress {
   [[nodiscard]] bool has_caught_up(Seq delivered) const { return catch_up_.has_caught_up(node_, delivered); }
   // Within this time a group without faults moves on, and a leader that was replaced steps down.
   [[nodiscard]] Duration patience() const;
+  // When it has last waited on purpose, for missing voters. The deadlines of its callers begin no earlier.
+  [[nodiscard]] Instant last_purposeful_wait() const { return last_purposeful_wait_; }
 
  private:
+  bool own_events_are_stuck(Instant now);
+
   const Node& node_;
   Member self_;
   const Timing& timing_;
@@ -40,6 +44,9 @@ class Progress {
   Seq delivered_ = 0;
   std::uint64_t received_ = 0;  // of a snapshot
   std::optional<Instant> waits_since_;
+  EventId oldest_own_;        // that waits
+  Instant oldest_own_since_;  // it is that, and the node has a leader
+  Instant last_purposeful_wait_;
   Stall stall_ = Stall::none;
 };
 

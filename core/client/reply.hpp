@@ -19,6 +19,7 @@ struct NodeReport {
 enum class Reply : std::uint8_t {
   decided,     // ordered, or rejected for good
   uncertain,   // rejected, since the group cannot tell whether it has ordered another copy
+  repeated,    // its number was used before, and the group no longer knows with what outcome
   refused,     // not accepted
   overloaded,  // likewise, by a node that works
   ask_another  // a copy is ordered, but this node lacks that event or its result

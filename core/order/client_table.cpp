@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 #include "core/base/digest.hpp"
@@ -21,12 +22,31 @@ std::uint64_t key_of_beginning(Epoch epoch) {
   return EventId::of(kNobody, 0, epoch % kCounterLimit).origin;
 }
 
+// An older release counts on without adding to the sum, so the end of the last number is kept with it.
+constexpr std::uint64_t kIsSum = std::uint64_t{1} << 63;
+
+std::uint64_t packed(InputSum input) {
+  return kIsSum | input.last_number * InputSum::kLimit | input.sum;
+}
+
 }  // namespace
 
-Event rejection_of(const Event& event, std::string reason, EventId id) {
+std::uint64_t content_sum(const std::string& type, const std::string& payload) {
+  Hasher hasher;
+  hasher.text(type);
+  hasher.text(payload);
+  return hasher.digest().high;
+}
+
+void InputSum::add(std::uint64_t number, const std::string& type, const std::string& payload) {
+  last_number = std::max(last_number, number);
+  sum = (sum + mix64(content_sum(type, payload) + number)) % kLimit;
+}
+
+Event rejection_of(const Event& event, std::string reason, EventId id, EventId first_copy) {
   const bool repeated = reason == kRepeated || reason == kUncertain || reason == kNeedsSince;
   return {.id = id,
-          .depends_on = {},
+          .depends_on = first_copy.number == 0 ? std::vector<EventId>{} : std::vector{first_copy},
           .type = std::string{kRejected},
           .payload = std::move(reason),
           .rejects = event.id,
@@ -74,10 +94,25 @@ void ClientTable::keep_number(const Event& event) {
   const bool dated = since_of(event).has_value();
   if (dated && undated_.empty()) return;
   const std::uint64_t origin = origin_of_name(event.client);
-  if (const auto known = undated_.find(origin); known != undated_.end())
-    known->second = std::max(known->second, event.client_number);
-  else if (!dated && undated_.size() < kMostUndatedClients)
-    undated_.emplace(origin, event.client_number);
+  const bool is_known = undated_.contains(origin);
+  if (!is_known && (dated || undated_.size() >= kMostUndatedClients)) return;
+  std::optional<InputSum> input = is_known ? input_at(origin) : InputSum{};
+  std::uint64_t& last = undated_[origin];
+  last = std::max(last, event.client_number);
+  if (!input || last >= kIsSum) return void(sums_.erase(origin));
+  if (!event.id.internal()) input->add(event.client_number, event.type, event.payload);
+  sums_[origin] = packed({last, input->sum});
+}
+
+std::optional<InputSum> ClientTable::input_of(const std::string& client) const {
+  return input_at(origin_of_name(client));
+}
+
+std::optional<InputSum> ClientTable::input_at(std::uint64_t origin) const {
+  const auto last = undated_.find(origin), sum = sums_.find(origin);
+  if (last == undated_.end() || sum == sums_.end()) return std::nullopt;
+  const InputSum input{last->second, sum->second % InputSum::kLimit};
+  return packed(input) == sum->second ? std::optional{input} : std::nullopt;
 }
 
 void ClientTable::keep_result(const Event& event, Seq seq) {
@@ -94,8 +129,9 @@ void ClientTable::keep_result(const Event& event, Seq seq) {
   results.emplace(place, event.client_number, std::move(result));
   client.newest = ++numbered_;
   ++results_;
+  most_of_one_ = std::max(most_of_one_, results.size());
   if (clients_.size() > most_clients_) forget_idle_client();
-  if (results_ > kMostResults) forget_a_result(client);
+  if (results_ > most_clients_ * kResultsPerClient) forget_a_result(client);
 }
 
 void ClientTable::forget_idle_client() {
@@ -104,13 +140,14 @@ void ClientTable::forget_idle_client() {
   clients_.erase(idle);
 }
 
-// The table is full, so one client has more than an equal share. It is nearly always the one that has just got a
-// result, and then the others need not be looked at.
+// The client that has most is nearly always the one that has just got a result. Then the others need no look.
 void ClientTable::forget_a_result(Client& of) {
-  const auto results = [](const auto& client) { return client.second.results.size(); };
   Client* most = &of;
-  if (of.results.size() * clients_.size() <= kMostResults)
-    most = &std::ranges::max_element(clients_, {}, results)->second;
+  if (of.results.size() < most_of_one_) {
+    for (auto& [name, client] : clients_)
+      if (client.results.size() > most->results.size()) most = &client;
+    most_of_one_ = most->results.size();
+  }
   most->results.pop_front();
   --results_;
 }
@@ -153,9 +190,10 @@ bool ClientTable::consistent() const {
 }
 
 void ClientTable::encode(Writer& out) const {
-  out.put(last_.size() + undated_.size());
+  out.put(last_.size() + undated_.size() + sums_.size());
   for (const auto& last : last_) out.put(last);
   for (const auto& last : undated_) out.put(last);
+  for (const auto& [origin, sum] : sums_) out.put(std::pair{origin ^ 1, sum});
   other_fields(*this, [&](const char*, const auto& field) { out.put(field); });
 }
 
@@ -165,6 +203,14 @@ void ClientTable::decode(Reader& in) {
   const auto first = last_.lower_bound(EventId::asked_by(0, 0).origin);
   const auto end = last_.lower_bound(EventId::made_in(0, 0).origin);
   undated_ = {first, end};
+  sums_.clear();
+  for (const auto& [key, value] : std::ranges::subrange{first, end}) {
+    // Of two pairs whose keys differ in the last bit, one is a sum.
+    if ((value & kIsSum) == 0 || !undated_.contains(key ^ 1)) continue;
+    sums_.emplace(key ^ 1, value);
+    undated_.erase(key);
+  }
+  most_of_one_ = SIZE_MAX;
   last_.erase(first, end);
   other_fields(*this, [&](const char*, auto& field) { in.get(field); });
 }

@@ -18,6 +18,7 @@ namespace core {
 constexpr std::string_view kRejected = "rejected";                            // type of the entry that rejects an event
 constexpr std::string_view kRepeated = "its client has submitted it before";  // reason to reject an event
 constexpr std::string_view kEpochStarted = "epoch_started";                   // type of the first entry of an epoch
+constexpr std::string_view kRejectedCause = "depends on a rejected event";    // reason to reject an event
 // The reason to reject an event that can no longer be told from a repetition.
 constexpr std::string_view kUncertain =
     "it may be a repetition: the group has forgotten clients that are newer than its position";
@@ -26,7 +27,21 @@ constexpr std::string_view kNeedsSince =
     "the group remembers no further names of clients; a new client has to send `since` with each event";
 
 // The entry with this id that rejects the event. One that is rejected for these three reasons has no result of its own.
-Event rejection_of(const Event& event, std::string reason, EventId id);
+// `first_copy`: of a repetition, if that copy is known to be ordered. The entry depends on it.
+Event rejection_of(const Event& event, std::string reason, EventId id, EventId first_copy = {});
+
+std::uint64_t content_sum(const std::string& type, const std::string& payload);
+
+// The events that a client has numbered, in brief. With it, a client can compare an input with the one that was ordered
+// under its name, when the results are gone.
+struct InputSum {
+  static constexpr std::uint64_t kLimit = std::uint64_t{1} << 43;
+
+  std::uint64_t last_number = 0, sum = 0;
+
+  void add(std::uint64_t number, const std::string& type, const std::string& payload);  // in any order
+  friend bool operator==(const InputSum&, const InputSum&) = default;
+};
 
 class ClientTable {
  public:
@@ -34,8 +49,9 @@ class ClientTable {
 
   // Of events that clients have numbered. When there are more, the client that has most of them loses its oldest: so a
   // busy client never makes the group forget what another one has submitted.
-  static constexpr std::size_t kMostResults = 10'000;
-  static constexpr std::size_t kMostClients = kRememberedClients;  // by default
+  static constexpr std::size_t kResultsPerClient = 10;
+  static constexpr std::size_t kMostClients = kRememberedClients;                // by default
+  static constexpr std::size_t kMostResults = kMostClients * kResultsPerClient;  // likewise
 
   // Of clients that send no `since`. Nothing else tells their late copies from new events, so they are never forgotten.
   static constexpr std::size_t kMostUndatedClients = 200'000;
@@ -60,6 +76,9 @@ class ClientTable {
   // An event with this number of its client is decided, or one with a higher number.
   [[nodiscard]] bool repeats(const Event& event) const { return repeats(event.client, event.client_number); }
   [[nodiscard]] bool repeats(const std::string& client, std::uint64_t number) const;
+  // Of the ordered events of a client that sends no `since`. No value: an older release has applied some of them.
+  [[nodiscard]] std::optional<InputSum> input_of(const std::string& client) const;
+  [[nodiscard]] std::size_t undated_clients() const { return undated_.size(); }
   // It would know this client for good after an event without `since`.
   [[nodiscard]] bool has_room_for_undated(const std::string& client) const;
   // The table still has every client of which an event was decided after this position.
@@ -79,12 +98,12 @@ class ClientTable {
   // The crash vector that came with the last change of voters.
   [[nodiscard]] const CrashVector& crashes() const { return crashes_; }
 
-  // A snapshot has `undated_` as further pairs of `last_`, in a range of keys that is unused there. A member of an
-  // older release thus reads the snapshot, and passes these pairs on unchanged.
+  // A snapshot has `undated_` and `sums_` as further pairs of `last_`, in a range of keys that is unused there. A
+  // member of an older release thus reads the snapshot, and passes these pairs on unchanged.
   void encode(Writer& out) const;
   void decode(Reader& in);
   static void fields(auto& m, auto&& visit) {
-    visit("last", m.last_), visit("undated", m.undated_);
+    visit("last", m.last_), visit("undated", m.undated_), visit("sums", m.sums_);
     other_fields(m, visit);
   }
 
@@ -104,11 +123,13 @@ class ClientTable {
   void decide(EventId id);
   void keep_result(const Event& event, Seq seq);
   void keep_number(const Event& event);
+  [[nodiscard]] std::optional<InputSum> input_at(std::uint64_t origin) const;
   void forget_idle_client();
   void forget_a_result(Client& of);
 
   std::map<std::uint64_t, std::uint64_t> last_;     // by origin, epochs after members; numbers are contiguous
   std::map<std::uint64_t, std::uint64_t> undated_;  // the highest number of such a client, by a hash of its name
+  std::map<std::uint64_t, std::uint64_t> sums_;     // of their inputs, by the same hash: see packed()
   std::optional<std::size_t> epochs_;               // in `last_`, once they have been counted
   RejectedIds rejected_;
   CrashVector crashes_;
@@ -116,6 +137,7 @@ class ClientTable {
   std::uint64_t results_ = 0;   // of all clients together
   std::uint64_t numbered_ = 0;  // events that clients have numbered, so far
   std::uint64_t most_clients_ = kMostClients;
+  std::size_t most_of_one_ = SIZE_MAX;  // no client has more results
 };
 
 }  // namespace core

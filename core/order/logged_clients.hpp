@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <string>
 
@@ -25,6 +26,7 @@ class LoggedClients {
   // To be called once for each new entry. Returns its position.
   Seq append(const Event& entry) {
     ++end_;
+    if (rejected_by(entry).number != 0 && !entry.depends_on.empty()) keep_first_copy(entry);
     if (entry.client.empty()) return end_;
     Newest& newest = clients_[entry.client];
     newest = {std::max(newest.number, entry.client_number), end_};
@@ -43,7 +45,20 @@ class LoggedClients {
   }
   [[nodiscard]] bool is_complete_after(Seq position) const { return position >= base_; }
 
+  // The ordered copy of an event that is rejected as a repetition; otherwise the event itself.
+  [[nodiscard]] EventId first_copy_of(EventId event) const {
+    const auto found = first_copies_.find(event);
+    return found == first_copies_.end() ? event : found->second;
+  }
+
  private:
+  void keep_first_copy(const Event& rejection) {
+    constexpr std::size_t kMost = 100'000;
+    first_copies_.emplace(rejection.rejects, rejection.depends_on.front());
+    repetitions_.push_back(rejection.rejects);
+    for (; repetitions_.size() > kMost; repetitions_.pop_front()) first_copies_.erase(repetitions_.front());
+  }
+
   struct Newest {
     std::uint64_t number = 0;
     Seq seq = 0;
@@ -51,6 +66,8 @@ class LoggedClients {
 
   Seq base_, end_;
   std::map<std::string, Newest> clients_;
+  std::map<EventId, EventId> first_copies_;
+  std::deque<EventId> repetitions_;  // its keys, the oldest first
 };
 
 }  // namespace core

@@ -144,8 +144,9 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
   if (awaits_catching_up(event)) return std::nullopt;
   core::date_back_if_repeated(event, node_.clients());
   const auto last = last_.find(connection);
-  const bool chained = request.chain && last != last_.end();
-  if (chained) event.depends_on.push_back(last->second);
+  const core::EventId link = request.chain && last != last_.end() ? link_to(last->second) : core::EventId{};
+  const bool chained = link.number != 0;
+  if (chained) event.depends_on.push_back(link);
   const core::CauseReport causes = node_.check_causes(event.depends_on);
   if (causes.state == core::CauseReport::State::awaited) {
     if (chained) event.depends_on.pop_back();
@@ -170,13 +171,21 @@ std::optional<Json> ClientApi::try_submit(EventRequest& request, const std::shar
   }
   on_settled(connection, client, number);
   if (last != last_.end()) {
-    last->second = id;
+    last->second = {id, client, number};
   } else {
     std::erase_if(last_, [](const auto& one) { return one.first.expired(); });
-    last_.emplace(connection, id);
+    last_.emplace(connection, Last{id, client, number});
   }
   waiting_.add({id, std::move(client), number, content}, {connection, std::move(request.id), request.operation});
   return Json();
+}
+
+// A repetition stands for its first copy. If the node does not know of that yet, the leader does.
+core::EventId ClientApi::link_to(const Last& last) const {
+  const core::ClientTable& table = node_.clients();
+  if (last.client.empty() || table.ordered(last.id) || !table.repeats(last.client, last.number)) return last.id;
+  const core::ClientTable::Result* const first = table.result_of(last.client, last.number);
+  return first == nullptr ? core::EventId{} : first->event;
 }
 
 // A node that is behind cannot tell how full the store is.
@@ -188,9 +197,8 @@ bool ClientApi::awaits_catching_up(const core::Submission& event) const {
 Json ClientApi::objection_to(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection) {
   const core::Submission& event = request.event;
   const Acceptance acceptance = node_.acceptance_of(event);
-  if (acceptance.when == Acceptance::When::now ||
-      node_.clients().result_of(event.client, event.client_number) != nullptr)
-    return {};
+  if (acceptance.when == Acceptance::When::now) return {};
+  if (!event.client.empty() && node_.clients().repeats(event.client, event.client_number)) return {};
   if (acceptance.when == Acceptance::When::never) return refuse_finally(request, connection, acceptance.reason);
   on_refused(connection, event.client, event.client_number);
   return refusal(acceptance.reason);
@@ -267,7 +275,7 @@ void ClientApi::acknowledge_covered() {
   waiting_.acknowledge_covered(*this);
 }
 
-void ClientApi::tell(const Waiting& waiting, const core::ClientAnswer& answer) const {
+void ClientApi::tell(const Waiting& waiting, const core::ClientAnswer& answer) {
   const Asker& asker = waiting.asker;
   if (!asker.connection->is_open()) return;
   if (answer.is_repetition)
@@ -279,6 +287,13 @@ void ClientApi::tell(const Waiting& waiting, const core::ClientAnswer& answer) c
                  {"event", core::name_of(node_.config(), answer.event)},
                  {"reason", answer.reason}};
   if (answer.is_uncertain) rejection["uncertain"] = true;
+  if (answer.reply() == core::Reply::repeated) {
+    if (const auto input = node_.clients().input_of(waiting.event.client))
+      rejection.update({{"last_number", input->last_number}, {"sum", input->sum}});
+  } else if (const auto last = last_.find(asker.connection);
+             last != last_.end() && last->second.id == waiting.event.id) {
+    last->second.client.clear();  // its chain stays broken, even if the group forgets this outcome
+  }
   asker.connection->send(dumped(rejection));
 }
 

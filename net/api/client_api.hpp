@@ -116,6 +116,12 @@ class ClientApi final : public LineHandler {
     std::string id;
     std::optional<core::KeyValueOperation::Kind> operation;
   };
+  // The last event of a connection.
+  struct Last {
+    core::EventId id;
+    std::string client;  // empty: it is no repetition
+    std::uint64_t number = 0;
+  };
   using Waiting = core::WaitingEvents<Asker>::Waiting;
   using Connection = std::weak_ptr<ClientConnection>;
 
@@ -127,6 +133,8 @@ class ClientApi final : public LineHandler {
   // The same, but in place of holding it returns nothing. `overdue`: it has been held for hold_timeout.
   std::optional<Json> try_submit(EventRequest& request, const std::shared_ptr<ClientConnection>& connection,
                                  bool overdue = false);
+  // What an event with `chain` depends on; null: nothing.
+  [[nodiscard]] core::EventId link_to(const Last& last) const;
   // The answer to an event that is not submitted; null: it is.
   Json objection_to(const EventRequest& request, const std::shared_ptr<ClientConnection>& connection);
   // The answer to an event that only an operator or another client can make acceptable.
@@ -136,7 +144,7 @@ class ClientApi final : public LineHandler {
   friend core::WaitingEvents<Asker>;
   [[nodiscard]] const core::ClientTable& clients() const { return node_.clients(); }
   [[nodiscard]] bool ordered(core::EventId own) const { return node_.ordered(own); }
-  void tell(const Waiting& waiting, const core::ClientAnswer& answer) const;
+  void tell(const Waiting& waiting, const core::ClientAnswer& answer);
   void acknowledge(const Asker& asker, const core::ClientAnswer& answer) const;
   // The answer if the first copy is another event, or cannot be compared; else null.
   [[nodiscard]] Json objection_to_repetition(const core::AskedEvent& asked, core::Seq first) const;
@@ -149,7 +157,7 @@ class ClientApi final : public LineHandler {
   NodeApi& node_;
   EventResults results_;
   core::WaitingEvents<Asker> waiting_;
-  std::map<Connection, core::EventId, std::owner_less<>> last_;     // the last event of each connection
+  std::map<Connection, Last, std::owner_less<>> last_;
   std::map<Connection, std::deque<Held>, std::owner_less<>> held_;  // no empty queues
   std::map<Connection, core::Refusals, std::owner_less<>> refused_;
   std::size_t held_bytes_ = 0;

@@ -86,6 +86,7 @@ void add_member_status(const NodeRuntime& runtime, const net::Membership& member
   out["delivered"] = runtime.delivered.last();
   out["log"] = {{"first", node.log().base().seq + 1}, {"last", node.log().size()}};
   out["buffers"] = {{"outbox", node.parts().events.outbox().pending().size()}, {"hold_back", node.parts().held_back()}};
+  out["client_names"] = node.parts().log.clients().undated_clients();
   out["voters"] = names_of(runtime.config, node.voters());
   out["voter_names"] = names_of(runtime.named, node.voters());
   out["quorum"] = node.parts().log.quorum(runtime.config);

@@ -49,6 +49,7 @@ class ProgressWatch {
   [[nodiscard]] bool has_caught_up() const { return progress_.has_caught_up(runtime_.delivered.last()); }
   [[nodiscard]] core::Seq end() const { return core::known_end_of(runtime_.engine.node()); }
   [[nodiscard]] core::Duration patience() const { return progress_.patience(); }
+  [[nodiscard]] core::Instant last_purposeful_wait() const { return progress_.last_purposeful_wait(); }
 
  private:
   using Lack = core::Progress::Lack;
@@ -69,6 +70,8 @@ class ProgressWatch {
       case Stall::waiting:
         return "delivers nothing after event " + std::to_string(runtime_.delivered.last()) +
                ", though later ones wait; check its disk, and TCP between the members";
+      case Stall::own_events:
+        return "delivers the events of others, but its own are not ordered; check its links to the other members";
       case Stall::none:
         break;
     }

@@ -64,6 +64,8 @@ void add_order(Metrics& metrics, const core::Node& node) {
       .sample(node.parts().events.outbox().pending().size());
   metrics.gauge("bellwether_hold_back_events", "Events that this leader holds back until their causes are in order.")
       .sample(node.parts().held_back());
+  metrics.gauge("bellwether_client_names", "Names of clients without `since`, of which the group keeps up to 200000.")
+      .sample(node.parts().log.clients().undated_clients());
 }
 
 void add_size(Metrics& metrics, const core::Node& node) {

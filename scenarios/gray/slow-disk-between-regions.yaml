@@ -15,7 +15,7 @@ network:
   links: [{from: n3, to: n1, both: true, latency: 15ms}]
 
 workload:
-  - {submit: 20/s}
+  - {submit: 20/s, clients: 0}  # a client would leave n3
 
 faults:
   - {at: 20s, disk: {node: n3, fault: slow, latency: 1s}}

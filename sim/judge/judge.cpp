@@ -66,7 +66,7 @@ struct Judge::Parts {
     for (const Kind kind : checker.kinds()) checkers_of[static_cast<std::size_t>(kind)].push_back(&checker);
   }
   void on(const Record& record);
-  void on_request(const Record& record);  // or an answer
+  void on_request(const Record& record);       // or an answer
   void on_load_request(const Record& record);  // likewise
   void on_message(const Record& record);
   void on_node(const Record& record);
@@ -181,6 +181,7 @@ void Judge::Parts::on_request(const Record& record) {
 }
 
 void Judge::Parts::on_load_request(const Record& record) {
+  progress.on_request(record);
   measured.ack_times.on_request(record);
   if (record.kind == Kind::request) {
     ++count(Kind::submit);
@@ -304,6 +305,7 @@ void Judge::Parts::end_troubles(Instant at) {
 }
 
 void Judge::Parts::on_disturbance(const Record& record) {
+  progress.before_disturbance(record.at);
   failovers.on(record);
   membership.on(record);
   votes.on_disturbance(record);

@@ -99,6 +99,17 @@ std::vector<Target*> targets_of(Action& action) {
   return targets;
 }
 
+bool strikes_clients(const Action& action, const Scenario& scenario) {
+  if (std::holds_alternative<Partition>(action) || std::holds_alternative<ShapedPartition>(action)) return true;
+  if (scenario.regions.empty() || !has_effect(action, effect::kCloseLinks | effect::kDegradeLinks)) return false;
+  if (const LinkPatch* const patch = patch_of(action); patch != nullptr && !patch->types.empty()) return false;
+  Action copy = action;
+  return std::ranges::any_of(targets_of(copy), [&](const Target* target) {
+    return std::ranges::any_of(scenario.regions,
+                               [&](const auto& region) { return names_region(*target, region.second); });
+  });
+}
+
 const Target& nodes_of(const Action& action) {
   static const Target none;
   const auto find = [](const auto& one) -> const Target& {

@@ -133,6 +133,9 @@ bool any_fault(const Scenario& scenario, FaultEffects any);
 // It does nothing to a shared object, which has no files, and whose saves are durable at once but for save_later().
 bool lacks_files_for(const FaultType& type, const Scenario& scenario);
 
+// It acts on the ways of the loads' clients as on the links of their first nodes: it is a partition, or names a region.
+bool strikes_clients(const Action& action, const Scenario& scenario);
+
 // Its nodes; or both ends of its links; or the groups of a partition.
 std::vector<Target*> targets_of(Action& action);
 // Empty if it has links or groups instead.

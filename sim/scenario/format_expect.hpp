@@ -51,8 +51,8 @@ inline constexpr auto outcome_keys = [](auto&& expect, auto&& key) {
   key("false_suspicions", expect.false_suspicions, Whole{},
       {"At most so many times a node suspects a peer that runs, and whose link to it is not cut.", "0"});
   key("acked_within", expect.acked_within, Span{},
-      {"The longest time from `submit` to `ack` or `reject` of an event, while its node belongs to a quorum that is "
-       "well (see the invariant `progress`). It is judged under any load.",
+      {"The longest wait of a client for an answer, from the first leader on; none may give up. For events without a "
+       "client: from `submit` to `ack` or `reject`, while the node belongs to a quorum that is well (see `progress`).",
        "2s"});
   key("available_within", expect.available_within, Span{},
       {"For programs and servers: the longest time in which a node of a connected majority may serve none of its "

@@ -33,7 +33,10 @@ inline constexpr auto group_keys = [](auto&& group, auto&& key) {
   key("snapshot_every", group.snapshot_every, Whole{0, 1'000'000'000},
       {"Log entries between two snapshots; 0: no snapshots.", "100"});
   key("remembered_clients", group.remembered_clients, Whole{1, core::kRememberedClients},
-      About{"How many clients a snapshot remembers, to recognise events that they submit again.", "2"}.sparse());
+      About{"How many clients a snapshot remembers, to recognise events that they submit again; it keeps ten times as "
+            "many replies.",
+            "2"}
+          .sparse());
   key("check_state", group.check_state, Truth{},
       About{"Built-in nodes check after each input that their state is consistent. Some runs of fuzz have that."}
           .sparse());

@@ -62,7 +62,8 @@ inline constexpr auto kInvariantRules = std::to_array<Rule>({
      .tested_by = "events that are delivered"},
     {.name = "integrity",
      .meaning = "An event has one sequence number, is delivered at most once by each node, and only if it was "
-                "submitted. A request that is answered as ordered, or as a repetition, is in the order once.",
+                "submitted. A request that is answered as ordered, or as a repetition, is in the order once; one that "
+                "is answered as rejected is not.",
      .judged = judged::kByDeliveries,
      .tested_by = "events that are delivered"},
     {.name = "fifo",
@@ -70,7 +71,8 @@ inline constexpr auto kInvariantRules = std::to_array<Rule>({
      .judged = judged::kByDeliveries | judged::kInOneOrder,
      .tested_by = "events that are acknowledged"},
     {.name = "causal",
-     .meaning = "An event is delivered after all events that it depends on.",
+     .meaning = "An event is delivered after all events that it depends on. A repetition among those stands for its "
+                "first copy.",
      .judged = judged::kByDeliveries,
      .tested_by = "a load with `chain: 3`, whose events can overtake their causes"},
     {.name = "durability",
@@ -93,8 +95,10 @@ inline constexpr auto kInvariantRules = std::to_array<Rule>({
      .judged = judged::kWhenSettled,
      .tested_by = "a settled period; `run` says what that takes"},
     {.name = "progress",
-     .meaning = "While a quorum of voters is well (running, connected, with disks and links that are fast enough), "
-                "the events that its members accept are acknowledged within a second, not counting exempt time.",
+     .meaning =
+         "While a quorum of voters is well (running, connected, with disks and links that are fast enough), "
+         "the events that its members accept are acknowledged within a second, not counting exempt time. A client "
+         "that can reach such a member finds it.",
      .tested_by = "events that are acknowledged"},
     {.name = "stability",
      .meaning = "While a quorum of voters is well, at most two terms begin within 16 election timeouts. Terms do not "

@@ -111,6 +111,13 @@ bool simulates_files(const Scenario& scenario) {
          std::ranges::any_of(scenario.faults, waits_for_call);
 }
 
+bool names_region(const Target& target, const Target& region) {
+  return !region.empty() && std::ranges::all_of(region, [&](Atom node) {
+    node.by_region = true;
+    return std::ranges::find(target, node) != target.end();
+  });
+}
+
 bool has_load_clients(const Scenario& scenario) {
   return std::ranges::any_of(scenario.workload, [](const SubmitLoad& load) { return load.clients > 0; });
 }

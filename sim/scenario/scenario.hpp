@@ -82,11 +82,14 @@ struct Atom {
   Who who = Who::member;
   Member member = core::kNobody;  // Who::member
   std::uint32_t count = 1;        // Who::random: how many, >= 1
+  bool by_region = false;         // Who::member: the file has named its region
   friend bool operator==(const Atom&, const Atom&) = default;
 };
 using Target = std::vector<Atom>;
-// network.regions, by name. They change no run: the decoder has put their nodes wherever the file names them.
+// network.regions, by name. The decoder has put their nodes wherever the file names them.
 using Regions = std::map<std::string, Target, std::less<>>;
+// The target has all nodes of the region by that name.
+bool names_region(const Target& target, const Target& region);
 
 struct LinkOverride {  // an item of network.links; later items win
   Target from, to;
@@ -241,11 +244,11 @@ struct SubmitLoad {
   Target from{Atom{Atom::Who::all, core::kNobody, 1}};
   Duration start;
   Duration stop;
-  std::uint32_t size = 100;   // payload bytes
-  std::uint32_t chain = 1;    // events that depend on one another
-  std::uint32_t kv_keys = 0;  // > 0: they are operations of the key-value store, on so many keys
-  bool kv_fill = false;       // they put `size` bytes into these keys, in turn
-  std::uint32_t clients = 0;  // they begin at the `from` nodes; 0: each event goes straight to its node
+  std::uint32_t size = 100;             // payload bytes
+  std::uint32_t chain = 1;              // events that depend on one another
+  std::uint32_t kv_keys = 0;            // > 0: they are operations of the key-value store, on so many keys
+  bool kv_fill = false;                 // they put `size` bytes into these keys, in turn
+  std::uint32_t clients = 0;            // they begin at the `from` nodes; 0: each event goes straight to its node
   Duration patience = Duration::s(30);  // the timeout of the clients
 };
 
@@ -319,9 +322,9 @@ struct TestLoad {
   Duration set_up_by{};               // as `ready_by`, for all drawn faults
   // What the files of nodes in C++ show; set with `launcher`.
   bool has_monitor = false;
-  bool monitor_judges_end = false;  // it overrides on_end()
-  bool judges_agreement = false;    // they call deliver(), and the test has no events
-  bool until_answered = false;      // one successful operation satisfies `nothing-answered`
+  bool monitor_judges_end = false;        // it overrides on_end()
+  bool judges_agreement = false;          // they call deliver(), and the test has no events
+  bool until_answered = false;            // one successful operation satisfies `nothing-answered`
   std::optional<Duration> stop_writes{};  // from then on, they only read
   bool bounds_drift = false;              // the file gives `timing.clock_drift_max`, so searches keep to it
   bool saves_later = false;               // they call save_later(); set with `launcher`
@@ -343,8 +346,8 @@ struct PlannedEvent {
   std::uint32_t size = 100;          // payload bytes
   std::string client{};              // that has given the event this number; "": none has
   std::uint64_t number = 1;
-  std::string kv{};       // "put x 1": it is this operation of the key-value store; "": it is not
-  std::string request{};  // a JSON object: the body of the message
+  std::string kv{};                 // "put x 1": it is this operation of the key-value store; "": it is not
+  std::string request{};            // a JSON object: the body of the message
   std::optional<AskedRole> role{};  // of a request; then `from` is the first node
   friend bool operator==(const PlannedEvent&, const PlannedEvent&) = default;
 };
@@ -413,8 +416,8 @@ struct Expect {
   std::optional<Duration> two_leaders_at_most{};
   using MessageCounts = std::vector<std::pair<std::string, std::uint64_t>>;  // by type
   MessageCounts sent_at_most{};
-  std::string command{};  // judges the trace; "": none
-  std::vector<std::string> judged{};  // rules of programs and servers, each of which must have something to judge
+  std::string command{};               // judges the trace; "": none
+  std::vector<std::string> judged{};   // rules of programs and servers, each of which must have something to judge
   std::optional<Duration> overtime{};  // its limit; with a value, all that is judged at the end may take so long
 };
 

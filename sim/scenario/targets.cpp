@@ -60,7 +60,11 @@ std::optional<Atom> decode_atom(const yaml::Node& node, std::string_view key, Al
 // One name or word; a region stands for its nodes.
 std::optional<Target> decode_part(const yaml::Node& node, std::string_view key, Allowed allowed, Context& context) {
   const Regions& regions = context.scenario.regions;
-  if (const auto region = regions.find(node.text); node.scalar() && region != regions.end()) return region->second;
+  if (const auto region = regions.find(node.text); node.scalar() && region != regions.end()) {
+    Target nodes = region->second;
+    for (Atom& one : nodes) one.by_region = allowed != Allowed::fixed;
+    return nodes;
+  }
   const auto atom = decode_atom(node, key, allowed, context);
   return atom ? std::optional{Target{*atom}} : std::nullopt;
 }
@@ -104,8 +108,8 @@ std::optional<Target> decode_target(const yaml::Node& node, std::string_view key
     is_complete = is_complete && part;
     for (const Atom& atom : part.value_or(Target{})) {
       if (atom.who != Who::random && !seen.emplace(atom.who, atom.member).second)
-        context.problems.add(item, std::string{key} + ": " + quoted(name_in_list(atom, item, context)) +
-                                       " is in the list twice");
+        context.problems.add(
+            item, std::string{key} + ": " + quoted(name_in_list(atom, item, context)) + " is in the list twice");
       target.push_back(atom);
     }
   }

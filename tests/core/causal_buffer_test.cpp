@@ -127,7 +127,7 @@ void shuffle(core::Rng& rng, std::vector<EventRef>& events) {
 void check_sequence(const std::vector<CausalBuffer::Verdict>& verdicts) {
   std::map<EventId, bool> ordered;
   std::map<std::uint64_t, std::uint64_t> last;
-  for (const auto& [event, reason, held_since] : verdicts) {
+  for (const auto& [event, reason, held_since, first_copy] : verdicts) {
     REQUIRE(event->id.number == ++last[event->id.origin]);
     if (reason.empty())
       for (const EventId cause : event->depends_on) REQUIRE((ordered.contains(cause) && ordered[cause]));
@@ -298,7 +298,8 @@ TEST_CASE("the causal buffer does what its definition says") {
     Instant now;
     const auto compare = [&] {
       REQUIRE(out.size() == definition.verdicts.size());
-      for (const auto& [event, reason, held_since] : out) REQUIRE(definition.verdicts.at(event->id) == reason);
+      for (const auto& [event, reason, held_since, first_copy] : out)
+        REQUIRE(definition.verdicts.at(event->id) == reason);
       REQUIRE(buffer.due(kHold) <= definition.due());  // early is harmless, late is not
       REQUIRE(buffer.empty() == definition.held.empty());
     };

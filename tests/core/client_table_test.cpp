@@ -61,6 +61,48 @@ TEST_CASE("a new client gets its share of a full table") {
   CHECK(kept("second") == ClientTable::kMostResults / 2);
 }
 
+TEST_CASE("a client that has finished loses its results before a present one does") {
+  Table events;
+  for (int client = 0; client < 500; ++client) events.submit(std::to_string(client), 1);
+  for (std::uint64_t number = 1; number <= ClientTable::kMostResults; ++number) events.submit("import", number);
+  for (std::uint64_t number = 1; number <= 1'000; ++number) events.submit("present", number);
+  CHECK(events.table.result_of("present", 1) != nullptr);
+}
+
+TEST_CASE("the sum of an input outlives a snapshot, but not the counting of an older release") {
+  const auto line = [](std::uint64_t number) {
+    return core::Event{core::EventId::of(1, number), {}, "message", std::to_string(number), {}, "import", number};
+  };
+  const auto stored = [](const ClientTable& table) {
+    core::Writer out;
+    table.encode(out);
+    return out.take();
+  };
+  ClientTable table;
+  core::InputSum input;
+  for (std::uint64_t number = 1; number <= 3; ++number) {
+    table.apply(line(number), number);
+    input.add(number, "message", std::to_string(number));
+  }
+  std::string bytes = stored(table);
+  const bool has_counted_on = GENERATE(false, true);
+  if (has_counted_on) {
+    std::map<std::uint64_t, std::uint64_t> pairs;
+    core::Reader in(bytes);
+    in.get(pairs);
+    for (auto& [key, value] : pairs)
+      if (value == 3) ++value;
+    core::Writer out;
+    out.put(pairs);
+    bytes = out.take() + std::string{in.left()};
+  }
+  core::Reader in(bytes);
+  table.decode(in);
+  REQUIRE(in.ok());
+  CHECK(table.undated_clients() == 1);
+  CHECK(table.input_of("import") == (has_counted_on ? std::nullopt : std::optional{input}));
+}
+
 TEST_CASE("of too many clients, the one that has been idle for longest is forgotten") {
   Table events;
   for (std::size_t client = 1; client <= ClientTable::kMostClients; ++client) events.submit(std::to_string(client), 1);

@@ -70,7 +70,7 @@ TEST_CASE("a client that is always busy pauses to renew its position") {
   CHECK(played.send() == 50'001);
 }
 
-TEST_CASE("a client leaves a frozen node after five seconds, and submits again under the same number and position") {
+TEST_CASE("a client leaves a frozen node within a second, and submits again under the same number and position") {
   Played played;
   played.connect(7);
   played.add();
@@ -78,12 +78,57 @@ TEST_CASE("a client leaves a frozen node after five seconds, and submits again u
   CHECK(played.next_action() == StepKind::ask_status);
   CHECK(played.next_action() == StepKind::leave_troubled);
   CHECK(played.client.trouble() == core::Trouble::mute);
-  CHECK(played.now == core::Instant{} + Duration::s(5));
+  CHECK(played.now == core::Instant{} + Duration::ms(950) + Duration::us(8));
   played.client.on_closed();
   played.connect(90);
   CHECK(played.send() == 7);
   CHECK(played.client.pending().back().number() == 1);
   CHECK(played.client.pending().back().was_submitted);
+}
+
+TEST_CASE("a client gives a large request, and a node after one that it has left, more time") {
+  Played played;
+  played.client.add({.depends_on = {}, .type = "message", .payload = std::string(500'000, 'x'), .client_number = 1});
+  std::vector<Duration> waits;
+  for (int node = 0; node < 2; ++node) {
+    played.connect();
+    played.send();
+    const core::Instant sent = played.now;
+    CHECK(played.next_action() == StepKind::ask_status);
+    CHECK(played.next_action() == StepKind::leave_troubled);
+    played.client.on_closed();
+    waits.push_back(played.now - sent);
+  }
+  CHECK(waits == std::vector{Duration::ms(4'950), Duration::ms(9'700)});
+}
+
+TEST_CASE("a client stays for the moment of an election, but leaves a node that goes on without a leader") {
+  Played played;
+  played.connect();
+  played.add();
+  played.send();
+  const auto tell = [&](core::Trouble trouble) {
+    REQUIRE(played.next_action() == StepKind::ask_status);
+    played.client.on_status(played.now, {.trouble = trouble, .serves = trouble == core::Trouble::none}, kNodes);
+  };
+  for (const core::Trouble trouble : {core::Trouble::no_leader, core::Trouble::none, core::Trouble::no_leader})
+    tell(trouble);
+  tell(core::Trouble::no_leader);
+  CHECK(played.next_action() == StepKind::leave_troubled);
+}
+
+TEST_CASE("a client sends nothing to nodes without a leader, and gives up when each has had its timeout") {
+  Played played;
+  played.add();
+  StepKind action{};
+  while ((action = played.next_action()) == StepKind::connect) {
+    played.client.on_connected();
+    played.client.on_status(played.now, {.trouble = core::Trouble::no_leader, .serves = false}, kNodes);
+    REQUIRE(played.next_action() == StepKind::close);
+    played.client.on_closed();
+  }
+  CHECK(action == StepKind::give_up);
+  CHECK((played.now - core::Instant{}).ns / Duration::s(1).ns == 95);
 }
 
 TEST_CASE("an idle client leaves a frozen node before it has a request") {
@@ -143,4 +188,30 @@ TEST_CASE("a new leader orders no event behind one that its predecessor has reje
   buffer.offer(std::make_shared<const core::Event>(numbered(core::EventId::of(0, 2), "ours", 2)), {}, verdicts);
   REQUIRE(verdicts.size() == 1);
   CHECK(verdicts.front().reason == (was_rejected ? core::kUncertain : ""));
+}
+
+TEST_CASE("a cause that is a repetition stands for its first copy, also under the next leader") {
+  using core::EventId;
+  const auto numbered = [](EventId id, std::uint64_t number, std::vector<EventId> causes) {
+    return std::make_shared<const core::Event>(core::Event{id, std::move(causes), "message", "", {}, "ours", number});
+  };
+  const core::EventRef first = numbered(EventId::of(1, 1), 1, {}), second = numbered(EventId::of(0, 1), 1, {});
+  core::CausalBuffer buffer;
+  std::vector<core::CausalBuffer::Verdict> verdicts;
+  buffer.offer(first, {}, verdicts);
+  buffer.offer(second, {}, verdicts);
+  REQUIRE(verdicts.back().reason == core::kRepeated);
+  if (GENERATE(false, true)) {
+    const auto rejection = std::make_shared<const core::Event>(
+        core::rejection_of(*second, verdicts.back().reason, EventId::made_in(1, 1), verdicts.back().first_copy));
+    core::Log log;
+    log.write(std::vector<core::Entry>{{1, 1, first}, {2, 1, rejection}});
+    core::ClientTable table;
+    table.apply(*first, 1);
+    table.apply(*rejection, 2);
+    buffer = core::CausalBuffer{table, log};
+  }
+  buffer.offer(numbered(EventId::of(0, 2), 2, {second->id}), {}, verdicts);
+  CHECK(verdicts.back().reason.empty());
+  CHECK(verdicts.back().event->depends_on == std::vector{first->id});
 }

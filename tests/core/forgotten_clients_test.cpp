@@ -96,5 +96,5 @@ TEST_CASE("a snapshot has the clients that send no position, among the origins")
   CHECK(core::bytes_of(copy) == bytes);
   std::map<std::uint64_t, std::uint64_t> origins;
   core::Reader{bytes}.get(origins);
-  CHECK(origins.size() == 2);
+  CHECK(origins.size() == 3);  // the member, and the number and sum of the import
 }

@@ -1,4 +1,5 @@
 """What real clients do when a member fails, and whether the simulator predicts their waits."""
+import http.client
 import json
 import math
 import pathlib
@@ -11,12 +12,12 @@ from links import firewall, found_on_machines
 from support.lab import ALL, until
 
 RATE, LOAD_SECONDS, FAULT_AT, FAULT_SECONDS = 30, 16, 3, 8
-FAULTS = ("crash", 3), ("pause", 3), ("pause", 1), ("isolate", 3), ("terminate", 3)
+FAULTS = ("crash", 3), ("pause", 3), ("pause", 1), ("isolate", 3), ("terminate", 3), ("partition", 3)
 
 
-def begin_submit(lab, first):
+def begin_submit(lab, first, prefix=()):
     order = ",".join(lab.at(i) for i in [first, *(other for other in ALL if other != first)])
-    client = subprocess.Popen([lab.program, "submit", "--json", "--to", order], text=True, bufsize=1,
+    client = subprocess.Popen([*prefix, lab.program, "submit", "--json", "--to", order], text=True, bufsize=1,
                               stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     lab.children.append(client)
     return client
@@ -57,15 +58,30 @@ def case_kv_finishes_a_write_whose_member_dies(lab):
     assert lab.kv(2, "get colour") == (0, "green\n")
 
 
+def case_the_feed_ends_where_it_would_mislead(lab):
+    def open_feed(headers):
+        feed = http.client.HTTPConnection(lab.host(1), lab.http(1), timeout=60)
+        feed.request("GET", "/tail?from=1", headers=headers)
+        return feed.getresponse()
+
+    lab.found()
+    lab.put(1, "first")
+    feed = open_feed({})
+    assert next(line for line in feed if line.startswith(b"id:")) == f"id: 1@{lab.group_id()}\n".encode()
+    assert b"event: gone" in open_feed({"Last-Event-ID": "1@0123"}).read()
+    lab.stop(2, 3)
+    assert b"event: unavailable" in feed.read()
+
+
 def strike(lab, fault, victim):
     time.sleep(FAULT_AT)
-    if fault == "isolate":
+    if fault in ("isolate", "partition"):
         firewall("add", victim)
     else:
         signals = {"crash": signal.SIGKILL, "pause": signal.SIGSTOP, "terminate": signal.SIGTERM}
         lab.nodes[victim].send_signal(signals[fault])
     time.sleep(FAULT_SECONDS)
-    if fault == "isolate":
+    if fault in ("isolate", "partition"):
         firewall("del", victim)
     elif fault == "pause":
         lab.nodes[victim].send_signal(signal.SIGCONT)
@@ -74,9 +90,10 @@ def strike(lab, fault, victim):
         lab.start(victim)
 
 
-def real_p99(lab, fault, victim):
+def real_waits(lab, fault, victim):
+    """The p99 and the longest. In a partition, each client is on the machine of its first member."""
     wait_until_ready(lab)
-    clients = {i: begin_submit(lab, i) for i in ALL}
+    clients = {i: begin_submit(lab, i, lab.prefixes[i] if fault == "partition" else ()) for i in ALL}
     due = {i: [] for i in ALL}
     waits = []
 
@@ -103,20 +120,22 @@ def real_p99(lab, fault, victim):
     for thread in threads:
         thread.join()
     assert len(waits) == RATE * LOAD_SECONDS
-    return sorted(waits)[math.ceil(len(waits) * 0.99) - 1]
+    return sorted(waits)[math.ceil(len(waits) * 0.99) - 1], max(waits)
 
 
-def predicted_p99(lab, command, fault, victim):
+def predicted_waits(lab, command, fault, victim):
+    target = "east | west" if fault == "partition" else f"n{victim}"
     pathlib.Path("waits.yaml").write_text(f"""version: 1
 duration: {LOAD_SECONDS + 6}s
 nodes: 3
-network: {{latency: 100us, loss: 0%}}
+network: {{latency: 100us, loss: 0%, regions: {{east: n3, west: [n1, n2]}}}}
 workload: [{{submit: {RATE}/s, start: 3s, stop: {3 + LOAD_SECONDS}s}}]
-faults: [{{at: {3 + FAULT_AT}s, {fault}: n{victim}, for: {FAULT_SECONDS}s}}]
+faults: [{{at: {3 + FAULT_AT}s, {fault}: {target}, for: {FAULT_SECONDS}s}}]
 """)
     done = lab.call(f"{command} waits.yaml --json")
     assert done.returncode == 0, done.stdout + done.stderr
-    return json.loads(done.stdout)["results"][0]["figures"]["ack_p99_ms"] / 1000
+    figures = json.loads(done.stdout)["results"][0]["figures"]
+    return figures["ack_p99_ms"] / 1000, figures["wait_max_ms"] / 1000
 
 
 def case_long_client_waits(lab):
@@ -125,8 +144,9 @@ def case_long_client_waits(lab):
     far_off = []
     print("| fault | `submit` | `run` | `live` |")
     for fault, victim in FAULTS:
-        real = real_p99(lab, fault, victim)
-        predicted = [predicted_p99(lab, command, fault, victim) for command in ("run", "live")]
-        print(f"| {fault} n{victim} | " + " | ".join(f"{p99:.3f} s" for p99 in (real, *predicted)) + " |", flush=True)
-        far_off += [(fault, victim) for p99 in predicted if abs(p99 - real) > max(0.2, real / 10)]
+        real = real_waits(lab, fault, victim)
+        predicted = [predicted_waits(lab, command, fault, victim) for command in ("run", "live")]
+        cells = " | ".join(f"{p99:.2f} s, {longest:.2f} s" for p99, longest in (real, *predicted))
+        print(f"| {fault} n{victim} | {cells} |", flush=True)
+        far_off += [(fault, victim) for p99, _ in predicted if abs(p99 - real[0]) > max(0.2, real[0] / 10)]
     assert not far_off, far_off

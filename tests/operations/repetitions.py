@@ -53,19 +53,54 @@ def case_a_retry_undoes_no_write(lab):
     """However many clients came between, also after a restart, and at a member that has got a snapshot."""
     def retry(i):
         done = lab.call(f"submit --client import --type kv.put --to {lab.at(i)}", "price 10\n")
-        return done.stderr, next(send(lab, i, numbered("raw", "price 15", "kv.put"))).get("reason", "")
+        assert done.returncode == 0, done
+        return done.stdout, next(send(lab, i, numbered("raw", "price 15", "kv.put"))).get("reason", "")
 
     lab.configure("group: {snapshot_every: 50}")
     lab.found(1)
-    assert retry(1) == ("", "") and lab.kv(1, "put price 20")[0] == 0
+    assert not any("before" in one for one in retry(1)) and lab.kv(1, "put price 20")[0] == 0
     other_clients(lab, 1)
-    assert all("has submitted it before" in one for one in retry(1))
+    assert all("submitted" in one and "before" in one for one in retry(1))
     lab.stop(1)
     lab.start(1, 2)
     lab.voters_are(1, 2)
     lab.remove(1, 2)
-    assert all("has submitted it before" in one for one in retry(2))
+    assert all("submitted" in one and "before" in one for one in retry(2))
     assert lab.kv(2, "get price") == (0, "20\n")
+
+
+def case_an_import_is_resumed(lab):
+    """With its replies, and when the group has forgotten them. No other input passes under its name."""
+    def submit(lines):
+        return lab.call(f"submit --client import --chain --to {lab.at(1)}", "".join(f"{one}\n" for one in lines))
+
+    def chain():
+        events = lab.ask(1, {"type": "TAIL", "from": 1})["events"]
+        return [one for one in events if one["type"] == "message"]
+
+    lab.found(1)
+    assert submit("abc").returncode == submit("abcd").returncode == 0
+    assert [one["depends_on"] for one in chain()[1:]] == [[one["event"]] for one in chain()[:-1]]
+    assert submit("axcd").returncode == 1
+    other_clients(lab, 1)
+    assert lab.status(1)["client_names"] == 1201
+    for other in "axcd", "abc":
+        done = submit(other)
+        assert done.returncode == 1 and "does not begin with the 4 lines" in done.stderr, done
+    done = submit("abcde")
+    assert done.returncode == 0 and done.stdout.count("submitted before") == 4, done
+    assert [one for one in lab.events(1).values() if one != "job"] == list("abcde")
+
+
+def case_a_hold_outlasts_the_wait_for_missing_voters(lab):
+    lab.found()
+    lab.put(1, "first")
+    lab.stop(1)
+    cause = next(send(lab, 2, {"event": {"payload": "cause"}}))["event"]
+    lab.stop(2, 3)
+    lab.start(1, 2)
+    until(lambda: lab.status(1).get("not_ready", "").startswith("waits"))
+    assert next(send(lab, 1, {"event": {"payload": "effect", "depends_on": [cause]}}))["type"] == "ACK"
 
 
 def case_submit_with_an_old_position(lab):

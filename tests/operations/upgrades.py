@@ -262,6 +262,33 @@ def case_rolling_upgrade_from_09a3878d(lab):
     assert all(lab.kv(i, f"get key{j}")[0] == 1 for i in ALL for j in ALL)
 
 
+def case_rolling_upgrade_from_d6c20c4c(lab):
+    """Old and new commands go on with each other's imports, and a chain of each runs through the whole upgrade."""
+    chains = {}
+
+    def both_clients_submit(step):
+        for name, program in ("old", lab.release), ("new", lab.program):
+            if name not in chains:
+                words = [program, "submit", "--chain", "--to", ",".join(map(lab.at, ALL))]
+                chains[name] = subprocess.Popen(words, text=True, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
+                lab.children.append(chains[name])
+            print(*(f"{name} {step}.{n}" for n in range(100)), sep="\n", file=chains[name].stdin, flush=True)
+            imported.append(f"import {name} {step}")
+            words = [program, "submit", "--to", lab.at(step), "--client", "import"]
+            subprocess.run(words, input="\n".join(imported), text=True, check=True, stdout=subprocess.DEVNULL)
+
+    imported = []
+    rolling_upgrade(lab, both_clients_submit)
+    for chain in chains.values():
+        chain.stdin.close()
+        assert chain.wait(60) == 0
+    order = list(lab.events(1).values())
+    assert [one for one in order if one.startswith("import")] == imported
+    for name in chains:
+        lines = [f"{name} {step}.{n}" for step in (1, 3, 2) for n in range(100)]
+        assert [one for one in order if one.startswith(name)] == lines
+
+
 def case_rolling_upgrade_with_give_back(lab):
     """A release has the digest of 10 s for the default, which is 45 s."""
     for old, new in ("", ""), ("", "--give-back 45s"), ("--give-back 45s", ""), ("--give-back 10s", "--give-back 10s"):

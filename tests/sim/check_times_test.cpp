@@ -31,25 +31,27 @@ TEST_CASE("acked_within is the longest wait for an answer") {
   SECTION("soon enough") {
     log.at_s(3).ack(a1, 1).put(Kind::reject, n2, {.id = b1});
     CHECK(answer(log.end_s(10), "acked_within") ==
-          "held: the longest wait was 2.000 s: n1:1, accepted at 1.000 s, was answered then; the limit is 2.000 s");
+          "held: the longest wait was 2.000 s: n1:1 was accepted at 1.000 s, and was answered at 3.000 s; the limit is "
+          "2.000 s");
   }
   SECTION("too late") {
     log.at_s(2).ack(a1, 1).at(Duration::ms(3'001)).ack(b1, 2);
     CHECK(answer(log.end_s(10), "acked_within") ==
-          "failed: the longest wait was 2.001 s: n2:1, accepted at 1.000 s, was answered then; the limit is 2.000 s");
+          "failed: the longest wait was 2.001 s: n2:1 was accepted at 1.000 s, and was answered at 3.001 s; the limit "
+          "is 2.000 s");
   }
   SECTION("never") {
     log.at_s(2).ack(a1, 1);
-    CHECK(
-        answer(log.end_s(10), "acked_within") ==
-        "failed: the longest wait was 9.000 s: n2:1, accepted at 1.000 s, was not answered in that time; the limit is "
-        "2.000 s");
+    CHECK(answer(log.end_s(10), "acked_within") ==
+          "failed: the longest wait was 9.000 s: n2:1 was accepted at 1.000 s, and had no answer at 10.000 s; the "
+          "limit is "
+          "2.000 s");
   }
   SECTION("a node that is down or cut off does not wait") {
     log.at_s(2).ack(a1, 1).crash(n2).at_s(8).restart(n2).at_s(9).ack(b1, 2);
     CHECK(answer(log.end_s(10), "acked_within") ==
-          "held: the longest wait was 2.000 s: n2:1, accepted at 1.000 s, was answered then (at 9.000 s; faults excuse "
-          "the rest of that time); the limit is 2.000 s");
+          "held: the longest wait was 2.000 s, without the time in which its node was stopped or cut off: "
+          "n2:1 was accepted at 1.000 s, and was answered at 9.000 s; the limit is 2.000 s");
   }
   SECTION("short pauses do not restart the wait") {
     log.at_s(2).ack(a1, 1);
@@ -65,12 +67,14 @@ TEST_CASE("acked_within: an event that a snapshot contains waits until then, sin
     log.fault("isolate", 0, between({n1}, {n2, n3})).at_s(11).deliver({n2, n3}, 2, a1);
     log.at_s(30).heal("isolate", 0).at_s(31).snapshot(n1, 2);
     CHECK(answer(log.end_s(60), "acked_within") ==
-          "held: the longest wait was 1.000 s: n2:1, accepted at 1.000 s, was answered then; the limit is 2.000 s");
+          "held: the longest wait was 1.000 s: n2:1 was accepted at 1.000 s, and was answered at 2.000 s; the limit is "
+          "2.000 s");
   }
   SECTION("at a node that was well") {
     log.at_s(13).deliver({n2, n3}, 2, a1).snapshot(n1, 2);
     CHECK(answer(log.end_s(60), "acked_within") ==
-          "failed: the longest wait was 3.000 s: n1:1, accepted at 10.000 s, was answered then; the limit is 2.000 s");
+          "failed: the longest wait was 3.000 s: n1:1 was accepted at 10.000 s, and was answered at 13.000 s; the "
+          "limit is 2.000 s");
   }
 }
 
@@ -86,8 +90,8 @@ TEST_CASE("acked_within waits for what a link fault has held up, and no longer")
   log.at_s(5).put(Kind::heal, core::kNobody, {.more = &ends});
   log.put(Kind::send, n3, {.peer = n1, .number = 1}).submit(a1);
   log.at_s(20).put(Kind::recv, n1, {.peer = n3, .number = 1});
-  const auto [second, verdict] = GENERATE(table<int, std::string>({{21, "held: the longest wait was 1.000 s"},
-                                                                   {23, "failed: the longest wait was 3.000 s"}}));
+  const auto [second, verdict] = GENERATE(table<int, std::string>(
+      {{21, "held: the longest wait was 1.000 s"}, {23, "failed: the longest wait was 3.000 s"}}));
   log.at_s(second).ack(a1, 1);
   CHECK_THAT(answer(log.end_s(30), "acked_within"), Catch::StartsWith(verdict));
 }

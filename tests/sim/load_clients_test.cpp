@@ -37,10 +37,10 @@ TEST_CASE("clients move on, and each of their requests is acknowledged once") {
   const auto [fault, least_ms, most_ms] = GENERATE(table<std::string, std::int64_t, std::int64_t>({
       {"crash: n3", 0, 100},
       {"terminate: n3", 0, 100},
-      {"pause: n1", 4'900, 5'100},
-      {"pause: n3", 4'900, 5'100},
-      {"isolate: n3", 4'900, 5'100},
-      {"power_off: n1", 4'900, 5'100},
+      {"pause: n1", 750, 1'100},
+      {"pause: n3", 1'900, 2'700},
+      {"isolate: n3", 1'900, 3'000},
+      {"power_off: n1", 750, 1'100},
   }));
   CAPTURE(fault);
   const Run played = run(with_fault("{at: 6s, for: 8s, " + fault + "}"));
@@ -57,7 +57,7 @@ TEST_CASE("expectations count requests, and not the late copies that a paused no
   sim::Scenario scenario = with_fault("{at: 6s, pause: n1, for: 8s}");
   scenario.expect.at_most = {{Kind::reject, 0}, {Kind::submit, 481}};
   const Run played = run(scenario);
-  CHECK(played.outcome.count(Kind::reject) >= 50);
+  CHECK(played.outcome.count(Kind::reject) >= 7);
   CHECK(played.outcome.judgement.passed);
 }
 
@@ -70,13 +70,36 @@ TEST_CASE("a request on a broken connection does not reach the next process of i
   CHECK(judgement.events.acknowledged == judgement.events.submitted);
 }
 
-TEST_CASE("`acked_within` does not judge a copy that its client has left behind") {
+TEST_CASE("`acked_within` limits what a client waits, whatever the fault") {
   sim::Scenario scenario = with_fault("{at: 6s, isolate: n1, for: 20s}");
-  scenario.expect.acked_within = Duration::s(1);
-  const sim::Judgement judgement = run(scenario).outcome.judgement;
-  CHECK(judgement.passed);
-  REQUIRE_FALSE(judgement.notes.empty());
-  CHECK_THAT(judgement.notes[0].text, Catch::Contains("with that time, c1:") && Catch::Contains(" waited 5.0"));
+  const Duration waited = Duration::ms(longest_wait_ms(run(scenario)));
+  scenario.expect.acked_within = waited - Duration::ms(2);
+  CHECK_FALSE(run(scenario).outcome.judgement.passed);
+  scenario.expect.acked_within = waited + Duration::ms(2);
+  CHECK(run(scenario).outcome.judgement.passed);
+}
+
+TEST_CASE("a partition and a fault that names a region close the ways of clients") {
+  const auto [fault, closes] = GENERATE(table<std::string, bool>({
+      {"partition: n1 | n2 n3", true},
+      {"isolate: east", true},
+      {"cut: {from: west, to: n1}", true},
+      {"link: {from: east, to: all, both: true, loss: 100%}", true},
+      {"isolate: n1", false},
+      {"cut: {from: [n2, n3], to: n1}", false},
+  }));
+  CAPTURE(fault);
+  const sim::Scenario written = good(
+      "version: 1\nduration: 60s\nnodes: 3\nnetwork: {regions: {east: n1, west: [n2, n3]}}\n"
+      "workload: [{submit: 5/s, from: east}]\nfaults: [{at: 6s, for: 20s, " +
+      fault + "}]\n");
+  const auto read_again = tools::scenario_of_json(tools::scenario_json(written), "t");
+  for (const sim::Scenario& scenario : {written, std::get<sim::Scenario>(read_again)}) {
+    const Run played = run(scenario);
+    CHECK(played.outcome.judgement.passed);
+    CHECK(played.outcome.judgement.events.acknowledged == played.outcome.judgement.events.submitted);
+    CHECK(longest_wait_ms(played) / 1'000 == Approx(closes ? 20 : 2).margin(1));
+  }
 }
 
 TEST_CASE("`acked_within` judges the copies of clients that leave a slow group, too") {
@@ -89,8 +112,8 @@ TEST_CASE("`acked_within` judges the copies of clients that leave a slow group, 
 }
 
 TEST_CASE("`patience` is the timeout of the clients") {
-  const Run played = run(with_fault("{at: 6s, pause: n1, for: 8s}", ", patience: 1s"));
-  CHECK(longest_wait_ms(played) == Approx(1'000).margin(100));
+  const Run played = run(with_fault("{at: 6s, pause: n1, for: 8s}", ", patience: 500ms"));
+  CHECK(longest_wait_ms(played) == Approx(500).margin(100));
 }
 
 TEST_CASE("without clients, a paused node misses its turns") {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/group/settings.hpp"
+#include "sim/scenario/load_rate.hpp"
 #include "sim/scenario/settle.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/shrinking/failure.hpp"
@@ -180,10 +181,15 @@ TEST_CASE("faults end with calm for a majority, and there is time to settle afte
     const bool outlasted = timing.election_timeout <= std::max(sim::detection_time(timing), core::Duration::s(1));
     const core::Duration settle = outlasted ? sim::default_settle(timing) : sim::shortest_settle(timing);
     const core::Duration waits = scenario.expect.settle - settle;  // for what is still on thin links
-    REQUIRE((waits >= core::Duration{} && waits <= core::Duration::s(30)));
-    if (scenario.network.bits_per_second >= 100'000'000) REQUIRE(waits < core::Duration::s(1));
+    REQUIRE(waits >= core::Duration{});
     REQUIRE(scenario.duration > calm + scenario.expect.settle + timing.election_timeout + timing.hold_timeout);
-    REQUIRE(scenario.duration < core::Duration::s(scenario.lights || scenario.dispatch ? 300 : 120));
+    const bool may_pile_up =
+        scenario.transport == sim::TransportModel::tcp && sim::peak_bits_per_second(scenario.workload) > 100'000;
+    if (may_pile_up) continue;
+    REQUIRE(waits <= core::Duration::s(30));
+    if (scenario.network.bits_per_second >= 100'000'000) REQUIRE(waits < core::Duration::s(1));
+    const core::Duration for_clients = core::Duration::s(sim::has_load_clients(scenario) ? 30 : 0);
+    REQUIRE(scenario.duration < core::Duration::s(scenario.lights || scenario.dispatch ? 300 : 120) + for_clients);
   }
 }
 

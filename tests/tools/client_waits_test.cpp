@@ -268,7 +268,7 @@ TEST_CASE("the summary has the median and the p99, and names each node that serv
 TEST_CASE("a wait counts from when the request was due") {
   const Told told{
       "duration: 25s\nnodes: 3\nnetwork: {latency: 100us, loss: 0%}\n"
-      "workload: [{submit: 30/s, start: 3s, stop: 19s}]\nfaults: [{at: 6s, pause: n1, for: 8s}]"};
-  CHECK(told.figure("ack_p99_ms") == Approx(4'600).margin(100));
+      "workload: [{submit: 30/s, start: 3s, stop: 19s}]\nfaults: [{at: 6s, partition: n1 | n2 n3, for: 5s}]"};
+  CHECK(told.figure("ack_p99_ms") == Approx(4'900).margin(400));
   CHECK(has(told.text, "481 submitted, 481 acknowledged\n"));
 }

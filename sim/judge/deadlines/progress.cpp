@@ -49,6 +49,7 @@ ProgressChecker::ProgressChecker(const GroupFacts& sources, Findings& findings)
       quorum_{sources},
       elections_{quorum_},
       exempt_{quorum_, elections_},
+      clients_{quorum_, exempt_, findings},
       fates_{sources.scenario.messages},
       nodes_(sources.scenario.group.size(), {{sources.history, sources.scenario.group.timing.hold_timeout}, {}}) {}
 
@@ -57,6 +58,7 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
   judge(record.node, record.at);
   if (quorum_.exists() && elections_.on_submit(record.at)) on_leader(record);
   ++times_.events;
+  if (quorum_.sources().history.facts(event).is_copy) clients_.on_copy(record, event);
   WaitingEvent added;
   added.event = event;
   added.volume = Volume::of(record);
@@ -80,8 +82,13 @@ void ProgressChecker::on_submit(const Record& record, EventIndex event) {
 void ProgressChecker::on_decided(const Record& record, EventIndex event) {
   if (!on_) return;
   judge(record.node, record.at);
+  clients_.on_decided(record.node, event, record.at);
   if (nodes_[record.node].events.remove(event) && quorum_.has(record.node) && !exempt_.of(record.node)) on_judged();
   update_outsider(record.node, record.at);
+}
+
+void ProgressChecker::on_request(const Record& record) {
+  if (on_) clients_.on_request(record);
 }
 
 void ProgressChecker::on_role(const Record& record) {
@@ -108,6 +115,7 @@ void ProgressChecker::on_state(const Record& record) {
   if (record.kind == Kind::snapshot) {
     judge(record.node, record.at);
     nodes_[record.node].events.remove_decided(record.node);
+    clients_.on_copies_gone(record.node, record.at);
     update_outsider(record.node, record.at);
   }
   if (exempt_.on_state(record.node)) on_leader(record);
@@ -127,7 +135,10 @@ void ProgressChecker::on_state(const Record& record) {
 void ProgressChecker::on_disturbance(const Record& record) {
   if (!on_) return;
   judge_all(record.at);
-  if (record.kind == Kind::crash) nodes_[record.node].events.on_crash();
+  if (record.kind == Kind::crash) {
+    nodes_[record.node].events.on_crash();
+    clients_.on_copies_gone(record.node, record.at);
+  }
   update_quorum(record.at);
   exempt_.refresh(record.at);
 }
@@ -201,6 +212,7 @@ void ProgressChecker::end_exemptions(Instant at) {
 void ProgressChecker::judge_all(Instant until) {
   const Duration time = until - std::exchange(judged_until_, until);
   if (time == Duration{}) return;
+  clients_.judge(until);
   if (!quorum_.exists()) times_.book(Exemption::no_quorum, time);
   if (!quorum_.exists() && quorum_.members_under_any_load().count() > 0) times_.overloaded = times_.overloaded + time;
   for (std::size_t i = 0; i < nodes_.size(); ++i) judge(static_cast<Member>(i), until);

@@ -9,6 +9,7 @@
 
 #include "sim/hardware/network/planned_fates.hpp"
 #include "sim/judge/deadlines/exempt_members.hpp"
+#include "sim/judge/deadlines/unserved_clients.hpp"
 #include "sim/judge/deadlines/waiting_events.hpp"
 #include "sim/judge/verdict/findings.hpp"
 
@@ -23,9 +24,11 @@ class ProgressChecker {
   void advance(core::Instant at) {
     if (exempt_.valid_until() <= at) end_exemptions(at);
   }
+  void before_disturbance(core::Instant at) { clients_.judge(at); }  // likewise: their ways are read from the sources
   // Each of these comes after the sources know the record.
   void on_submit(const core::Record& record, EventIndex event);
   void on_decided(const core::Record& record, EventIndex event);  // ack, reject
+  void on_request(const core::Record& record);                    // of a client of a load; or its answer
   void on_role(const core::Record& record);
   void on_leader(const core::Record& record);
   void on_state(const core::Record& record);        // deliver, snapshot
@@ -65,6 +68,7 @@ class ProgressChecker {
   QuorumWatch quorum_;
   ElectionTimes elections_;
   ExemptMembers exempt_;
+  UnservedClients clients_;
   PlannedFates fates_;
   std::vector<Node> nodes_;
   std::int64_t outsiders_ = 0;  // nodes with `waits_outside`

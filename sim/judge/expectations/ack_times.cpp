@@ -13,25 +13,19 @@ AckTimes::AckTimes(const GroupFacts& run, const ProgressChecker& progress)
       held_up_{run.held_up},
       progress_{progress},
       history_{run.history},
+      terms_{run.terms},
       on_{scenario_.expect.acked_within.has_value()},
       nodes_(on_ ? scenario_.group.size() : 0) {}
 
 void AckTimes::on_submit(const core::Record& record, EventIndex event) {
-  if (!on_) return;
-  if (history_.facts(event).is_copy) {
-    const auto request = requests_.find({record.event->client, record.event->client_number});
-    if (request == requests_.end()) return;
-    request->second.copies.push_back(event);
-  }
+  if (!on_ || history_.facts(event).is_copy) return;
   nodes_[record.node].open.emplace(event, nodes_[record.node].clock(record.at));
 }
 
 void AckTimes::on_decided(const core::Record& record, EventIndex event) {
-  if (on_) end_wait(record.node, event, record.at);
-}
-
-void AckTimes::end_wait(core::Member member, EventIndex event, core::Instant at) {
-  Node& node = nodes_[member];
+  if (!on_) return;
+  const core::Instant at = record.at;
+  Node& node = nodes_[record.node];
   const auto found = node.open.find(event);
   if (found == node.open.end()) return;
   measure_in_all(event, at);
@@ -44,12 +38,20 @@ void AckTimes::end_wait(core::Member member, EventIndex event, core::Instant at)
 
 void AckTimes::on_request(const core::Record& record) {
   if (!on_) return;
-  const auto [request, is_new] =
-      requests_.try_emplace({load_client_name(record.id.client()), record.id.number}, Request{record.id, record.at});
+  const auto [request, is_new] = requests_.try_emplace(record.id, record.at);
   if (is_new) return;
-  for (const EventIndex copy : request->second.copies) end_wait(history_.facts(copy).by, copy, record.at);
-  longest_request_ = std::max(longest_request_, {record.at - request->second.since, record.id});
+  using End = RequestWait::End;
+  measure({record.id, request->second, record.at, told_by(record) == Told::nothing ? End::given_up : End::answered});
   requests_.erase(request);
+}
+
+void AckTimes::measure(RequestWait wait) {
+  ++measured_;
+  if (!terms_.all().empty()) wait.since = std::max(wait.since, terms_.all().front().from);
+  const auto rank = [](const RequestWait& one) {
+    return std::pair{one.end == RequestWait::End::given_up, one.length()};
+  };
+  if (longest_request_.id.number == 0 || rank(wait) > rank(longest_request_)) longest_request_ = wait;
 }
 
 // Nothing acknowledges the events that a received state contains: with it, their wait ends. If the node belonged to the
@@ -99,8 +101,7 @@ void AckTimes::end(core::Instant at) {
     if (node.well) leave(node, at);
     if (!node.open.empty()) measure_in_all(node.open.begin()->first, at);
   }
-  for (const auto& [key, request] : requests_)
-    longest_request_ = std::max(longest_request_, {at - request.since, request.id});
+  for (const auto& [id, since] : requests_) measure({id, since, at, RequestWait::End::still_waits});
 }
 
 // The oldest open event has waited longest. Events that were lost with their node's memory wait no more.
@@ -120,33 +121,56 @@ void AckTimes::measure_in_all(EventIndex event, core::Instant until) {
 }
 
 void AckTimes::add_notes(Notes& notes) const {
-  const Duration length = std::max(longest_in_all_.length, longest_request_.first);
+  const Duration length = longest_in_all_.length;
   if (!on_ || length <= std::max(longest_.length, *scenario_.expect.acked_within)) return;
-  const core::EventId id =
-      length == longest_request_.first ? longest_request_.second : history_.facts(longest_in_all_.event).id;
+  const core::EventId id = history_.facts(longest_in_all_.event).id;
   notes.push_back({"acked_within counts no time in which a node is stopped, cut off or on bad links; with that time, " +
                    Names{scenario_.group}.of(id) + " waited " + in_seconds(length)});
 }
 
 Expectation AckTimes::answer(const LivenessChecker& liveness) const {
+  if (longest_request_.id.number == 0) return answer_for_events(liveness);
+  Expectation of_clients = answer_for_clients();
+  return of_clients.held && longest_.length > longest_request_.length() ? answer_for_events(liveness) : of_clients;
+}
+
+Expectation AckTimes::answer_for_clients() const {
+  using End = RequestWait::End;
+  const RequestWait& wait = longest_request_;
+  const Duration limit = *scenario_.expect.acked_within;
+  const char* const end = wait.end == End::answered      ? " to its answer at "
+                          : wait.end == End::still_waits ? " to the end of the run at "
+                                                         : " until its client gave up at ";
+  return {"acked_within",
+          wait.length() <= limit && wait.end != End::given_up,
+          "the longest wait was " + in_seconds(wait.length()) + ": " + Names{scenario_.group}.of(wait.id) +
+              " waited from " + in_seconds(wait.since) + end + in_seconds(wait.until) + "; the limit is " +
+              in_seconds(limit),
+          Reason::late,
+          0,
+          measured_,
+          skipped_,
+          {.at = wait.until, .events = {wait.id}}};
+}
+
+Expectation AckTimes::answer_for_events(const LivenessChecker& liveness) const {
   if (longest_.event == 0)
     return {"acked_within", false, "no event was accepted at a member of a well quorum", Reason::no_event};
   const Duration limit = *scenario_.expect.acked_within;
   const EventFacts& facts = history_.facts(longest_.event);
   const Names names{scenario_.group};
-  const std::string event = names.of(facts.id) + ", accepted at " + in_seconds(facts.submitted) + ", ";
   const bool clock_stood = longest_.until - facts.submitted > longest_.length;
-  const std::string excused =
-      clock_stood ? " (at " + in_seconds(longest_.until) + "; faults excuse the rest of that time)" : "";
+  const std::string end = longest_.answered ? "was answered at " : "had no answer at ";
   // Events that are submitted before the group has its first leader wait for it.
   const std::vector<Span>& leaderless = liveness.leaderless();
   const bool early =
       !leaderless.empty() && leaderless.front().from == core::Instant{} && facts.submitted < leaderless.front().to;
   return {"acked_within",
           longest_.length <= limit,
-          "the longest wait was " + in_seconds(longest_.length) + ": " + event +
-              (longest_.answered ? "was answered then" : "was not answered in that time") + excused +
-              "; the limit is " + in_seconds(limit),
+          "the longest wait was " + in_seconds(longest_.length) +
+              (clock_stood ? ", without the time in which its node was stopped or cut off: " : ": ") +
+              names.of(facts.id) + " was accepted at " + in_seconds(facts.submitted) + ", and " + end +
+              in_seconds(longest_.until) + "; the limit is " + in_seconds(limit),
           early ? Reason::late_at_start : Reason::late,
           0,
           measured_,

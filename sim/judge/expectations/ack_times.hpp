@@ -1,11 +1,12 @@
 // Measures how long events wait for their `ack` (or `reject`), for the expectation `acked_within`. An event waits only
 // while its node belongs to the well quorum (well_quorum.hpp; with `quorum: none`, while it runs): if the node crashes
 // or is cut off, its clock stops until it is back and has caught up. So it does while a link fault that has ended still
-// holds up its links. The load alone stops no clock. The copy of a request waits only as long as its client does.
+// holds up its links. The load alone stops no clock.
+//
+// The request of a client waits until its answer, whatever the faults are, but only from the first leader on.
 #pragma once
 
 #include <map>
-#include <string>
 #include <vector>
 
 #include "sim/judge/deadlines/liveness.hpp"
@@ -47,13 +48,17 @@ class AckTimes {
     core::Instant until{};
   };
 
-  struct Request {
-    core::EventId id;
-    core::Instant since;
-    std::vector<EventIndex> copies{};
+  struct RequestWait {
+    core::EventId id{};  // null: none was measured
+    core::Instant since{}, until{};
+    enum class End : std::uint8_t { answered, still_waits, given_up } end = End::answered;
+
+    [[nodiscard]] Duration length() const { return until - since; }
   };
 
-  void end_wait(core::Member member, EventIndex event, core::Instant at);
+  void measure(RequestWait wait);
+  [[nodiscard]] Expectation answer_for_clients() const;
+  [[nodiscard]] Expectation answer_for_events(const LivenessChecker& liveness) const;
   BitSet well_members();
   void measure(const Wait& wait);
   void measure_in_all(EventIndex event, core::Instant until);
@@ -64,12 +69,13 @@ class AckTimes {
   const HeldUpLinks& held_up_;
   const ProgressChecker& progress_;
   const History& history_;
+  const Terms& terms_;
   bool on_;  // the scenario asks for it
   std::vector<Node> nodes_;
   Wait longest_;
-  Wait longest_in_all_;  // with the time in which the clock stood still
-  std::map<std::pair<std::string, std::uint64_t>, Request> requests_;  // without an answer, by client and number
-  std::pair<Duration, core::EventId> longest_request_;
+  Wait longest_in_all_;                              // with the time in which the clock stood still
+  std::map<core::EventId, core::Instant> requests_;  // without an answer
+  RequestWait longest_request_;                      // one that is given up is longer than any other
   std::uint64_t measured_ = 0;
   Skipped skipped_;
 };

@@ -1,5 +1,7 @@
 #include "sim/judge/facts/load_requests.hpp"
 
+#include <charconv>
+
 #include "core/json/json.hpp"
 #include "sim/judge/facts/outages.hpp"
 
@@ -18,6 +20,12 @@ std::string load_client_name(std::uint32_t client) {
 
 bool is_copy_of_request(const core::Event& event) {
   return event.client.starts_with(kNameOfClients);
+}
+
+core::EventId request_of(const core::Event& copy) {
+  std::uint32_t client = 0;
+  std::from_chars(copy.client.data() + kNameOfClients.size(), copy.client.data() + copy.client.size(), client);
+  return core::EventId::asked_by(client, copy.client_number);
 }
 
 const core::Details& request_details() {

@@ -13,6 +13,7 @@ namespace sim {
 // By which the group knows the client with this number.
 std::string load_client_name(std::uint32_t client);
 bool is_copy_of_request(const core::Event& event);
+core::EventId request_of(const core::Event& copy);  // REQUIRES: it is one
 
 // What a client is told in the end.
 enum class Told : std::uint8_t {

@@ -1,5 +1,5 @@
 // Checks, for `integrity`, that an event which its client has numbered is in the order at most once; and that it is
-// there if a client of a load is told that it is ordered, or a repetition.
+// there if a client of a load is told that it is ordered, or a repetition; and never if it is told that it is rejected.
 #pragma once
 
 #include <map>
@@ -26,10 +26,13 @@ class ExactlyOnce {
   struct Decided {
     std::uint64_t number = 0;
     core::EventId event;  // null: it is rejected for good
+    bool is_called_rejected = false;
   };
   using Numbers = std::vector<Decided>;  // ascending
 
   static Numbers::iterator place_of(Numbers& numbers, std::uint64_t number);
+
+  void report_false_rejection(core::EventId request, core::EventId copy, core::Instant at);
 
   Findings& findings_;
   Names names_;

@@ -29,6 +29,7 @@ std::string advice_on_state_transfer(const Scenario& scenario) {
 void OrderChecker::on_submit(const Record& record, EventIndex event) {
   name_if_observed(record);
   if (scenario_->test && record.event != nullptr && can_overtake(record.event->depends_on)) hasty_.insert(event);
+  if (record.event != nullptr) repeated_causes_.on_submit(*record.event, event);
   if (!history_->facts(event).was_submitted()) return;
   if (without_leader_.has(record.node))
     reused_.try_emplace(record.node, record, event);
@@ -161,6 +162,7 @@ void OrderChecker::on_reject(const Record& record, EventIndex event) {
 void OrderChecker::on_rejection(const Record& record, EventIndex entry, EventIndex rejected) {
   const EventFacts& facts = history_->facts(rejected);
   if (facts.rejected_by == entry) return;
+  repeated_causes_.on_rejection(record, rejected);
   const auto rejects = [&] { return names_.of(record.id) + " rejects " + names_.of(facts.id); };
   if (facts.rejected_by != 0) {
     findings_->violated(Invariant::integrity, record.at, [&] {
@@ -196,14 +198,14 @@ void OrderChecker::check_causes(const Record& record, EventIndex event) {
   if (record.event == nullptr) return;
   const std::vector<core::EventId>& causes = record.event->depends_on;
   const EventFacts& facts = history_->facts(event);
-  if (facts.was_submitted() && facts.causes != fingerprint(causes)) {
+  if (facts.was_submitted() && facts.causes != fingerprint(causes) && !repeated_causes_.explains(event, causes)) {
     findings_->violated(Invariant::causal, record.at, [&] {
       return names_.of(record.node) + " delivers " + names_.of(record.id) +
              " with other dependencies than it was submitted with";
     });
   }
   for (const core::EventId cause : causes) {
-    if (!scenario_->test || hasty_.has(event)) findings_->exercised(Invariant::causal);
+    if (scenario_->test ? hasty_.has(event) : !record.id.internal()) findings_->exercised(Invariant::causal);
     if (history_->holds(record.node, cause)) continue;
     findings_->violated(Invariant::causal, record.at, [&] {
       return names_.of(record.node) + " delivers " + names_.of(record.id) + " before " + names_.of(cause) +

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/judge/facts/history.hpp"
+#include "sim/judge/safety/repeated_causes.hpp"
 #include "sim/judge/verdict/findings.hpp"
 #include "sim/judge/verdict/names.hpp"
 
@@ -54,10 +55,11 @@ class OrderChecker {
   History* history_;
   Findings* findings_;
   Names names_;
-  bool rolls_back_;        // some fault puts an old copy of a disk back
+  RepeatedCauses repeated_causes_{*history_, *findings_, names_};
+  bool rolls_back_;         // some fault puts an old copy of a disk back
   bool keeps_typed_order_;  // a right chat may send a lost line again after a later one, so the file must ask for it
   BitSet hasty_;            // events of a test that could overtake a cause
-  BitSet without_leader_;  // since a restart that may have been with an old disk
+  BitSet without_leader_;   // since a restart that may have been with an old disk
   std::map<core::Member, std::pair<core::Record, EventIndex>> reused_;  // by these: the first such `submit`
   std::map<core::EventId, std::string> long_texts_;                     // of observed events whose names are cut
 };

@@ -61,7 +61,7 @@ void Desk::tell(const Waiting::Waiting& waiting, const core::ClientAnswer& answe
               .member = self_,
               .connection = waiting.asker,
               .number = waiting.event.number,
-              .reply = answer.is_uncertain ? core::Reply::uncertain : core::Reply::decided,
+              .reply = answer.reply(),
               .seq = answer.seq,
               .reason = std::string{answer.reason}});
 }

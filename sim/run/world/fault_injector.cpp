@@ -9,12 +9,14 @@
 namespace sim {
 
 FaultInjector::FaultInjector(const Scenario& scenario, std::uint64_t seed, Timeline& timeline, const Network& network,
-                             Machines& machines, core::RecordSink& records, DecisionLog* decisions)
+                             Machines& machines, LoadClients& clients, core::RecordSink& records,
+                             DecisionLog* decisions)
     : scenario_{scenario},
       seed_{seed},
       timeline_{timeline},
       network_{network},
       machines_{machines},
+      clients_{clients},
       records_{records},
       decisions_{decisions},
       active_faults_{scenario},
@@ -127,19 +129,24 @@ std::optional<std::uint32_t> FaultInjector::begin(std::uint32_t fault, const Act
   if (resolved.links.empty()) return std::nullopt;
   using Kind = LinkChange::Kind;
   const bool patches = has_effect(action, effect::kDegradeLinks);
-  return machines_.change_links({.kind = patches ? Kind::patch : Kind::close,
-                                 .number = fault,
-                                 .links = std::move(resolved.links),
-                                 .members = {}});
+  return change_links({.kind = patches ? Kind::patch : Kind::close,
+                       .number = fault,
+                       .links = std::move(resolved.links),
+                       .members = {}});
 }
 
 void FaultInjector::end(const Action& action, std::uint32_t handle, const Members& members) {
   if (!has_effect(action, effect::kOnMachine)) {
-    machines_.change_links({.kind = LinkChange::Kind::lift, .number = handle, .links = {}, .members = {}});
+    change_links({.kind = LinkChange::Kind::lift, .number = handle, .links = {}, .members = {}});
     return;
   }
   active_faults_.end(handle);
   update_machines(members);
+}
+
+Network::Handle FaultInjector::change_links(const LinkChange& change) {
+  clients_.change_links(change);
+  return machines_.change_links(change);
 }
 
 // Sets the machines to the state that the active faults amount to.
@@ -151,14 +158,14 @@ void FaultInjector::update_machines(const Members& members) {
 }
 
 void FaultInjector::heal_all(const Members& everybody) {
-  machines_.change_links({.kind = LinkChange::Kind::lift_all, .number = 0, .links = {}, .members = {}});
+  change_links({.kind = LinkChange::Kind::lift_all, .number = 0, .links = {}, .members = {}});
   active_faults_.end_all();
   update_machines(everybody);
   for (Temporary& temporary : temporary_) temporary.healed = true;
 }
 
 void FaultInjector::calm(const Members& members) {
-  machines_.change_links({.kind = LinkChange::Kind::lift_among, .number = 0, .links = {}, .members = members});
+  change_links({.kind = LinkChange::Kind::lift_among, .number = 0, .links = {}, .members = members});
   active_faults_.end_at(members);
   update_machines(members);
   calm_ = true;

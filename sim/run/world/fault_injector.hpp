@@ -11,6 +11,7 @@
 #include "sim/run/record/recorder.hpp"
 #include "sim/run/record/timeline.hpp"
 #include "sim/run/world/decision_log.hpp"
+#include "sim/run/world/load_clients.hpp"
 #include "sim/run/world/machines.hpp"
 #include "sim/run/world/resolved_fault.hpp"
 #include "sim/run/world/rolling_restart.hpp"
@@ -21,7 +22,7 @@ class FaultInjector {
  public:
   // `decisions`: where to log the injections; null: nowhere. REQUIRES: all but the seed outlive the injector.
   FaultInjector(const Scenario& scenario, std::uint64_t seed, Timeline& timeline, const Network& network,
-                Machines& machines, core::RecordSink& records, DecisionLog* decisions);
+                Machines& machines, LoadClients& clients, core::RecordSink& records, DecisionLog* decisions);
 
   // Schedules the first injection of each `at` and `every` fault.
   void schedule();
@@ -74,6 +75,7 @@ class FaultInjector {
   std::optional<std::uint32_t> begin(std::uint32_t fault, const Action& action, ResolvedFault& resolved);
   void end(const Action& action, std::uint32_t handle, const Members& members);
   bool damage(const DiskFault& fault, const Members& members);
+  Network::Handle change_links(const LinkChange& change);
   void update_machines(const Members& members);
   void heal_all(const Members& everybody);
   void calm(const Members& members);
@@ -86,6 +88,7 @@ class FaultInjector {
   Timeline& timeline_;
   const Network& network_;
   Machines& machines_;
+  LoadClients& clients_;
   core::RecordSink& records_;
   DecisionLog* decisions_;
   ActiveFaults active_faults_;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/order/client_table.hpp"
+#include "sim/scenario/faults.hpp"
 
 namespace sim {
 
@@ -12,7 +12,35 @@ LoadClients::LoadClients(const Scenario& scenario, Timeline& timeline, Machines&
       timeline_{timeline},
       machines_{machines},
       records_{records},
-      newest_(scenario.workload.size()) {}
+      newest_(scenario.workload.size()) {
+  if (has_load_clients(scenario)) ways_.emplace(scenario, 0);
+}
+
+// Other faults are applied to no links, so that each has the same handle as at the machines.
+void LoadClients::change_links(LinkChange change) {
+  if (!ways_) return;
+  if (!change.links.empty() && !strikes_clients(scenario_.faults[change.number].action, scenario_))
+    change = {.kind = LinkChange::Kind::close, .links = {}, .members = {}};
+  ways_->apply(change, scenario_.faults);
+  for (Client& client : clients_) {
+    if (!client.machine || !client.machine->is_connected()) continue;
+    find_way(client);
+    if (client.is_cut_off) continue;
+    for (ClientLine& line : std::exchange(client.unsent, {})) send(client, std::move(line));
+    for (MemberLine& line : std::exchange(client.unreceived, {})) send_back(client, std::move(line));
+  }
+}
+
+// A connection needs both directions. Its lines must not overtake each other, so it keeps its first latency.
+void LoadClients::find_way(Client& client) {
+  const auto is_closed = [&](Member from, Member to) {
+    return !ways_->open(from, to) || ways_->model(from, to).model.loss_ppm == kTotalLoss;
+  };
+  const bool is_away = client.node != client.home;
+  client.is_cut_off = is_away && (is_closed(client.home, client.node) || is_closed(client.node, client.home));
+  if (client.machine->is_connected()) return;
+  client.latency = is_away ? ways_->usual_latency(client.home, client.node) : Duration{};
+}
 
 std::uint32_t LoadClients::add(std::uint32_t load, Member home) {
   const auto place = static_cast<std::uint32_t>(clients_.size());
@@ -40,8 +68,9 @@ void LoadClients::ask(std::uint32_t place, core::Submission event) {
   event.client = client.name;
   event.client_number = ++client.requests;
   newest_[client.load] = {place, client.requests, {}};
+  const bool is_at_node = client.machine->is_connected() && client.machine->is_at_node();
   records_.on({.kind = core::Kind::request,
-               .node = client.machine->is_connected() ? client.node : client.home,
+               .node = is_at_node ? client.node : client.home,
                .id = core::EventId::asked_by(client.number, client.requests),
                .more = &request_details()});
   if (client.backlog.empty() && client.machine->has_room())
@@ -93,23 +122,22 @@ void LoadClients::wake_at(Client& client, core::Instant when) {
 }
 
 // It tries its home first, and then the others in their order. The kernel of a paused node accepts the connection, and
-// a machine without power does not refuse it.
+// a machine that has no power or is out of reach does not refuse it.
 void LoadClients::connect(Client& client) {
   const auto turn = static_cast<Member>(client.tries++ % scenario_.group.size());
   client.node = turn == 0 ? client.home : turn <= client.home ? static_cast<Member>(turn - 1) : turn;
-  if (machines_.state(client.node) == ProcessState::down && !machines_.is_without_power(client.node)) return;
+  find_way(client);
+  const bool is_down = machines_.state(client.node) == ProcessState::down;
+  if (is_down && !machines_.is_without_power(client.node) && !client.is_cut_off) return;
   client.incarnation = machines_.incarnation(client.node);
-  client.latency = {};
-  if (client.node != client.home) {
-    if (!usual_links_) usual_links_.emplace(scenario_, 0);
-    client.latency = usual_links_->usual_latency(client.home, client.node);
-  }
   client.machine->on_connected();
   send(client, {});
 }
 
 void LoadClients::disconnect(Client& client) {
   ++client.connections;
+  client.unsent.clear();
+  client.unreceived.clear();
   client.machine->on_closed();
 }
 
@@ -122,8 +150,9 @@ void LoadClients::give_up(Client& client) {
   client.machine.reset();
 }
 
-void LoadClients::send(const Client& client, ClientLine&& line) {
+void LoadClients::send(Client& client, ClientLine&& line) {
   line.connection = client.connection();
+  if (client.is_cut_off) return client.unsent.push_back(std::move(line));
   if (client.latency == Duration{}) return arrive(client.node, client.incarnation, std::move(line));
   const std::uint32_t slot = to_members_.put({client.node, client.incarnation, std::move(line)});
   timeline_.push(
@@ -135,8 +164,8 @@ void LoadClients::arrive(Member to, std::uint64_t incarnation, ClientLine&& line
   if (incarnation == machines_.incarnation(to)) machines_.send(to, std::move(line));
 }
 
-// A second copy has no cause: that may be a copy which the group rejects as a repetition.
-void LoadClients::send_request(const Client& client) {
+// A second copy has no cause, which may be lost with the node of the first.
+void LoadClients::send_request(Client& client) {
   const core::Client::Request& request = client.machine->pending().back();
   ClientLine line{.event = request.event};
   line.wants_id = !request.was_submitted && scenario_.workload[client.load].chain > 1;
@@ -149,29 +178,32 @@ void LoadClients::take_lines() {
   for (MemberLine& line : taken_) {
     if (line.kind == MemberLine::Kind::reset) {
       on_reset(line.member);
-    } else if (const Duration latency = clients_[line.connection.client].latency; latency == Duration{}) {
+    } else if (const Client& client = clients_[line.connection.client]; client.latency == Duration{}) {
       receive(line);
     } else {
-      timeline_.push({timeline_.now() + latency, Due::Kind::load_client, 0, static_cast<Member>(What::to_client),
-                      to_clients_.put(std::move(line))});
+      send_back(client, std::move(line));
     }
   }
   taken_.clear();
+}
+
+void LoadClients::send_back(const Client& client, MemberLine&& line) {
+  timeline_.push({timeline_.now() + client.latency, Due::Kind::load_client, 0, static_cast<Member>(What::to_client),
+                  to_clients_.put(std::move(line))});
 }
 
 // The client learns of it behind the answers that are on their way.
 void LoadClients::on_reset(Member member) {
   for (const Client& client : clients_) {
     if (!client.machine || !client.machine->is_connected() || client.node != member) continue;
-    const MemberLine reset{.kind = MemberLine::Kind::reset, .member = member, .connection = client.connection()};
-    timeline_.push({timeline_.now() + client.latency, Due::Kind::load_client, 0, static_cast<Member>(What::to_client),
-                    to_clients_.put(reset)});
+    send_back(client, {.kind = MemberLine::Kind::reset, .member = member, .connection = client.connection()});
   }
 }
 
 void LoadClients::receive(const MemberLine& line) {
   Client& client = clients_[line.connection.client];
   if (!client.machine || line.connection != client.connection()) return;
+  if (client.is_cut_off) return client.unreceived.push_back(line);
   switch (line.kind) {
     case MemberLine::Kind::status:
       // During the first election, clients stay where the scenario has put them.
@@ -195,9 +227,9 @@ void LoadClients::receive(const MemberLine& line) {
 void LoadClients::on_reply(Client& client, const MemberLine& line) {
   if (!client.machine->on_reply(timeline_.now(), line.number, line.reply, line.seq)) return;
   if (line.reason.empty()) return record_answer(client, line.number, details_of_ordered());
-  const Told told = line.reply == core::Reply::uncertain ? Told::uncertain
-                    : line.reason == core::kRepeated     ? Told::repeated
-                                                         : Told::rejected;
+  const Told told = line.reply == core::Reply::uncertain  ? Told::uncertain
+                    : line.reply == core::Reply::repeated ? Told::repeated
+                                                          : Told::rejected;
   record_answer(client, line.number, details_of(told, line.reason));
 }
 

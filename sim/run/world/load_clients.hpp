@@ -1,5 +1,5 @@
-// The clients of the `submit` loads: core::Client, as `bellwether submit` runs it, on connections that no fault of the
-// network strikes. A client sits beside the node at which it began. To another node, it has that node's usual latency.
+// The clients of the `submit` loads: core::Client, as `bellwether submit` runs it. A client sits beside the node at
+// which it began. Its way to another node has the latency of their link, and only the faults of strikes_clients().
 #pragma once
 
 #include <deque>
@@ -29,8 +29,9 @@ class LoadClients {
   // Of the load's newest request, if a node has accepted its first copy; else null. Only for loads with a `chain`.
   [[nodiscard]] core::EventId newest_event(std::uint32_t load) const { return newest_[load].event; }
 
-  void on_due(const Due& due);  // Due::Kind::load_client
-  void take_lines();            // see Machines::told()
+  void change_links(LinkChange change);  // as the machines' links are changed
+  void on_due(const Due& due);           // Due::Kind::load_client
+  void take_lines();                     // see Machines::told()
 
  private:
   struct Client {
@@ -48,6 +49,10 @@ class LoadClients {
     std::size_t tries = 0;
     std::uint32_t connections = 0;
     core::Instant wake = core::Instant::never();
+    bool is_cut_off = false;  // from that node
+    // Meanwhile, the lines of the connection wait.
+    std::vector<ClientLine> unsent{};
+    std::vector<MemberLine> unreceived{};
 
     [[nodiscard]] ClientConnection connection() const { return {place, connections}; }
   };
@@ -67,11 +72,13 @@ class LoadClients {
   void advance(Client& client);
   void wake_at(Client& client, core::Instant when);
   void connect(Client& client);
+  void find_way(Client& client);
   static void disconnect(Client& client);
   void give_up(Client& client);
-  void send(const Client& client, ClientLine&& line);
+  void send(Client& client, ClientLine&& line);
   void arrive(Member to, std::uint64_t incarnation, ClientLine&& line);
-  void send_request(const Client& client);
+  void send_request(Client& client);
+  void send_back(const Client& client, MemberLine&& line);
   void receive(const MemberLine& line);
   void on_reply(Client& client, const MemberLine& line);
   void on_reset(Member member);
@@ -81,7 +88,7 @@ class LoadClients {
   Timeline& timeline_;
   Machines& machines_;
   core::RecordSink& records_;
-  std::optional<Network> usual_links_;  // without faults; made when a client first moves
+  std::optional<Network> ways_;  // empty: the loads have no clients
   std::deque<Client> clients_;
   std::vector<Newest> newest_;  // by load
   Slots<Sent> to_members_;

@@ -17,8 +17,8 @@ World::World(const Scenario& scenario, std::uint64_t seed, std::span<core::Recor
       nodes_{nodes_of(scenario, seed,
                       {timeline_, network_, recorder_, shortcuts.shared_starts, shortcuts.stores_nothing})},
       cluster_{scenario, seed, timeline_, network_, recorder_, *nodes_, decisions},
-      faults_{scenario, seed, timeline_, network_, cluster_, recorder_, decisions},
       load_clients_{scenario, timeline_, cluster_, recorder_},
+      faults_{scenario, seed, timeline_, network_, cluster_, load_clients_, recorder_, decisions},
       workload_{scenario, seed, timeline_, network_, cluster_, load_clients_, decisions},
       membership_{scenario, seed, timeline_, cluster_, decisions},
       traffic_{scenario, seed, timeline_, cluster_} {

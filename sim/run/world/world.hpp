@@ -57,8 +57,8 @@ class World {
   Recorder recorder_;
   std::unique_ptr<Nodes> nodes_;
   Cluster cluster_;
-  FaultInjector faults_;
   LoadClients load_clients_;
+  FaultInjector faults_;
   Workload workload_;
   MembershipDriver membership_;
   Traffic traffic_;

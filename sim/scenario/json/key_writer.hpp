@@ -62,7 +62,7 @@ struct KeyWriter {
     return value == core::kNobody ? Json() : Json(scenario.group.members.at(value).name);
   }
   Json json(const sim::PlannedEvent& value, sim::format::AskedNode) const;
-  Json json(const sim::Target& value, sim::format::Nodes) const { return target_json(value, scenario.group); }
+  Json json(const sim::Target& value, sim::format::Nodes) const { return target_json(value, scenario); }
   Json json(const sim::Latency& value, sim::format::Delay) const { return latency_json(value); }
   Json json(const std::vector<std::string>& value, sim::format::Rules) const { return value; }
   Json json(const sim::Expect::FinalLeader& value, sim::format::Leader) const;

@@ -38,8 +38,7 @@ Json network(const KeyWriter& write) {
   const auto link = [&](const sim::LinkOverride& one) { return write.keys(format::changed_link_keys, one); };
   Json json = write.keys(format::network_keys, write.scenario);
   json["default"] = write.keys(format::link_keys, write.scenario.network);
-  for (const auto& [name, nodes] : write.scenario.regions)
-    json["regions"][name] = target_json(nodes, write.scenario.group);
+  for (const auto& [name, nodes] : write.scenario.regions) json["regions"][name] = target_json(nodes, write.scenario);
   json["links"] = list_of(write.scenario.links, link);
   return json;
 }
@@ -104,7 +103,7 @@ Json workload(const KeyWriter& write) {
   if (scenario.dispatch) list.push_back({{"dispatch", dispatch(*scenario.dispatch, city.dispatch, write)}});
   for (const sim::MembershipChange& item : scenario.membership)
     list.push_back(
-        {{item.kind == sim::MembershipChange::Kind::join ? "join" : "leave", target_json(item.who, scenario.group)},
+        {{item.kind == sim::MembershipChange::Kind::join ? "join" : "leave", target_json(item.who, scenario)},
          {"at", sim::show(item.at)}});
   for (const sim::PlannedEvent& planned : scenario.events) list.push_back(event(planned, write));
   if (scenario.lights) list.push_back({{"lights", lights(*scenario.lights, city.lights, write)}});

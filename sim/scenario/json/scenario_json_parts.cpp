@@ -22,9 +22,18 @@ std::string name_of(const sim::Atom& atom, const core::Config& group) {
   return atom.who == Who::random && atom.count != 1 ? name + "(" + std::to_string(atom.count) + ")" : name;
 }
 
-Json list_json(const sim::Target& target, const core::Config& group) {
+Json list_json(const sim::Target& target, const sim::Scenario& scenario) {
   Json names = Json::array();
-  for (const sim::Atom& atom : target) names.push_back(name_of(atom, group));
+  for (const sim::Atom& atom : target) {
+    const auto region = std::ranges::find_if(scenario.regions, [&](const auto& one) {
+      return atom.by_region && sim::names_region(target, one.second) &&
+             std::ranges::count(one.second, atom.member, &sim::Atom::member) > 0;
+    });
+    if (region == scenario.regions.end())
+      names.push_back(name_of(atom, scenario.group));
+    else if (region->second.front().member == atom.member)
+      names.push_back(region->first);
+  }
   return names;
 }
 
@@ -32,12 +41,10 @@ Json list_json(const sim::Target& target, const core::Config& group) {
 struct ActionJson {
   const KeyWriter& write;
 
-  Json operator()(const auto& action, sim::format::Nodes) const {
-    return target_json(action.who, write.scenario.group);
-  }
+  Json operator()(const auto& action, sim::format::Nodes) const { return target_json(action.who, write.scenario); }
   Json operator()(const sim::Partition& partition, sim::format::Groups) const {
     Json groups = Json::array();
-    for (const sim::Target& side : partition.groups) groups.push_back(list_json(side, write.scenario.group));
+    for (const sim::Target& side : partition.groups) groups.push_back(list_json(side, write.scenario));
     return groups;
   }
   template <class Table>
@@ -93,9 +100,9 @@ Json latency_json(const sim::Latency& latency) {
   return {{"exponential", a}};
 }
 
-Json target_json(const sim::Target& target, const core::Config& group) {
-  if (target.size() == 1) return name_of(target.front(), group);
-  return list_json(target, group);
+Json target_json(const sim::Target& target, const sim::Scenario& scenario) {
+  Json names = list_json(target, scenario);
+  return names.size() == 1 ? Json(names[0]) : names;
 }
 
 Json message_json(const sim::MessageFate& fate, const sim::Scenario& scenario) {

@@ -13,7 +13,7 @@ Json id_json(core::Id128 id);                // a number, or a UUID where it wou
 Json milli_json(std::uint32_t thousandths);  // 8, 8.5
 
 Json latency_json(const sim::Latency& latency);
-Json target_json(const sim::Target& target, const core::Config& group);
+Json target_json(const sim::Target& target, const sim::Scenario& scenario);
 
 struct KeyWriter;
 Json fault_json(const sim::Fault& fault, const KeyWriter& write);

@@ -296,17 +296,16 @@ bool is_strained(std::uint64_t seed) {
   return Random{core::Rng::stream(seed, core::Purpose::fault, {kStrained})}.one_in(8);
 }
 
-// How long the links need for all that is submitted until then. When the faults end, as much may still wait.
-Duration backlog(const Scenario& scenario, Duration until) {
+}  // namespace
+
+Duration backlog(const Scenario& scenario, Duration until, std::uint64_t bits_per_second) {
   std::uint64_t bits = 0;
   for (const SubmitLoad& load : scenario.workload)
     if (load.start < until)
       bits +=
           static_cast<std::uint64_t>((std::min(load.stop, until) - load.start).ns / load.interval.ns) * load.size * 8;
-  return Duration::us(static_cast<std::int64_t>(bits * 1'000 / (scenario.network.bits_per_second / 1'000)));
+  return Duration::us(static_cast<std::int64_t>(bits * 1'000 / std::max<std::uint64_t>(bits_per_second / 1'000, 1)));
 }
-
-}  // namespace
 
 bool has_troubled_minority(std::uint64_t seed) {
   constexpr std::uint64_t kMinority = 21;  // the stream's key
@@ -376,7 +375,7 @@ Scenario draw_scenario(std::uint64_t seed, const Scale& scale) {
   draw_gray_failures(seed, out, begin, calm);
   draw_liar(seed, out, begin, calm, scale);
   if (const Member replaced = draw_replacements(seed, out, calm); replaced != core::kNobody) stays[replaced] = false;
-  const Duration waits = backlog(out, calm);
+  const Duration waits = backlog(out, calm, out.network.bits_per_second);
   out.expect.settle = out.expect.settle + waits, out.duration = out.duration + waits;
   const bool clean = draw_calm(random, out, stays, calm);
   draw_dispatch(seed, out, calm, clean, scale);

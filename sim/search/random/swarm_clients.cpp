@@ -28,17 +28,24 @@ void draw_forgotten_clients(std::uint64_t seed, Scenario& out, Duration end) {
 }
 
 // Short timeouts make clients leave nodes that still work, so that copies overtake each other. With a tiny table and
-// short logs, the group forgets clients that have requests on their way.
+// short logs, the group forgets clients that have requests on their way. A table that just holds them is soon full of
+// replies. Long timeouts, and more time at the end, show clients that stay where nobody serves them.
 void draw_load_clients(std::uint64_t seed, Scenario& out) {
   constexpr std::uint64_t kLoadClients = 44;  // the stream's key
   Random random{core::Rng::stream(seed, core::Purpose::fault, {kLoadClients})};
   if (out.workload.empty() || !random.one_in(3)) return;
-  const bool is_forgetful = random.one_in(3);
+  const bool is_forgetful = random.one_in(3), is_patient = random.one_in(3);
+  std::uint64_t clients = 0;
   for (SubmitLoad& load : out.workload) {
     if (random.one_in(5)) continue;
     load.clients = static_cast<std::uint32_t>(random.between(is_forgetful ? 2 : 1, 8));
-    if (random.one_in(2)) load.patience = random.ms(300, 12'000);
+    clients += load.clients;
+    if (is_patient || random.one_in(2)) load.patience = is_patient ? Duration::s(600) : random.ms(300, 12'000);
+    if (load.chain == 1 && load.size < 1'000 && random.one_in(3)) load.chain = 3;
   }
+  if (is_patient) out.duration = out.duration + Duration::s(30);
+  if (!is_forgetful && random.one_in(2)) out.group.remembered_clients = clients + 1;
+  core::seal(out.group);
   if (!is_forgetful) return;
   out.group.remembered_clients = 1 + random.below(2);
   out.group.snapshot_every = std::min<std::uint64_t>(out.group.snapshot_every, 3 + random.below(20));

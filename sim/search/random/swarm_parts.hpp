@@ -70,6 +70,9 @@ void draw_forgotten_clients(std::uint64_t seed, Scenario& out, Duration end);
 void draw_load_clients(std::uint64_t seed, Scenario& out);
 void draw_planned_stops(std::uint64_t seed, Scenario& out);
 
+// How long links of this rate need for all that is submitted until then. When the faults end, as much may still wait.
+Duration backlog(const Scenario& scenario, Duration until, std::uint64_t bits_per_second);
+
 // About the silence after which a node is suspected.
 Duration rough_detection_time(const core::Timing& timing);
 

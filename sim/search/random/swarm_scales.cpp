@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/faults.hpp"
+#include "sim/scenario/load_rate.hpp"
 #include "sim/search/random/swarm.hpp"
 #include "sim/search/random/swarm_parts.hpp"
 
@@ -71,13 +72,28 @@ void draw_standbys(std::uint64_t seed, core::Config& group) {
     group.members[random.below(group.size())].standby = true;
 }
 
+// TCP may carry less than the load, which then piles up as on thin links.
+void use_tcp(Scenario& out) {
+  out.transport = TransportModel::tcp;
+  const std::uint64_t rate = out.network.bits_per_second;
+  std::uint64_t carried = std::min(rate, tcp_bits_per_second(out.network));
+  for (const LinkOverride& link : out.links) {
+    LinkModel model = out.network;
+    link.patch.apply_to(model);
+    carried = std::min(carried, tcp_bits_per_second(model));
+  }
+  if (peak_bits_per_second(out.workload) <= carried) return;
+  const Duration more = backlog(out, out.duration, carried) - backlog(out, out.duration, rate);
+  out.expect.settle = out.expect.settle + more, out.duration = out.duration + more;
+}
+
 }  // namespace
 
 Scenario swarm(std::uint64_t seed) {
   constexpr std::uint64_t kTransport = 41;  // the stream's key
   Scenario out = draw_scenario(seed, kUsual);
   Random random{core::Rng::stream(seed, core::Purpose::fault, {kTransport})};
-  if (out.messages.empty() && random.one_in(8)) out.transport = TransportModel::tcp;
+  if (out.messages.empty() && random.one_in(8) && out.transport != TransportModel::tcp) use_tcp(out);
   out.group.check_state = random.one_in(8);
   draw_standbys(seed, out.group);
   draw_load_clients(seed, out);

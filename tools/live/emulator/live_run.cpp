@@ -46,8 +46,8 @@ class LiveRun {
         lamps_{scenario_, options.seed, log_, merger_},
         ports_{scenario_.group.size()},
         cluster_{options, ports_.addresses(), network_, log_, merger_, lamps_, recorder_},
-        faults_{scenario_, options.seed, future_, network_, cluster_, merger_, nullptr},
         load_clients_{scenario_, future_, cluster_, merger_},
+        faults_{scenario_, options.seed, future_, network_, cluster_, load_clients_, merger_, nullptr},
         workload_{scenario_, options.seed, future_, network_, cluster_, load_clients_, nullptr},
         membership_{scenario_, options.seed, future_, cluster_, nullptr},
         traffic_{scenario_, options.seed, future_, cluster_},
@@ -139,8 +139,8 @@ class LiveRun {
   LiveLamps lamps_;
   Ports ports_;
   LiveCluster cluster_;
-  sim::FaultInjector faults_;
   sim::LoadClients load_clients_;
+  sim::FaultInjector faults_;
   sim::Workload workload_;
   sim::MembershipDriver membership_;
   sim::Traffic traffic_;

@@ -53,7 +53,7 @@ class Operation final : private RemoteClient::User {
                 NodeList{options.contact, options.timeout},
                 {.timeout = std::max(options.timeout, kLeastPatience),
                  .give_up_after = options.timeout,
-                 .waits_at_any_node = false}},
+                 .outlasts_outages = false}},
         end_{net::machine_time() + options.timeout} {}
 
   ExitCode run() {

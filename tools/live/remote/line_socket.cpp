@@ -3,6 +3,7 @@
 #include <poll.h>
 
 #include <array>
+#include <chrono>
 
 #include "net/member/key_file.hpp"
 #include "net/wire/json_value.hpp"
@@ -39,13 +40,15 @@ void LineSocket::reread_secrets() {
   }
 }
 
-bool LineSocket::connect(const boost::asio::ip::tcp::endpoint& to) {
+bool LineSocket::connect(const boost::asio::ip::tcp::endpoint& to, core::Duration patience) {
   close();
   reread_secrets();
   state_ = State::connecting;
   link_.connect(to);
   io_.restart();
-  while (state_ == State::connecting) io_.run_one();
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds{patience.ns};
+  while (state_ == State::connecting)
+    if (io_.run_one_until(end) == 0) close();
   return open();
 }
 

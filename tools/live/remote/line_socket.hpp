@@ -19,8 +19,8 @@ class LineSocket {
   // A closed socket with the same key, which may have come from a pipe that cannot be read twice.
   [[nodiscard]] LineSocket another() const { return {group_, key_, credentials_}; }
 
-  // Tries for up to two seconds, and as long for the handshake.
-  bool connect(const boost::asio::ip::tcp::endpoint& to);
+  // Tries for up to two seconds, and as long for the handshake; `patience` limits both together.
+  bool connect(const boost::asio::ip::tcp::endpoint& to, core::Duration patience = core::Duration::s(4));
   void close();
   // Lines that came before it closed by itself are still there.
   [[nodiscard]] bool open() const { return state_ == State::open; }

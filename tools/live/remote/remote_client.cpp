@@ -6,6 +6,7 @@
 #include <random>
 #include <utility>
 
+#include "core/order/client_table.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/port/clock.hpp"
 #include "net/wire/json_value.hpp"
@@ -22,6 +23,7 @@ constexpr core::Duration kToldProblemLasts = core::Duration::s(3);
 core::Reply reply_in(const net::Json& answer) {
   const net::Json type = answer.value("type", net::Json());
   const std::string reason = net::text_or_empty(answer, "reason");
+  if (reason == core::kRepeated) return core::Reply::repeated;
   if (answer.contains("uncertain")) return type == "ERROR" ? core::Reply::ask_another : core::Reply::uncertain;
   if (reason.ends_with("to compare; ask another")) return core::Reply::ask_another;
   const bool is_refused =
@@ -60,7 +62,7 @@ bool RemoteClient::step(int input) {
       wait(std::min(step.until - now, kLongestWait), input);
       break;
     case Kind::connect:
-      connect();
+      connect(step.until - now);
       break;
     case Kind::send:
       socket_.send(user_.line_of(client_.pending().back()));
@@ -96,11 +98,11 @@ bool RemoteClient::is_hopeless() {
   return std::max(lacking_.nodes.size(), denying_.size()) >= nodes_.size();
 }
 
-void RemoteClient::connect() {
+void RemoteClient::connect(core::Duration patience) {
   const NodeList::Endpoint next = nodes_.next();
   if (lacking_.nodes.contains(next)) return;
   node_ = next;
-  if (socket_.connect(node_) || !socket_.denial().empty()) nodes_.on_reached(node_);
+  if (socket_.connect(node_, patience) || !socket_.denial().empty()) nodes_.on_reached(node_);
   if (socket_.open()) {
     client_.on_connected();
     user_.on_connected();

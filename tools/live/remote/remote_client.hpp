@@ -52,7 +52,7 @@ class RemoteClient {
 
  private:
   bool is_hopeless();
-  void connect();
+  void connect(core::Duration patience);
   void leave(const std::string& why);
   void wait(core::Duration longest, int input);
   void on_answer(const net::Json& answer);

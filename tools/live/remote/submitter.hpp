@@ -5,6 +5,7 @@
 #include "core/apps/key_value/operation.hpp"
 #include "core/base/time.hpp"
 #include "core/json/json.hpp"
+#include "core/order/client_table.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/member/node_options.hpp"
 #include "tools/base/exit_code.hpp"
@@ -26,7 +27,6 @@ class Submitter final : private RemoteClient::User {
   using Line = RemoteClient::Request;  // its number counts from 1
   // The connection to the present node.
   struct Session {
-    bool submitted = false;      // a line, since it was connected
     bool repeated = false;       // the last line was submitted before
     bool without_store = false;  // its group runs none, so kv.* events belong to another application
   };
@@ -45,6 +45,9 @@ class Submitter final : private RemoteClient::User {
   }
   [[nodiscard]] bool uses_store() const { return operation_ && !session_.without_store; }
   void on_rejection(const net::Json& answer, const Line& line);
+  void on_repetition(const net::Json& answer, const Line& line);
+  void add_to_input_sum(const Line& line);
+  void compare_inputs();
   net::Json with_result(const net::Json& ack, const Line& line);
   [[nodiscard]] std::string problem_with_operation(const net::Json& ack, const Line& line) const;
   void queue_lines();
@@ -54,7 +57,7 @@ class Submitter final : private RemoteClient::User {
   [[nodiscard]] std::deque<Line>::const_iterator first_unsent() const;
   void report_uncertain();
   // `seq`: 0 if it is unknown. `result`: as JSON; empty: there is none.
-  void print_accepted(std::uint64_t line, core::Seq seq, std::string_view result);
+  void print_accepted(std::uint64_t line, std::string_view event, core::Seq seq, std::string_view result);
   void print_failed(std::uint64_t line, const net::Json& fields, const std::string& text);
   void flush_output();
 
@@ -69,7 +72,8 @@ class Submitter final : private RemoteClient::User {
   Session session_;
   std::uint64_t lines_read_ = 0;
   std::uint64_t held_back_from_ = 0;  // this line was refused, and could not be repeated if a later one were ordered
-  std::string last_event_;            // the id of the last accepted event
+  std::optional<core::InputSum> earlier_input_;  // under this --client, once a line's first reply is gone
+  core::InputSum input_sum_;                     // of the lines that it should have
   bool problem_shown_ = false, failed_ = false;
 };
 

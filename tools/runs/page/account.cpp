@@ -36,7 +36,7 @@ Json comparison_rules() {
 
 }  // namespace
 
-Account::Account(const Job& job) : job_{job}, story_{*job.scenario}, clients_{story_.facts()} {
+Account::Account(const Job& job) : job_{job}, story_{*job.scenario} {
   if (sim::node_traits(*job.scenario).have_roles) detectors_.emplace(story_.facts());
 }
 
@@ -46,7 +46,6 @@ void Account::stop_at_gap() {
 
 void Account::listen(std::vector<core::RecordSink*>& sinks, bool explained) {
   sinks.push_back(&story_);
-  sinks.push_back(&clients_);
   if (detectors_) sinks.push_back(&*detectors_);
   if (explained) sinks.push_back(&graph_);
 }
@@ -75,7 +74,7 @@ Json Account::end(const Result* result, const std::string& program) {
     account["hangs"].push_back(
         {{"node", scenario.group.members[hang.node].name}, {"from", hang.from.ns}, {"to", end_json(hang)}});
   const sim::Names names{scenario.group};
-  for (const Waiting& waiting : clients_.end()) account["waits"].push_back(waiting_json(waiting, names));
+  for (const Waiting& waiting : story_.waits()) account["waits"].push_back(waiting_json(waiting, names));
   if (measured.waits)
     for (const Stall& stall : measured.waits->stalls)
       account["stalls"].push_back({{"from", stall.from.ns}, {"to", stall.to.ns}});

@@ -34,7 +34,6 @@ class Account {
  private:
   const Job& job_;
   StoryLines story_;
-  WaitingClients clients_;
   std::optional<DetectorHistory> detectors_;  // empty: the nodes are programs
   CausalGraph graph_;
   Result measured_;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/order/client_table.hpp"
 #include "sim/base/text/group_text.hpp"
 #include "tools/base/inert_text.hpp"
 
@@ -31,8 +32,10 @@ std::string EventLines::of_named(const core::Record& record, const std::string& 
   return name + " is delivered as #" + std::to_string(record.seq) + ", first at " + text_.name(record.node);
 }
 
-// An event that its node has turned away has no id.
+// An event that its node has turned away has no id. Of a client's second copy, the story tells the move instead.
 std::optional<StoryLine> EventLines::of_rejected(const core::Record& record) {
+  const bool is_second_copy = record.more != nullptr && record.more->text == core::kRepeated;
+  if (is_second_copy && sim::has_load_clients(scenario_)) return std::nullopt;
   if (std::exchange(record.id.number == 0 ? told_refusal_ : told_rejection_, true)) return std::nullopt;
   const std::string text = text_.sentence(record) + " (the first such case)";
   return StoryLine{record.at, record.kind, record.node, text, false, Stays::always};

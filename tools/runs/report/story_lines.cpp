@@ -18,6 +18,7 @@
 #include "tools/runs/report/failover_causes.hpp"
 #include "tools/runs/report/load_spans.hpp"
 #include "tools/runs/report/notable_overlaps.hpp"
+#include "tools/runs/report/waiting_text.hpp"
 
 namespace tools {
 namespace {
@@ -39,6 +40,7 @@ void StoryLines::on(const Record& record) {
   suspicions_.on(record);
   stalls_.on(record);
   keys_.on(record);
+  clients_.on(record);
   switch (record.kind) {
     case Kind::start:
     case Kind::restart:
@@ -326,6 +328,8 @@ std::vector<StoryLines::Line> StoryLines::in_hindsight(const Result& result) {
     lines.insert(std::ranges::upper_bound(lines, overlap.to, {}, &Line::at),
                  {overlap.to, Kind::role, core::kNobody, text});
   }
+  for (const Line& line : move_lines(waits(), sim::Names{scenario_.group}))
+    lines.insert(std::ranges::upper_bound(lines, line.at, {}, &Line::at), line);
   if (!result.waits) return lines;
   for (const Stall& stall : result.waits->stalls)
     lines.insert(std::ranges::upper_bound(lines, stall.to, {}, &Line::at), stalls_.line_of(stall));

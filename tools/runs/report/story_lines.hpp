@@ -17,6 +17,7 @@
 #include "tools/runs/report/lamp_lines.hpp"
 #include "tools/runs/report/stall_lines.hpp"
 #include "tools/runs/report/suspicions.hpp"
+#include "tools/runs/report/waiting_clients.hpp"
 #include "tools/runs/trace/record_text.hpp"
 
 namespace tools {
@@ -32,9 +33,10 @@ class StoryLines : public core::RecordSink {
   [[nodiscard]] bool needs_messages() const override { return false; }
   // All lines so far, in the order of time. Later records join none of them.
   const std::vector<Line>& end();
-  // The same, with what only the ended run can tell: the lengths of failovers, of stalls, and of red lights.
+  // The same, with what only the ended run can tell: the lengths of failovers, stalls and red lights, and moves.
   [[nodiscard]] std::vector<Line> in_hindsight(const Result& result);
   [[nodiscard]] const sim::RunFacts& facts() const { return run_; }
+  [[nodiscard]] std::vector<Waiting> waits() const { return clients_.all(); }
   [[nodiscard]] bool is_violated(const std::string& invariant) const { return violated_.contains(invariant); }
 
  private:
@@ -76,6 +78,7 @@ class StoryLines : public core::RecordSink {
   Suspicions suspicions_;
   EventLines events_{scenario_, record_text_};
   StallLines stalls_{scenario_};
+  WaitingClients clients_{run_};
   KeyLines keys_{scenario_};
   DispatchLines dispatch_;
   LampLines lamps_{scenario_};
@@ -84,7 +87,7 @@ class StoryLines : public core::RecordSink {
   std::vector<Line> lines_;
   std::size_t told_ = 0;  // of these, by end()
   Group group_;
-  std::string cause_;  // of the last fault, if the next line about nodes tells that
+  std::string cause_;                    // of the last fault, if the next line about nodes tells that
   std::set<core::Member> told_to_stop_;  // by SIGTERM; they have not ended yet
   std::set<std::string> violated_;       // invariants
   bool told_overtime_ = false;

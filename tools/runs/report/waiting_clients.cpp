@@ -116,12 +116,13 @@ Waiting& WaitingClients::add_wait(const Client& client, core::Instant until) {
   return waits.back();
 }
 
-std::vector<Waiting> WaitingClients::end() {
+std::vector<Waiting> WaitingClients::all() const {
+  WaitingClients ended = *this;
   for (const auto& [name, client] : clients_)
     if (run_.requests.oldest_of(client.number) && has_waited_long(client, now_))
-      add_wait(client, now_).left_waiting.insert(client.number);
+      ended.add_wait(client, now_).left_waiting.insert(client.number);
   std::vector<Waiting> all;
-  for (auto& [node, waits] : waits_) std::ranges::move(waits, std::back_inserter(all));
+  for (auto& [node, waits] : ended.waits_) std::ranges::move(waits, std::back_inserter(all));
   return all;
 }
 

@@ -44,7 +44,7 @@ class WaitingClients : public core::RecordSink {
   void on(const core::Record& record) override;
   [[nodiscard]] bool needs_messages() const override { return false; }
   // The long waits, and those that end in a move: by node, then by time.
-  std::vector<Waiting> end();
+  [[nodiscard]] std::vector<Waiting> all() const;
 
  private:
   struct Client {

@@ -1,5 +1,6 @@
 #include "tools/runs/report/waiting_text.hpp"
 
+#include <map>
 #include <vector>
 
 namespace tools {
@@ -46,6 +47,32 @@ std::string waiting_text(const Waiting& waiting, const sim::Names& names) {
     text += (&ending == &endings.front() ? ": " : ", ") + std::to_string(ending.clients) + " " +
             (ending.clients == 1 ? ending.of_one : ending.of_several);
   return text + ".";
+}
+
+std::vector<StoryLine> move_lines(const std::vector<Waiting>& waits, const sim::Names& names) {
+  struct Move {
+    core::Member from, to;
+    const Waiting::Clients& clients;
+  };
+  std::multimap<core::Instant, Move> moves;
+  for (const Waiting& waiting : waits)
+    for (const auto& [next, own] : waiting.moves) moves.emplace(own.first, Move{waiting.node, next, own.clients});
+  std::vector<StoryLine> lines;
+  for (auto move = moves.begin(); move != moves.end();) {
+    const core::Instant at = move->first;
+    sim::BitSet from, to;
+    Waiting::Clients clients;
+    for (; move != moves.end() && move->first < at + core::Duration::s(1); ++move) {
+      from.insert(move->second.from);
+      to.insert(move->second.to);
+      clients.insert(move->second.clients.begin(), move->second.clients.end());
+    }
+    const bool is_one = clients.size() == 1;
+    const std::string text = (is_one ? "a client" : std::to_string(clients.size()) + " clients") + " of " +
+                             names.of(from) + (is_one ? " moves to " : " move to ") + names.of(to);
+    lines.push_back({at, core::Kind::request, core::kNobody, text, !lines.empty()});
+  }
+  return lines;
 }
 
 }  // namespace tools
