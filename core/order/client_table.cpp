@@ -166,6 +166,13 @@ bool ClientTable::repeats(const std::string& client, std::uint64_t number) const
   return undated != undated_.end() && undated->second >= number;
 }
 
+std::uint64_t ClientTable::last_number_of(const std::string& client) const {
+  const auto found = clients_.find(client);
+  const auto undated = undated_.find(origin_of_name(client));
+  return std::max(found == clients_.end() ? 0 : found->second.results.back().first,
+                  undated == undated_.end() ? 0 : undated->second);
+}
+
 bool ClientTable::has_room_for_undated(const std::string& client) const {
   return undated_.size() < kMostUndatedClients || undated_.contains(origin_of_name(client));
 }

@@ -76,6 +76,7 @@ class ClientTable {
   // An event with this number of its client is decided, or one with a higher number.
   [[nodiscard]] bool repeats(const Event& event) const { return repeats(event.client, event.client_number); }
   [[nodiscard]] bool repeats(const std::string& client, std::uint64_t number) const;
+  [[nodiscard]] std::uint64_t last_number_of(const std::string& client) const;  // 0: the client is unknown
   // Of the ordered events of a client that sends no `since`. No value: an older release has applied some of them.
   [[nodiscard]] std::optional<InputSum> input_of(const std::string& client) const;
   [[nodiscard]] std::size_t undated_clients() const { return undated_.size(); }

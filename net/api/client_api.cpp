@@ -79,7 +79,7 @@ bool ClientApi::on_line(std::string_view line, const std::shared_ptr<ClientConne
 Json ClientApi::answer(const std::string& type, const Json& request,
                        const std::shared_ptr<ClientConnection>& connection) {
   if (type == "AUTH") return {};  // this node needs no token
-  if (type == "STATUS") return node_.status();
+  if (type == "STATUS") return status(text_or_empty(request, "client"));
   if (type == "CHECK") return node_.on_check(request);
   if (!is_event_request(type) && type != "TAIL" && type != "BACKUP" && type != "ADMIT" && type != "REMOVE")
     return error("type " + type +
@@ -110,6 +110,14 @@ Json ClientApi::answer(const std::string& type, const Json& request,
     return error("it is of another founding");
   why = node_.admit(peer_in(field_at(request, "node")));
   return why.empty() ? Json{{"type", "ADMITTING"}} : error(why);
+}
+
+Json ClientApi::status(const std::string& client) const {
+  Json status = node_.status();
+  if (client.empty() || !node_.unavailable_because().empty()) return status;
+  status["last_number"] = node_.clients().last_number_of(client);
+  if (const auto input = node_.clients().input_of(client)) status["sum"] = input->sum;
+  return status;
 }
 
 Json ClientApi::tail(const Json& request, ClientConnection& connection) const {
@@ -287,13 +295,10 @@ void ClientApi::tell(const Waiting& waiting, const core::ClientAnswer& answer) {
                  {"event", core::name_of(node_.config(), answer.event)},
                  {"reason", answer.reason}};
   if (answer.is_uncertain) rejection["uncertain"] = true;
-  if (answer.reply() == core::Reply::repeated) {
-    if (const auto input = node_.clients().input_of(waiting.event.client))
-      rejection.update({{"last_number", input->last_number}, {"sum", input->sum}});
-  } else if (const auto last = last_.find(asker.connection);
-             last != last_.end() && last->second.id == waiting.event.id) {
-    last->second.client.clear();  // its chain stays broken, even if the group forgets this outcome
-  }
+  // Its chain stays broken, even if the group forgets this outcome.
+  const auto last = last_.find(asker.connection);
+  if (answer.reply() != core::Reply::repeated && last != last_.end() && last->second.id == waiting.event.id)
+    last->second.client.clear();
   asker.connection->send(dumped(rejection));
 }
 

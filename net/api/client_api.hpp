@@ -103,6 +103,7 @@ class ClientApi final : public LineHandler {
 
  private:
   Json answer(const std::string& type, const Json& request, const std::shared_ptr<ClientConnection>& connection);
+  [[nodiscard]] Json status(const std::string& client) const;  // empty: it asks about no client
   Json tail(const Json& request, ClientConnection& connection) const;
   // An event that waits for its causes, or for the node to catch up.
   struct Held {

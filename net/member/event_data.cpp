@@ -3,6 +3,8 @@
 #include "core/apps/city/dispatch.hpp"
 #include "core/apps/key_value/operation.hpp"
 #include "core/group/names.hpp"
+#include "core/order/snapshot.hpp"
+#include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 #include "net/wire/limits.hpp"
 
@@ -73,6 +75,12 @@ net::Json event_data(const core::Config& config, const core::Event& event) {
   // An answer to TAIL has to fit net/wire/limits.hpp, also with both forms as lists of bytes.
   if (event.payload.size() > net::kMaxPayload / 2) return nullptr;
   return event.type.starts_with("dispatch.") ? dispatch_data(config, event) : operation_data(event);
+}
+
+std::string checksum_of_event(const net::Json& event) {
+  const net::Json content = net::Json::array(
+      {event.value("id", net::Json()), event.value("type", net::Json()), event.value("payload", net::Json())});
+  return net::hex_of(core::checksum(net::dumped(content)));
 }
 
 }  // namespace tools

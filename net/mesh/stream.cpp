@@ -22,7 +22,7 @@ std::size_t all_at_once(error_code error, std::size_t) {
 }  // namespace
 
 std::string handshake_problem(error_code error) {
-  return error == kTlsFailed ? "it does not have this group's key" : "";
+  return error == kTlsFailed ? "it does not have this group's key, or names another --group" : "";
 }
 
 void Stream::receive_records(auto then) {

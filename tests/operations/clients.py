@@ -67,8 +67,10 @@ def case_the_feed_ends_where_it_would_mislead(lab):
     lab.found()
     lab.put(1, "first")
     feed = open_feed({})
-    assert next(line for line in feed if line.startswith(b"id:")) == f"id: 1@{lab.group_id()}\n".encode()
-    assert b"event: gone" in open_feed({"Last-Event-ID": "1@0123"}).read()
+    first = next(line for line in feed if line.startswith(b"id: 1@")).decode()[4:-1]
+    assert next(line for line in open_feed({"Last-Event-ID": first}) if line.startswith(b"id:")).startswith(b"id: 2@")
+    for of_other_history in "1@0123", first + "0":
+        assert b"event: gone" in open_feed({"Last-Event-ID": of_other_history}).read()
     lab.stop(2, 3)
     assert b"event: unavailable" in feed.read()
 
@@ -123,14 +125,14 @@ def real_waits(lab, fault, victim):
     return sorted(waits)[math.ceil(len(waits) * 0.99) - 1], max(waits)
 
 
-def predicted_waits(lab, command, fault, victim):
+def predicted_waits(lab, command, fault, victim, later=0):
     target = "east | west" if fault == "partition" else f"n{victim}"
     pathlib.Path("waits.yaml").write_text(f"""version: 1
 duration: {LOAD_SECONDS + 6}s
 nodes: 3
 network: {{latency: 100us, loss: 0%, regions: {{east: n3, west: [n1, n2]}}}}
 workload: [{{submit: {RATE}/s, start: 3s, stop: {3 + LOAD_SECONDS}s}}]
-faults: [{{at: {3 + FAULT_AT}s, {fault}: {target}, for: {FAULT_SECONDS}s}}]
+faults: [{{at: {(3 + FAULT_AT) * 1000 + later}ms, {fault}: {target}, for: {FAULT_SECONDS}s}}]
 """)
     done = lab.call(f"{command} waits.yaml --json")
     assert done.returncode == 0, done.stdout + done.stderr
@@ -148,5 +150,8 @@ def case_long_client_waits(lab):
         predicted = [predicted_waits(lab, command, fault, victim) for command in ("run", "live")]
         cells = " | ".join(f"{p99:.2f} s, {longest:.2f} s" for p99, longest in (real, *predicted))
         print(f"| {fault} n{victim} | {cells} |", flush=True)
-        far_off += [(fault, victim) for p99, _ in predicted if abs(p99 - real[0]) > max(0.2, real[0] / 10)]
+        # A real fault strikes anywhere between two heartbeats, which decides when it is noticed.
+        phases = [predicted_waits(lab, "run", fault, victim, later)[0] for later in range(0, 500, 50)]
+        far_off += [(fault, victim) for p99 in (real[0], predicted[1][0])
+                    if min(abs(p99 - one) for one in phases) > max(0.2, p99 / 10)]
     assert not far_off, far_off

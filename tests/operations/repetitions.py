@@ -74,19 +74,14 @@ def case_an_import_is_resumed(lab):
     def submit(lines):
         return lab.call(f"submit --client import --chain --to {lab.at(1)}", "".join(f"{one}\n" for one in lines))
 
-    def chain():
-        events = lab.ask(1, {"type": "TAIL", "from": 1})["events"]
-        return [one for one in events if one["type"] == "message"]
-
     lab.found(1)
     assert submit("abc").returncode == submit("abcd").returncode == 0
-    assert [one["depends_on"] for one in chain()[1:]] == [[one["event"]] for one in chain()[:-1]]
-    assert submit("axcd").returncode == 1
+    assert submit("axcdyz").returncode == 1
     other_clients(lab, 1)
     assert lab.status(1)["client_names"] == 1201
-    for other in "axcd", "abc":
+    for other in "axcd", "abc", "axcdyz":
         done = submit(other)
-        assert done.returncode == 1 and "does not begin with the 4 lines" in done.stderr, done
+        assert done.returncode == 1 and "the last of which is line 4" in done.stderr, done
     done = submit("abcde")
     assert done.returncode == 0 and done.stdout.count("submitted before") == 4, done
     assert [one for one in lab.events(1).values() if one != "job"] == list("abcde")

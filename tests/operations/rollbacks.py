@@ -99,7 +99,9 @@ def case_a_reader_of_lost_events_is_told(lab):
     lab.submit(2, 10)
     lab.start(3)
     until(lambda: lab.status(3).get("diverged"))
-    assert lab.call(f"tail --to {lab.at(3)} --cursor cursor --count {lab.status(3)['delivered']}").returncode == 0
+    until(lambda: "precious" in json.dumps(lab.ask(3, {"type": "TAIL", "from": 1})))
+    done = lab.call(f"tail --to {lab.at(3)} --cursor cursor --count {lab.status(3)['delivered']}")
+    assert done.returncode == 0, done
     done = lab.call(f"tail --to {lab.at(1)} --cursor cursor")
     assert done.returncode == 1 and "of another history" in done.stderr, done
 

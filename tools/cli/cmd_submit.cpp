@@ -44,13 +44,13 @@ void add_submit(CLI::App& command, Invocation& invocation) {
       "  echo hello | bellwether submit --discovery beacon --json\n"
       "The payload of an event is the unchanged line, up to 1 MiB: the CR of a CRLF is kept (`tr -d '\\r'` drops it).\n"
       "Prints the id and the sequence number of each event when a quorum has stored it; the number is - if the node\n"
-      "was disconnected and only knows that the event has one. When a node dies, or is frozen or cut off for a\n"
-      "sixth of --timeout, or silent for all of it, its events go to the next node; none is ordered twice. If no\n"
-      "node can be reached for 15 s, or each has been silent for --timeout, they are uncertain: they may be in the\n"
-      "order or not.\n"
+      "was disconnected and only knows that the event has one. When a node dies, is frozen for a second, is cut off,\n"
+      "or is silent for --timeout, its events go to the next node; none is ordered twice. If no node can be reached\n"
+      "for 15 s, or none serves for a --timeout each, they are uncertain: they may be in the order or not.\n"
       "If the application replies to an event, its result follows as JSON.\n"
       "The group remembers each name of --client for good, but only a limited number of replies. A line whose\n"
-      "reply was forgotten is not ordered again, but is reported as rejected (tools/docs/client-api.md).\n"
+      "reply was forgotten is not ordered again, but printed as `submitted before`. Another input under a used\n"
+      "name fails, and none of its lines is ordered (tools/docs/consuming.md).\n"
       "Exit codes: 0 all were acknowledged; 1 one was rejected, is uncertain, or is a kv.* operation that was not\n"
       "applied; 2 bad usage; 130 interrupted.");
   command.callback([options, &invocation, &command] {

@@ -138,14 +138,16 @@ Expectation AckTimes::answer_for_clients() const {
   using End = RequestWait::End;
   const RequestWait& wait = longest_request_;
   const Duration limit = *scenario_.expect.acked_within;
-  const char* const end = wait.end == End::answered      ? " to its answer at "
-                          : wait.end == End::still_waits ? " to the end of the run at "
-                                                         : " until its client gave up at ";
+  const std::string request = Names{scenario_.group}.of(wait.id) + " waited from " + in_seconds(wait.since);
+  const std::string detail =
+      wait.end == End::given_up
+          ? "a request got no answer: " + request + " until its client gave up at " + in_seconds(wait.until)
+          : "the longest wait was " + in_seconds(wait.length()) + ": " + request +
+                (wait.end == End::answered ? " to its answer at " : " to the end of the run at ") +
+                in_seconds(wait.until) + "; the limit is " + in_seconds(limit);
   return {"acked_within",
           wait.length() <= limit && wait.end != End::given_up,
-          "the longest wait was " + in_seconds(wait.length()) + ": " + Names{scenario_.group}.of(wait.id) +
-              " waited from " + in_seconds(wait.since) + end + in_seconds(wait.until) + "; the limit is " +
-              in_seconds(limit),
+          detail,
           Reason::late,
           0,
           measured_,

@@ -4,10 +4,9 @@
 
 #include <iostream>
 
-#include "core/order/snapshot.hpp"
+#include "net/member/event_data.hpp"
 #include "net/mesh/endpoint_text.hpp"
 #include "net/port/clock.hpp"
-#include "net/wire/hex.hpp"
 #include "net/wire/json_value.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/base/interrupt.hpp"
@@ -31,12 +30,6 @@ core::Seq seq_at(const Json& object, const char* key) {
 bool has_reader() {
   pollfd out{STDOUT_FILENO, 0, 0};
   return std::cout && poll(&out, 1, 0) <= 0;
-}
-
-std::string checksum_of_event(const Json& event) {
-  const Json content =
-      Json::array({event.value("id", Json()), event.value("type", Json()), event.value("payload", Json())});
-  return net::hex_of(core::checksum(net::dumped(content)));
 }
 
 std::string problem_with(const Json& answer) {

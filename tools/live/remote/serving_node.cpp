@@ -26,7 +26,8 @@ const char* text_of(core::Trouble trouble) {
 std::string why_not_serving(const net::Json& status) {
   const core::NodeReport report = report_in(status);
   if (report.serves) return "";
-  return report.trouble == core::Trouble::none ? net::text_or_empty(status, "not_ready") : text_of(report.trouble);
+  const std::string lack = net::text_or_empty(status, "not_ready");
+  return report.trouble == core::Trouble::none || lack.starts_with("waits") ? lack : text_of(report.trouble);
 }
 
 ServingNode::ServingNode(const ContactOptions& contact, core::Duration timeout)

@@ -5,10 +5,10 @@
 #include "core/apps/key_value/operation.hpp"
 #include "core/base/time.hpp"
 #include "core/json/json.hpp"
-#include "core/order/client_table.hpp"
 #include "net/discovery/peer.hpp"
 #include "net/member/node_options.hpp"
 #include "tools/base/exit_code.hpp"
+#include "tools/live/remote/earlier_input.hpp"
 #include "tools/live/remote/line_source.hpp"
 #include "tools/live/remote/remote_client.hpp"
 #include "tools/live/remote/result_lookup.hpp"
@@ -41,19 +41,21 @@ class Submitter final : private RemoteClient::User {
   void on_leaving() override;
 
   [[nodiscard]] bool done() const {
-    return client_.pending().empty() && (held_back_from_ != 0 || (input_.ended() && client_.queued().empty()));
+    const bool has_stopped = held_back_from_ != 0 || earlier_.differs();
+    return client_.pending().empty() && (has_stopped || (input_.ended() && client_.queued().empty()));
   }
   [[nodiscard]] bool uses_store() const { return operation_ && !session_.without_store; }
   void on_rejection(const net::Json& answer, const Line& line);
-  void on_repetition(const net::Json& answer, const Line& line);
-  void add_to_input_sum(const Line& line);
-  void compare_inputs();
+  void on_repetition(const Line& line);
+  void add_to_earlier_input(const Line& line);
   net::Json with_result(const net::Json& ack, const Line& line);
   [[nodiscard]] std::string problem_with_operation(const net::Json& ack, const Line& line) const;
+  [[nodiscard]] bool takes_lines() const;
   void queue_lines();
   void show_problem();
   void give_up();
   void report_held_back();
+  void report_other_input();
   [[nodiscard]] std::deque<Line>::const_iterator first_unsent() const;
   void report_uncertain();
   // `seq`: 0 if it is unknown. `result`: as JSON; empty: there is none.
@@ -72,8 +74,7 @@ class Submitter final : private RemoteClient::User {
   Session session_;
   std::uint64_t lines_read_ = 0;
   std::uint64_t held_back_from_ = 0;  // this line was refused, and could not be repeated if a later one were ordered
-  std::optional<core::InputSum> earlier_input_;  // under this --client, once a line's first reply is gone
-  core::InputSum input_sum_;                     // of the lines that it should have
+  EarlierInput earlier_;
   bool problem_shown_ = false, failed_ = false;
 };
 
