@@ -83,12 +83,18 @@ Duration Client::status_timeout(std::size_t nodes) const {
   return std::min(doubled(least, desertions_), std::max(least, kElectionTime)) + doubled(sending, desertions_);
 }
 
-// A node knows no leader for a moment in each election. Its requests are then ordered soonest where they are.
+// Requests are then ordered soonest where they are, and the next node may be a worse one.
+bool Client::awaits_election() const {
+  return session_.has_served && session_.trouble == Trouble::no_leader && session_.hears_quorum;
+}
+
 bool Client::has_lasting_trouble() const {
   if (session_.trouble == Trouble::mute) return true;
+  if (!session_.troubled_since) return false;
+  const Duration lasted = session_.asked - *session_.troubled_since;
+  if (session_.asked - session_.last_answer >= kElectionTime) return lasted >= kOverdue;
   const Duration least = std::max(kOverdue, quickest_answer_.value_or(Duration{}) * 4);
-  return session_.troubled_since && (session_.asked - *session_.troubled_since >= doubled(least, desertions_) ||
-                                     session_.asked - session_.last_answer >= kElectionTime);
+  return !session_.hears_quorum && lasted >= doubled(least, desertions_);
 }
 
 // Leaves the node, or says until when it may stay silent.
@@ -101,7 +107,8 @@ Step Client::watch_node(Instant now, std::size_t nodes) {
   const Instant until = now < status_ends ? status_ends : Instant::never();
   if (pending_.empty()) {
     if (session_.closing) return {StepKind::close};
-    if (session_.trouble != Trouble::none && looks_for_serving_node(now, nodes)) return {StepKind::leave_troubled};
+    if (session_.trouble != Trouble::none && !awaits_election() && looks_for_serving_node(now, nodes))
+      return {StepKind::leave_troubled};
     if (session_.is_node && queued_.empty()) last_success_ = now;
     return {StepKind::wait, until};
   }
@@ -171,6 +178,8 @@ void Client::on_status(Instant now, const NodeReport& report, std::size_t nodes)
   strangers_ = 0;
   session_.owes_status.reset();
   session_.trouble = report.trouble;
+  session_.hears_quorum = report.hears_quorum;
+  session_.has_served = session_.has_served || report.serves;
   if (report.trouble == Trouble::none)
     session_.troubled_since.reset();
   else if (!session_.troubled_since)
@@ -178,7 +187,7 @@ void Client::on_status(Instant now, const NodeReport& report, std::size_t nodes)
   position_ = std::max(position_, report.delivered);
   if (!pending_.empty()) return;
   if (report.serves && queued_.empty()) search_began_.reset();
-  if (!report.serves && looks_for_serving_node(now, nodes)) session_.closing = true;
+  if (!report.serves && !awaits_election() && looks_for_serving_node(now, nodes)) session_.closing = true;
 }
 
 std::optional<Client::Request> Client::on_reply(Instant now, std::uint64_t number, Reply reply, Seq seq) {

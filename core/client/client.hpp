@@ -85,6 +85,8 @@ class Client {
     Instant asked{};                       // for its status
     std::optional<Instant> owes_status{};  // since it was asked for it, or has last answered anything
     std::optional<Instant> troubled_since{};
+    bool hears_quorum = true;
+    bool has_served = false;  // by its status
     bool is_open = false;
     bool is_node = false;  // it has told its status
     bool closing = false;  // it gets no more requests
@@ -97,6 +99,7 @@ class Client {
   Step watch_node(Instant now, std::size_t nodes);
   Step watch_status(Instant now);
   [[nodiscard]] Duration status_timeout(std::size_t nodes) const;
+  [[nodiscard]] bool awaits_election() const;
   [[nodiscard]] bool has_lasting_trouble() const;
   void send(Instant now);
   bool looks_for_serving_node(Instant now, std::size_t nodes);

@@ -35,8 +35,11 @@ bool Progress::own_events_are_stuck(Instant now) {
   if (std::exchange(oldest_own_, oldest) != oldest || oldest.number == 0) oldest_own_since_ = now;
   const Duration silence = node_.parts().peers.links().regular_bound();
   if (now - oldest_own_since_ <= silence) return false;
-  return now - oldest_own_since_ > silence + patience() ||
-         (!node_.heartbeat().sees_quorum && pending.front()->depends_on.empty());
+  return now - oldest_own_since_ > silence + patience() || (!hears_quorum() && pending.front()->depends_on.empty());
+}
+
+bool Progress::hears_quorum() const {
+  return node_.heartbeat().sees_quorum;
 }
 
 Progress::Lack Progress::lack(Seq delivered) const {
@@ -52,7 +55,7 @@ Progress::Lack Progress::lack(Seq delivered) const {
 NodeReport Progress::report(Seq delivered) const {
   const Lack lacks = lack(delivered);
   return report_of(stall_ != Stall::none, node_.leader() != kNobody, lacks != Lack::none && lacks != Lack::vote,
-                   delivered);
+                   delivered, hears_quorum());
 }
 
 Duration Progress::patience() const {

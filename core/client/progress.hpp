@@ -36,6 +36,7 @@ class Progress {
 
  private:
   bool own_events_are_stuck(Instant now);
+  [[nodiscard]] bool hears_quorum() const;
 
   const Node& node_;
   Member self_;
@@ -51,9 +52,13 @@ class Progress {
 };
 
 // What a client makes of these facts. A member without a vote serves like any other.
-inline NodeReport report_of(bool is_stalled, bool knows_leader, bool lacks_more_than_vote, Seq delivered) {
+inline NodeReport report_of(bool is_stalled, bool knows_leader, bool lacks_more_than_vote, Seq delivered,
+                            bool hears_quorum) {
   const Trouble trouble = is_stalled ? Trouble::stalled : knows_leader ? Trouble::none : Trouble::no_leader;
-  return {.trouble = trouble, .serves = trouble == Trouble::none && !lacks_more_than_vote, .delivered = delivered};
+  return {.trouble = trouble,
+          .serves = trouble == Trouble::none && !lacks_more_than_vote,
+          .delivered = delivered,
+          .hears_quorum = hears_quorum};
 }
 
 }  // namespace core

@@ -14,6 +14,7 @@ struct NodeReport {
   Trouble trouble = Trouble::none;
   bool serves = true;  // a new request would not have to wait
   Seq delivered = 0;
+  bool hears_quorum = true;
 };
 
 enum class Reply : std::uint8_t {

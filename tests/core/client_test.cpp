@@ -102,19 +102,17 @@ TEST_CASE("a client gives a large request, and a node after one that it has left
   CHECK(waits == std::vector{Duration::ms(4'950), Duration::ms(9'700)});
 }
 
-TEST_CASE("a client stays for the moment of an election, but leaves a node that goes on without a leader") {
+TEST_CASE("a client waits for an election beside a quorum, but soon leaves a node that hears none") {
+  const bool hears_quorum = GENERATE(false, true);
   Played played;
   played.connect();
   played.add();
   played.send();
-  const auto tell = [&](core::Trouble trouble) {
-    REQUIRE(played.next_action() == StepKind::ask_status);
-    played.client.on_status(played.now, {.trouble = trouble, .serves = trouble == core::Trouble::none}, kNodes);
-  };
-  for (const core::Trouble trouble : {core::Trouble::no_leader, core::Trouble::none, core::Trouble::no_leader})
-    tell(trouble);
-  tell(core::Trouble::no_leader);
-  CHECK(played.next_action() == StepKind::leave_troubled);
+  StepKind action{};
+  while ((action = played.next_action()) == StepKind::ask_status)
+    played.client.on_status(played.now, {core::Trouble::no_leader, false, 0, hears_quorum}, kNodes);
+  CHECK(action == StepKind::leave_troubled);
+  CHECK((played.now - core::Instant{}).ns / Duration::ms(400).ns == (hears_quorum ? 12 : 1));
 }
 
 TEST_CASE("a client sends nothing to nodes without a leader, and gives up when each has had its timeout") {

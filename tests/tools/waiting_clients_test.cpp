@@ -48,7 +48,7 @@ TEST_CASE("a node that wakes and accepts an old copy does not get its client bac
   const Texts waits =
       waits_in(kOneClient + "faults: [{at: 9.5s, pause: n1, for: 6.5s}, {at: 14.9s, pause: n3, for: 1.5s}]");
   CHECK(waits == Texts{"Client c1 waits 0.753 s at n1, then moves to n2.",
-                       "Client c1 waits 1.401 s at n2, then gets an answer there."});
+                       "Client c1 waits 1.404 s at n2, then gets an answer there."});
 }
 
 TEST_CASE("waits that overlap at a node are told together") {

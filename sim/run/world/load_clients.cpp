@@ -21,6 +21,9 @@ void LoadClients::change_links(LinkChange change) {
   if (!ways_) return;
   if (!change.links.empty() && !strikes_clients(scenario_.faults[change.number].action, scenario_))
     change = {.kind = LinkChange::Kind::close, .links = {}, .members = {}};
+  if (change.kind == LinkChange::Kind::patch &&
+      patch_of(scenario_.faults[change.number].action)->loss_ppm == kTotalLoss)
+    change.kind = LinkChange::Kind::close;
   ways_->apply(change, scenario_.faults);
   for (Client& client : clients_) {
     if (!client.machine || !client.machine->is_connected()) continue;
@@ -33,11 +36,8 @@ void LoadClients::change_links(LinkChange change) {
 
 // A connection needs both directions. Its lines must not overtake each other, so it keeps its first latency.
 void LoadClients::find_way(Client& client) {
-  const auto is_closed = [&](Member from, Member to) {
-    return !ways_->open(from, to) || ways_->model(from, to).model.loss_ppm == kTotalLoss;
-  };
   const bool is_away = client.node != client.home;
-  client.is_cut_off = is_away && (is_closed(client.home, client.node) || is_closed(client.node, client.home));
+  client.is_cut_off = is_away && !(ways_->open(client.home, client.node) && ways_->open(client.node, client.home));
   if (client.machine->is_connected()) return;
   client.latency = is_away ? ways_->usual_latency(client.home, client.node) : Duration{};
 }

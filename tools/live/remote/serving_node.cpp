@@ -15,7 +15,8 @@ core::NodeReport report_in(const net::Json& status) {
   const net::Json delivered = status.value("delivered", net::Json());
   return core::report_of(status.contains("stalled"), status.value("leader", net::Json()).is_string(),
                          !not_ready.empty() && not_ready != "has no vote",
-                         delivered.is_number_unsigned() ? delivered.get<core::Seq>() : 0);
+                         delivered.is_number_unsigned() ? delivered.get<core::Seq>() : 0,
+                         status.value("hears_quorum", net::Json()) != false);
 }
 
 const char* text_of(core::Trouble trouble) {
