@@ -31,6 +31,7 @@ void command_fields(auto& command, auto&& visit) {
 void line_fields(auto& line, auto&& visit) {
   visit(line.kind), visit(line.member), visit(line.connection.client), visit(line.connection.number);
   visit(line.report.trouble), visit(line.report.serves), visit(line.report.delivered);
+  visit(line.report.hears_quorum);
   visit(line.number), visit(line.event), visit(line.reply), visit(line.seq), visit(line.reason);
 }
 
