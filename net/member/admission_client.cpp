@@ -28,8 +28,7 @@ void AdmissionClient::ask(const net::Membership& membership, const std::map<core
     const Json json = net::parse_received(answer.line);
     if (!json.is_object() || net::text_or_empty(json, "reason") == kAskTheLeader) return void(asked_ = {});
     if (net::text_or_empty(json, "type") == "ADMITTING") agreed_ = has_news_ = true;
-    const std::string reason = net::text_or_empty(json, "reason");
-    refusal_ = reason.empty() ? "" : name + " does not admit this node: " + reason;
+    refusal_ = json.contains("reason") ? name + " does not admit this node: " + net::text_or_empty(json, "reason") : "";
     if (!refusal_.empty()) log_(refusal_);
   };
   net::LineCall::begin(io_, net::tcp_endpoint(member.address), request.dump(), lifetime_.guard(on_answer),

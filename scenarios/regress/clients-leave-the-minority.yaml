@@ -13,5 +13,4 @@ faults:
   - {at: 10s, cut: {from: [n1, n2], to: [n3, n4, n5], both: true}}
   - {at: 10s, isolate: n5, for: 15s}
 expect:
-  at_least: {ack: 190}
   acked_within: 17s

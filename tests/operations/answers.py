@@ -177,11 +177,14 @@ def cas_across_a_snapshot(lab, meanwhile):
     shell(firewall.format("add"))
     print("k a b\nk a c\nk b d", file=client.stdin, flush=True)
     until(lambda: lab.kv(3, "get k") == (0, "d\n"))
+    client.send_signal(signal.SIGSTOP)  # or it would soon leave n1
     applied = lab.status(3)["commit"]
     until(lambda: lab.put(3, "more") and all(lab.status(i)["log"]["first"] > applied for i in (2, 3)))
     until(lambda: not any(peer["connected"] for peer in lab.status(1)["peers"][1:]))
     meanwhile()
     shell(firewall.format("del"))
+    until(lambda: lab.status(1)["delivered"] > applied and lab.status(1)["leader"], 90)
+    client.send_signal(signal.SIGCONT)
     output, _ = client.communicate(timeout=100)
     return client.returncode, [json.loads(line)["result"] for line in output.splitlines()]
 

@@ -129,7 +129,7 @@ def case_readers_at_a_member_that_copies(lab):
     assert done.returncode == 0 and "from n1" in done.stdout and "cannot read" not in done.stdout, done
     done = lab.call(f"tail --to {lab.at(2)} --count {COUNT}")
     assert [json.loads(one)["seq"] for one in done.stdout.splitlines()] == list(range(1, COUNT + 1))
-    assert next(one for one in feed if one.startswith(b"id:")) == b"id: 1\n"
+    assert next(one for one in feed if one.startswith(b"id:")).startswith(b"id: 1@")
 
 
 def case_events_come_by_way_of_a_third_member(lab):

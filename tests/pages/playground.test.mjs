@@ -13,6 +13,7 @@ test('the editor shows a typo at its place, explains keys and completes them', (
   play(async (page) => {
     await page.hover('.tok-propertyName:text-is("quorum")');
     assert.match(await page.textContent('.meaning'), /more than half of the voters/);
+    await page.mouse.move(0, 0); // the explanation covers the lines below
     await page.dblclick('.tok-propertyName:text-is("crash")');
     const typed = performance.now();
     await page.keyboard.insertText('crahs');

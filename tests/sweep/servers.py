@@ -110,7 +110,7 @@ class Member(Server):
         with self.web() as web:
             web.request("GET", "/tail?from=1")
             stream, seen = web.getresponse(), b""
-            while b"id: %d\n" % last not in seen:
+            while b"id: %d@" % last not in seen:
                 seen = seen[-20:] + stream.read1(1 << 20)
 
 

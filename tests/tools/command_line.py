@@ -265,8 +265,8 @@ class Terminals(unittest.TestCase):
 class Results(unittest.TestCase):
     def test_times_are_those_of_the_trace(self):
         records = [json.loads(line) for line in pathlib.Path("run.jsonl").read_text().splitlines()]
-        submitted = {one["event"]: one["at"] for one in records if one["kind"] == "submit"}
-        waits = sorted((one["at"] - submitted[one["event"]]) / 1e6 for one in records if one["kind"] == "ack")
+        asked = {one["request"]: one["at"] for one in records if one["kind"] == "request"}
+        waits = sorted((one["at"] - asked[one["request"]]) / 1e6 for one in records if one["kind"] == "answer")
         elected = [one["at"] / 1e6 for one in records if one["kind"] == "role" and one["role"] == "leader"]
         [row] = csv.DictReader(pathlib.Path("runs.csv").read_text().splitlines())
         wanted = {"ack_p50_ms": waits[(len(waits) - 1) // 2], "ack_max_ms": waits[-1], "failovers": 1,

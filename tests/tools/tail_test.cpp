@@ -83,10 +83,10 @@ TEST_CASE("tail says so if events are gone, also as server-sent events", "[live]
   CHECK(group.tail("--count 1") == 0);
   const std::string oldest = R"({"seq":21,"id":"n1:20","type":"message","payload":"20"})";
   CHECK(group.folder.read("out") == oldest + "\n");
-  CHECK(group.feed("?from=21", "") == "id: 21\ndata: " + oldest + "\n\n");
-  CHECK(group.feed("?from=21", "'Last-Event-ID': '30'").starts_with("id: 31\n"));
+  CHECK_THAT(group.feed("?from=21", ""), Catch::StartsWith("id: 21@") && Catch::EndsWith("\ndata: " + oldest + "\n\n"));
+  CHECK(group.feed("?from=21", "'Last-Event-ID': '30'").starts_with("id: 31@"));
   CHECK(group.feed("?from=1", "").starts_with("event: gone\n"));
-  CHECK(group.feed("?_=5&from=22&x", "").starts_with("id: 22\n"));
+  CHECK(group.feed("?_=5&from=22&x", "").starts_with("id: 22@"));
   CHECK(group.feed("?from=x", "") == "400");
   CHECK(group.tail("--cursor node.yaml") == 2);
 }
@@ -120,5 +120,5 @@ TEST_CASE("a node with a token serves only clients that have it, or the key", "[
   }
   CHECK(group.folder.call("client --type car --token token --server " + group.at(0), "echo c |") == 0);
   CHECK(group.feed("", "") == "401");
-  CHECK(group.feed("", "'Authorization': 'Bearer 0123456789abcdef'").starts_with("id: 1\n"));
+  CHECK(group.feed("", "'Authorization': 'Bearer 0123456789abcdef'").starts_with("id: 1@"));
 }
