@@ -86,7 +86,6 @@ def case_an_empty_directory_ends_the_divergence(lab):
     lab.start(3)
     until(lambda: lab.status(3).get("diverged"))
     until(lambda: lab.is_healthy(1) and lab.is_healthy(2))
-    until(lambda: not any(peer["suspected"] for peer in lab.status(1)["peers"]))
     done = lab.call(f"remove n3 --to {lab.at(1)}")
     assert done.returncode == 1 and "which the others have lost" in done.stderr, done
     lab.stop(3)

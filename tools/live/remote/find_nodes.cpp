@@ -133,13 +133,10 @@ std::string NodeList::learn(const net::Json& status) {
   group_id_ = id;
   bool replaces = status.value("leader", net::Json()).is_string();
   for (const net::Json& peer : status.value("peers", net::Json::array())) {
-    boost::system::error_code error;
-    const auto host = boost::asio::ip::make_address(net::text_or_empty(peer, "host"), error);
-    const net::Json port = peer.is_object() ? peer.value("tcp_port", net::Json()) : net::Json();
-    if (error || !port.is_number_unsigned() || port.get<std::uint64_t>() > UINT16_MAX) continue;
+    const std::optional<Endpoint> address = address_of(peer);
+    if (!address) continue;
     if (std::exchange(replaces, false)) members_.clear();
-    const Endpoint address(host, port.get<std::uint16_t>());
-    if (std::ranges::count(members_, address) == 0) members_.push_back(address);
+    if (std::ranges::count(members_, *address) == 0) members_.push_back(*address);
   }
   update();
   return "";
@@ -150,6 +147,14 @@ bool NodeList::wants_status() {
   if (now < status_due_) return false;
   status_due_ = now + core::Duration::s(1);
   return true;
+}
+
+std::optional<NodeList::Endpoint> address_of(const net::Json& peer) {
+  boost::system::error_code error;
+  const auto host = boost::asio::ip::make_address(net::text_or_empty(peer, "host"), error);
+  const net::Json port = peer.is_object() ? peer.value("tcp_port", net::Json()) : net::Json();
+  if (error || !port.is_number_unsigned() || port.get<std::uint64_t>() > UINT16_MAX) return std::nullopt;
+  return NodeList::Endpoint{host, port.get<std::uint16_t>()};
 }
 
 std::string none_found(const ContactOptions& contact) {

@@ -3,6 +3,7 @@
 
 #include <boost/asio/ip/tcp.hpp>
 #include <memory>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -53,6 +54,9 @@ class NodeList {
   std::size_t next_ = 0;
   core::Instant status_due_;
 };
+
+// Of one of the `peers` in an answer to STATUS.
+std::optional<NodeList::Endpoint> address_of(const net::Json& peer);
 
 // With what the command shows that it belongs to the group; null: with --insecure. Throws BadInput.
 std::unique_ptr<net::Credentials> credentials_of(const ContactOptions& contact);

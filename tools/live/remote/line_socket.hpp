@@ -16,6 +16,7 @@ class LineSocket {
  public:
   // It shows the key or the token that the options name. Throws BadInput.
   explicit LineSocket(const ContactOptions& contact);
+  LineSocket(std::string group, KeyOptions key, std::shared_ptr<net::Credentials> credentials);
   // A closed socket with the same key, which may have come from a pipe that cannot be read twice.
   [[nodiscard]] LineSocket another() const { return {group_, key_, credentials_}; }
 
@@ -40,8 +41,6 @@ class LineSocket {
 
  private:
   enum class State : std::uint8_t { closed, connecting, open };
-
-  LineSocket(std::string group, KeyOptions key, std::shared_ptr<net::Credentials> credentials);
 
   void reread_secrets();
   void on_line(std::string line);

@@ -11,6 +11,7 @@
 #include "sim/base/text/json.hpp"
 #include "tools/base/inert_text.hpp"
 #include "tools/live/remote/find_nodes.hpp"
+#include "tools/live/remote/line_socket.hpp"
 
 namespace tools {
 namespace {
@@ -47,12 +48,32 @@ class Removal {
     return answer.is_object() ? answer : Json::object();
   }
 
+  // Empty unless the member says that it has diverged. Just after its start, the others take it for dead.
+  [[nodiscard]] std::string lost_events(const Json& status) const {
+    constexpr core::Duration kPatience = core::Duration::s(1);
+    for (const Json& peer : status.value("peers", Json::array())) {
+      const std::string id = net::text_or_empty(peer, "id");
+      if (net::text_or_empty(peer, "name") != options_.name && id != options_.name) continue;
+      LineSocket member{options_.contact.group, options_.contact.key, credentials_};
+      const std::optional<NodeList::Endpoint> address = address_of(peer);
+      if (!address || !member.connect(*address, kPatience)) continue;
+      const Json own = member.ask({{"type", "STATUS"}}, kPatience);
+      if (own.contains("diverged") && net::text_or_empty(own["node"], "id") == id)
+        return net::text_or_empty(own, "trouble");
+    }
+    return "";
+  }
+
   std::optional<ExitCode> ask_once() {
     const bool knew_member = std::exchange(knows_member_, false);
     if (!knew_member) node_ = nodes_.next();
     const Json status = call({{"type", "STATUS"}});
     if (status.empty() || !nodes_.learn(status).empty()) return std::nullopt;
     nodes_.on_reached(node_);
+    if (const std::string lost = std::exchange(has_asked_member_, true) ? "" : lost_events(status); !lost.empty()) {
+      problem_ = "it runs, and " + lost;
+      return give_up();
+    }
     const Json answer = call({{"type", "REMOVE"},
                               {"group", options_.contact.group},
                               {"node", id_.empty() ? options_.name : id_},
@@ -110,7 +131,7 @@ class Removal {
 
   const RemoveOptions& options_;
   NodeList nodes_{options_.contact};
-  const std::unique_ptr<net::Credentials> credentials_ = credentials_of(options_.contact);
+  const std::shared_ptr<net::Credentials> credentials_ = credentials_of(options_.contact);
   core::Instant end_ = net::machine_time() + kRemovalTimeout, next_notice_;
   NodeList::Endpoint node_;
   std::string waits_for_, loses_;  // as a node has last said
@@ -119,8 +140,9 @@ class Removal {
   std::size_t denials_ = 0;  // in a row
   // The member alone has had events, so this run does not remove it even if it falls silent.
   bool keeps_history_ = false;
-  bool knows_member_ = false;  // that node does
-  bool requested_ = false;     // some node may have taken the request
+  bool has_asked_member_ = false;  // itself
+  bool knows_member_ = false;      // that node does
+  bool requested_ = false;         // some node may have taken the request
 };
 
 }  // namespace
