@@ -83,7 +83,7 @@ Duration Client::status_timeout(std::size_t nodes) const {
   return std::min(doubled(least, desertions_), std::max(least, kElectionTime)) + doubled(sending, desertions_);
 }
 
-// Requests are then ordered soonest where they are, and the next node may be a worse one.
+// During an election, requests are ordered soonest where they are, and the next node may be a worse one.
 bool Client::awaits_election() const {
   return session_.has_served && session_.trouble == Trouble::no_leader && session_.hears_quorum;
 }

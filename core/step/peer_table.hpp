@@ -28,9 +28,8 @@ struct PeerView {
   // again once the peer is suspected: its clock may begin anew when it restarts.
   Instant heartbeat_sent{}, message_sent{};
 
-  [[nodiscard]] bool has_restarted() const {
-    return !has_followed && last.seq > 0;
-  }  // at a first start, logs are empty
+  // Entries in the log tell a restart from a first start.
+  [[nodiscard]] bool has_restarted() const { return !has_followed && last.seq > 0; }
   static void fields(auto& m, auto&& visit) {
     visit("leader", m.leader), visit("sees_quorum", m.sees_quorum), visit("not_a_candidate", m.not_a_candidate);
     visit("asks_to_leave", m.asks_to_leave), visit("reserved", m.reserved), visit("rate", m.rate);
