@@ -47,8 +47,8 @@ class ClientTable {
  public:
   static constexpr std::size_t kMostEpochs = 1'000;  // whose entries it knows
 
-  // Of events that clients have numbered. When there are more, the client that has most of them loses its oldest: so a
-  // busy client never makes the group forget what another one has submitted.
+  // The results of numbered events that the table has room for, per client on average. When it is full, the client with
+  // the most loses its oldest: so a busy client never makes the group forget what another one has submitted.
   static constexpr std::size_t kResultsPerClient = 10;
   static constexpr std::size_t kMostClients = kRememberedClients;                // by default
   static constexpr std::size_t kMostResults = kMostClients * kResultsPerClient;  // likewise
